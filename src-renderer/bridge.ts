@@ -49,7 +49,7 @@ export interface WindowBridge extends Bridge {
   /** Whether `openFile` supports the file: a browser opens PDFs, raster pictures, sound and film. */
   opensFile(file: FileFacts): boolean
   /** Opens the file in another program or a new tab. */
-  openFile(file: OutsideFile): Promise<WhyNot>
+  openFile(file: OutsideFile): Promise<ErrorMessage>
   openLink(address: URL): void
   /** Opens the note in a separate window or tab. */
   openNote(id: NoteId): void
@@ -311,9 +311,11 @@ export function errorMessage(error: unknown): string {
 }
 
 /** An error message for the user; null on success. */
-export type WhyNot = string | null
+export type ErrorMessage = string | null
 
-export async function errorMessageOf(pending: Promise<Outcome<null, CallError>>): Promise<WhyNot> {
+export async function errorMessageOf(
+  pending: Promise<Outcome<null, CallError>>,
+): Promise<ErrorMessage> {
   try {
     const response = await pending
     return response.ok ? null : errorText(response.error)

@@ -176,20 +176,20 @@ export class GroupChanges {
     return this.#oneAtATime(async () => {
       const { selfId } = this.#ports
       // Checked twice: first for a message that names the offline devices, then against the confirmed state.
-      const before = this.#whyNotRemove(id)
+      const before = this.#removalBlocker(id)
       if (before !== null) return fail(peerError('not-now', before))
       const confirmed = await this.#confirm()
       if (!confirmed.ok) return confirmed
       if (!this.#isMember(id)) return ok(null)
-      const why = this.#whyNotRemove(id)
-      if (why !== null) return fail(peerError('not-now', why))
+      const reason = this.#removalBlocker(id)
+      if (reason !== null) return fail(peerError('not-now', reason))
       const members = this.#ports.members()
       if (members.length === 1)
         return fail(peerError('not-now', message('group.only-device', 'This is the only device.')))
       if (id === selfId) return this.#handOver()
       const next = await this.#whenReady(successor, (roles) => stepsIn(roles, id, successor))
       if (successor !== null && next === null && !this.#votes(successor)) {
-        return fail(peerError('not-now', this.#whyNotStepIn(successor)))
+        return fail(peerError('not-now', this.#promotionBlocker(successor)))
       }
       return next === null ? this.#takeOut(id, by) : this.#replace({ id, next, by })
     })
@@ -202,7 +202,7 @@ export class GroupChanges {
       if (!confirmed.ok || this.#votes(id)) return confirmed
       const change = await this.#whenReady(id, (roles) => changeToVote(roles, id))
       if (change !== null) return this.#changeRole(change, by)
-      return fail(peerError('not-now', this.#whyNotStepIn(id)))
+      return fail(peerError('not-now', this.#promotionBlocker(id)))
     })
   }
 
@@ -225,7 +225,7 @@ export class GroupChanges {
     }
   }
 
-  #whyNotRemove(id: DeviceId): Message | null {
+  #removalBlocker(id: DeviceId): Message | null {
     const members = this.#ports.members()
     const target = members.find((member) => member.id === id)
     if (target === undefined) return null
@@ -266,7 +266,7 @@ export class GroupChanges {
     return this.#ports.members().some((member) => member.id === id && member.role === 'voter')
   }
 
-  #whyNotStepIn(id: DeviceId): Message {
+  #promotionBlocker(id: DeviceId): Message {
     const member = this.#ports.members().find((each) => each.id === id)
     if (member === undefined)
       return message('group.replacement-unknown', 'The replacement device isn’t in this group.')

@@ -34,8 +34,8 @@ export class Health {
   }
 
   /** The outbox may have space where the log, which needs more, has none. */
-  blocked(writer: 'log' | 'outbox', why: DiskWriteFailure): void {
-    this.#diskFailures[writer] = why
+  blocked(writer: 'log' | 'outbox', failure: DiskWriteFailure): void {
+    this.#diskFailures[writer] = failure
   }
 
   /** Takes the result of a state comparison. False: the trouble is unchanged. */

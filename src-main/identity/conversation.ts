@@ -69,10 +69,10 @@ export class Conversation {
     else this.#deliver(ok(message))
   }
 
-  #end(why: Silence): void {
-    this.#over ??= why
+  #end(reason: Silence): void {
+    this.#over ??= reason
     this.#deliver(fail(this.#over))
-    if (why !== 'gone') this.link.close()
+    if (reason !== 'gone') this.link.close()
   }
 
   #deliver(received: Outcome<PairingMessage, Silence>): void {

@@ -155,8 +155,8 @@ const notOurs = message(
   'The device at that address didn’t respond like Quire. Check the address.',
 )
 
-function silence(why: Silence): [PairingErrorKind, Message] {
-  switch (why) {
+function silence(reason: Silence): [PairingErrorKind, Message] {
+  switch (reason) {
     case 'gone':
       return [
         'failed',

@@ -36,7 +36,7 @@ export interface OpenPairing {
   /** The code before this one was used up by wrong tries. */
   readonly isLong: boolean
   /** Why this device cannot be added now, shown to the other device's user; null if it can. The code stays valid. */
-  readonly whyNot: () => string | null
+  readonly pairingBlocker: () => string | null
   /** Describes this device after a correct code. The id must stay the same while the window is open. */
   readonly describe: () => NewcomerFacts
   /** Our addition is committed: start the new membership. The error is for the person at the member. */
@@ -219,9 +219,9 @@ export class PairingWindow {
       this.#reject(talk, this.#pairingBlocker() ?? 'closed')
       return true
     }
-    const why = this.#options.whyNot()
-    if (why !== null) this.#reject(talk, 'not-allowed', why)
-    return why !== null
+    const reason = this.#options.pairingBlocker()
+    if (reason !== null) this.#reject(talk, 'not-allowed', reason)
+    return reason !== null
   }
 
   /** Why no try is allowed now; null if one is. */

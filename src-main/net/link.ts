@@ -30,7 +30,7 @@ export class PeerLink {
   readonly #socket: WebSocket
   readonly #stream: Duplex
   #handlers: LinkHandlers | null = null
-  #why = ''
+  #reason = ''
   #isClosed = false
   #isDeaf = false
 
@@ -65,7 +65,7 @@ export class PeerLink {
   /** Replaces the handlers. `greet` listens first, then the PeerMember that owns the link. */
   listen(handlers: LinkHandlers): void {
     this.#handlers = handlers
-    if (this.#isClosed) handlers.closed(this.#why)
+    if (this.#isClosed) handlers.closed(this.#reason)
   }
 
   get isOpen(): boolean {
@@ -143,13 +143,13 @@ export class PeerLink {
 
   /** Keeps the first reason; later ones are side effects of closing. */
   #explain(reason: string): void {
-    if (this.#why === '') this.#why = reason
+    if (this.#reason === '') this.#reason = reason
   }
 
   #closed(code: number): void {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#explain(code === 1006 ? 'the connection broke' : `closed with ${code}`)
-    this.#handlers?.closed(this.#why)
+    this.#handlers?.closed(this.#reason)
   }
 }

@@ -234,8 +234,8 @@ export class PeerListener {
     if (++this.#rejections.count <= rejectionLogLinesMax) this.#options.log.info(line)
   }
 
-  #reject(stream: Duplex, status: 403 | 503, why: string): void {
-    this.#logRejection(`net: refused an upgrade from ${masked(remoteAddress(stream))}: ${why}`)
+  #reject(stream: Duplex, status: 403 | 503, reason: string): void {
+    this.#logRejection(`net: refused an upgrade from ${masked(remoteAddress(stream))}: ${reason}`)
     const phrase = status === 403 ? 'Forbidden' : 'Service Unavailable'
     stream.end(`HTTP/1.1 ${status} ${phrase}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`)
     stream.once('finish', () => stream.destroy())

@@ -104,7 +104,7 @@ export class Hosting {
       check: codeCheck(random),
       pin: identity.credential.pin,
       isLong,
-      whyNot: () => null,
+      pairingBlocker: () => null,
       describe: () => this.#card(),
       join: async () => fail('This device is adding a device and can’t join another group.'),
       admit: (request) => this.#onJoinRequest(request),

@@ -106,7 +106,7 @@ export async function invite(
       ),
     )
   }
-  const error = await whyNot(member, paired.value, bring)
+  const error = await invitationBlocker(member, paired.value, bring)
   if (error !== null) {
     paired.value.abandon()
     return fail(error)
@@ -185,7 +185,7 @@ export function tooOld(
   return reads >= machine.state.format ? null : userError('not-now', updateFirst(name))
 }
 
-async function whyNot(
+async function invitationBlocker(
   member: PairingMember,
   { newcomer }: PairedNewcomer,
   bring: boolean,

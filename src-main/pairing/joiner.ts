@@ -153,7 +153,7 @@ export class Newcomer {
       check: codeCheck(random),
       pin: credential.pin,
       isLong,
-      whyNot: () => this.#whyNot()?.text ?? null,
+      pairingBlocker: () => this.#joinBlocker()?.text ?? null,
       describe: () => this.#card(id, credential.pin),
       join: async (invitation, { id: hostId, name: host }) => {
         if (this.#isMemberOf(invitation, hostId)) return fail(alreadyWith(host))
@@ -271,7 +271,7 @@ export class Newcomer {
   }
 
   /** Two devices that add each other at the same time would swap groups. */
-  #whyNot(): Message | null {
+  #joinBlocker(): Message | null {
     const { isAdding, name } = this.#ports
     if (!isAdding()) return this.#pairingBlocker()
     return message(

@@ -20,7 +20,7 @@ export interface ReplicaEvents {
   /** Raft has more to do than heartbeats: a proposal, a read, an election. */
   working?(): void
   /** The disk is not writable, so no append is acknowledged. Null: it is writable again. */
-  blocked(why: TransientFailure | null): void
+  blocked(failure: TransientFailure | null): void
   /** The member has stopped permanently, after a disk failure or a broken invariant. */
   halted(error: Error): void
 }

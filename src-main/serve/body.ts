@@ -84,7 +84,7 @@ async function parsed(bytes: Uint8Array): Promise<Outcome<unknown, string>> {
     if (isLong) await pause(1)
     return ok(value)
   } catch (error) {
-    const why = error instanceof SyntaxError ? error.message : 'it is not UTF-8'
-    return fail(`the body is not JSON: ${why}`)
+    const reason = error instanceof SyntaxError ? error.message : 'it is not UTF-8'
+    return fail(`the body is not JSON: ${reason}`)
   }
 }

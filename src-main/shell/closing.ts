@@ -27,7 +27,7 @@ export function closingOf(standing: ClosingFacts): Closing | Question<Closing> {
   const away = hasTray ? 'hide' : 'minimise'
   if (keepsRunning === 'yes') return away
   if (!shouldAskToKeepRunning(standing)) return unsent === 0 ? 'quit' : quitQuestion(unsent)
-  const why =
+  const reason =
     others > 0
       ? t('Your devices sync only while Quire is running. You can change this in Settings.')
       : t(
@@ -35,7 +35,7 @@ export function closingOf(standing: ClosingFacts): Closing | Question<Closing> {
         )
   return {
     message: unsent === 0 ? t('Keep Quire running when its window is closed?') : unsentText(unsent),
-    detail: unsent === 0 ? why : `${unsentDetail()}\n\n${why}`,
+    detail: unsent === 0 ? reason : `${unsentDetail()}\n\n${reason}`,
     ways: [
       [t('Quit'), 'quit'],
       [t('Cancel'), 'stay'],

@@ -71,10 +71,10 @@ export async function writeWhole(
     return ok(basename(path))
   } catch (error) {
     await rm(part, { force: true }).catch(() => undefined)
-    const why = error instanceof Error ? error.message : String(error)
+    const reason = error instanceof Error ? error.message : String(error)
     return fail({
       kind: 'not-written',
-      message: t('Couldn’t save the file: {reason}', { reason: why }),
+      message: t('Couldn’t save the file: {reason}', { reason }),
     })
   }
 }

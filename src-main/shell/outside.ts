@@ -14,10 +14,10 @@ export async function openOutside(text: unknown): Promise<void> {
 
 /** Opens one of the app's files or folders in the system's default program. */
 export async function openPath(path: string): Promise<void> {
-  const why = await shell.openPath(path)
-  if (why !== '') await showQuestion(notOpened(path, why))
+  const reason = await shell.openPath(path)
+  if (reason !== '') await showQuestion(notOpened(path, reason))
 }
 
-function notOpened(what: string, why: string): Question<'ok'> {
-  return notice(t('Couldn’t find an app to open this'), `${what}\n\n${why}`)
+function notOpened(what: string, reason: string): Question<'ok'> {
+  return notice(t('Couldn’t find an app to open this'), `${what}\n\n${reason}`)
 }

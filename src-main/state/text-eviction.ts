@@ -208,8 +208,8 @@ export class RestingTexts implements TextLoader {
   }
 
   #lost({ id }: RestingNote): never {
-    const why = 'it cannot be read, and neither can the snapshot that has the same text'
-    const failure = new DiskFailed('broken', `notes/${id}.json`, why)
+    const reason = 'it cannot be read, and neither can the snapshot that has the same text'
+    const failure = new DiskFailed('broken', `notes/${id}.json`, reason)
     this.#ports.failed(failure)
     throw failure
   }

@@ -24,7 +24,7 @@ import { deferred } from '../ui/deferred.tsx'
 import { keepFocus } from '../ui/keep-focus.ts'
 import { NoticeBar } from '../ui/notice.tsx'
 import { createStore, useSelected, useStore } from '../ui/store.ts'
-import { createActs, type Over, whyNot } from './command-acts.ts'
+import { createActs, disabledReason, type Over } from './command-acts.ts'
 import { ContextMenu } from './context-menu.tsx'
 import { FirstRun } from './first-run.tsx'
 import { keysIn, listenForBackAndForward, listenForKeys } from './keys.ts'
@@ -75,7 +75,7 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
   const run = useMemo(() => {
     const acts = createActs(parts)
     return (command: CommandId): void => {
-      const reason = whyNot(command, parts)
+      const reason = disabledReason(command, parts)
       if (reason === null) acts[command]()
       else notes.notices.notify(reason)
     }
@@ -83,11 +83,12 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
   const changes = useStore(changedShortcuts)
   const keysOf = useMemo(() => keysIn(bridge.shell, changes), [bridge, changes])
   useEffect(
-    () => listenForKeys(bridge.shell, run, (command) => whyNot(command, parts) === null),
+    () => listenForKeys(bridge.shell, run, (command) => disabledReason(command, parts) === null),
     [bridge, run, parts],
   )
   useEffect(
-    () => listenForBackAndForward((command) => whyNot(command, parts) === null && run(command)),
+    () =>
+      listenForBackAndForward((command) => disabledReason(command, parts) === null && run(command)),
     [run, parts],
   )
   useEffect(() => bridge.hearCommand(run), [bridge, run])
@@ -138,7 +139,7 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
           <ContextMenu
             notes={notes}
             keysOf={keysOf}
-            blockedOf={(id) => whyNot(id, parts)}
+            blockedOf={(id) => disabledReason(id, parts)}
             run={run}
           />
         </Panes>
@@ -149,7 +150,7 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
       {what === 'palette' ? (
         <Palette
           keysOf={keysOf}
-          blockedOf={(command) => whyNot(command, parts)}
+          blockedOf={(command) => disabledReason(command, parts)}
           run={run}
           onClose={close}
           onNote={showNote}

@@ -20,7 +20,7 @@ import type { Store } from '../ui/store.ts'
 import { exportNotes } from './export-notes.ts'
 import type { Layout, Pane } from './layout-store.ts'
 import { panesShown } from './layout-store.ts'
-import { navigationActs, whyNoNavigation } from './navigation-acts.ts'
+import { navigationActs, navigationDisabledReason } from './navigation-acts.ts'
 import { writingActs } from './writing-acts.ts'
 
 /** The overlay that is open above the panes. */
@@ -168,7 +168,7 @@ export function createActs(parts: WindowParts): Acts {
 }
 
 /** Why the command cannot run now; null if it can. */
-export function whyNot(command: CommandId, { notes, layout }: WindowParts): string | null {
+export function disabledReason(command: CommandId, { notes, layout }: WindowParts): string | null {
   // On macOS a text field gets these keys only through the menu, also where no note is open.
   if ((command === 'edit.undo' || command === 'edit.redo') && isInField()) return null
   const { byId, phase } = notes.store.get()
@@ -196,7 +196,7 @@ export function whyNot(command: CommandId, { notes, layout }: WindowParts): stri
   const needsTrashed = command === 'note.restore' || command === 'note.purge'
   if (needsTrashed && note?.trashed === false) return t('This note isn’t in Trash.')
   if (command === 'note.trash' && note?.trashed === true) return t('This note is already in Trash.')
-  return whyNoNavigation(command, notes, layout)
+  return navigationDisabledReason(command, notes, layout)
 }
 
 /** Picked notes are among the hits that are loaded. */

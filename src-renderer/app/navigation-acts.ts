@@ -83,7 +83,11 @@ export function navigationActs(
 }
 
 /** Why a navigation command cannot run now; null if it can, and for all other commands. */
-export function whyNoNavigation(command: CommandId, notes: Notes, layout: Layout): string | null {
+export function navigationDisabledReason(
+  command: CommandId,
+  notes: Notes,
+  layout: Layout,
+): string | null {
   const { workspace } = notes
   const tab = activeTab(activePane(workspace.get()))
   switch (command) {

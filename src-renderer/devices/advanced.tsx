@@ -40,7 +40,7 @@ export function Advanced() {
       >
         {t('Recover with this copy…')}
       </Button>
-      {isStranded ? <OwnCode why="stranded" /> : null}
+      {isStranded ? <OwnCode reason="stranded" /> : null}
       {isOpen ? <RecoverDialog onClose={() => setOpen(false)} /> : null}
     </details>
   )

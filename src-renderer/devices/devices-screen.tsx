@@ -6,7 +6,7 @@ import { useStore } from '../ui/store.ts'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
 import { Checkup } from './checkup.tsx'
-import { useDevices, whyNotNow } from './devices-store.ts'
+import { changesDisabledReason, useDevices } from './devices-store.ts'
 import { MemberCard } from './member-card.tsx'
 import { OwnCode } from './own-code.tsx'
 import { RemovedPart } from './removed-part.tsx'
@@ -25,7 +25,7 @@ export function DevicesScreen({ before }: DevicesScreenProps) {
   const { status } = useStore(devices)
   useEffect(() => devices.lookAround(), [devices])
   const members = status?.members.filter((member) => !member.removed) ?? []
-  const blocked = whyNotNow(status)
+  const blocked = changesDisabledReason(status)
   const isRemoved = status?.device.role === 'removed'
   // A stranded device offers its code under Advanced, because joining takes it out of its group.
   const isStranded = members.length > 1 && status?.cluster.leaderId === null
@@ -65,7 +65,7 @@ export function DevicesScreen({ before }: DevicesScreenProps) {
                 />
               ) : null}
               <AddDevice blocked={blocked} />
-              {isStranded ? null : <OwnCode why={members.length <= 1 ? 'alone' : null} />}
+              {isStranded ? null : <OwnCode reason={members.length <= 1 ? 'alone' : null} />}
               <Gone status={status} />
               <Checkup />
               <Advanced />

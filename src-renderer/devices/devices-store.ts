@@ -15,10 +15,10 @@ import type {
 } from '../../src-shared/ipc/contract.ts'
 import type { VotersMost } from '../../src-shared/members/member.ts'
 import {
+  type ErrorMessage,
   errorMessage,
   errorMessageOf,
   LostConnection,
-  type WhyNot,
   type WindowBridge,
 } from '../bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
@@ -40,14 +40,14 @@ export interface Devices extends Readable<DevicesState> {
   add(address: string, code: string, bring: boolean): Promise<Added>
   /** Tries to reach a member at this address. */
   reach(id: DeviceId, address: string): Promise<Done>
-  rename(id: DeviceId, name: string): Promise<WhyNot>
+  rename(id: DeviceId, name: string): Promise<ErrorMessage>
   consequences(id: DeviceId): Promise<Consequences>
   /** `successor`: the learner that replaces the removed voter; null: chosen automatically. */
-  remove(id: DeviceId, successor: DeviceId | null): Promise<WhyNot>
-  lead(id: DeviceId): Promise<WhyNot>
+  remove(id: DeviceId, successor: DeviceId | null): Promise<ErrorMessage>
+  lead(id: DeviceId): Promise<ErrorMessage>
   /** Promotes a learner to voter. At the voter limit, it replaces another voter. */
-  letVote(id: DeviceId): Promise<WhyNot>
-  wishVoters(most: VotersMost): Promise<WhyNot>
+  letVote(id: DeviceId): Promise<ErrorMessage>
+  wishVoters(most: VotersMost): Promise<ErrorMessage>
   recovering(): Promise<Drastic>
   recover(confirm: string): Promise<Done>
   erasing(): Promise<Drastic>
@@ -55,10 +55,10 @@ export interface Devices extends Readable<DevicesState> {
   unsent(): Promise<readonly Unsent[]>
   /** A string is an error message. */
   doctor(): Promise<DoctorReport | string>
-  openPairing(): Promise<WhyNot>
+  openPairing(): Promise<ErrorMessage>
   closePairing(): Promise<void>
   /** Shows a code here, for a new device that cannot be reached. */
-  hostPairing(): Promise<WhyNot>
+  hostPairing(): Promise<ErrorMessage>
   respondToPairing(welcome: boolean): Promise<void>
   /** Polls for nearby devices. Returns a function that stops polling. */
   lookAround(): () => void
@@ -82,7 +82,9 @@ export function createDevices(bridge: WindowBridge): Devices {
     if (bridge.connection.get().kind !== 'open') return
     quietly(bridge.call('devices/nearby', null).then((nearby) => store.merge({ nearby })))
   }
-  const opened = async (opening: Promise<Outcome<PairingState, CallError>>): Promise<WhyNot> => {
+  const opened = async (
+    opening: Promise<Outcome<PairingState, CallError>>,
+  ): Promise<ErrorMessage> => {
     try {
       const response = await opening
       if (response.ok) store.merge({ pairing: response.value })
@@ -184,7 +186,7 @@ export function createDevices(bridge: WindowBridge): Devices {
 }
 
 /** Why the group cannot be changed now, shown on disabled actions; null if it can. */
-export function whyNotNow(status: Status | null): string | null {
+export function changesDisabledReason(status: Status | null): string | null {
   if (status === null) return t('Checking your devices…')
   if (status.device.role === 'removed') return t('This device was removed from its group.')
   if (status.cluster.leaderId === null) {

@@ -47,7 +47,7 @@ export function DrasticDialog({
   }, [])
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault()
-    if (whyNot(would, typed, isBusy) !== null) return
+    if (disabledReason(would, typed, isBusy) !== null) return
     setBusy(true)
     setDone(await run(typed))
     setBusy(false)
@@ -77,7 +77,7 @@ export function DrasticDialog({
             {isOver ? t('Done') : t('Cancel')}
           </Button>
           {isOver ? null : (
-            <Button type="submit" look="danger" blocked={whyNot(would, typed, isBusy)}>
+            <Button type="submit" look="danger" blocked={disabledReason(would, typed, isBusy)}>
               {isBusy ? busy : act}
             </Button>
           )}
@@ -114,7 +114,7 @@ function ConfirmField({ name, value, onChange }: ConfirmFieldProps) {
   )
 }
 
-function whyNot(would: Drastic | null, typed: string, isBusy: boolean): string | null {
+function disabledReason(would: Drastic | null, typed: string, isBusy: boolean): string | null {
   if (isBusy || would === null) return t('Please wait.')
   if (!would.allowed) return would.lines.at(-1) ?? t('This isn’t possible right now.')
   const isSame = typed.normalize().trim() === would.confirm.normalize().trim()

@@ -8,7 +8,7 @@ import { Dot } from '../ui/dot.tsx'
 import { memberState } from '../ui/member-state.ts'
 import { useStore } from '../ui/store.ts'
 import { useNow } from '../ui/time.ts'
-import { useDevices, whyNotNow } from './devices-store.ts'
+import { changesDisabledReason, useDevices } from './devices-store.ts'
 import { MemberAddress } from './member-address.tsx'
 import { RemoveDialog } from './remove-dialog.tsx'
 
@@ -24,7 +24,7 @@ export function MemberCard({ member, notes }: MemberCardProps) {
   const now = useNow()
   const [state, setState] = useState<'calm' | 'renaming' | 'removing'>('calm')
   const [problem, setProblem] = useState<string | null>(null)
-  const blocked = whyNotNow(status)
+  const blocked = changesDisabledReason(status)
   const isLate = isCatchingUp(member, notes)
   const lead = async (): Promise<void> => setProblem(await devices.lead(member.id))
   const letVote = async (): Promise<void> => setProblem(await devices.letVote(member.id))
@@ -72,7 +72,7 @@ export function MemberCard({ member, notes }: MemberCardProps) {
         {member.isLeader ? null : (
           <IconButton
             label={t('Make {name} the leader', { name: member.name })}
-            blocked={blocked ?? whyNotLead(member, isLate)}
+            blocked={blocked ?? leadDisabledReason(member, isLate)}
             onClick={() => void lead()}
           >
             <Crown size={16} aria-hidden />
@@ -117,7 +117,7 @@ function isOffline({ online, isSelf }: MemberStatus): boolean {
   return online !== true && !isSelf
 }
 
-function whyNotLead(member: MemberStatus, isLate: boolean): string | null {
+function leadDisabledReason(member: MemberStatus, isLate: boolean): string | null {
   if (isLate) return t('This device is still catching up.')
   if (member.role === 'learner') return learnerExplanation
   return isOffline(member) ? t('This device is offline.') : null

@@ -11,9 +11,11 @@ import { useDevices } from './devices-store.ts'
 import { ShownCode } from './shown-code.tsx'
 
 /** Why this device may join another group. In all other cases it must leave its group first. */
-export type WhyJoin = 'alone' | 'removed' | 'stranded'
+export type JoinReason = 'alone' | 'removed' | 'stranded'
 
-const invitations: Readonly<Record<WhyJoin, { readonly title: string; readonly label: string }>> = {
+const invitations: Readonly<
+  Record<JoinReason, { readonly title: string; readonly label: string }>
+> = {
   alone: {
     title: t('Join your other devices'),
     label: t(
@@ -35,7 +37,7 @@ const invitations: Readonly<Record<WhyJoin, { readonly title: string; readonly l
 }
 
 /** Pairing as the new device: shows the code that the user types on a member of the group. */
-export function OwnCode({ why }: { readonly why: WhyJoin | null }) {
+export function OwnCode({ reason }: { readonly reason: JoinReason | null }) {
   const devices = useDevices()
   const { pairing: current } = useStore(devices)
   // `HostCode` shows the pairings that this device hosts.
@@ -43,13 +45,13 @@ export function OwnCode({ why }: { readonly why: WhyJoin | null }) {
   const [problem, setProblem] = useState<string | null>(null)
   const open = async (): Promise<void> => setProblem(await devices.openPairing())
   // An earlier success is not shown if the device has since been removed or left alone.
-  if (pairing?.state === 'joined' && why === null) {
+  if (pairing?.state === 'joined' && reason === null) {
     return <Joined pairing={pairing} onClose={() => void devices.closePairing()} />
   }
   const isOpen = pairing?.state === 'waiting' || pairing?.state === 'joining'
   // A member must leave its group before it can join another.
-  if (why === null && !isOpen) return null
-  const { title, label } = invitations[why ?? 'alone']
+  if (reason === null && !isOpen) return null
+  const { title, label } = invitations[reason ?? 'alone']
   return (
     <section className="devices-part">
       <h3>{title}</h3>
@@ -60,7 +62,7 @@ export function OwnCode({ why }: { readonly why: WhyJoin | null }) {
           <p>{label}</p>
           <Last pairing={pairing} />
           <Button onClick={() => void open()}>{t('Show a code')}</Button>
-          {why === 'alone' ? null : <JoinByCode />}
+          {reason === 'alone' ? null : <JoinByCode />}
         </>
       )}
       {problem === null ? null : (

@@ -85,7 +85,7 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
         ) : null}
         <Button
           look="danger"
-          blocked={blocked ?? whyNot(consequences, isBusy)}
+          blocked={blocked ?? disabledReason(consequences, isBusy)}
           onClick={() => void remove()}
         >
           {isBusy ? busy : act}
@@ -95,7 +95,7 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
   )
 }
 
-function whyNot(consequences: Consequences | null, isBusy: boolean): string | null {
+function disabledReason(consequences: Consequences | null, isBusy: boolean): string | null {
   if (isBusy) return t('Waiting for your other devices.')
   if (consequences === null) return t('Please wait.')
   return consequences.allowed

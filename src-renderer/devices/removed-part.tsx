@@ -44,7 +44,7 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
           </ul>
         </section>
       )}
-      <OwnCode why="removed" />
+      <OwnCode reason="removed" />
       <section className="devices-part">
         <h3>{t('Erase this device')}</h3>
         <p>{t('Delete all notes from this device, for example before you give it away.')}</p>

@@ -118,7 +118,7 @@ export function useNotSaved(id: string | null): NotSaved | null {
 
 export function NotSavedBadge({ notSaved, full }: { notSaved: NotSaved; full: boolean }) {
   return (
-    <span className="badge unsaved" title={notSaved.why}>
+    <span className="badge unsaved" title={notSaved.reason}>
       <BadgeIcon durability={{ state: 'unsaved', holders: 0, members: 1 }} waits={false} />
       <span>{full ? notSaved.label : t('Not saved yet')}</span>
     </span>

@@ -5,10 +5,10 @@ import type { Events, FirstRow, NoteEdit, NoteSummary } from '../../src-shared/i
 import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'
 import {
+  type ErrorMessage,
   errorMessage,
   errorMessageOf,
   LostConnection,
-  type WhyNot,
   type WindowBridge,
 } from '../bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
@@ -24,15 +24,15 @@ export interface NotesShown {
 export interface NotesStore extends Readable<NotesShown> {
   /** Returns the new note's id, or an error message. */
   create(body: string): Promise<{ readonly id: NoteId } | string>
-  edit(edit: NoteEdit): Promise<WhyNot>
-  editAll(edits: readonly NoteEdit[]): Promise<WhyNot>
+  edit(edit: NoteEdit): Promise<ErrorMessage>
+  editAll(edits: readonly NoteEdit[]): Promise<ErrorMessage>
   /** Renames a notebook or a tag, and those nested in it. */
-  renameAll(change: NameChange): Promise<WhyNot>
+  renameAll(change: NameChange): Promise<ErrorMessage>
   /** Takes back what the latest rename of a tag changed in texts. */
-  restoreInlineTags(): Promise<WhyNot>
-  trash(ids: readonly NoteId[]): Promise<WhyNot>
-  restore(ids: readonly NoteId[]): Promise<WhyNot>
-  purge(ids: readonly NoteId[]): Promise<WhyNot>
+  restoreInlineTags(): Promise<ErrorMessage>
+  trash(ids: readonly NoteId[]): Promise<ErrorMessage>
+  restore(ids: readonly NoteId[]): Promise<ErrorMessage>
+  purge(ids: readonly NoteId[]): Promise<ErrorMessage>
 }
 
 export function createNotesStore(

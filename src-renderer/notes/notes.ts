@@ -3,7 +3,7 @@ import { createContext, useContext } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary, Status } from '../../src-shared/ipc/contract.ts'
-import type { WhyNot, WindowBridge } from '../bridge.ts'
+import type { ErrorMessage, WindowBridge } from '../bridge.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
 import { createStore, type Readable, type Store } from '../ui/store.ts'
 import { createStoredChoice, type StoredChoice } from '../ui/stored-choice.ts'
@@ -138,7 +138,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
   const sessions = createSessions(bridge, [extensions, tools, links.inText])
   const store = createNotesStore(bridge, (ids) => sessions.gone(ids))
   const browse = createBrowseStore(bridge)
-  const notifyError = (error: WhyNot): boolean => {
+  const notifyError = (error: ErrorMessage): boolean => {
     if (error !== null) notices.notify(error)
     return error === null
   }
@@ -164,7 +164,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
   /** Opens a neighbouring note before removing these, so that the keyboard focus is kept. */
   const takeAway = async (
     ids: readonly NoteId[],
-    act: (ids: readonly NoteId[]) => Promise<WhyNot>,
+    act: (ids: readonly NoteId[]) => Promise<ErrorMessage>,
   ): Promise<boolean> => {
     const { current } = browse.get()
     const isOpen = current !== null && ids.includes(current)

@@ -50,7 +50,7 @@ export function SavedButton({
         }}
       >
         <Badge note={note} now={now} />
-        <p>{notSaved?.why ?? durabilitySentence(note.durability)}</p>
+        <p>{notSaved?.reason ?? durabilitySentence(note.durability)}</p>
         <Waiting note={note} now={now} />
         <p className="saved-when">
           {richText('Last edited: {time}', {

@@ -17,7 +17,7 @@ interface GroupPanelProps {
   readonly onDevices: () => void
   readonly onDetails: () => void
   /** This window's unsaved edits; null if there are none. */
-  readonly notSaved: Readable<{ readonly why: string } | null>
+  readonly notSaved: Readable<{ readonly reason: string } | null>
 }
 
 /** The upper part of the sidebar: the status sentence, and one line per device. */
@@ -31,7 +31,8 @@ export function GroupPanel(props: GroupPanelProps) {
   const unsaved = useStore(notSaved)
   const saved = useSentence(status, isLost)
   // Never delayed, in either direction: the badges show the same store at once.
-  const settled = unsaved === null ? saved : t('Not saved yet. {reason}', { reason: unsaved.why })
+  const settled =
+    unsaved === null ? saved : t('Not saved yet. {reason}', { reason: unsaved.reason })
   // At medium widths the device list is collapsed until the user expands it.
   const [isOpen, setOpen] = useState(false)
   const devices = status?.members.filter((member) => !member.removed).length ?? 0

@@ -58,13 +58,13 @@ test('a device that fell asleep before it reported on a file may be its only hol
 
 test.each(['tells of a loss', 'comes back'])(
   'a device that %s is queried for its files again',
-  async (why) => {
+  async (reason) => {
     const lacks: string[] = []
     const { holders, peers, poll } = await told(lacks)
     lacks.push(hash)
     await poll()
     expect(holders.has('2', picture)).toBe(true)
-    if (why === 'comes back') holders.doubt()
+    if (reason === 'comes back') holders.doubt()
     else await peers.handle('2', 'files/lost', null)
     await poll()
     expect(holders.has('2', picture)).toBe(false)

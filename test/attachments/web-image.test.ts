@@ -44,13 +44,13 @@ test('a non-image, a missing image and a redirect loop fail with an error messag
     else if (url === '/round') response.writeHead(302, { location: '/round' }).end()
     else response.writeHead(404).end()
   })
-  const why = async (path: string) => {
+  const reason = async (path: string) => {
     const response = await webPicture(at + path, anywhere)
     return response.ok ? null : response.error.message
   }
-  expect(await why('/page')).toContain('isn’t an image')
-  expect(await why('/gone')).toContain('status 404')
-  expect(await why('/round')).toContain('status 302')
+  expect(await reason('/page')).toContain('isn’t an image')
+  expect(await reason('/gone')).toContain('status 404')
+  expect(await reason('/round')).toContain('status 302')
   expect(asked.filter((path) => path === '/round')).toHaveLength(6)
 })
 

@@ -51,7 +51,7 @@ function scene(seed = 1, isLong = false) {
   const clock = new HandClock()
   const states: PairingWindowState[] = []
   const joins: Invitation[] = []
-  let why: string | null = null
+  let reason: string | null = null
   let joining: (invitation: Invitation) => Promise<Outcome<null, string>> = async () => ok(null)
   const window = openPairing({
     random: seededRandom(seed),
@@ -59,7 +59,7 @@ function scene(seed = 1, isLong = false) {
     check: codeCheck(seededRandom(seed + 1)),
     pin: shownPin,
     isLong,
-    whyNot: () => why,
+    pairingBlocker: () => reason,
     describe: () => newcomer,
     join: (given) => {
       joins.push(given)
@@ -85,7 +85,7 @@ function scene(seed = 1, isLong = false) {
     code,
     pair,
     refuse: (now: string | null) => {
-      why = now
+      reason = now
     },
     joinsBy: (how: typeof joining) => {
       joining = how

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { skipped } from '../support/skipping.ts'
-import { type Lan, makeLan, whyNoNamespaces } from './namespaces.ts'
+import { type Lan, makeLan, namespacesSkipReason } from './namespaces.ts'
 
 /** Real processes with real multicast, each on a machine of its own: three of them, and a second device on the first. */
 interface Node {
@@ -10,8 +10,8 @@ interface Node {
   seen: Readonly<Record<string, string>>
 }
 
-const why = whyNoNamespaces()
-if (why !== null) skipped('discovery between machines', why)
+const reason = namespacesSkipReason()
+if (reason !== null) skipped('discovery between machines', reason)
 else discoveryTests()
 
 function discoveryTests(): void {

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { until } from '../support/headless-device.ts'
 import { skipped } from '../support/skipping.ts'
 import { faults } from './faults.ts'
-import { whyNoFilters } from './namespaces.ts'
+import { filtersSkipReason } from './namespaces.ts'
 import { round } from './round.ts'
 import { areLinked, makeScene, pairByRef, type Scene } from './scene.ts'
 
@@ -16,8 +16,8 @@ const chosen = [
   'the leader killed',
 ]
 
-const why = whyNoFilters()
-if (why !== null) skipped('a group on a network of its own', why)
+const reason = filtersSkipReason()
+if (reason !== null) skipped('a group on a network of its own', reason)
 else lanTests()
 
 function lanTests(): void {

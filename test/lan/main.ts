@@ -7,7 +7,7 @@ import { parseArgs } from 'node:util'
 import { attacks } from './attacks.ts'
 import { beginning } from './beginning.ts'
 import { faults } from './faults.ts'
-import { whyNoFilters } from './namespaces.ts'
+import { filtersSkipReason } from './namespaces.ts'
 import { real } from './real/main.ts'
 import { round } from './round.ts'
 import { makeScene, type Scene } from './scene.ts'
@@ -44,8 +44,8 @@ async function main(): Promise<void> {
     return
   }
   const count = Number(values.rounds ?? roundsUsual)
-  const why = whyNoFilters()
-  if (why !== null) return void process.stdout.write(`nothing was tried: ${why}\n`)
+  const reason = filtersSkipReason()
+  if (reason !== null) return void process.stdout.write(`nothing was tried: ${reason}\n`)
   const table = new Table()
   const scene = await makeScene(names)
   const lost = new Set<string>()

@@ -39,7 +39,7 @@ const prefix = 'quire-lan-'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /** Null: this process may make namespaces. Else why not, in one line. */
-export function whyNoNamespaces(): string | null {
+export function namespacesSkipReason(): string | null {
   const probe = `${prefix}${process.pid}-probe`
   try {
     ip('netns', 'add', probe)
@@ -52,9 +52,9 @@ export function whyNoNamespaces(): string | null {
 }
 
 /** As above, for what takes filters too. */
-export function whyNoFilters(): string | null {
-  const why = whyNoNamespaces()
-  if (why !== null) return why
+export function filtersSkipReason(): string | null {
+  const reason = namespacesSkipReason()
+  if (reason !== null) return reason
   try {
     execFileSync('nft', ['--version'], { stdio: 'ignore' })
     return null

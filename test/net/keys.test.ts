@@ -175,7 +175,7 @@ test('a man in the middle pairs with neither side, even with the right code', as
     check: codeCheck(seededRandom(42)),
     pin: credentialFor('7').pin,
     isLong: false,
-    whyNot: () => null,
+    pairingBlocker: () => null,
     describe: () => ({
       id: '7',
       name: 'ThinkPad',

@@ -40,7 +40,7 @@ async function newcomer() {
     check: codeCheck(seededRandom(7)),
     pin,
     isLong: false,
-    whyNot: () => null,
+    pairingBlocker: () => null,
     describe: () => ({
       id: '7',
       name: 'ThinkPad',

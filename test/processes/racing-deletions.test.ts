@@ -12,7 +12,7 @@ import {
   startGroup,
   until,
 } from '../support/headless-device.ts'
-import { releaseOrSkip, releaseProgram, whyUnavailable } from '../support/releases.ts'
+import { releaseOrSkip, releaseProgram, unavailableReason } from '../support/releases.ts'
 
 const release = '64d3656'
 const picture = Buffer.from('the bytes of a picture')
@@ -134,9 +134,9 @@ async function meetAgain([a, b, c], isRenamerAway) {
 }
 
 for (const isMixed of [false, true]) {
-  const why = isMixed ? whyUnavailable(release) : null
+  const reason = isMixed ? unavailableReason(release) : null
   const title = isMixed ? `a group with a member of ${release}` : 'a group of current devices'
-  describe.skipIf(why !== null)(why === null ? title : `${title} (${why})`, () => {
+  describe.skipIf(reason !== null)(reason === null ? title : `${title} (${reason})`, () => {
     let group: Group
     let notes: Awaited<ReturnType<typeof notesOf>>
     beforeAll(async () => {

@@ -170,13 +170,13 @@ test.each([
   ['read-only', diskReadOnly],
 ] as const)(
   'nothing is acknowledged while the disk is %s; it goes on by itself when that is over',
-  async (why, failure) => {
+  async (reason, failure) => {
     const world = new ReplicaWorld(1)
     const leader = await world.elect(1)
     leader.journal.failWith = failure
     world.propose(leader, 'waits')
     await world.run(1)
-    expect(leader.blocked).toBe(why)
+    expect(leader.blocked).toBe(reason)
     expect(leader.machine.applied).toEqual([])
     leader.journal.failWith = null
     await world.run(fullDiskRetryTicks + 1)

@@ -96,7 +96,7 @@ export class Search {
   #done = 0n
   #count = 0
   #deepest = -1
-  #why = ''
+  #reason = ''
   #missed: Step | undefined
 
   constructor({ steps, initial, unique }: Prepared) {
@@ -117,7 +117,7 @@ export class Search {
       if (step === null) return { kind: 'linearizable', steps: this.#count }
       if (this.#timeline.isAnswer[at] === 1) {
         const call = this.#takeBack(step)
-        if (call === null) return { kind: 'violated', steps: this.#count, why: this.#why }
+        if (call === null) return { kind: 'violated', steps: this.#count, why: this.#reason }
         at = next[call] as number
       } else if (this.#choose(at, step)) {
         this.#placeReads()
@@ -185,7 +185,7 @@ export class Search {
     if (this.#placed.length > this.#deepest) {
       this.#deepest = this.#placed.length
       const missed = this.#missed === undefined ? '' : `, nor ${this.#missed.name}`
-      this.#why = `${stuck.name} has no place after ${this.#deepest} others${missed}`
+      this.#reason = `${stuck.name} has no place after ${this.#deepest} others${missed}`
     }
     for (;;) {
       const last = this.#placed.pop()

@@ -66,8 +66,8 @@ function prepare(operations: readonly Operation[], initial: readonly string[]): 
     steps.push({ name: nameOf(operation), kind, tokens, called, answered, lastReader: null })
   }
   narrow(steps, unique)
-  const why = plainly(steps, unique)
-  if (why !== null) return why
+  const reason = plainly(steps, unique)
+  if (reason !== null) return reason
   const traced = steps.filter((step) => !isWithoutTrace(step, unique))
   return { steps: traced, initial: bitsOf(initial), unique }
 }

@@ -15,7 +15,7 @@ const cache = join(tmpdir(), `quire-releases-${process.getuid?.() ?? 'user'}`)
 export const releases = ['7101224', '64d3656'] as const
 
 /** Why a release cannot be built here (a shallow clone, a source archive), or null if it can. */
-export function whyUnavailable(commit: string): string | null {
+export function unavailableReason(commit: string): string | null {
   const { status } = spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: root })
   return status === 0 ? null : `release ${commit} is not in this clone's git history`
 }
@@ -25,14 +25,14 @@ export async function releaseOrSkip(
   context: { skip(reason: string): void },
   commit: string,
 ): Promise<string> {
-  const reason = whyUnavailable(commit)
+  const reason = unavailableReason(commit)
   if (reason !== null) context.skip(reason)
   return releaseProgram(commit)
 }
 
 /** The release's `serve.js`, built on first use. Of several processes one builds and the others wait. */
 export async function releaseProgram(commit: string): Promise<string> {
-  const reason = whyUnavailable(commit)
+  const reason = unavailableReason(commit)
   if (reason !== null) throw new Error(reason)
   const folder = join(cache, `${commit}-${process.version}`)
   const program = join(folder, 'dist/serve.js')

@@ -320,8 +320,8 @@ export class ReplicaWorld {
         changed: () => {
           member.changes++
         },
-        blocked: (why) => {
-          member.blocked = why
+        blocked: (reason) => {
+          member.blocked = reason
         },
         halted: (error) => {
           member.halted = error

@@ -128,8 +128,9 @@ export class Chronicle {
       for (const [field, entries] of Object.entries({ text, title })) {
         const verdict = judge(historyOf(entries))
         if (verdict.kind === 'linearizable') continue
-        const why = verdict.kind === 'violated' ? verdict.why : `undecided after ${verdict.steps}`
-        violations.push(`${field} of ${id}: ${why}`)
+        const reason =
+          verdict.kind === 'violated' ? verdict.why : `undecided after ${verdict.steps}`
+        violations.push(`${field} of ${id}: ${reason}`)
       }
     }
     return violations

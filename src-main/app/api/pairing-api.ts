@@ -246,7 +246,7 @@ export class PairingApi {
   async #asAdding<T>(work: () => Promise<Outcome<T, ApiError>>): Promise<Outcome<T, ApiError>> {
     this.#adding += 1
     try {
-      const busy = await this.#whyNotAdd()
+      const busy = await this.#addBlocker()
       return busy === null ? await work() : fail(busy)
     } finally {
       this.#adding -= 1
@@ -254,7 +254,7 @@ export class PairingApi {
   }
 
   /** A device that is joining another group would leave the new member behind. An unanswered join is abandoned instead. */
-  async #whyNotAdd(): Promise<ApiError | null> {
+  async #addBlocker(): Promise<ApiError | null> {
     const { memberships } = this.#ports
     const { entering } = memberships
     const hasResponded = entering !== null && entering.member.self.leaderId !== null

@@ -29,20 +29,20 @@ export async function withPort(
   { create, channel }: ListenerFactory,
 ): Promise<Outcome<PeerListener, DeviceOpenError>> {
   const ports = port === 0 && settings.peerPort !== 0 ? [settings.peerPort, 0] : [port]
-  let why = ''
+  let reason = ''
   for (const each of ports) {
     const probe = create({ host: probeHost(host), port: each })
     const started = await probe.start(channel)
     await probe.close()
     if (started.ok) return ok(create({ host, port: probe.port }))
-    why = started.error.message
+    reason = started.error.message
   }
   return fail(
     userError(
       'listen',
       message('start.listen', 'This device can’t listen on {host}: {cause}.', {
         host: host ?? message('start.any-address', 'any address'),
-        cause: why,
+        cause: reason,
       }),
     ),
   )

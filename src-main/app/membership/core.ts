@@ -33,7 +33,7 @@ export interface Core {
   /** The shell's warnings, and what was repaired at this start. */
   notices(): readonly string[]
   /** Reports why the disk refuses writes to the log or the outbox; null: writes work again. */
-  blocked(writer: 'log' | 'outbox', why: TransientFailure | null): void
+  blocked(writer: 'log' | 'outbox', failure: TransientFailure | null): void
 }
 
 export function createCore(options: MemberOptions, machine: StateMachine, files: Recovery): Core {
@@ -54,8 +54,8 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
     }),
     contact: new GroupContact(clock),
     notices: () => [...options.notices, ...files.notices],
-    blocked: (writer, why) => {
-      self.health.blocked(writer, why)
+    blocked: (writer, reason) => {
+      self.health.blocked(writer, reason)
       events.status()
     },
   }

@@ -52,8 +52,8 @@ export function createEditingParts(
     ...{ outbox: files.outbox, clock, offload, failed: halt },
     propose: (entry) => replica.propose(entry),
     gate: new ProposalGate({ state, catchUp, isRenaming: () => renames.isRenaming }),
-    blocked: (why) => {
-      parts.blocked('outbox', why)
+    blocked: (reason) => {
+      parts.blocked('outbox', reason)
       events.notes(proposer.noteIds)
     },
     idle: (open) => documents.letGo(open),

@@ -103,13 +103,13 @@ function enter(
   kept: KeptInvitation,
 ): EnteringMembership {
   const ended = awaitEntry(memberships, joining, kept).catch((error: unknown) => {
-    const why = error instanceof Error ? error.message : String(error)
-    memberships.ports.log.error(`app: joining: ${why}`)
+    const reason = error instanceof Error ? error.message : String(error)
+    memberships.ports.log.error(`app: joining: ${reason}`)
     return fail(
       message(
         'joining.interrupted',
         'Joining was interrupted ({cause}). Restart Quire to continue.',
-        { cause: why },
+        { cause: reason },
       ),
     )
   })

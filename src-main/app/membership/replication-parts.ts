@@ -104,7 +104,7 @@ export function createReplicationParts(
     events: {
       changed: listeners.changed,
       working: () => ticker.wake(),
-      blocked: (why) => core.blocked('log', why),
+      blocked: (reason) => core.blocked('log', reason),
       halted: listeners.halt,
     },
     nonce: random.bytes(8),

@@ -102,13 +102,13 @@ async function goOnWith(
   before: Membership,
   error: unknown,
 ): Promise<Message> {
-  const why = error instanceof Error ? error.message : String(error)
-  memberships.ports.log.error(`app: ${why}`)
+  const reason = error instanceof Error ? error.message : String(error)
+  memberships.ports.log.error(`app: ${reason}`)
   if (before.self.isClosed) {
     return message(
       'recover.interrupted',
       'This was interrupted ({cause}). Restart Quire to finish it.',
-      { cause: why },
+      { cause: reason },
     )
   }
   before.self.isLeaving = false

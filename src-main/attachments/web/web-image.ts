@@ -54,7 +54,7 @@ export async function webPicture(
   const deadline = AbortSignal.timeout(options.totalMsMax)
   const limits = { signal: deadline, timeout: options.silentMsMax }
   let wasPublic = false
-  const whyNot = (ip: string): Message | null => {
+  const checkAddress = (ip: string): Message | null => {
     const scope = options.scopeOf(ip)
     if (scope === 'own') return message('web-image.own-address', 'it points to this computer')
     return scope === 'private' && wasPublic
@@ -70,8 +70,8 @@ export async function webPicture(
     const proxied = await proxyRoute(url, options.proxyFor)
     const sending =
       proxied === null
-        ? sendDirectly(url, whyNot, limits)
-        : sendByProxy(url, proxied, whyNot, limits)
+        ? sendDirectly(url, checkAddress, limits)
+        : sendByProxy(url, proxied, checkAddress, limits)
     const response = await responseTo(sending, deadline).catch((error: Error) => error)
     if (response instanceof Error)
       return fetchFailure(
@@ -102,7 +102,7 @@ function parsed(address: string, base?: string): URL | null {
 }
 
 /** Gives the reason why an IP address must not be contacted. */
-type WhyNot = (ip: string) => Message | null
+type ErrorMessage = (ip: string) => Message | null
 
 const requestHeaders = { accept: 'image/*', 'user-agent': 'Mozilla/5.0 (compatible; Quire)' }
 
@@ -126,20 +126,20 @@ function hostOf(url: URL): string {
 async function sendByProxy(
   url: URL,
   { proxy, addresses }: ProxyRoute,
-  whyNot: WhyNot,
+  checkAddress: ErrorMessage,
   limits: RequestLimits,
 ): Promise<ClientRequest> {
-  const reason = addresses.map(whyNot).find((each) => each !== null)
+  const reason = addresses.map(checkAddress).find((each) => each !== null)
   if (reason !== undefined) throw new TextError(reason)
   return getThroughProxy(proxy, url, limits, requestHeaders)
 }
 
 async function sendDirectly(
   url: URL,
-  whyNot: WhyNot,
+  checkAddress: ErrorMessage,
   limits: RequestLimits,
 ): Promise<ClientRequest> {
-  const reason = isIP(hostOf(url)) === 0 ? null : whyNot(hostOf(url))
+  const reason = isIP(hostOf(url)) === 0 ? null : checkAddress(hostOf(url))
   if (reason !== null) throw new TextError(reason)
   const get = url.protocol === 'https:' ? getSecure : getPlain
   return get(url, {
@@ -150,10 +150,10 @@ async function sendDirectly(
     lookup: (name, options, done) =>
       lookup(name, { ...options, all: true }, (error, found) => {
         if (error !== null) return done(error, [])
-        const allowed = found.filter((each) => whyNot(each.address) === null)
+        const allowed = found.filter((each) => checkAddress(each.address) === null)
         const [first] = allowed
         if (first === undefined)
-          return done(new TextError(whyNot(found[0]?.address ?? '') ?? ''), [])
+          return done(new TextError(checkAddress(found[0]?.address ?? '') ?? ''), [])
         if (options.all === true) done(null, allowed)
         else done(null, first.address, first.family)
       }),

@@ -133,7 +133,7 @@ function multicast({ multicast, networks }: DoctorFacts): Finding {
       ),
     )
   }
-  const why = failures.map(({ on, code }) =>
+  const reason = failures.map(({ on, code }) =>
     message('doctor.discovery-send', 'Couldn’t send on {on} ({code}).', { on, code }),
   )
   if (others > 0) {
@@ -142,14 +142,14 @@ function multicast({ multicast, networks }: DoctorFacts): Finding {
       '{others, plural, one {# other device} other {# other devices}} found.',
       { others },
     )
-    return finding(what, why.length === 0 ? 'good' : 'warn', sentences(found, ...why))
+    return finding(what, reason.length === 0 ? 'good' : 'warn', sentences(found, ...reason))
   }
   if (receivesOwnPackets) {
     const isolated = message(
       'doctor.discovery-isolated',
       'No other devices found. Guest networks and some routers block discovery; enter the address instead.',
     )
-    return finding(what, 'warn', sentences(isolated, ...why))
+    return finding(what, 'warn', sentences(isolated, ...reason))
   }
   if (networks.length === 0) {
     return finding(
@@ -157,15 +157,15 @@ function multicast({ multicast, networks }: DoctorFacts): Finding {
       'bad',
       sentences(
         message('doctor.discovery-no-network', 'Connect to a network to find devices.'),
-        ...why,
+        ...reason,
       ),
     )
   }
-  if (why.length > 0)
+  if (reason.length > 0)
     return finding(
       what,
       'bad',
-      sentences(message('doctor.discovery-none', 'No devices found.'), ...why),
+      sentences(message('doctor.discovery-none', 'No devices found.'), ...reason),
     )
   return finding(
     what,

@@ -7,13 +7,13 @@ export const diskRetryMs = 1_000
 /** Tracks a period in which the disk refuses writes. */
 export class DiskRetry {
   readonly #clock: Clock
-  readonly #onFailure: (why: TransientFailure | null) => void
+  readonly #onFailure: (failure: TransientFailure | null) => void
   /** Time of the last attempt; null: the disk accepts writes. */
   #triedAt: number | null = null
   readonly #waiting = new Set<() => void>()
 
   /** `onFailure` is called when the blockage begins and ends. */
-  constructor(clock: Clock, onFailure: (why: TransientFailure | null) => void) {
+  constructor(clock: Clock, onFailure: (failure: TransientFailure | null) => void) {
     this.#clock = clock
     this.#onFailure = onFailure
   }
@@ -22,10 +22,10 @@ export class DiskRetry {
     return this.#triedAt !== null
   }
 
-  recordFailure(why: TransientFailure): void {
+  recordFailure(failure: TransientFailure): void {
     const isNew = !this.isOn
     this.#triedAt = this.#clock.now()
-    if (isNew) this.#onFailure(why)
+    if (isNew) this.#onFailure(failure)
   }
 
   /** True when it is time for the next attempt. */

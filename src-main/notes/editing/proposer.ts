@@ -21,7 +21,7 @@ export interface ProposerPorts {
   propose(entry: Uint8Array): Outcome<void, unknown>
   readonly gate: Pick<ProposalGate, 'admits' | 'seenOf'>
   /** Reports why the disk refuses edits; null: it accepts them again. */
-  blocked(why: TransientFailure | null): void
+  blocked(failure: TransientFailure | null): void
   /** The disk failed for good. */
   failed(error: unknown): void
   /** Nothing keeps the note open any more. */
@@ -68,7 +68,7 @@ export class Proposer {
   constructor(ports: ProposerPorts) {
     this.#ports = ports
     this.#encoder = new CommandEncoder(ports.offload, ports.failed)
-    this.#diskRetry = new DiskRetry(ports.clock, (why) => ports.blocked(why))
+    this.#diskRetry = new DiskRetry(ports.clock, (reason) => ports.blocked(reason))
   }
 
   /** The number of pending commands, and when the oldest was made. */

@@ -121,7 +121,7 @@ export class Renames {
     change: NameChange,
   ): Promise<Outcome<{ readonly id: string; readonly notes: readonly NoteId[] }, ApiError>> {
     const { writeBlocker, random, clock, state, applied } = this.#ports
-    const error = writeBlocker() ?? this.#whyNot(change)
+    const error = writeBlocker() ?? this.#renameBlocker(change)
     if (error !== null) return fail(error)
     const { what, from, to } = change
     const id = newEpoch(random)
@@ -142,7 +142,7 @@ export class Renames {
     return ok({ id, notes: await this.#move(job) })
   }
 
-  #whyNot(change: NameChange): ApiError | null {
+  #renameBlocker(change: NameChange): ApiError | null {
     const faultOf = change.what === 'tag' ? tagFault : notebookFault
     const names = [...this.#covered(change).values()].flat().map(({ to }) => to)
     for (const name of new Set([change.from, change.to, ...names])) {

@@ -134,8 +134,8 @@ export function pushed(document: Document, edit: Rebased, at: string): Edited {
   const after = push(document, document.version, [{ author: scriptAuthor, changes }], at, merged)
   if (after.ok) return after
   if (after.error.kind === 'too-large') return fail(tooLarge)
-  const why = after.error.kind === 'refused' ? after.error.reason : after.error.kind
-  return reject('does-not-fit', validationMessage(why))
+  const reason = after.error.kind === 'refused' ? after.error.reason : after.error.kind
+  return reject('does-not-fit', validationMessage(reason))
 }
 
 function baseUnknown(document: Document, baseRev: number): Outcome<never, ApiError> {

@@ -166,8 +166,8 @@ export async function addFiles(
     errors.set(errorText(error), [])
   }
   session.change((state) => state.update({ effects: end.of(id) }))
-  const messages = [...errors].map(([why, names]) =>
-    names.length === 0 ? why : `${names.join(', ')}: ${why}`,
+  const messages = [...errors].map(([reason, names]) =>
+    names.length === 0 ? reason : `${names.join(', ')}: ${reason}`,
   )
   return messages.join(' ') || null
 }

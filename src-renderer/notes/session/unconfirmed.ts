@@ -21,7 +21,7 @@ export interface NotSaved {
   /** In two or three words. */
   readonly label: string
   /** In a sentence. */
-  readonly why: string
+  readonly reason: string
 }
 
 export interface UnconfirmedEdits {
@@ -88,8 +88,8 @@ export function followUnconfirmed({
       ])
       const left = sessions.unconfirmed()
       const notes = new Set([...left, ...additions.values()]).size
-      const why = left.length === 0 ? t('A file is still being added.') : reason(left).why
-      return notes === 0 ? null : { notes, why }
+      const cause = left.length === 0 ? t('A file is still being added.') : reason(left).reason
+      return notes === 0 ? null : { notes, why: cause }
     },
   }
 }
@@ -112,7 +112,7 @@ export function ageOf({ status }: NoteSession): number {
   return since === null ? 0 : performance.now() - since
 }
 
-type Reason = Pick<NotSaved, 'label' | 'why'>
+type Reason = Pick<NotSaved, 'label' | 'reason'>
 
 const troubleLabels: Readonly<Record<Status['diagnostics']['disk'], string>> = {
   fine: t('Not saved yet: saving is paused'),
@@ -130,31 +130,34 @@ function reasonOf(
   if (connection === 'locked') {
     return {
       label: t('Not saved yet: not authorized'),
-      why: t('This page is no longer authorized. Open Quire’s link again.'),
+      reason: t('This page is no longer authorized. Open Quire’s link again.'),
     }
   }
   if (connection !== 'open') {
-    return { label: t('Not saved yet: no connection'), why: t('Quire isn’t responding.') }
+    return { label: t('Not saved yet: no connection'), reason: t('Quire isn’t responding.') }
   }
   if (status === null)
-    return { label: t('Not saved yet: starting up'), why: t('Quire is still loading your notes.') }
+    return {
+      label: t('Not saved yet: starting up'),
+      reason: t('Quire is still loading your notes.'),
+    }
   const { disk } = status.diagnostics
   if (status.trouble !== null) {
-    return { label: troubleLabels[disk], why: fieldText(status, 'trouble') ?? '' }
+    return { label: troubleLabels[disk], reason: fieldText(status, 'trouble') ?? '' }
   }
   const problem = sessions.find((session) => session.status.get().problem !== null)
   if (problem !== undefined) {
     return {
       label: t('Not saved yet: the change was rejected'),
-      why: problem.status.get().problem ?? '',
+      reason: problem.status.get().problem ?? '',
     }
   }
-  return { label: troubleLabels.busy, why: t('Waiting for this device’s disk.') }
+  return { label: troubleLabels.busy, reason: t('Waiting for this device’s disk.') }
 }
 
 function isSame(one: NotSaved | null, other: NotSaved | null): boolean {
   if (one === null || other === null) return one === other
   const areNotes =
     one.notes.size === other.notes.size && [...one.notes].every((id) => other.notes.has(id))
-  return areNotes && one.why === other.why && one.label === other.label
+  return areNotes && one.reason === other.reason && one.label === other.label
 }

@@ -92,7 +92,7 @@ export class Desk {
         catchUp: async () => true,
         isRenaming: () => false,
       }),
-      blocked: (why) => this.blocked.push(why),
+      blocked: (reason) => this.blocked.push(reason),
       failed: (error) => this.failures.push(error),
       idle: (open) => this.documents.letGo(open),
     })

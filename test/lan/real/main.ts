@@ -3,7 +3,7 @@
  * each scenario, with the time until a new note is everywhere or what the person is told. Needs root, and a machine of its own.
  * QUIRE_SLOW_MINUTES=10 looks at the slow network for as long.
  */
-import { whyNoNamespaces } from '../namespaces.ts'
+import { namespacesSkipReason } from '../namespaces.ts'
 import { Table } from '../table.ts'
 import { installPrograms } from './programs.ts'
 import { scenarios } from './scenarios.ts'
@@ -11,9 +11,9 @@ import { scenarios } from './scenarios.ts'
 /** Answers how many scenarios failed. `words`: only those whose name has them. */
 export async function real(words: string): Promise<number> {
   const print = (line: string) => void process.stdout.write(`${line}\n`)
-  const why = whyNoNamespaces()
-  if (why !== null) {
-    print(`nothing was tried: ${why}`)
+  const reason = namespacesSkipReason()
+  if (reason !== null) {
+    print(`nothing was tried: ${reason}`)
     return 1
   }
   installPrograms(print)
