@@ -2,7 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises'
 import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { addressOf, type FileRecord, pathFault } from '../../src-shared/files/file.ts'
+import { addressOf, type FileRecord, validatePath } from '../../src-shared/files/file.ts'
 import { FileNames, type LinkHome, linksIn } from '../../src-shared/files/links.ts'
 import { listOf, userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
@@ -189,9 +189,9 @@ export class FileApi {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
-    const fault = pathFault(address)
-    if (fault !== null)
-      return fail(userError('malformed', `This file name can’t be used: ${fault}.`))
+    const problem = validatePath(address)
+    if (problem !== null)
+      return fail(userError('malformed', `This file name can’t be used: ${problem}.`))
     const { attachments, conditions } = member
     const before = attachments.agreedAt(address)
     if (before === null && portablePath(address) !== address) {

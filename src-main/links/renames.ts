@@ -11,7 +11,7 @@ import type { Renamed } from '../../src-shared/ipc/links.ts'
 import { inverted, repairEdits } from '../../src-shared/links/link-repair.ts'
 import { isSamePath, type NotePath, namesOf } from '../../src-shared/links/note-names.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
-import { titleFault } from '../../src-shared/notes/replicated/command-check.ts'
+import { validateTitle } from '../../src-shared/notes/replicated/command-check.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { doesNotFit, withWishes } from '../notes/writes/metadata-edit.ts'
 import type { Edit } from '../notes/writes/planned-edit.ts'
@@ -91,8 +91,8 @@ export class Renames {
   /** `name` null: back to the name that the note's file or first line gives it. */
   rename(id: NoteId, name: string | null): Promise<Result> {
     const title = name?.trim() ?? null
-    const fault = titleFault(title)
-    if (fault !== null) return Promise.resolve(fail(doesNotFit(fault)))
+    const error = validateTitle(title)
+    if (error !== null) return Promise.resolve(fail(doesNotFit(error)))
     return this.#inTurn(async () => {
       const { index, notes } = this.#ports
       await index.read()

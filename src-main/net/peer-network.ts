@@ -347,10 +347,10 @@ export class PeerNetwork implements Transport {
   // ---- frames -----------------------------------------------------------------------------------
 
   #frame(peer: PeerMember, frame: WholeFrame, link: PeerLink): void {
-    const fault = this.#isOpen ? this.#take(peer, frame, link) : null
-    if (fault === null) return
-    this.#options.log.warn(`net: ${peer.id} sent ${fault}; closed`)
-    link.reject(fault)
+    const error = this.#isOpen ? this.#take(peer, frame, link) : null
+    if (error === null) return
+    this.#options.log.warn(`net: ${peer.id} sent ${error}; closed`)
+    link.reject(error)
   }
 
   /** Returns the reason to close the link, or null. */
@@ -403,8 +403,8 @@ export class PeerNetwork implements Transport {
       peer: BigInt(peer.id),
       term: this.#options.term(),
     }
-    const fault = judgeMessage(decoded.value, between)
-    return fault === null ? decoded : fail(fault)
+    const error = judgeMessage(decoded.value, between)
+    return error === null ? decoded : fail(error)
   }
 
   #onRequest(peer: PeerMember, request: Extract<WholeFrame, { kind: 'ask' }>): void {

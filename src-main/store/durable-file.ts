@@ -2,7 +2,7 @@ import type { Adapter } from 'lowdb'
 import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
 import type { Disk } from '../disk/disk.ts'
 import { placeInTidyDir } from '../disk/durable.ts'
-import { decodeRecord, encodeRecord, type RecordFault, type RecordKind } from './record-file.ts'
+import { decodeRecord, encodeRecord, type RecordError, type RecordKind } from './record-file.ts'
 
 export interface FilePlace {
   readonly disk: Disk
@@ -47,10 +47,10 @@ export class DurableFile<T> implements Adapter<T> {
 
 export class RecordUnreadable extends Error {
   override readonly name = 'RecordUnreadable'
-  readonly fault: RecordFault
+  readonly error: RecordError
 
-  constructor(file: string, fault: RecordFault) {
-    super(`${file}: ${fault.kind}`)
-    this.fault = fault
+  constructor(file: string, error: RecordError) {
+    super(`${file}: ${error.kind}`)
+    this.error = error
   }
 }

@@ -14,7 +14,7 @@ export const versions = { note: 1, list: 1 }
 export type RecordKind = keyof typeof versions
 
 /** newer: intact, but written by a later version. */
-export type RecordFault =
+export type RecordError =
   | { readonly kind: 'damaged' }
   | { readonly kind: 'newer'; readonly version: number }
 
@@ -25,7 +25,7 @@ export function encodeRecord(kind: RecordKind, data: unknown): Uint8Array {
 }
 
 /** Returns the data given to `encodeRecord`. With a valid checksum and a known version it needs no validation. */
-export function decodeRecord(kind: RecordKind, bytes: Uint8Array): Outcome<unknown, RecordFault> {
+export function decodeRecord(kind: RecordKind, bytes: Uint8Array): Outcome<unknown, RecordError> {
   const end = bytes.indexOf(newline)
   const first = fromUtf8(bytes.subarray(0, Math.max(0, end))) ?? ''
   const [start, found, version, sum] = firstLine.exec(first)?.slice(1) ?? []

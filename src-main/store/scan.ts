@@ -27,18 +27,18 @@ export const readersMax = 8
 export async function scan(disk: Disk, dir: string): Promise<Scan> {
   const entries = await disk.list(dir)
   const files = new Map<NoteId, Imprint>()
-  const faults: { noteId: NoteId; file: string; reason: string }[] = []
+  const errors: { noteId: NoteId; file: string; reason: string }[] = []
   await inParallel(entries, readersMax, async ({ name, size }) => {
     const noteId = noteIdOf(name)
     if (noteId === null) return
     const file = `${dir}/${name}`
     const stored = await readNote(disk, { noteId, file, size })
-    if (typeof stored === 'string') return void faults.push({ noteId, file, reason: stored })
+    if (typeof stored === 'string') return void errors.push({ noteId, file, reason: stored })
     files.set(noteId, { index: stored.index, chain: stored.note.chain, size })
   })
   return {
     files,
-    damaged: await withPlaces(disk, dir, faults),
+    damaged: await withPlaces(disk, dir, errors),
     litter: entries.filter(isHalf).map(({ name }) => `${dir}/${name}`),
   }
 }
@@ -60,8 +60,8 @@ export async function readNote(
   } catch (cause) {
     if (cause instanceof DiskFailed) return `The disk cannot read it (${cause.message}).`
     if (!(cause instanceof RecordUnreadable)) throw cause
-    if (cause.fault.kind === 'damaged') return 'Its checksum is wrong.'
-    return `It was written by a later version of the app (format ${cause.fault.version}).`
+    if (cause.error.kind === 'damaged') return 'Its checksum is wrong.'
+    return `It was written by a later version of the app (format ${cause.error.version}).`
   }
 }
 
@@ -72,14 +72,14 @@ function isHalf({ name }: DiskEntry): boolean {
 async function withPlaces(
   disk: Disk,
   dir: string,
-  faults: readonly { noteId: NoteId; file: string; reason: string }[],
+  errors: readonly { noteId: NoteId; file: string; reason: string }[],
 ): Promise<DamagedFile[]> {
-  if (faults.length === 0) return []
+  if (errors.length === 0) return []
   const taken = new Set(await disk.names(`${dir}/${asideDir}`))
-  return faults.map((fault) => {
+  return errors.map((error) => {
     let number = 1
-    while (taken.has(`${fault.noteId}-${number}.json`)) number += 1
-    return { ...fault, asideAs: `${dir}/${asideDir}/${fault.noteId}-${number}.json` }
+    while (taken.has(`${error.noteId}-${number}.json`)) number += 1
+    return { ...error, asideAs: `${dir}/${asideDir}/${error.noteId}-${number}.json` }
   })
 }
 

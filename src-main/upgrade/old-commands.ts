@@ -2,7 +2,7 @@
 import { joined } from '../../src-shared/base/bytes.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { readJson, writeJson } from '../../src-shared/base/json.ts'
-import { notebookFault } from '../../src-shared/notes/fields.ts'
+import { validateNotebook } from '../../src-shared/notes/fields.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import {
   type CommandPart,
@@ -24,7 +24,7 @@ export type TitleOf = (noteId: string) => string | null
 
 /** Any name was a notebook. Today a slash nests, so a name such as "/a" gets a look-alike. */
 export function notebookFrom(name: string): string {
-  return notebookFault(name) === null ? name : name.replaceAll('/', '\u2215')
+  return validateNotebook(name) === null ? name : name.replaceAll('/', '\u2215')
 }
 
 export function fieldsFrom(pinned: unknown, notebook?: unknown): FieldMap {

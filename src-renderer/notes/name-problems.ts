@@ -1,7 +1,7 @@
 /** Why a title, a notebook's name or a tag is invalid, as a sentence for the user. Null if it is valid. */
 import { t } from '../../src-shared/i18n/translate.ts'
-import { notebookFault } from '../../src-shared/notes/fields.ts'
-import { tagFault, titleFault } from '../../src-shared/notes/replicated/command-check.ts'
+import { validateNotebook } from '../../src-shared/notes/fields.ts'
+import { validateTag, validateTitle } from '../../src-shared/notes/replicated/command-check.ts'
 import {
   notebookLengthMax,
   tagLengthMax,
@@ -9,7 +9,7 @@ import {
 } from '../../src-shared/notes/replicated/limits.ts'
 
 export function titleProblem(title: string): string | null {
-  if (titleFault(title) === null) return null
+  if (validateTitle(title) === null) return null
   if (title.length > titleLengthMax) {
     return t('Titles can have at most {max, number} characters.', { max: titleLengthMax })
   }
@@ -17,7 +17,7 @@ export function titleProblem(title: string): string | null {
 }
 
 export function notebookProblem(name: string | null): string | null {
-  if (name === null || notebookFault(name) === null) return null
+  if (name === null || validateNotebook(name) === null) return null
   if (name !== '' && name.split('/').includes('')) {
     return t('A notebook name needs text before and after each “/”.')
   }
@@ -25,7 +25,7 @@ export function notebookProblem(name: string | null): string | null {
 }
 
 export function tagProblem(tag: string): string | null {
-  return tagFault(tag) === null ? null : nameProblem(tag, tagLengthMax)
+  return validateTag(tag) === null ? null : nameProblem(tag, tagLengthMax)
 }
 
 const invalidCharacters = t('Names can’t contain line breaks or control characters.')

@@ -2,7 +2,7 @@ import { SmilePlus } from 'lucide-react'
 import { useState } from 'react'
 import { t, tIn } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
-import { iconFault } from '../../src-shared/notes/fields.ts'
+import { validateIcon } from '../../src-shared/notes/fields.ts'
 import { classes } from '../ui/button.tsx'
 import { Picker, type PickerItem } from '../ui/picker.tsx'
 import { useNotes } from './notes.ts'
@@ -38,7 +38,7 @@ export function NoteIcon({ note, isWritable }: NoteIconProps) {
   const { id, icon } = note
   const choices = (typed: string): readonly PickerItem[] => {
     const wanted = typed.trim()
-    const isOne = wanted !== '' && iconFault(wanted) === null
+    const isOne = wanted !== '' && validateIcon(wanted) === null
     const named = common.filter(([, label]) => label.toLowerCase().includes(wanted.toLowerCase()))
     return [
       ...(isOne ? [{ key: wanted, label: wanted, aside: t('Use this character') }] : []),

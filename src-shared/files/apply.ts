@@ -1,5 +1,5 @@
 import type { AddFiles, FileCommand, FileResult, MarkFile } from './command.ts'
-import { type FileRecord, fileFault, fileKey } from './file.ts'
+import { type FileRecord, fileKey, validateFile } from './file.ts'
 
 /** Keyed by `fileKey`. */
 export type FileTable = ReadonlyMap<string, FileRecord>
@@ -18,8 +18,8 @@ export function applyToFiles(table: FileTable, command: FileCommand, index: numb
 
 function add(table: FileTable, { files, client, at }: AddFiles, index: number): FileResult {
   for (const file of files) {
-    const fault = fileFault(file)
-    if (fault !== null) return { kind: 'invalid', reason: fault }
+    const error = validateFile(file)
+    if (error !== null) return { kind: 'invalid', reason: error }
   }
   const changed = new Map<string, FileRecord>()
   for (const { source, path, hash, size, type } of files) {

@@ -2,7 +2,7 @@
 import { type DeviceId, isDeviceId } from '../base/ids.ts'
 import { isCount, isWallTime } from '../base/json.ts'
 import { type FileCommand, filesPerCommandMax } from './command.ts'
-import { type FileRecord, fileFault, type NamedFile } from './file.ts'
+import { type FileRecord, type NamedFile, validateFile } from './file.ts'
 
 export function fileCommandToTuple(command: FileCommand): readonly [string, ...unknown[]] {
   const { client, at } = command
@@ -40,7 +40,7 @@ export function recordFrom(value: unknown): FileRecord | null {
   if (!Array.isArray(value) || value.length !== 9) return null
   const named = namedFrom(value.slice(0, 5))
   const [state, client, at, changedAt] = value.slice(5) as readonly unknown[]
-  if (named === null || !isState(state) || fileFault(named) !== null) return null
+  if (named === null || !isState(state) || validateFile(named) !== null) return null
   return isClient(client) && isWallTime(at) && isCount(changedAt) ? ownRecordFrom(value) : null
 }
 
@@ -64,7 +64,7 @@ function namedToTuple({ source, path, hash, size, type }: NamedFile): readonly u
   return [source, path, hash, size, type]
 }
 
-/** Checks only the types; `fileFault` validates the values. */
+/** Checks only the types; `validateFile` validates the values. */
 function namedFrom(value: unknown): NamedFile | null {
   if (!Array.isArray(value) || value.length !== 5) return null
   const [source, path, hash, size, type] = value as readonly unknown[]

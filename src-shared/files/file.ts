@@ -39,7 +39,7 @@ const typeLengthMax = 100
 /** Turns the name of a folder or zip into a valid `source`; "" if that is not possible. */
 export function sourceOf(given: string): string {
   const name = given.replace(/[/\\\p{Cc}]+/gu, ' ').trim()
-  return nameFault(name) === null ? name : ''
+  return validateName(name) === null ? name : ''
 }
 
 /** Source and path as one string. Its case-folded form, `fileKey`, is unique. */
@@ -53,12 +53,12 @@ export function fileKey(named: Pick<NamedFile, 'source' | 'path'>): string {
 }
 
 /** Why the metadata is invalid, or null. Part of the replicated format: every app version must give the same result. */
-export function fileFault({ source, path, hash, size, type }: NamedFile): string | null {
-  if (source !== '' && (source.includes('/') || nameFault(source) !== null)) {
+export function validateFile({ source, path, hash, size, type }: NamedFile): string | null {
+  if (source !== '' && (source.includes('/') || validateName(source) !== null)) {
     return 'the name of the source is none of a folder'
   }
-  const fault = pathFault(path)
-  if (fault !== null) return fault
+  const error = validatePath(path)
+  if (error !== null) return error
   if (!isHash(hash)) return 'the hash of the file is none'
   if (size > fileBytesMax) return `the file is larger than ${fileBytesMax / 2 ** 30} GiB`
   const isType = type.length <= typeLengthMax && /^[a-z0-9.+-]+\/[a-z0-9.+-]+$/.test(type)
@@ -70,13 +70,13 @@ export function isHash(text: string): boolean {
 }
 
 /** Why the path is invalid, or null. */
-export function pathFault(path: string): string | null {
+export function validatePath(path: string): string | null {
   if (path.length > filePathLengthMax) {
     return `the path is longer than ${filePathLengthMax} characters`
   }
   for (const name of path.split('/')) {
-    const fault = nameFault(name)
-    if (fault !== null) return fault
+    const error = validateName(name)
+    if (error !== null) return error
   }
   return null
 }
@@ -84,7 +84,7 @@ export function pathFault(path: string): string | null {
 // Unicode guarantees that this category never changes, so all members agree on it.
 const controls = /\p{Cc}/u
 
-function nameFault(name: string): string | null {
+function validateName(name: string): string | null {
   if (name === '' || name === '.' || name === '..') return 'a name in the path is empty or dots'
   if (!isWellFormed(name)) return 'a name in the path holds half a surrogate pair'
   if (controls.test(name) || name.includes('\\')) {

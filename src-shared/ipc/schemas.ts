@@ -5,9 +5,9 @@ import { addressLengthMax, deviceNameLengthMax } from '../members/member.ts'
 import {
   type FieldName,
   type FieldValues,
-  fieldFault,
   fieldNames,
   fieldsIn,
+  validateField,
 } from '../notes/fields.ts'
 import {
   bodyBytesMax,
@@ -43,8 +43,8 @@ export const tagsSchema = z.array(z.string().min(1).max(tagLengthMax)).max(tagsM
 const fieldSchemas: { readonly [N in FieldName]: z.ZodType<FieldValues[N]> } = Object.assign(
   {},
   ...fieldNames.map((name) => {
-    const isSound = (value: unknown) => fieldFault(name, value) === null
-    return { [name]: z.custom(isSound, { error: ({ input }) => fieldFault(name, input) }) }
+    const isSound = (value: unknown) => validateField(name, value) === null
+    return { [name]: z.custom(isSound, { error: ({ input }) => validateField(name, input) }) }
   }),
 )
 /** The fields of a note, each optional. */

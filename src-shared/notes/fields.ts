@@ -2,7 +2,7 @@
  * The table of note fields. Windows, the API and exports all use these names. `note.set` can carry any field, and members also
  * keep fields that their app version does not know (replicated/field-map.ts).
  */
-import { nameFault } from './replicated/command-check.ts'
+import { validateName } from './replicated/command-check.ts'
 import {
   type FieldMap,
   type FieldSetting,
@@ -16,7 +16,7 @@ interface Field<Value> {
   /** The default value. */
   readonly unset: Value
   /** Why a value is invalid, or null. Checked when proposing and when displaying, never in the state machine. */
-  readonly fault: (value: unknown) => string | null
+  readonly validate: (value: unknown) => string | null
   readonly merge: MergeRule
 }
 
@@ -28,13 +28,13 @@ const noteFields = {
   /** Pinned notes are listed first. */
   pinned: field<boolean>({
     unset: false,
-    fault: (value) => (typeof value === 'boolean' ? null : 'it is pinned or it is not'),
+    validate: (value) => (typeof value === 'boolean' ? null : 'it is pinned or it is not'),
     merge: 'last',
   }),
   /** Becomes a folder in an export; null: no notebook. */
-  notebook: field<string | null>({ unset: null, fault: notebookFault, merge: 'last' }),
+  notebook: field<string | null>({ unset: null, validate: validateNotebook, merge: 'last' }),
   /** One character shown before the title; null: no icon. */
-  icon: field<string | null>({ unset: null, fault: iconFault, merge: 'last' }),
+  icon: field<string | null>({ unset: null, validate: validateIcon, merge: 'last' }),
 }
 
 type Table = typeof noteFields
@@ -47,8 +47,8 @@ export type FieldValues = {
 
 export const fieldNames = Object.keys(noteFields) as readonly FieldName[]
 
-export function fieldFault(name: string, value: unknown): string | null {
-  return rowOf(name)?.fault(value) ?? null
+export function validateField(name: string, value: unknown): string | null {
+  return rowOf(name)?.validate(value) ?? null
 }
 
 /** Cache, keyed by the immutable field map: the list reads the fields of ten thousand notes repeatedly. */
@@ -59,9 +59,9 @@ export function shownFields(fields: Readonly<Record<string, unknown>>): FieldVal
   const before = known.get(fields)
   if (before !== undefined) return before
   const shown = fieldNames.map((name) => {
-    const { unset, fault } = noteFields[name]
+    const { unset, validate } = noteFields[name]
     const value = fields[name]
-    return [name, value === undefined || fault(value) !== null ? unset : value]
+    return [name, value === undefined || validate(value) !== null ? unset : value]
   })
   const values = Object.fromEntries(shown) as FieldValues
   known.set(fields, values)
@@ -97,18 +97,18 @@ function rowOf(name: string): Field<unknown> | undefined {
   return Object.hasOwn(noteFields, name) ? noteFields[name as FieldName] : undefined
 }
 
-export function notebookFault(name: unknown): string | null {
+export function validateNotebook(name: unknown): string | null {
   if (name === null) return null
   if (typeof name !== 'string') return 'the notebook is not named'
   if (name.split('/').includes('')) return 'a notebook in between has no name'
-  return nameFault(name, 'the notebook', notebookLengthMax)
+  return validateName(name, 'the notebook', notebookLengthMax)
 }
 
 /** In UTF-16 units. An emoji sequence needs about twenty; combining marks could make one character arbitrarily long. */
 export const iconLengthMax = 32
 const visible = /^[\p{L}\p{N}\p{P}\p{S}]/u
 
-export function iconFault(icon: unknown): string | null {
+export function validateIcon(icon: unknown): string | null {
   if (icon === null) return null
   const isShort = typeof icon === 'string' && icon.length <= iconLengthMax && visible.test(icon)
   const characters = isShort ? [...new Intl.Segmenter().segment(icon)] : []

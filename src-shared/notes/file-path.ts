@@ -12,8 +12,8 @@ export const tooLong = message('import.too-long', 'It is larger than {max}.', {
 
 /** Validates a path, and removes `./` and doubled slashes. */
 export function checkedName(path: string): Outcome<string, Message> {
-  const fault = pathFault(path)
-  if (fault !== null) return fail(fault)
+  const error = validatePath(path)
+  if (error !== null) return fail(error)
   const names = path.split('/').filter((name) => name !== '' && name !== '.')
   const fullName = names.at(-1)
   if (fullName === undefined || path.endsWith('/'))
@@ -30,7 +30,7 @@ export function checkedName(path: string): Outcome<string, Message> {
   return ok(names.join('/'))
 }
 
-function pathFault(path: string): Message | null {
+function validatePath(path: string): Message | null {
   if (path.length > pathLengthMax)
     return message('path.too-long', 'Its path is longer than {max} characters.', {
       max: pathLengthMax,

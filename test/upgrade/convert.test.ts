@@ -11,7 +11,7 @@ import { fileVault, type Vault } from '../../src-main/identity/vault.ts'
 import { surveyDirectory } from '../../src-main/journal/survey.ts'
 import { notebookFrom } from '../../src-main/upgrade/old-commands.ts'
 import { readUpgradeNotice, upgradeMessage } from '../../src-main/upgrade/upgrade-notice.ts'
-import { notebookFault } from '../../src-shared/notes/fields.ts'
+import { validateNotebook } from '../../src-shared/notes/fields.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { readFixture, type StoredDevice } from './fixture.ts'
@@ -160,5 +160,5 @@ test('the new key is sealed by the key ring, and the old key is not asked for', 
 test('a notebook whose name is no valid path keeps its notes', () => {
   expect(notebookFrom('Work/2024')).toBe('Work/2024')
   for (const name of ['/inbox', 'a//b', 'later/'])
-    expect(notebookFault(notebookFrom(name))).toBeNull()
+    expect(validateNotebook(notebookFrom(name))).toBeNull()
 })

@@ -1,5 +1,5 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { fileKey, type NamedFile, pathFault, sourceOf } from '../../../src-shared/files/file.ts'
+import { fileKey, type NamedFile, sourceOf, validatePath } from '../../../src-shared/files/file.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Attachments } from '../../attachments/attachments.ts'
@@ -22,9 +22,9 @@ export class AttachmentIntake {
     { path, bytes }: SourceAttachment,
     named: Pick<NamedFile, 'source' | 'path'>,
   ): Promise<Outcome<null, Reason>> {
-    const fault = pathFault(named.path)
-    if (fault !== null)
-      return fail(message('import.bad-name', 'Its name can’t be used: {cause}.', { cause: fault }))
+    const error = validatePath(named.path)
+    if (error !== null)
+      return fail(message('import.bad-name', 'Its name can’t be used: {cause}.', { cause: error }))
     const stored = await this.#attachments.store(path, bytes)
     if (!stored.ok) return fail(causeOf(stored.error))
     const file = { source: sourceOf(named.source), path: named.path, ...stored.value }

@@ -178,13 +178,13 @@ export class NoteIntake {
   /** The normalised path; null if it was refused. */
   #checked(given: string, report: Report): string | null {
     const checked = checkedName(given)
-    const fault = !checked.ok
+    const error = !checked.ok
       ? checked.error
       : this.#seen.has(checked.value)
         ? message('import.duplicate', 'It appears twice. Only the first was imported.')
         : null
-    if (fault !== null) report.refused.push(rejectedFile(given, fault))
-    if (!checked.ok || fault !== null) return null
+    if (error !== null) report.refused.push(rejectedFile(given, error))
+    if (!checked.ok || error !== null) return null
     this.#seen.add(checked.value)
     return checked.value
   }

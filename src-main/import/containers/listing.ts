@@ -7,7 +7,7 @@ import { type ByteRange, chunksOf } from './scratch.ts'
 /** A file or folder as its container lists it. The path is not checked yet; that of a folder ends in `/`. */
 export interface ListedEntry extends SourceEntry {
   /** Why it cannot be read. */
-  readonly fault?: Reason | undefined
+  readonly error?: Reason | undefined
 }
 
 export const notAFile: Reason = message('import.not-a-file', 'It is a link or a special file.')

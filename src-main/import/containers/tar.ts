@@ -29,13 +29,13 @@ export async function* listTar(range: ByteRange): AsyncGenerator<ListedEntry> {
     end = start + size
     const time = mtime && !Number.isNaN(mtime.getTime()) ? mtime.toISOString() : undefined
     const isFile = type === 'file' || type === 'contiguous-file'
-    const fault = !isFile
+    const error = !isFile
       ? notAFile
       : end > range.size
         ? message('import.cut-off', 'It is incomplete.')
         : undefined
     const path = name.replace(/^\.\//, '') + (type === 'directory' ? '/' : '')
-    entries.push({ ...storedEntry(path, range.slice(start, end), time), fault })
+    entries.push({ ...storedEntry(path, range.slice(start, end), time), error })
     data.on('error', () => undefined) // `tar` reports it too
     data.on('end', () => next()).resume()
   })

@@ -90,12 +90,12 @@ export class Unpacking {
   #accept(listed: readonly ListedEntry[]): SourceEntry[] {
     const entries: SourceEntry[] = []
     for (const entry of listed) {
-      const { path, fault } = entry
+      const { path, error } = entry
       this.isVault ||= /(^|\/)\.obsidian\//.test(path)
       if (path === '' || path.endsWith('/') || isLeftOut(path)) continue
       const checked = checkedName(path)
       if (!checked.ok) this.refused.push(rejectedFile(path, checked.error))
-      else if (fault !== undefined) this.refused.push(rejectedFile(path, fault))
+      else if (error !== undefined) this.refused.push(rejectedFile(path, error))
       else entries.push(checked.value === path ? entry : { ...entry, path: checked.value })
     }
     return entries
@@ -225,7 +225,7 @@ const sampleFilesMax = 100
 const sampleBytes = 16 * 1024
 
 async function sampleTexts(entries: readonly ListedEntry[]): Promise<string> {
-  const notes = entries.filter(({ path, fault }) => fault === undefined && holdsNotes.test(path))
+  const notes = entries.filter(({ path, error }) => error === undefined && holdsNotes.test(path))
   const texts: string[] = []
   for (const entry of notes.slice(0, sampleFilesMax)) texts.push(await headOf(entry, sampleBytes))
   return texts.join('\n').replaceAll('\ufffd', '')

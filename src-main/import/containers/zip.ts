@@ -111,7 +111,7 @@ function entryOf(zip: ByteRange, entry: Entry): ZipEntry {
     size: packed.size,
     checksum: packed.checksum,
     modifiedAt: Number.isNaN(time.getTime()) ? undefined : time.toISOString(),
-    fault: faultOf(entry, name, isUnix),
+    error: validateEntry(entry, name, isUnix),
     rawName: isPlain ? undefined : Uint8Array.from(fileNameRaw),
     isUnix,
     bytes: () => unpacked(packed).catch(asDamage),
@@ -124,7 +124,7 @@ export function withSlashes(name: string, isUnix: boolean): string {
   return isUnix ? name : name.replaceAll('\\', '/')
 }
 
-function faultOf(entry: Entry, name: string, isUnix: boolean): Reason | undefined {
+function validateEntry(entry: Entry, name: string, isUnix: boolean): Reason | undefined {
   if (name.includes('\ufffd')) return message('zip.name', 'Its name is not valid Unicode.')
   // Unix keeps the kind of a file in the upper half of the attributes; 0 where a packer left it out.
   const kind = entry.externalFileAttributes >>> 28

@@ -30,7 +30,7 @@ export interface EnexNote {
   readonly tags: string[]
   readonly tasks: EnexFields[]
   readonly resources: EnexResource[]
-  fault: 'encrypted' | 'too-long' | null
+  error: 'encrypted' | 'too-long' | null
 }
 
 /** A note's resources stay in memory up to this size; the rest goes to the scratch file. */
@@ -139,7 +139,7 @@ class NoteBuilder {
 
   #add(text: string): void {
     if (this.#text.length + text.length <= documentBytesMax) this.#text += text
-    else if (this.note !== null) this.note.fault = 'too-long'
+    else if (this.note !== null) this.note.error = 'too-long'
   }
 
   #open(name: string, encoding: string): void {
@@ -147,10 +147,10 @@ class NoteBuilder {
     if (name === 'en-export') this.isComplete = false
     if (name === 'note' || name === 'resource' || name === 'task') this.#fields = new Map()
     if (name === 'note') {
-      this.note = { fields: this.#fields, tags: [], tasks: [], resources: [], fault: null }
+      this.note = { fields: this.#fields, tags: [], tasks: [], resources: [], error: null }
       this.#heldBytes = 0
     }
-    if (name === 'content' && encoding.includes('aes') && this.note) this.note.fault = 'encrypted'
+    if (name === 'content' && encoding.includes('aes') && this.note) this.note.error = 'encrypted'
     this.#isInData = name === 'data'
     if (name === 'resource') this.#data = null
     if (this.#isInData && this.#scratch)

@@ -91,12 +91,12 @@ async function titlesIn(entries: readonly SourceEntry[]): Promise<Titles> {
 }
 
 function* convert(note: EnexNote, path: string, titles: Titles): Generator<ImportItem> {
-  if (note.fault !== null) {
+  if (note.error !== null) {
     const encrypted = message(
       'import.evernote-encrypted',
       'It is encrypted. Export it again as ENEX.',
     )
-    return yield rejectedFile(path, note.fault === 'encrypted' ? encrypted : tooLongToParse)
+    return yield rejectedFile(path, note.error === 'encrypted' ? encrypted : tooLongToParse)
   }
   const missing = new Missing()
   const links = new Map<string, string>()

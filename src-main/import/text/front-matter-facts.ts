@@ -7,7 +7,7 @@ import {
   textUnder,
 } from '../../../src-shared/markdown/front-matter.ts'
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
-import { tagFault } from '../../../src-shared/notes/replicated/command-check.ts'
+import { validateTag } from '../../../src-shared/notes/replicated/command-check.ts'
 import { tagLengthMax, tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { listed, type Reason, shownPath } from '../rejected-file.ts'
 import { readDate } from './dates.ts'
@@ -209,7 +209,7 @@ export function validTags(written: readonly string[], warnings: Reason[]): reado
       .replace(/\p{Surrogate}/gu, '')
       .trimEnd(),
   )
-  const tags = [...new Set(cut.filter((tag) => tagFault(tag) === null))]
+  const tags = [...new Set(cut.filter((tag) => validateTag(tag) === null))]
   if (tags.length > tagsMax) {
     warnings.push(
       message(

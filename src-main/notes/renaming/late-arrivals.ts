@@ -5,9 +5,9 @@ import { currentMembers } from '../../../src-shared/members/table.ts'
 import { namesOf, withMoves } from '../../../src-shared/notes/editing/moves.ts'
 import { isMove, usesNames } from '../../../src-shared/notes/editing/preconditions.ts'
 import { wish } from '../../../src-shared/notes/editing/wishes.ts'
-import { notebookFault } from '../../../src-shared/notes/fields.ts'
+import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import { tagFault } from '../../../src-shared/notes/replicated/command-check.ts'
+import { validateTag } from '../../../src-shared/notes/replicated/command-check.ts'
 import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
@@ -229,10 +229,10 @@ function changesOf(
   names: readonly string[],
   renames: readonly NameChange[],
 ): readonly NameChange[] {
-  const faultOf = what === 'tag' ? tagFault : notebookFault
+  const validate = what === 'tag' ? validateTag : validateNotebook
   const follow = (name: string, rename: NameChange) =>
     rename.what === what ? renamedName(name, rename, isSameName) : name
   return names
     .map((from) => ({ what, from, to: renames.reduce(follow, from) }))
-    .filter(({ from, to }) => from !== to && faultOf(to) === null)
+    .filter(({ from, to }) => from !== to && validate(to) === null)
 }

@@ -8,8 +8,8 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { changesIn, withMoves } from '../../../src-shared/notes/editing/moves.ts'
 import { isMove } from '../../../src-shared/notes/editing/preconditions.ts'
-import { notebookFault } from '../../../src-shared/notes/fields.ts'
-import { tagFault } from '../../../src-shared/notes/replicated/command-check.ts'
+import { validateNotebook } from '../../../src-shared/notes/fields.ts'
+import { validateTag } from '../../../src-shared/notes/replicated/command-check.ts'
 import { encodeRename } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { isSoleMember, usesFormat2 } from '../../../src-shared/notes/replicated/format.ts'
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
@@ -143,11 +143,11 @@ export class Renames {
   }
 
   #renameBlocker(change: NameChange): ApiError | null {
-    const faultOf = change.what === 'tag' ? tagFault : notebookFault
+    const validate = change.what === 'tag' ? validateTag : validateNotebook
     const names = [...this.#covered(change).values()].flat().map(({ to }) => to)
     for (const name of new Set([change.from, change.to, ...names])) {
-      const fault = faultOf(name)
-      if (fault !== null) return doesNotFit(fault)
+      const error = validate(name)
+      if (error !== null) return doesNotFit(error)
     }
     if (this.#unsent.length < renameJobsMax) return null
     return notNow(

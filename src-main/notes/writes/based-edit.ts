@@ -8,7 +8,7 @@ import { type Document, scriptAuthor } from '../../../src-shared/notes/editing/d
 import { type Rebased, rebased, type SinceBase } from '../../../src-shared/notes/editing/rebase.ts'
 import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
 import { push } from '../../../src-shared/notes/editing/window-steps.ts'
-import { textFault } from '../../../src-shared/notes/replicated/command-check.ts'
+import { validateText } from '../../../src-shared/notes/replicated/command-check.ts'
 import {
   bodyMaxLabel,
   mergedBodyBytesMax,
@@ -68,11 +68,11 @@ export function planChanges(
   if (changes === null) return reject('does-not-fit', 'The changes are not a valid change set.')
   const base = textAt(document.note, request.baseRev)
   if (base === null) return baseUnknown(document, request.baseRev)
-  const fault = misfit(changes, base)
-  if (fault !== null) {
+  const error = misfit(changes, base)
+  if (error !== null) {
     return reject(
       'does-not-fit',
-      `The changes do not fit the text at ${request.baseRev}: ${fault}.`,
+      `The changes do not fit the text at ${request.baseRev}: ${error}.`,
     )
   }
   const since = sinceBase(document, base, request)
@@ -90,8 +90,8 @@ export function planText(
 ): Planned {
   const { baseRev, body, isLive } = request
   if (!fitsInBytes(body, mergedBodyBytesMax)) return fail(tooLarge)
-  const fault = textFault(body)
-  if (fault !== null) return reject('does-not-fit', validationMessage(fault))
+  const error = validateText(body)
+  if (error !== null) return reject('does-not-fit', validationMessage(error))
   let since: SinceBase | null = null
   if (baseRev !== null) {
     const base = textAt(document.note, baseRev)

@@ -3,7 +3,7 @@ import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import { rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
-import { textFault } from '../../../src-shared/notes/replicated/command-check.ts'
+import { validateText } from '../../../src-shared/notes/replicated/command-check.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { pushed, tooLarge } from './based-edit.ts'
@@ -19,8 +19,8 @@ export interface TextMerge {
 /** Plans a three-way merge of `body` into the current text. Where both changed one passage, both versions are kept. */
 export function planMerge(document: Document, { base, body }: TextMerge) {
   if (!fitsInBytes(body, mergedBodyBytesMax)) return fail(tooLarge)
-  const fault = textFault(body)
-  if (fault !== null) return fail(doesNotFit(fault))
+  const error = validateText(body)
+  if (error !== null) return fail(doesNotFit(error))
   const args: Parameters<typeof rebasedFile> = [document.text, { base, text: body }]
   const length = Math.max(body.length, document.text.length)
   return ok({ work: rebasedFile, args, length, finish: pushed })
@@ -28,8 +28,8 @@ export function planMerge(document: Document, { base, body }: TextMerge) {
 
 /** Adds `text` on a new line. A note that ended with a line break still does. */
 export function appended(document: Document, text: string, at: string): Edited {
-  const fault = textFault(text)
-  if (fault !== null) return fail(doesNotFit(fault))
+  const error = validateText(text)
+  if (error !== null) return fail(doesNotFit(error))
   const before = document.text
   const lineBreak = /\r?\n/.exec(before)?.[0] ?? '\n'
   const isLineOpen = before !== '' && !before.endsWith('\n')

@@ -11,7 +11,7 @@ import type {
   MergedFrom,
   NoteCommand,
 } from '../../../src-shared/notes/replicated/command.ts'
-import { commandFault } from '../../../src-shared/notes/replicated/command-check.ts'
+import { validateCommand } from '../../../src-shared/notes/replicated/command-check.ts'
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
@@ -203,7 +203,7 @@ function withReceipt(change: ChangeNote, old: MergedFrom, revs: Start['revs']): 
   const [base, first, last] = [old.base, ...old.over].map((rev) => (rev === 0 ? 0 : revs.get(rev)))
   if (base === undefined || first === undefined || last === undefined) return change
   const command: ChangeNote = { ...change, receipt: { ...old, base, over: [first, last] } }
-  return commandFault(command) === null ? command : change
+  return validateCommand(command) === null ? command : change
 }
 
 function queueOf(
@@ -213,5 +213,5 @@ function queueOf(
 ): PendingNote | null {
   const start = { base: note?.rev ?? 0, baseText: note?.body ?? '', commands: [], sentCount: 0 }
   const pending = withCommands({ noteId, ...start }, commands, (note?.seqs[client]?.seq ?? 0) + 1)
-  return pending.commands.every((command) => commandFault(command) === null) ? pending : null
+  return pending.commands.every((command) => validateCommand(command) === null) ? pending : null
 }

@@ -40,7 +40,7 @@ export function TemplateDialogs() {
     const notebook = isTemplate({ notebook: listed, trashed: false }) ? null : listed
     void createFromTemplate(notes, chosen, { title, notebook })
   }
-  const fault = ({ length }: string): string | null =>
+  const validate = ({ length }: string): string | null =>
     length > titleLengthMax
       ? t('Titles can have at most {max, number} characters.', { max: titleLengthMax })
       : null
@@ -49,7 +49,9 @@ export function TemplateDialogs() {
     label: t('Note title'),
     act: 'create',
   } as const
-  return <NameField naming={{ ...words, name: '', clean: (typed) => typed.trim(), fault, done }} />
+  return (
+    <NameField naming={{ ...words, name: '', clean: (typed) => typed.trim(), validate, done }} />
+  )
 }
 
 interface TemplatePickerProps {

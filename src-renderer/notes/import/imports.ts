@@ -99,7 +99,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
 
   async function send(run: Run, chosen: readonly ChosenFile[]): Promise<boolean> {
     const files = chosen.filter((each) => {
-      const reason = faultOf(each)
+      const reason = validateFile(each)
       if (reason !== null) run.refused.push({ path: each.path.slice(0, pathLengthMax), reason })
       return reason === null
     })
@@ -208,7 +208,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
   }
 }
 
-function faultOf({ path, file }: ChosenFile): string | null {
+function validateFile({ path, file }: ChosenFile): string | null {
   if (path.length > pathLengthMax)
     return t('Its path is longer than {max} characters.', { max: pathLengthMax })
   return file.size > fileBytesMax

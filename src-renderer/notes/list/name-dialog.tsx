@@ -15,7 +15,7 @@ interface Naming {
   readonly act: 'save' | 'create' | 'rename'
   /** Makes the typed text a name. Absent: it is a path of a notebook or tag. */
   readonly clean?: (typed: string) => string
-  readonly fault: (name: string) => string | null
+  readonly validate: (name: string) => string | null
   readonly done: (name: string) => void
 }
 
@@ -37,7 +37,7 @@ function namingOf({ browse, organise, searches }: Notes, asked: string | null): 
       name: old?.name ?? query.trim().slice(0, searchNameLengthMax),
       act: old === undefined ? 'save' : 'rename',
       clean: (typed) => typed.trim(),
-      fault: ({ length }) =>
+      validate: ({ length }) =>
         length > searchNameLengthMax
           ? t('Use {max, number} characters or fewer.', { max: searchNameLengthMax })
           : null,
@@ -47,7 +47,7 @@ function namingOf({ browse, organise, searches }: Notes, asked: string | null): 
   const notebook = filter.kind === 'notebook' ? filter.notebook : ''
   const ofNotebook = {
     label: t('Name (use / to nest notebooks)'),
-    fault: notebookProblem,
+    validate: notebookProblem,
   }
   if (asked === 'new-notebook') {
     const name = notebook === '' ? '' : `${notebook}/`
@@ -67,7 +67,7 @@ function namingOf({ browse, organise, searches }: Notes, asked: string | null): 
       name: tag,
       act: 'rename',
     } as const
-    return { ...named, fault: tagProblem, done }
+    return { ...named, validate: tagProblem, done }
   }
   return null
 }
@@ -83,11 +83,11 @@ function cleanPath(typed: string): string {
 
 export function NameField({ naming }: { readonly naming: Naming }) {
   const notes = useNotes()
-  const { title, label, act, fault, done } = naming
+  const { title, label, act, validate, done } = naming
   const [typed, setTyped] = useState(naming.name)
   const close = () => notes.openDialog.set(null)
   const name = (naming.clean ?? cleanPath)(typed)
-  const wrong = name === '' ? t('Enter a name.') : fault(name)
+  const wrong = name === '' ? t('Enter a name.') : validate(name)
   return (
     <Dialog title={title} onClose={close}>
       <form

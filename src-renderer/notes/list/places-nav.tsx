@@ -12,7 +12,7 @@ import {
 import { type ReactNode, useMemo, useRef } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { notebookFault } from '../../../src-shared/notes/fields.ts'
+import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import { folded, isSameName } from '../../../src-shared/notes/scope.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { plainly } from '../../ui/number-format.ts'
@@ -191,7 +191,7 @@ function useNotebookDrag(notebooks: readonly TreeRow[]) {
         return notices.notify(
           t('Couldn’t move the notebook. “{name}” already exists.', { name: to }),
         )
-      if (notebookFault(to) !== null)
+      if (validateNotebook(to) !== null)
         return notices.notify(t('Couldn’t move the notebook. Its full name would be too long.'))
       void organise.renameNotebook(from, to)
     },

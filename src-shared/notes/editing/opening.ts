@@ -1,9 +1,9 @@
 import type { DeviceId, NoteId } from '../../base/ids.ts'
 import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { fitsInBytes } from '../../base/utf8.ts'
-import { fieldFault } from '../fields.ts'
+import { validateField } from '../fields.ts'
 import type { CreateNote } from '../replicated/command.ts'
-import { commandFault } from '../replicated/command-check.ts'
+import { validateCommand } from '../replicated/command-check.ts'
 import { mergedBodyBytesMax, mergedBodyMaxLabel } from '../replicated/limits.ts'
 import type { Note } from '../replicated/note.ts'
 import { advance, noneApart } from './advance.ts'
@@ -66,12 +66,12 @@ export function createDocument(
     return reject(`the text is longer than ${mergedBodyMaxLabel}`)
   }
   const pending = pendingCreation(command)
-  const faults = [
-    ...pending.commands.map(commandFault),
-    ...Object.entries(note.fields).map(([name, value]) => fieldFault(name, value)),
+  const errors = [
+    ...pending.commands.map(validateCommand),
+    ...Object.entries(note.fields).map(([name, value]) => validateField(name, value)),
   ]
-  const fault = faults.find((each) => each !== null)
-  if (fault) return reject(fault)
+  const error = errors.find((each) => each !== null)
+  if (error) return reject(error)
   return ok(openDocument({ note: null, pending, ...opening }))
 }
 

@@ -32,8 +32,8 @@ export function resolve(
     const after = addCommand(pending, { kind: 'note.resolve', ...header, receipt, as })
     return ok({ ...document, pending: after })
   }
-  const fault = misfit(changes, text)
-  if (fault !== null) return fail({ kind: 'refused', reason: fault })
+  const error = misfit(changes, text)
+  if (error !== null) return fail({ kind: 'refused', reason: error })
   // A separate command: it is undone if another device resolves the receipt first, and typed text must survive that.
   const resolves = { receipt, as }
   const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes, resolves }

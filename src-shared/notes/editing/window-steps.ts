@@ -66,8 +66,8 @@ export function push(
   if (first === undefined) return ok(shown)
   // Only the sum of the steps meets the text, because each splice copies all of it.
   const edit = composeAll([first, ...rest])
-  const fault = misfit(edit, document.text)
-  if (fault !== null) return reject(fault)
+  const error = misfit(edit, document.text)
+  if (error !== null) return reject(error)
   if (rest.length > 0 && !edit.every(isWhole)) return reject('a boundary splits a surrogate pair')
   if (!insertsWithin(edit, bodyBytesMax)) return fail(tooLarge)
   const text = splice(document.text, edit)

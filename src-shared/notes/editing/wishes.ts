@@ -1,9 +1,9 @@
 /** Turns the user's metadata changes into queued commands. */
 import { fail, type Outcome, ok } from '../../base/outcome.ts'
-import { fieldFault, mergeRuleOf } from '../fields.ts'
+import { mergeRuleOf, validateField } from '../fields.ts'
 import { editedTags } from '../replicated/apply.ts'
 import type { DateNote, NoteCommand } from '../replicated/command.ts'
-import { commandFault } from '../replicated/command-check.ts'
+import { validateCommand } from '../replicated/command-check.ts'
 import { type FieldSetting, withField } from '../replicated/field-map.ts'
 import { forgetting, keptFrom } from '../replicated/forgetting.ts'
 import { tagsMax } from '../replicated/limits.ts'
@@ -32,8 +32,8 @@ export function wish(document: Document, wanted: Wish, at: string): Outcome<Docu
   if (draft === null || isGone(document)) return reject('the note was deleted')
   if (changesNothing(draft, wanted, document.note)) return ok(document)
   const command = commandFor(document, wanted, { at, title: draft.title })
-  const fault = commandFault(command) ?? misshapen(command) ?? misplaced(document, command)
-  if (fault !== null) return reject(fault)
+  const error = validateCommand(command) ?? misshapen(command) ?? misplaced(document, command)
+  if (error !== null) return reject(error)
   if (wanted.kind === 'tags' && isTooMany(draft, wanted)) {
     return reject(`a note holds at most ${tagsMax} tags`)
   }
@@ -49,7 +49,7 @@ export function wish(document: Document, wanted: Wish, at: string): Outcome<Docu
 /** Field values are validated here, because the state machine does not know their types. */
 function misshapen(command: NoteCommand): string | null {
   if (command.kind !== 'note.set' || command.value === null) return null
-  return fieldFault(command.field, command.value)
+  return validateField(command.field, command.value)
 }
 
 function misplaced({ note }: Document, command: NoteCommand): string | null {

@@ -9,10 +9,10 @@ import { renamesMax } from './limits.ts'
 import type { Note } from './note.ts'
 import {
   moveOf,
-  nameChangeFault,
   type RenameNames,
   redirectedRename,
   unseenRenames,
+  validateNameChange,
 } from './renaming.ts'
 import { type NotesState, putNote, putRenames } from './state.ts'
 
@@ -36,7 +36,7 @@ export function applyRename(
 ): AppliedRename {
   const { id, client } = command
   const isDuplicate = state.renames.some((rename) => rename.id === id)
-  if (isDuplicate || isTombstoned(state.members, client) || nameChangeFault(command) !== null) {
+  if (isDuplicate || isTombstoned(state.members, client) || validateNameChange(command) !== null) {
     return { kind: 'rename', moved: [] }
   }
   const { what, from, to } = redirectedRename(command, unseenRenames(state.renames, client, seen))

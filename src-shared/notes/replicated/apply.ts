@@ -22,7 +22,7 @@ import type {
   Result,
   SetTitle,
 } from './command.ts'
-import { commandFault } from './command-check.ts'
+import { validateCommand } from './command-check.ts'
 import { withField } from './field-map.ts'
 import { forgetting } from './forgetting.ts'
 import {
@@ -93,8 +93,8 @@ function checkCommand(state: NotesState, note: Note | null, command: NoteCommand
   if (seq > expected) return { kind: 'gap', expected }
   if (note === null && command.kind !== 'note.create') return { kind: 'no-note' }
   if (note !== null && command.kind === 'note.create') return invalid('the note exists')
-  const fault = commandFault(command)
-  return fault === null ? null : invalid(fault)
+  const error = validateCommand(command)
+  return error === null ? null : invalid(error)
 }
 
 type Effect =
@@ -167,8 +167,8 @@ function changeText(note: Note, command: ChangeNote, at: LogPlace): Effect {
     return invalid(reviewedAlready)
   }
   if (command.base !== note.rev) return { kind: 'stale', rev: note.rev }
-  const fault = misfit(command.changes, note.body)
-  if (fault !== null) return invalid(fault)
+  const error = misfit(command.changes, note.body)
+  if (error !== null) return invalid(error)
   const body = splice(note.body, command.changes)
   const isGrown = body.length > note.body.length
   if (isGrown && !fitsInBytes(body, mergedBodyBytesMax)) return invalid('the text grows too long')

@@ -19,44 +19,44 @@ import { isDigestHex } from './sha256.ts'
 import { type Changes, insertsWithin, weightOf } from './splice.ts'
 
 /** Why the command is invalid, or null. The decoder checks types; apply checks that changes fit the text. */
-export function commandFault(command: NoteCommand): string | null {
+export function validateCommand(command: NoteCommand): string | null {
   switch (command.kind) {
     case 'note.create':
       return (
-        titleFault(command.title) ??
-        tagsFault(command.tags) ??
-        originFault(command.origin) ??
-        fieldsFault(Object.values(command.fields)) ??
-        bodyFault(command.body)
+        validateTitle(command.title) ??
+        validateTags(command.tags) ??
+        validateOrigin(command.origin) ??
+        validateFields(Object.values(command.fields)) ??
+        validateBody(command.body)
       )
     case 'note.change':
-      return changesFault(command.changes) ?? receiptFault(command)
+      return validateChanges(command.changes) ?? validateConflictRecord(command)
     case 'note.title':
-      return titleFault(command.title) ?? titleFault(command.before ?? null)
+      return validateTitle(command.title) ?? validateTitle(command.before ?? null)
     case 'note.set':
-      return fieldsFault([command.value])
+      return validateFields([command.value])
     case 'note.origin':
-      return originFault(command.origin)
+      return validateOrigin(command.origin)
     case 'note.forget':
-      return forgetFault(command)
+      return validateForget(command)
     case 'note.tags':
-      return tagsFault(command.add) ?? tagsFault(command.remove)
+      return validateTags(command.add) ?? validateTags(command.remove)
     default:
       return null
   }
 }
 
-function forgetFault({ before, text }: ForgetPast): string | null {
+function validateForget({ before, text }: ForgetPast): string | null {
   if (before === 0) return 'the first version is 1'
   return /^[0-9a-f]{64}$/.test(text) ? null : 'the hash of the first kept text is none'
 }
 
-function bodyFault(body: string): string | null {
+function validateBody(body: string): string | null {
   const isLong = !fitsInBytes(body, bodyBytesMax)
-  return textFault(body) ?? (isLong ? `the text is longer than ${bodyMaxLabel}` : null)
+  return validateText(body) ?? (isLong ? `the text is longer than ${bodyMaxLabel}` : null)
 }
 
-export function textFault(text: string): string | null {
+export function validateText(text: string): string | null {
   return isWellFormed(text) ? null : 'the text holds half a surrogate pair'
 }
 
@@ -65,53 +65,53 @@ const breaksOrControls = /[\p{Cc}\u2028\u2029]/u
 const spacesOnly = /^ *$/
 const outerSpaces = /^ | $/
 
-export function titleFault(title: string | null): string | null {
+export function validateTitle(title: string | null): string | null {
   if (title === null) return null
   if (spacesOnly.test(title)) return 'the title is empty'
   if (title.length > titleLengthMax) return `the title is longer than ${titleLengthMax} characters`
-  return lineFault(title, 'the title')
+  return validateLine(title, 'the title')
 }
 
-export function tagFault(tag: string): string | null {
-  return nameFault(tag, 'a tag', tagLengthMax)
+export function validateTag(tag: string): string | null {
+  return validateName(tag, 'a tag', tagLengthMax)
 }
 
 /** Checks only the length, so that members which do not know a field give the same result. */
-function fieldsFault(values: readonly (FieldValue | null)[]): string | null {
+function validateFields(values: readonly (FieldValue | null)[]): string | null {
   const isLong = values.some((value) => String(value).length > fieldLengthMax)
   return isLong ? `a field is longer than ${fieldLengthMax} characters` : null
 }
 
-export function nameFault(name: string, what: string, lengthMax: number): string | null {
+export function validateName(name: string, what: string, lengthMax: number): string | null {
   if (name === '' || outerSpaces.test(name))
     return `${what} is empty or begins or ends with a space`
   if (name.length > lengthMax) return `${what} is longer than ${lengthMax} characters`
-  return lineFault(name, what)
+  return validateLine(name, what)
 }
 
-function tagsFault(tags: readonly string[]): string | null {
+function validateTags(tags: readonly string[]): string | null {
   if (tags.length > tagsMax) return `more than ${tagsMax} tags`
   for (const tag of tags) {
-    const fault = tagFault(tag)
-    if (fault !== null) return fault
+    const error = validateTag(tag)
+    if (error !== null) return error
   }
   return null
 }
 
-function lineFault(line: string, what: string): string | null {
+function validateLine(line: string, what: string): string | null {
   if (breaksOrControls.test(line)) return `${what} holds a line break or a control character`
   return isWellFormed(line) ? null : `${what} holds half a surrogate pair`
 }
 
-function originFault(origin: Origin | null): string | null {
+function validateOrigin(origin: Origin | null): string | null {
   if (origin === null) return null
   const { path, taken } = origin
   if (path === '' || path.length > pathLengthMax) return 'the path is empty or too long'
   if (!isWellFormed(path)) return 'the path holds half a surrogate pair'
-  return takenFault(taken)
+  return validateImportState(taken)
 }
 
-function takenFault({ source, text, rev, changes }: Taken): string | null {
+function validateImportState({ source, text, rev, changes }: Taken): string | null {
   if (source.length > pathLengthMax) return 'the name of the source is too long'
   if (!isWellFormed(source)) return 'the name of the source holds half a surrogate pair'
   if (!isDigestHex(text) || rev === 0) return 'what was taken in is not named'
@@ -119,7 +119,7 @@ function takenFault({ source, text, rev, changes }: Taken): string | null {
   return isLong ? 'the difference to the file is too long' : null
 }
 
-function changesFault(changes: Changes): string | null {
+function validateChanges(changes: Changes): string | null {
   if (changes.length > sectionsMax) return `more than ${sectionsMax} sections`
   for (const section of changes) {
     if (typeof section === 'number') continue
@@ -129,7 +129,7 @@ function changesFault(changes: Changes): string | null {
   return insertsWithin(changes, bodyBytesMax) ? null : `it inserts more than ${bodyMaxLabel}`
 }
 
-function receiptFault({ base, receipt }: ChangeNote): string | null {
+function validateConflictRecord({ base, receipt }: ChangeNote): string | null {
   if (receipt === undefined) return null
   const [first, last] = receipt.over
   const isOrdered = receipt.base < first && first <= last && last <= base

@@ -10,7 +10,7 @@ import { type DeviceId, isDeviceId } from '../../base/ids.ts'
 import { isCount, isWallTime } from '../../base/json.ts'
 import type { HeldNote } from '../resting.ts'
 import type { EditTags, NoteCommand, SetField } from './command.ts'
-import { nameFault } from './command-check.ts'
+import { validateName } from './command-check.ts'
 import { notebookLengthMax, tagLengthMax } from './limits.ts'
 
 export interface NameChange {
@@ -37,9 +37,11 @@ export interface Rename extends NameChange {
 
 const lengthsMax = { notebook: notebookLengthMax, tag: tagLengthMax } as const
 
-export function nameChangeFault({ what, from, to }: NameChange): string | null {
+export function validateNameChange({ what, from, to }: NameChange): string | null {
   const lengthMax = lengthsMax[what]
-  return nameFault(from, 'the old name', lengthMax) ?? nameFault(to, 'the new name', lengthMax)
+  return (
+    validateName(from, 'the old name', lengthMax) ?? validateName(to, 'the new name', lengthMax)
+  )
 }
 
 /** Ignores case by a fixed table, as every member must. The dotless ı is a letter of its own. */

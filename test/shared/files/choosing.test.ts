@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { marked, numbered, portableFileName } from '../../../src-shared/files/choosing.ts'
-import { fileFault } from '../../../src-shared/files/file.ts'
+import { validateFile } from '../../../src-shared/files/file.ts'
 
 test.each([
   ['photo.png', 'photo.png'],
@@ -26,7 +26,7 @@ test('the longest name keeps its ending, and fits with a number too', () => {
     'f'.repeat(64),
   )
   const file = { source: '', path, hash: 'f'.repeat(64), size: 1, type: 'image/jpeg' }
-  expect([name.endsWith('.jpeg'), fileFault(file)]).toEqual([true, null])
+  expect([name.endsWith('.jpeg'), validateFile(file)]).toEqual([true, null])
 })
 
 test('a name that is taken gets the first number that is free', () => {

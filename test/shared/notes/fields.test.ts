@@ -3,10 +3,10 @@ import { expect, test } from 'vitest'
 import { toUtf8 } from '../../../src-shared/base/utf8.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
 import {
-  fieldFault,
   iconLengthMax,
   keptFields,
   shownFields,
+  validateField,
 } from '../../../src-shared/notes/fields.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import {
@@ -139,7 +139,7 @@ test('an icon is one grapheme of limited length', () => {
     'நி',
     piled(iconLengthMax),
   ]) {
-    expect(fieldFault('icon', icon), String(icon)).toBe(null)
+    expect(validateField('icon', icon), String(icon)).toBe(null)
   }
   const none = [
     '',
@@ -155,7 +155,7 @@ test('an icon is one grapheme of limited length', () => {
     7,
   ]
   for (const icon of none) {
-    expect(fieldFault('icon', icon), String(icon)).toBe('an icon is one character')
+    expect(validateField('icon', icon), String(icon)).toBe('an icon is one character')
   }
 })
 
