@@ -11,7 +11,7 @@ import type { Peers } from '../net/peer-requests.ts'
 import { widening } from '../net/send-window.ts'
 import type { Log } from '../replica/ports.ts'
 import type { Arriving } from './storage/arriving.ts'
-import { pieceBytes } from './storage/content-file.ts'
+import { chunkBytes } from './storage/content-file.ts'
 import type { Contents } from './storage/contents.ts'
 
 export interface FetcherPorts {
@@ -26,8 +26,8 @@ export interface FetcherPorts {
 
 export const chunkRequest = 'files/read'
 /** Piece requests in flight: enough to hide the round trip, and a bound on memory. */
-export const piecesAhead = 8
-const pieceMs = 30_000
+export const chunksAhead = 8
+const chunkTimeoutMs = 30_000
 
 export const rangeRequest = 'files/range'
 /** From this size on, a dedicated connection (a pipe) is worth its setup cost. */
@@ -69,14 +69,14 @@ export class Fetcher {
     this.#ports = ports
     const { contents, peers, pipes } = ports
     peers.on(chunkRequest, requestSchema, async ({ hash, from }) =>
-      ok(await contents.read(hash, from, from + pieceBytes)),
+      ok(await contents.read(hash, from, from + chunkBytes)),
     )
     peers.on(rangeRequest, rangeSchema, async ({ hash, from, to }, member) => {
       const pipe = pipes.pipeTo(member)
-      const into = new Uint8Array(pieceBytes)
-      for (let at = from; at < to; at += pieceBytes) {
-        const piece = await contents.read(hash, at, Math.min(to, at + pieceBytes), into)
-        if (piece === null || !(await pipe?.(piece))) return fail(notGiven)
+      const into = new Uint8Array(chunkBytes)
+      for (let at = from; at < to; at += chunkBytes) {
+        const chunk = await contents.read(hash, at, Math.min(to, at + chunkBytes), into)
+        if (chunk === null || !(await pipe?.(chunk))) return fail(notGiven)
       }
       return ok(null)
     })
@@ -196,7 +196,7 @@ export class Fetcher {
         from,
         chunkRequest,
         { hash, from: at },
-        pieceMs,
+        chunkTimeoutMs,
       )
       return response.ok && response.value instanceof Uint8Array ? response.value : null
     }
@@ -204,14 +204,14 @@ export class Fetcher {
     let offset = arriving.at
     while (!arriving.isWhole && !this.#isInterrupted) {
       const isGivingWay = await this.#givesWay()
-      while (underWay.length < (isGivingWay ? 1 : piecesAhead) && offset < size) {
+      while (underWay.length < (isGivingWay ? 1 : chunksAhead) && offset < size) {
         underWay.push(requestChunk(offset))
-        offset += pieceBytes
+        offset += chunkBytes
       }
-      const piece = await underWay.shift()
-      const isNext = piece?.length === Math.min(pieceBytes, size - arriving.at)
-      if (!isNext || piece === undefined) return
-      await arriving.take(piece, isGivingWay)
+      const chunk = await underWay.shift()
+      const isNext = chunk?.length === Math.min(chunkBytes, size - arriving.at)
+      if (!isNext || chunk === undefined) return
+      await arriving.take(chunk, isGivingWay)
     }
   }
 
@@ -228,13 +228,13 @@ export class Fetcher {
     let rangeBytes = rangeBytesStart
     const next = async (): Promise<Uint8Array | null> => {
       if (offset === size || this.#isInterrupted) return null
-      const bytesMax = (await this.#givesWay()) ? Math.min(rangeBytes, pieceBytes) : rangeBytes
+      const bytesMax = (await this.#givesWay()) ? Math.min(rangeBytes, chunkBytes) : rangeBytes
       const bytes = buffer.subarray(0, Math.min(bytesMax, size - offset))
       const range = { hash, from: offset, to: offset + bytes.length }
       const requestedAt = clock.now()
       const coming = pipe.fill(bytes)
       void peers
-        .request(from, rangeRequest, range, pieceMs)
+        .request(from, rangeRequest, range, chunkTimeoutMs)
         .then((response) => response.ok || pipe.close())
       if (!(await coming)) return null
       const wanted = rangeBytes * widening(clock.now() - requestedAt, paceMs)

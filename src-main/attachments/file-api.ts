@@ -18,7 +18,7 @@ import type { Documents } from '../notes/editing/documents.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
 import type { ApiError } from '../requests/errors.ts'
-import { type UploadPiece, Uploads } from '../requests/uploads.ts'
+import { type UploadChunk, Uploads } from '../requests/uploads.ts'
 import type { Wait } from '../requests/wait.ts'
 import type { StateMachine } from '../state/machine.ts'
 import type { RestingTexts } from '../state/text-eviction.ts'
@@ -59,7 +59,7 @@ export interface PutFile {
   readonly state: 'applied' | 'saved' | 'unchanged'
 }
 
-export interface AttachmentPiece extends UploadPiece {
+export interface AttachmentChunk extends UploadChunk {
   readonly note: NoteId
   readonly name: string
 }
@@ -71,7 +71,7 @@ export class FileApi {
   #proxyFor: ProxyResolver = async () => null
   readonly wanted = new WantedPictures()
   readonly #parts: () => Promise<FileParts>
-  readonly #uploads: Uploads<AttachmentPiece, AddedFile>
+  readonly #uploads: Uploads<AttachmentChunk, AddedFile>
 
   constructor(parts: () => Promise<FileParts>) {
     this.#parts = parts
@@ -83,8 +83,8 @@ export class FileApi {
   }
 
   /** Returns null while more pieces are expected. */
-  addPiece(piece: AttachmentPiece, window: WindowId): Promise<Outcome<AddedFile | null, ApiError>> {
-    return this.#uploads.add(piece, window)
+  addChunk(chunk: AttachmentChunk, window: WindowId): Promise<Outcome<AddedFile | null, ApiError>> {
+    return this.#uploads.add(chunk, window)
   }
 
   windowGone(window: WindowId): void {

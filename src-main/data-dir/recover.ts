@@ -182,14 +182,14 @@ async function lossOf(disk: Disk, { pending, notices }: OutboxOpened): Promise<M
 /** Copies the payloads into one buffer. As read, they are views that keep the log's whole read buffers alive. */
 function packed(entries: readonly Entry[]): readonly Entry[] {
   const length = entries.reduce((sum, { data }) => sum + (data?.length ?? 0), 0)
-  const piece = new Uint8Array(length)
+  const chunk = new Uint8Array(length)
   let at = 0
   return entries.map((entry) => {
     if (entry.data === null) return entry
     const from = at
     at += entry.data.length
-    piece.set(entry.data, from)
-    return { ...entry, data: piece.subarray(from, at) }
+    chunk.set(entry.data, from)
+    return { ...entry, data: chunk.subarray(from, at) }
   })
 }
 

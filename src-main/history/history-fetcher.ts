@@ -15,8 +15,8 @@ export interface PastFetcherPorts {
 
 export const historyRequest = 'history/read'
 /** Bytes of a history file per response. As base64 they fit well within a frame. */
-export const pieceBytesMax = 256 * 1024
-export const pieceMs = 10_000
+export const chunkBytesMax = 256 * 1024
+export const chunkTimeoutMs = 10_000
 /** Delay of the first scan: after a start, and after a snapshot was installed. */
 export const firstLookMs = 30_000
 export const snapshotLookMs = 1_000
@@ -75,9 +75,9 @@ export class PastFetcher {
   }
 
   async #respond({ id, from }: z.infer<typeof requestSchema>): Promise<PeerReply> {
-    const piece = await this.#ports.history.piece(id, from, pieceBytesMax)
-    if (piece === null) return ok(null)
-    return ok({ bytes: Buffer.from(piece.bytes).toString('base64'), size: piece.size })
+    const chunk = await this.#ports.history.readChunk(id, from, chunkBytesMax)
+    if (chunk === null) return ok(null)
+    return ok({ bytes: Buffer.from(chunk.bytes).toString('base64'), size: chunk.size })
   }
 
   async #look(): Promise<void> {
@@ -99,21 +99,21 @@ export class PastFetcher {
 
   /** Reads in pieces, at most `fetchedBytesMax`. Null: the member has no such history, or gave no valid answer. */
   async #read(from: DeviceId, id: NoteId): Promise<Uint8Array | null> {
-    const pieces: Buffer[] = []
+    const chunks: Buffer[] = []
     for (let have = 0; ; ) {
       const response = await this.#ports.peers.request(
         from,
         historyRequest,
         { id, from: have },
-        pieceMs,
+        chunkTimeoutMs,
       )
       const parsed = response.ok ? responseSchema.safeParse(response.value) : null
       if (parsed?.success !== true || parsed.data === null) return null
-      const piece = Buffer.from(parsed.data.bytes, 'base64')
-      pieces.push(piece)
-      have += piece.length
-      if (have >= parsed.data.size) return Buffer.concat(pieces)
-      if (piece.length === 0 || have > fetchedBytesMax) return null
+      const chunk = Buffer.from(parsed.data.bytes, 'base64')
+      chunks.push(chunk)
+      have += chunk.length
+      if (have >= parsed.data.size) return Buffer.concat(chunks)
+      if (chunk.length === 0 || have > fetchedBytesMax) return null
     }
   }
 }

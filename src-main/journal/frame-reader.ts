@@ -38,7 +38,7 @@ export interface SnapshotFileFrame {
 }
 
 /** A disk read of the range [from, to). */
-interface Piece {
+interface Chunk {
   readonly from: number
   readonly to: number
   readonly bytes: Promise<Uint8Array>
@@ -53,7 +53,7 @@ export class FrameReader {
   #ahead: Buffer = Buffer.alloc(0)
   #aheadFrom = 0
   /** Read-ahead, which runs while the earlier frames are checked. */
-  #coming: Piece | null = null
+  #coming: Chunk | null = null
   #ordinal = 0
   #previous = 0
 
@@ -137,14 +137,14 @@ export class FrameReader {
   async #readOn(): Promise<void> {
     const coming = this.#coming
     const isNext = coming !== null && coming.from <= this.#at && this.#at < coming.to
-    const piece = isNext ? coming : this.#readChunk(this.#at)
-    this.#coming = piece.to < this.#size ? this.#readChunk(piece.to) : null
-    this.#ahead = bufferOf(await piece.bytes)
-    this.#aheadFrom = piece.from
+    const chunk = isNext ? coming : this.#readChunk(this.#at)
+    this.#coming = chunk.to < this.#size ? this.#readChunk(chunk.to) : null
+    this.#ahead = bufferOf(await chunk.bytes)
+    this.#aheadFrom = chunk.from
   }
 
   /** A read error surfaces only if and when the piece is awaited. */
-  #readChunk(from: number): Piece {
+  #readChunk(from: number): Chunk {
     const to = Math.min(this.#size, from + readAheadBytes)
     const bytes = this.#disk.read(this.#file, from, to)
     bytes.catch(() => undefined)

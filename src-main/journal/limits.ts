@@ -15,7 +15,7 @@ export const markIdleMs = 250
 /** Under constant load the mark is synced after this many unsynced writes: every 2 seconds at full load. */
 export const markRidesMax = 100
 /** An aligned run of zeros of this size counts as a lost sector. Real sectors have 512 or 4096 bytes. */
-export const tornPieceBytes = 64
+export const tornSectorBytes = 64
 /** Kept on the disk so that a torn tail can be set aside when nothing else fits. */
 export const reserveBytes = 64 * 1024
 /** A smaller reserve would not free enough space for the writes at startup. */

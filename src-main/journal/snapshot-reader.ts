@@ -28,15 +28,15 @@ export class ChainReader implements SnapshotReader {
   }
 
   async chunk(offset: number, length: number): Promise<Uint8Array> {
-    const pieces: Uint8Array[] = []
+    const chunks: Uint8Array[] = []
     let begin = 0
     for (const file of this.#chain) {
       const from = Math.max(0, offset - begin)
       const to = Math.min(file.size, offset + length - begin)
-      if (from < to) pieces.push(await this.#disk.read(file.name, from, to))
+      if (from < to) chunks.push(await this.#disk.read(file.name, from, to))
       begin += file.size
     }
-    return pieces.length === 1 && pieces[0] !== undefined ? pieces[0] : Buffer.concat(pieces)
+    return chunks.length === 1 && chunks[0] !== undefined ? chunks[0] : Buffer.concat(chunks)
   }
 
   records(): AsyncIterable<StateRecord> {

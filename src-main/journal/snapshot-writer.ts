@@ -27,7 +27,7 @@ const nothing = new Uint8Array(0)
 class PartWriter {
   readonly #disk: Disk
   readonly #file: string
-  #pieces: Buffer[] = []
+  #chunks: Buffer[] = []
   #waiting = 0
   #written = 0
   #ordinal = 0
@@ -71,17 +71,17 @@ class PartWriter {
   }
 
   async flush(): Promise<void> {
-    const bytes = Buffer.concat(this.#pieces)
+    const bytes = Buffer.concat(this.#chunks)
     const at = this.#written
-    this.#pieces = []
+    this.#chunks = []
     this.#waiting = 0
     this.#written += bytes.length
     await writeAll(this.#disk, this.#file, at, bytes)
   }
 
-  #add(piece: Buffer): void {
-    this.#pieces.push(piece)
-    this.#waiting += piece.length
+  #add(chunk: Buffer): void {
+    this.#chunks.push(chunk)
+    this.#waiting += chunk.length
   }
 }
 

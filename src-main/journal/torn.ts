@@ -1,4 +1,4 @@
-import { tornPieceBytes } from './limits.ts'
+import { tornSectorBytes } from './limits.ts'
 import { type RecordHead, recordHeaderBytes, recordTrailerBytes } from './record.ts'
 
 /**
@@ -9,7 +9,7 @@ import { type RecordHead, recordHeaderBytes, recordTrailerBytes } from './record
  * `head` is the record's header, if that is intact and in sequence.
  */
 export function isTorn(bytes: Buffer, at: number, head: RecordHead | null): boolean {
-  return isCutShort(bytes, at, head) || lacksPiece(bytes, at, endOf(at, head))
+  return isCutShort(bytes, at, head) || lacksSector(bytes, at, endOf(at, head))
 }
 
 /** The file ends before the record does. */
@@ -23,9 +23,9 @@ function endOf(at: number, head: RecordHead | null): number {
 }
 
 /** Whether a piece that overlaps [at, end) is all zeros. Pieces are written atomically, so each is checked to its own end. */
-function lacksPiece(bytes: Buffer, at: number, end: number): boolean {
+function lacksSector(bytes: Buffer, at: number, end: number): boolean {
   for (let from = at; from < end; ) {
-    const to = (Math.floor(from / tornPieceBytes) + 1) * tornPieceBytes
+    const to = (Math.floor(from / tornSectorBytes) + 1) * tornSectorBytes
     if (bytes.subarray(from, to).every((byte) => byte === 0)) return true
     from = to
   }

@@ -191,7 +191,7 @@ function publish(bonjour: Bonjour, { instance, port, txt }: Advertised): Service
 
 function readService(service: Service): Seen {
   const raw = 'rawTxt' in service ? service.rawTxt : []
-  const pieces: readonly unknown[] = Array.isArray(raw) ? raw : []
+  const chunks: readonly unknown[] = Array.isArray(raw) ? raw : []
   const fields = Object.entries((service.txt ?? {}) as Record<string, unknown>)
   return {
     instance: service.name,
@@ -199,7 +199,7 @@ function readService(service: Service): Seen {
     port: service.port,
     source: service.referer?.address ?? '',
     txt: Object.fromEntries(fields.map(([name, value]) => [name, textOf(value)])),
-    txtBytes: pieces.reduce<number>((sum, piece) => sum + lengthOf(piece), 0),
+    txtBytes: chunks.reduce<number>((sum, chunk) => sum + lengthOf(chunk), 0),
   }
 }
 
@@ -208,6 +208,6 @@ function textOf(value: unknown): string | undefined {
 }
 
 /** With its length byte. */
-function lengthOf(piece: unknown): number {
-  return piece instanceof Uint8Array ? piece.length + 1 : Number.POSITIVE_INFINITY
+function lengthOf(chunk: unknown): number {
+  return chunk instanceof Uint8Array ? chunk.length + 1 : Number.POSITIVE_INFINITY
 }

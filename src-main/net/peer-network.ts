@@ -447,8 +447,8 @@ const tooLarge = { kind: 'too-large', message: 'The answer is too large.' }
 function sendResponse(peer: PeerMember, id: number, response: PeerResponse): void {
   const frame = encodeFrame({ kind: 'answer', id, answer: response })
   // Binary responses are bulk data and get the lowest priority.
-  const isPiece = response.ok && response.value instanceof Uint8Array
-  if (frame.length <= frameBytesMax) peer.send(isPiece ? 'chunk' : 'append', frame)
+  const isChunk = response.ok && response.value instanceof Uint8Array
+  if (frame.length <= frameBytesMax) peer.send(isChunk ? 'chunk' : 'append', frame)
   else peer.sendFrame('append', { kind: 'answer', id, answer: fail(tooLarge) })
 }
 

@@ -155,12 +155,12 @@ async function readFrame(bytes: Window, generation: number, at: number): Promise
 /** Where the next header with a sound checksum is; the end of the file when there is none. */
 async function nextFrameHeader(bytes: Window, generation: number, from: number): Promise<number> {
   for (let at = from; at < bytes.size; at += windowBytes) {
-    const piece = await bytes.at(at, windowBytes + frameHeaderBytes - 1)
-    const view = new DataView(piece.buffer, piece.byteOffset, piece.byteLength)
-    for (let offset = 0; offset + frameHeaderBytes <= piece.length; offset++) {
+    const chunk = await bytes.at(at, windowBytes + frameHeaderBytes - 1)
+    const view = new DataView(chunk.buffer, chunk.byteOffset, chunk.byteLength)
+    for (let offset = 0; offset + frameHeaderBytes <= chunk.length; offset++) {
       // An impossible length rules out most offsets more cheaply than a checksum.
       if (view.getUint32(offset, true) > bytes.size) continue
-      const found = decodeFrameHeader(generation, piece.subarray(offset, offset + frameHeaderBytes))
+      const found = decodeFrameHeader(generation, chunk.subarray(offset, offset + frameHeaderBytes))
       if (found !== null) return at + offset
     }
   }

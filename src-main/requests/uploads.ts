@@ -3,7 +3,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { WindowId } from '../../src-shared/ipc/contract.ts'
 import type { ApiError } from './errors.ts'
 
-export interface UploadPiece {
+export interface UploadChunk {
   /** Id of the upload, chosen by the window. */
   readonly run: string
   /** Byte offset. After a lost connection it keeps the tail of an upload from being taken for a whole file. */
@@ -19,7 +19,7 @@ interface Upload<T> {
   received: number
 }
 
-interface UploadsPorts<P extends UploadPiece, T> {
+interface UploadsPorts<P extends UploadChunk, T> {
   /** `first`: the first piece, which carries the metadata. */
   take(bytes: AsyncIterable<Uint8Array>, first: P, by: WindowId): Promise<Outcome<T, ApiError>>
   /** At this limit, a new upload aborts the oldest one. */
@@ -29,7 +29,7 @@ interface UploadsPorts<P extends UploadPiece, T> {
 }
 
 /** Joins the pieces that windows send into one stream per upload. */
-export class Uploads<P extends UploadPiece, T> {
+export class Uploads<P extends UploadChunk, T> {
   readonly #ports: UploadsPorts<P, T>
   readonly #uploads = new Map<string, Upload<T>>()
 
@@ -38,18 +38,18 @@ export class Uploads<P extends UploadPiece, T> {
   }
 
   /** Returns null until the last piece has arrived or the upload has failed. */
-  async add(piece: P, window: WindowId): Promise<Outcome<T | null, ApiError>> {
-    const { run, from, bytes } = piece
+  async add(chunk: P, window: WindowId): Promise<Outcome<T | null, ApiError>> {
+    const { run, from, bytes } = chunk
     const before = this.#uploads.get(run)
     if (from !== (before?.received ?? 0)) return fail(this.#ports.givenUp)
-    const upload = before ?? this.#begin(piece, window)
+    const upload = before ?? this.#begin(chunk, window)
     const { stream, result } = upload
     upload.received += bytes.length
     const written = new Promise<null>((resolve) => {
       stream.write(bytes, () => resolve(null))
     })
-    if (piece.isLast) stream.end()
-    const response = await (piece.isLast ? result : Promise.race([result, written]))
+    if (chunk.isLast) stream.end()
+    const response = await (chunk.isLast ? result : Promise.race([result, written]))
     if (response === null) return ok(null)
     if (this.#uploads.get(run)?.stream === stream) this.#uploads.delete(run)
     return response

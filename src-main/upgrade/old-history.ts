@@ -11,7 +11,7 @@ import {
   type StepFrame,
   versionIn,
 } from '../history/storage/frames.ts'
-import { completeName, partName, pieceBytes } from '../history/storage/history-file.ts'
+import { chunkBytes, completeName, partName } from '../history/storage/history-file.ts'
 import { after, beginning, type Walk } from '../history/storage/walk.ts'
 import { commandFromOldTuple } from './old-commands.ts'
 
@@ -65,7 +65,7 @@ function stepsAfter(walk: Walk, note: Note): readonly StepFrame[] {
 }
 
 async function readWhole(disk: Disk, name: string): Promise<Uint8Array | null> {
-  for (let size = pieceBytes; ; size *= 8) {
+  for (let size = chunkBytes; ; size *= 8) {
     const bytes = await readIfThere(disk, name, 0, size)
     if (bytes === null || bytes.length < size) return bytes
   }

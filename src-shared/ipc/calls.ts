@@ -82,7 +82,7 @@ const importRun = z.strictObject({
   source: sourceSchema,
 })
 /** One chunk of an upload that is too large for one call. Chunks are sent in order. */
-const piece = {
+const chunk = {
   /** Byte offset of the chunk. */
   from: z.int().min(0).max(fileBytesMax),
   bytes: z.base64(),
@@ -225,7 +225,7 @@ export const calls = {
             source: sourceSchema,
             path: z.string().min(1).max(pathLengthMax),
             modifiedAt: timeSchema.optional(),
-            ...piece,
+            ...chunk,
           }),
         )
         .max(importFilesPerRequestMax),
@@ -263,11 +263,11 @@ export const calls = {
    * `to-confirm`, and accepted when it is sent again with `confirmed`.
    */
   'files/zip': call(
-    importRun.extend({ ...piece, confirmed: z.boolean().optional() }),
+    importRun.extend({ ...chunk, confirmed: z.boolean().optional() }),
   ).tries<ImportReport | null>(),
   /** An imported picture or attachment that is too large for one call, in chunks. Null: send the next chunk. */
   'files/attach': call(
-    importRun.extend({ path: z.string().min(1).max(pathLengthMax), ...piece }),
+    importRun.extend({ path: z.string().min(1).max(pathLengthMax), ...chunk }),
   ).tries<ImportReport | null>(),
   /** A file for a note, in chunks. Null: send the next chunk. The last response waits until bytes and name are durable here. */
   'files/add': call(
@@ -275,7 +275,7 @@ export const calls = {
       run: z.string().min(1).max(authorLengthMax),
       note: noteId,
       name: z.string().max(filePathLengthMax),
-      ...piece,
+      ...chunk,
     }),
   ).tries<AddedFile | null>(),
   /** Resolves each link to a file, in order; null where there is none. */

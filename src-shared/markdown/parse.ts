@@ -20,7 +20,7 @@ export const leafLengthMax = 8_192
 /** A paragraph with more marks is parsed in pieces, because each mark may search the rest of its piece. */
 export const inlineMarksMax = 512
 /** A piece ends at the first space outside all brackets and code after this many marks. */
-const pieceMarks = 64
+const chunkMarks = 64
 
 /** `parseMarkdown`, or a function that remembers its result. */
 export type Parse = (text: string) => Tree
@@ -54,12 +54,12 @@ function normalised(text: string): string {
 const marks = /[\\*_~=[\]()<>`$%&^\n]/g
 
 /** Where the piece that begins at `from` ends. */
-function pieceEnd(text: string, from: number): number {
+function chunkEnd(text: string, from: number): number {
   let [count, open, isCode, lastOpening] = [0, 0, false, from]
   marks.lastIndex = from
   for (let mark = marks.exec(text), previous = from; mark !== null; mark = marks.exec(text)) {
     const [sign, at] = [mark[0], mark.index]
-    if (count >= pieceMarks && !isCode) {
+    if (count >= chunkMarks && !isCode) {
       if (sign === '\n') return at
       const space = open === 0 ? text.slice(previous, at).indexOf(' ') : -1
       if (space >= 0) return previous + space
@@ -86,10 +86,10 @@ function hasTooManyMarks(text: string): boolean {
   return false
 }
 
-function parseInPieces(context: InlineContext): number {
+function parseInChunks(context: InlineContext): number {
   const { text, offset } = context
   for (let from = 0; from < text.length; ) {
-    const to = pieceEnd(text, from)
+    const to = chunkEnd(text, from)
     const elements = context.parser.parseInline(text.slice(from, to), offset + from)
     for (const element of elements) context.addElement(element)
     from = to
@@ -133,7 +133,7 @@ const bounded: MarkdownConfig = {
       before: 'Escape',
       parse: (context, _next, position) =>
         position === context.offset && hasTooManyMarks(context.text)
-          ? parseInPieces(context)
+          ? parseInChunks(context)
           : skipWords(context, position),
     },
   ],

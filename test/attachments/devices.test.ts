@@ -15,8 +15,8 @@ afterAll(() => household.close())
 const png = (text: string): Buffer => Buffer.from(`\x89PNG\r\n\x1a\n${text}`, 'latin1')
 
 async function add(device: Device, note: string, name: string, bytes: Uint8Array): Promise<string> {
-  const piece = { run: `${name} ${bytes.length}`, note, name, from: 0, bytes, isLast: true }
-  const added = value(await device.files.addPiece(piece, 'page-1'))
+  const chunk = { run: `${name} ${bytes.length}`, note, name, from: 0, bytes, isLast: true }
+  const added = value(await device.files.addChunk(chunk, 'page-1'))
   if (added === null) throw new Error('it was the last piece')
   return added.link
 }
@@ -24,9 +24,9 @@ async function add(device: Device, note: string, name: string, bytes: Uint8Array
 async function bytesAt(device: Device, path: string): Promise<Buffer | null> {
   const opened = await device.files.open(path)
   if (!opened.ok) return null
-  const pieces: Uint8Array[] = []
-  for await (const piece of opened.value.stream(0, opened.value.facts.size)) pieces.push(piece)
-  return Buffer.concat(pieces)
+  const chunks: Uint8Array[] = []
+  for await (const chunk of opened.value.stream(0, opened.value.facts.size)) chunks.push(chunk)
+  return Buffer.concat(chunks)
 }
 
 /** Bytes are freed on a later tick, several side by side. So one more deletion may overtake an earlier one, but two do not. */
@@ -152,11 +152,11 @@ test('a file is deleted by command, comes back from the trash, and its bytes go 
 test('the remainder of an interrupted upload is not accepted as the whole file', async () => {
   const device = await household.start('Cut')
   const note = applied(await device.notes.create({ body: '' }, wait)).id
-  const piece = { run: 'r', note, name: 'a.png', bytes: png('half') }
-  value(await device.files.addPiece({ ...piece, from: 0, isLast: false }, 'page-1'))
+  const chunk = { run: 'r', note, name: 'a.png', bytes: png('half') }
+  value(await device.files.addChunk({ ...chunk, from: 0, isLast: false }, 'page-1'))
   device.files.windowGone('page-1')
-  const rest = { ...piece, from: piece.bytes.length, isLast: true }
-  expect(await device.files.addPiece(rest, 'page-2')).toMatchObject({ ok: false })
+  const rest = { ...chunk, from: chunk.bytes.length, isLast: true }
+  expect(await device.files.addChunk(rest, 'page-2')).toMatchObject({ ok: false })
   expect(await device.files.list({ note: null, unused: null })).toEqual([])
 })
 

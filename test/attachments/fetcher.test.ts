@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import {
   chunkRequest,
+  chunksAhead,
   Fetcher,
   givingWayMs,
   lookSoonMs,
-  piecesAhead,
   rangeBytesMax,
   rangeRequest,
   restMs,
 } from '../../src-main/attachments/fetcher.ts'
-import { pieceBytes } from '../../src-main/attachments/storage/content-file.ts'
+import { chunkBytes } from '../../src-main/attachments/storage/content-file.ts'
 import { Contents } from '../../src-main/attachments/storage/contents.ts'
 import { Peers } from '../../src-main/net/peer-requests.ts'
 import type { PipeIn, PipeOut } from '../../src-main/net/pipes.ts'
@@ -20,7 +20,7 @@ import { HandClock } from '../net/hand-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 
 const log = { debug() {}, info() {}, warn() {}, error() {} }
-const film = Buffer.alloc(100 * pieceBytes, 'film')
+const film = Buffer.alloc(100 * chunkBytes, 'film')
 
 test('fetching is throttled to one chunk at a time during typing, and speeds up afterwards', async () => {
   const clock = new HandClock()
@@ -36,7 +36,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
       expect(name).toBe(chunkRequest)
       const { from } = body as { from: number }
       await new Promise<void>((response) => open.push(response))
-      return ok(await there.read(hash, from, from + pieceBytes))
+      return ok(await there.read(hash, from, from + chunkBytes))
     },
   })
   const contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
@@ -52,7 +52,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   fetcher.start()
   clock.advance(1_000)
   await turns()
-  expect(open).toHaveLength(piecesAhead)
+  expect(open).toHaveLength(chunksAhead)
 
   fetcher.giveWay()
   await answerAll()
@@ -66,7 +66,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   clock.advance(givingWayMs)
   await turns()
   await answerAll()
-  expect(open).toHaveLength(piecesAhead)
+  expect(open).toHaveLength(chunksAhead)
   fetcher.close()
 })
 
@@ -155,7 +155,7 @@ test('after a pipe breaks, the rest of the file is fetched over the peer link', 
   for (let n = 0; n < 100 && seen.arrived === 0; n++) await turns()
   expect(await isHere()).toBe(true)
   expect(seen.pieces).toBeGreaterThan(0)
-  expect(seen.pieces).toBeLessThan(film.length / pieceBytes)
+  expect(seen.pieces).toBeLessThan(film.length / chunkBytes)
   fetcher.close()
 })
 
@@ -187,7 +187,7 @@ test('a pipe fetches one chunk at a time, with pauses, during typing', async () 
     await turns()
     expect(seen.ranges).toHaveLength(n)
   }
-  expect(Math.max(...seen.ranges)).toBe(pieceBytes)
+  expect(Math.max(...seen.ranges)).toBe(chunkBytes)
   fetcher.close()
 })
 
@@ -205,7 +205,7 @@ test('an image requested by a window is fetched ahead of a video, which then res
   fetcher.want([await addPicture()])
   await pass(5)
   expect([seen.arrived, await isHere()]).toEqual([1, false])
-  await pass(film.length / pieceBytes + 5)
+  await pass(film.length / chunkBytes + 5)
   expect([seen.arrived, await isHere()]).toEqual([2, true])
   expect(seen.ranges.reduce((sum, bytes) => sum + bytes)).toBe(film.length)
   fetcher.close()

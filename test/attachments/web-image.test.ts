@@ -33,9 +33,9 @@ test('an image is downloaded with its type and name, also after a redirect', asy
   const found = await webPicture(`${at}/old`, anywhere)
   if (!found.ok) throw new Error(found.error.message)
   expect(found.value).toMatchObject({ type: 'image/png', name: 'red door.png' })
-  const pieces: Uint8Array[] = []
-  for await (const piece of found.value.bytes) pieces.push(piece)
-  expect(Buffer.concat(pieces).equals(png)).toBe(true)
+  const chunks: Uint8Array[] = []
+  for await (const chunk of found.value.bytes) chunks.push(chunk)
+  expect(Buffer.concat(chunks).equals(png)).toBe(true)
 })
 
 test('a non-image, a missing image and a redirect loop fail with an error message', async () => {

@@ -12,7 +12,7 @@ import { inTurns } from './speed/turns.ts'
 
 const mebibyte = 1024 * 1024
 const filmBytes = 1536 * mebibyte
-const filmPieceBytes = mebibyte / 4
+const videoChunkBytes = mebibyte / 4
 const pictures = 10_000
 const notes = 10_000
 const atOnce = 32
@@ -58,8 +58,8 @@ async function inATransfer(browser: Browser, from: HeadlessDevice, to: HeadlessD
 }
 
 async function* film(): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < filmBytes; at += filmPieceBytes) {
-    yield Buffer.alloc(filmPieceBytes, `${at} `)
+  for (let at = 0; at < filmBytes; at += videoChunkBytes) {
+    yield Buffer.alloc(videoChunkBytes, `${at} `)
   }
 }
 

@@ -12,7 +12,7 @@ import { credentialFor } from '../net/examples.ts'
 import { type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
 
 const fileBytes = 1024 * 1024 * 1024
-const pieceBytes = 256 * 1024
+const chunkBytes = 256 * 1024
 const memoryBytesMax = 32 * 1024 * 1024
 const memoryLookMs = 50
 
@@ -31,10 +31,10 @@ export async function benchFiles(print: (line: object) => void): Promise<void> {
 }
 
 /** No two pieces alike. */
-async function* pieces(): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < fileBytes; at += pieceBytes) {
-    const piece = Buffer.alloc(pieceBytes, `${at} `)
-    yield piece
+async function* chunks(): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < fileBytes; at += chunkBytes) {
+    const chunk = Buffer.alloc(chunkBytes, `${at} `)
+    yield chunk
   }
 }
 
@@ -51,7 +51,7 @@ async function ours(): Promise<{ readonly ms: number; readonly memoryBytes: numb
     const put = await fetch(`${api}/v1/files/film.bin`, {
       method: 'PUT',
       headers: { authorization: `Bearer ${token}` },
-      body: pieces(),
+      body: chunks(),
       duplex: 'half',
     } as unknown as RequestInit)
     if (put.status !== 201) throw new Error(`it was not taken: ${put.status}`)
@@ -105,8 +105,8 @@ async function bare(): Promise<number> {
     const socket = connect(options)
     await once(socket, 'secureConnect')
     const begun = performance.now()
-    for await (const piece of pieces()) {
-      if (!socket.write(piece)) await once(socket, 'drain')
+    for await (const chunk of chunks()) {
+      if (!socket.write(chunk)) await once(socket, 'drain')
     }
     socket.end()
     await once(socket, 'data')

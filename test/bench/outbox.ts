@@ -46,9 +46,9 @@ async function bursts(disk: NodeDisk, outbox: Outbox): Promise<object> {
   const half = 'Some words of a long note.\n'.repeat(37_000)
   let bytes = 0
   const write = disk.write.bind(disk)
-  disk.write = (name, at, piece) => {
-    bytes += piece.length
-    return write(name, at, piece)
+  disk.write = (name, at, chunk) => {
+    bytes += chunk.length
+    return write(name, at, chunk)
   }
   const costs: number[] = []
   let baseText = half + half

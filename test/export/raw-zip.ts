@@ -16,17 +16,17 @@ export interface RawEntry {
 
 /** A zip with whatever names and lies a test wants; packers refuse to make most of them. `repeats`: how often each stands in the list. */
 export function rawZip(entries: readonly RawEntry[], repeats = 1): Uint8Array {
-  const pieces: Buffer[] = []
+  const chunks: Buffer[] = []
   const list: Buffer[] = []
   let at = 0
   for (const entry of entries) {
     const { head, local } = entryBytes(entry, at)
-    pieces.push(local)
+    chunks.push(local)
     at += local.length
     for (let n = 0; n < repeats; n++) list.push(head)
   }
   const central = Buffer.concat(list)
-  return Buffer.concat([...pieces, central, ending(list.length, central.length, at)])
+  return Buffer.concat([...chunks, central, ending(list.length, central.length, at)])
 }
 
 function entryBytes(entry: RawEntry, at: number): { head: Buffer; local: Buffer } {

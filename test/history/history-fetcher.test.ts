@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import {
+  chunkBytesMax,
   firstLookMs,
   idleLookMs,
   PastFetcher,
-  pieceBytesMax,
   snapshotLookMs,
 } from '../../src-main/history/history-fetcher.ts'
 import type { History } from '../../src-main/history/storage/history.ts'
@@ -71,7 +71,7 @@ test('a note received in a snapshot gets its history from a peer that has it', a
 })
 
 test('a long history is fetched in chunks', async () => {
-  const { author, holder } = withPast('x'.repeat(2 * pieceBytesMax))
+  const { author, holder } = withPast('x'.repeat(2 * chunkBytesMax))
   const newcomer = openHistory(new LyingDisk(), [author.note])
   const { member, asked } = members({ '2': holder, '3': newcomer })
   expect(await member('3').fetcher.fetch(noteId)).toBe(true)

@@ -15,14 +15,14 @@ import { withItems } from './items.ts'
 
 const name = 'import.zip'
 
-async function* inPieces(bytes: Uint8Array, pieceBytes = 1_000): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < bytes.length; at += pieceBytes) yield bytes.subarray(at, at + pieceBytes)
+async function* inChunks(bytes: Uint8Array, chunkBytes = 1_000): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < bytes.length; at += chunkBytes) yield bytes.subarray(at, at + chunkBytes)
 }
 
 async function members(bytes: Uint8Array): Promise<ImportItem[]> {
   const disk = new WatchedDisk()
   const found: ImportItem[] = []
-  const outcome = await withItems(disk, { name, bytes: inPieces(bytes, 60_000) }, async (each) => {
+  const outcome = await withItems(disk, { name, bytes: inChunks(bytes, 60_000) }, async (each) => {
     for await (const member of each) found.push(member)
   })
   expect(disk.fileNames()).toEqual([])
@@ -165,8 +165,8 @@ async function refusal(
 
 test('a zip with too many entries is refused as a whole, one with as many as may be is not', async () => {
   const entry = { name: 'a.png' }
-  expect(await refusal(inPieces(rawZip([entry], archiveEntriesMax), 1 << 20))).toBeNull()
-  const error = await refusal(inPieces(rawZip([entry], archiveEntriesMax + 1), 1 << 20))
+  expect(await refusal(inChunks(rawZip([entry], archiveEntriesMax), 1 << 20))).toBeNull()
+  const error = await refusal(inChunks(rawZip([entry], archiveEntriesMax + 1), 1 << 20))
   expect(error).toMatchObject({
     kind: 'too-large',
     message: 'The zip contains more than 100,000 files.',
@@ -176,10 +176,10 @@ test('a zip with too many entries is refused as a whole, one with as many as may
 test('a zip bomb is rejected by its declared size before unpacking', async () => {
   const entry = { name: 'a.md', isPacked: true, claims: { size: mergedBodyBytesMax } }
   expect(
-    await refusal(inPieces(rawZip([entry], archiveTextBytesMax / mergedBodyBytesMax))),
+    await refusal(inChunks(rawZip([entry], archiveTextBytesMax / mergedBodyBytesMax))),
   ).toBeNull()
   const error = await refusal(
-    inPieces(rawZip([entry], archiveTextBytesMax / mergedBodyBytesMax + 1)),
+    inChunks(rawZip([entry], archiveTextBytesMax / mergedBodyBytesMax + 1)),
   )
   expect(error).toMatchObject({
     kind: 'too-large',
@@ -195,7 +195,7 @@ test('a highly compressed zip is imported only after confirmation', async () => 
       { name: 'picture.png', data: Buffer.alloc(stored) },
     ])
   const asked = (zip: Uint8Array, isConfirmed = false) =>
-    refusal(inPieces(zip, 1 << 20), new WatchedDisk(), isConfirmed)
+    refusal(inChunks(zip, 1 << 20), new WatchedDisk(), isConfirmed)
   expect(await asked(zipOf(unconfirmedBytesMax))).toBeNull()
   const larger = unconfirmedBytesMax + 2
   expect(await asked(zipOf(larger))).toMatchObject({
@@ -210,7 +210,7 @@ test('a highly compressed zip is imported only after confirmation', async () => 
 test('the entries imported from a zip in a folder match those counted', async () => {
   const taken = async (source: string, entries: readonly RawEntry[]) => {
     const paths: string[] = []
-    const zip = { name, source, bytes: inPieces(rawZip(entries)) }
+    const zip = { name, source, bytes: inChunks(rawZip(entries)) }
     const outcome = await withItems(new WatchedDisk(), zip, async (each) => {
       for await (const member of each) if ('file' in member) paths.push(member.file.path)
     })
@@ -230,11 +230,11 @@ test('reading stops when a zip exceeds the size limit', async () => {
     written = at + bytes.length
     return bytes.length
   }
-  const piece = new Uint8Array(1 << 24)
+  const chunk = new Uint8Array(1 << 24)
   let isStopped = false
   async function* endless() {
     try {
-      for (;;) yield piece
+      for (;;) yield chunk
     } finally {
       isStopped = true
     }
@@ -253,7 +253,7 @@ test('a non-zip or truncated zip is rejected with a message', async () => {
     whole.slice(0, -5),
     new Uint8Array(100),
   ]) {
-    expect(await refusal(inPieces(bytes))).toMatchObject({ kind: 'malformed' })
+    expect(await refusal(inChunks(bytes))).toMatchObject({ kind: 'malformed' })
   }
 })
 
@@ -267,7 +267,7 @@ test('any damage to a zip at worst rejects the zip or one entry', async () => {
     bytes[at] = (bytes[at] as number) ^ 0xff
     const disk = new WatchedDisk()
     const found: ImportItem[] = []
-    const outcome = await withItems(disk, { name, bytes: inPieces(bytes) }, async (each) => {
+    const outcome = await withItems(disk, { name, bytes: inChunks(bytes) }, async (each) => {
       for await (const member of each) found.push(member)
     })
     if (!outcome.ok) continue
@@ -283,12 +283,12 @@ test('a disk failure is not reported as a bad zip', async () => {
   for (const verb of ['read', 'write'] as const) {
     const disk = new WatchedDisk()
     disk.fails = (called) => (called === verb ? 'broken' : null)
-    const using = withItems(disk, { name, bytes: inPieces(zip) }, async () => undefined)
+    const using = withItems(disk, { name, bytes: inChunks(zip) }, async () => undefined)
     await expect(using).rejects.toBeInstanceOf(DiskFailed)
   }
   const full = new WatchedDisk()
   full.freeBytes = 10
-  const using = withItems(full, { name, bytes: inPieces(zip) }, async () => undefined)
+  const using = withItems(full, { name, bytes: inChunks(zip) }, async () => undefined)
   await expect(using).rejects.toMatchObject({ failure: 'full' })
   expect(full.fileNames()).toEqual([])
 })
@@ -297,7 +297,7 @@ test('a disk that fails while a file is read ends the import, and is not that fi
   const disk = new WatchedDisk()
   // More than is read ahead.
   const zip = rawZip([{ name: 'a.md', data: 'text'.repeat(100_000) }])
-  const using = withItems(disk, { name, bytes: inPieces(zip) }, async (each) => {
+  const using = withItems(disk, { name, bytes: inChunks(zip) }, async (each) => {
     disk.fails = (called) => (called === 'read' ? 'broken' : null)
     for await (const _ of each);
   })
@@ -308,6 +308,6 @@ test('leftovers of a killed import do no harm', async () => {
   const disk = new WatchedDisk()
   disk.put(name, new Uint8Array(100_000))
   const zip = rawZip([{ name: 'a.md', data: 'text' }])
-  const outcome = await withItems(disk, { name, bytes: inPieces(zip) }, async () => 'used')
+  const outcome = await withItems(disk, { name, bytes: inChunks(zip) }, async () => 'used')
   expect(outcome).toEqual({ ok: true, value: 'used' })
 })

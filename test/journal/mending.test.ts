@@ -1,7 +1,7 @@
 /** What a start puts right: at once or as soon as the disk lets it, and so that nothing of it comes back. */
 import { expect, test } from 'vitest'
 import { replaceFile } from '../../src-main/disk/durable.ts'
-import { reserveBytes, setAsideFilesMax, tornPieceBytes } from '../../src-main/journal/limits.ts'
+import { reserveBytes, setAsideFilesMax, tornSectorBytes } from '../../src-main/journal/limits.ts'
 import { withRoom } from '../../src-main/journal/reserve.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { entries, entry, open, openError, opened } from './support/opening.ts'
@@ -54,7 +54,7 @@ test('[scenario 33] without any room for its copy a torn tail is cut all the sam
 })
 
 test('[scenario 29] remains of a truncated tail never mix with the next save', async () => {
-  const found = await torn(tornPieceBytes)
+  const found = await torn(tornSectorBytes)
   for (let seed = 0; seed < 64; seed++) {
     const disk = found.copy()
     const { journal } = await opened(disk)

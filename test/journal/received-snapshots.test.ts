@@ -12,7 +12,7 @@ test('a snapshot streams in pieces of any size, equal bytes at equal offsets', a
   if (reader === null) throw new Error('there is a snapshot')
   const whole = await bytesOf(reader, 100_000)
   expect(whole.length).toBe(reader.size)
-  for (const piece of [1, 7, 1024, 3000]) expect(await bytesOf(reader, piece)).toEqual(whole)
+  for (const chunk of [1, 7, 1024, 3000]) expect(await bytesOf(reader, chunk)).toEqual(whole)
   expect(await reader.chunk(reader.size, 10)).toHaveLength(0)
 })
 

@@ -13,10 +13,10 @@ export async function contentIn(journal: Journal): Promise<Record<string, string
   return content
 }
 
-export async function bytesOf(reader: SnapshotReader, piece = 7): Promise<Buffer> {
-  const pieces: Uint8Array[] = []
-  for (let at = 0; at < reader.size; at += piece) pieces.push(await reader.chunk(at, piece))
-  return Buffer.concat(pieces)
+export async function bytesOf(reader: SnapshotReader, chunk = 7): Promise<Buffer> {
+  const chunks: Uint8Array[] = []
+  for (let at = 0; at < reader.size; at += chunk) chunks.push(await reader.chunk(at, chunk))
+  return Buffer.concat(chunks)
 }
 
 /** What another member would send. */

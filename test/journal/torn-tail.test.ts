@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { examineJournal } from '../../src-main/journal/examine.ts'
-import { tornPieceBytes } from '../../src-main/journal/limits.ts'
+import { tornSectorBytes } from '../../src-main/journal/limits.ts'
 import { readHead, readPayload, recordTrailerBytes } from '../../src-main/journal/record.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { entries, entry, hardState, open, openError, opened } from './support/opening.ts'
@@ -70,31 +70,31 @@ test('[scenario 29] a missing piece of what the very next batch calls durable is
   await journal.save(null, [entry(2, 1, 'x'.repeat(500))])
   await journal.save(null, entries(3, 3))
   const rotten = Buffer.from(disk.files().get(segment) ?? [])
-  const piece = tornPieceBytes * (1 + Math.ceil(at / tornPieceBytes))
+  const chunk = tornSectorBytes * (1 + Math.ceil(at / tornSectorBytes))
   const copy = disk.crash(() => false)
-  copy.tamper(segment, rotten.fill(0, piece, piece + tornPieceBytes))
+  copy.tamper(segment, rotten.fill(0, chunk, chunk + tornSectorBytes))
   expect(await openError(copy)).toMatchObject({ kind: 'damaged', offset: at, entryIndex: 2 })
 })
 
 test('[scenario 29] whatever sectors of the last write are missing, it is torn, and all before it is there', async () => {
-  for (const sector of [tornPieceBytes, 512, 4096]) {
+  for (const sector of [tornSectorBytes, 512, 4096]) {
     const { disk, log, lastBatchAt } = await killed()
-    const pieces: [number, number][] = []
+    const chunks: [number, number][] = []
     for (let from = lastBatchAt; from < log.length; ) {
       const to = Math.min(log.length, (Math.floor(from / sector) + 1) * sector)
-      pieces.push([from, to])
+      chunks.push([from, to])
       from = to
     }
     const starts = recordStarts(log, lastBatchAt)
-    for (let missing = 0; missing < pieces.length; missing++) {
-      for (const also of [missing, missing + 1, pieces.length - 1]) {
+    for (let missing = 0; missing < chunks.length; missing++) {
+      for (const also of [missing, missing + 1, chunks.length - 1]) {
         const torn = Buffer.from(log)
-        for (const piece of [pieces[missing], pieces[also]]) if (piece) torn.fill(0, ...piece)
+        for (const chunk of [chunks[missing], chunks[also]]) if (chunk) torn.fill(0, ...chunk)
         const copy = disk.copy()
         copy.tamper(segment, torn)
         const { recovered, notices } = await opened(copy)
         expect(notices.map(({ kind }) => kind)).toContain('torn-tail')
-        const from = pieces[missing]?.[0] ?? 0
+        const from = chunks[missing]?.[0] ?? 0
         const whole = starts.filter((start) => start < from).length
         expect(recovered.entries.length).toBeGreaterThanOrEqual(2 + Math.max(0, whole - 1))
       }
@@ -117,7 +117,7 @@ test('[scenario 29] a last write that was cut at any length is torn', async () =
 
 test('[scenario 33] remains of a failed write never mix with the next write', async () => {
   for (let seed = 0; seed < 64; seed++) {
-    const disk = new LyingDisk(tornPieceBytes)
+    const disk = new LyingDisk(tornSectorBytes)
     const { journal } = await opened(disk)
     await journal.save(hardState(1, 0), entries(1, 2))
     disk.capacity = [...disk.files().values()].reduce((sum, file) => sum + file.length, 0) + 700

@@ -42,13 +42,13 @@ async function fetched(listener: RequestListener, silentMs: number, checksum = s
 const sum = createHash('sha256').update(archive).digest('hex')
 
 test('a slow network is waited for as long as something comes', async () => {
-  const pieces = 8
+  const chunks = 8
   const silentMs = 2_000
   const response = await fetched(async (_request, response) => {
     response.writeHead(200, { 'content-length': archive.length })
-    for (let at = 0; at < pieces; at += 1) {
+    for (let at = 0; at < chunks; at += 1) {
       response.write(
-        archive.subarray((at * archive.length) / pieces, ((at + 1) * archive.length) / pieces),
+        archive.subarray((at * archive.length) / chunks, ((at + 1) * archive.length) / chunks),
       )
       await wait(silentMs / 5)
     }

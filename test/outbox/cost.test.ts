@@ -13,9 +13,9 @@ async function counted() {
   const { outbox } = await opened(disk)
   let bytes = 0
   const write = disk.write.bind(disk)
-  disk.write = (name, at, piece) => {
-    bytes += piece.length
-    return write(name, at, piece)
+  disk.write = (name, at, chunk) => {
+    bytes += chunk.length
+    return write(name, at, chunk)
   }
   const written = async (work: () => Promise<unknown>) => {
     bytes = 0
@@ -115,9 +115,9 @@ test('garbage is bounded, and compaction writes less than the writes that made i
   const { outbox } = await opened(disk, garbageBytesMax)
   let bytes = 0
   const write = disk.write.bind(disk)
-  disk.write = (name, at, piece) => {
-    bytes += piece.length
-    return write(name, at, piece)
+  disk.write = (name, at, chunk) => {
+    bytes += chunk.length
+    return write(name, at, chunk)
   }
   let largest = 0
   for (let n = 0; n < 2_000; n++) {

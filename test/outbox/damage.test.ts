@@ -118,11 +118,11 @@ test('a log truncated inside a frame is reported, and earlier frames are read', 
 
 test('a frame that is missing, repeated or moved is noticed', async () => {
   const all = frames()
-  const pieces = all.map(({ at, end }) => sound.subarray(at, end))
+  const chunks = all.map(({ at, end }) => sound.subarray(at, end))
   const made = (order: readonly number[]) =>
     Buffer.concat([
       sound.subarray(0, headerBytes),
-      ...order.map((each) => pieces[each] as Uint8Array),
+      ...order.map((each) => chunks[each] as Uint8Array),
     ])
   const numbers = all.map((_, number) => number)
   for (const number of numbers) {

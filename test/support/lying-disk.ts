@@ -234,7 +234,7 @@ export class LyingDisk implements Disk {
   get pending(): number {
     const nodes = [...this.#nodes()]
     return (
-      this.#pendingNames.length + nodes.reduce((sum, node) => sum + this.#pieces(node).length, 0)
+      this.#pendingNames.length + nodes.reduce((sum, node) => sum + this.#chunks(node).length, 0)
     )
   }
 
@@ -245,7 +245,7 @@ export class LyingDisk implements Disk {
     const contents = new Map<Inode, Inode>()
     for (const node of this.#nodes()) {
       const kept = new Content(node.durable.share())
-      for (const piece of this.#pieces(node)) if (survives(asked++)) kept.apply(piece)
+      for (const chunk of this.#chunks(node)) if (survives(asked++)) kept.apply(chunk)
       contents.set(node, new Inode(kept.share()))
     }
     const names: Names = new Map(this.#durableNames)
@@ -337,27 +337,27 @@ export class LyingDisk implements Disk {
   }
 
   /** The parts in which a file's pending changes reach the platter. */
-  #pieces(node: Inode): Change[] {
-    const pieces: Change[] = []
+  #chunks(node: Inode): Change[] {
+    const chunks: Change[] = []
     let size = node.durable.size
     for (const change of node.pending) {
       if (change.kind === 'size') {
-        pieces.push(change)
+        chunks.push(change)
         size = change.size
         continue
       }
       const end = change.at + change.bytes.length
       // The size may be kept where the bytes are not: then they read as zeros.
-      if (end > size) pieces.push({ kind: 'size', size: end })
+      if (end > size) chunks.push({ kind: 'size', size: end })
       size = Math.max(size, end)
       for (let at = change.at; at < end; ) {
         const next = Math.min(end, (Math.floor(at / this.#sector) + 1) * this.#sector)
         const bytes = change.bytes.subarray(at - change.at, next - change.at)
-        pieces.push({ kind: 'bytes', at, bytes })
+        chunks.push({ kind: 'bytes', at, bytes })
         at = next
       }
     }
-    return pieces
+    return chunks
   }
 }
 

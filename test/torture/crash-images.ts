@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
-import { tornPieceBytes } from '../../src-main/journal/limits.ts'
+import { tornSectorBytes } from '../../src-main/journal/limits.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { open } from '../journal/support/opening.ts'
 import { StillClock } from '../journal/support/still-clock.ts'
@@ -159,7 +159,7 @@ async function wrongWith(disk: LyingDisk, allowed: readonly Model[]): Promise<st
 
 /** A disk that is cut again and again, at a call of no one's choosing. */
 async function live(random: Random, tally: Tally): Promise<void> {
-  let disk = new LyingDisk([tornPieceBytes, 512, 4096][random.below(3)])
+  let disk = new LyingDisk([tornSectorBytes, 512, 4096][random.below(3)])
   let allowed: Model[] = [emptyModel]
   for (let life = 0; life < 12; life++) {
     tally.counts.lives += 1

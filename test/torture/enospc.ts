@@ -233,8 +233,8 @@ async function readOnlyMount(directory: string, model: Model, tally: Tally): Pro
 }
 
 function fillUp(ballast: string): void {
-  for (const piece of [16_384, 4_096]) {
-    const bytes = Buffer.alloc(piece)
+  for (const chunk of [16_384, 4_096]) {
+    const bytes = Buffer.alloc(chunk)
     for (let n = 0; n < 32; n++) {
       try {
         writeFileSync(ballast, bytes, { flag: 'a' })

@@ -10,23 +10,23 @@ import { zipOfNotes } from '../../export/write-zip.ts'
 import type { Importing, UploadFrom } from '../../import/apply/import.ts'
 import type { SourceFile } from '../../import/importer.ts'
 import type { ApiError } from '../../requests/errors.ts'
-import type { UploadPiece } from '../../requests/uploads.ts'
+import type { UploadChunk } from '../../requests/uploads.ts'
 import { Uploads } from '../../requests/uploads.ts'
 import type { Access } from './access.ts'
 
 /** A piece of a zip or of an attachment. */
-export interface ImportPiece extends ImportRun, UploadPiece {
+export interface ImportChunk extends ImportRun, UploadChunk {
   readonly confirmed?: boolean | undefined
 }
 
-type AttachedPiece = ImportPiece & { readonly path: string }
+type AttachedChunk = ImportChunk & { readonly path: string }
 
 /** The API for import and export. */
 export class TransferApi {
   readonly #access: Access
   readonly #disk: Disk
-  readonly #uploads: Uploads<ImportPiece, ImportReport>
-  readonly #attaching: Uploads<AttachedPiece, ImportReport>
+  readonly #uploads: Uploads<ImportChunk, ImportReport>
+  readonly #attaching: Uploads<AttachedChunk, ImportReport>
   #importing: Promise<Importing> | null = null
 
   constructor(access: Access, disk: Disk) {
@@ -100,19 +100,19 @@ export class TransferApi {
   }
 
   /** Takes a piece of a zip. Null: more pieces are expected. */
-  importPiece(
-    piece: ImportPiece,
+  importChunk(
+    chunk: ImportChunk,
     window: WindowId,
   ): Promise<Outcome<ImportReport | null, ApiError>> {
-    return this.#uploads.add(piece, window)
+    return this.#uploads.add(chunk, window)
   }
 
   /** Takes a piece of an attachment. Null: more pieces are expected. */
-  attachPiece(
-    piece: AttachedPiece,
+  attachChunk(
+    chunk: AttachedChunk,
     window: WindowId,
   ): Promise<Outcome<ImportReport | null, ApiError>> {
-    return this.#attaching.add(piece, window)
+    return this.#attaching.add(chunk, window)
   }
 
   windowGone(window: WindowId): void {

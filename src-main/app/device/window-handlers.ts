@@ -127,12 +127,12 @@ function createCallHandlers(device: Device): CallHandlers {
         files.map(({ bytes, ...file }) => ({ ...file, bytes: Buffer.from(bytes, 'base64') })),
         window,
       ),
-    'files/zip': ({ bytes, ...piece }, window) =>
-      device.transfer.importPiece({ ...piece, bytes: Buffer.from(bytes, 'base64') }, window),
-    'files/attach': ({ bytes, ...piece }, window) =>
-      device.transfer.attachPiece({ ...piece, bytes: Buffer.from(bytes, 'base64') }, window),
-    'files/add': ({ bytes, ...piece }, window) =>
-      device.files.addPiece({ ...piece, bytes: Buffer.from(bytes, 'base64') }, window),
+    'files/zip': ({ bytes, ...chunk }, window) =>
+      device.transfer.importChunk({ ...chunk, bytes: Buffer.from(bytes, 'base64') }, window),
+    'files/attach': ({ bytes, ...chunk }, window) =>
+      device.transfer.attachChunk({ ...chunk, bytes: Buffer.from(bytes, 'base64') }, window),
+    'files/add': ({ bytes, ...chunk }, window) =>
+      device.files.addChunk({ ...chunk, bytes: Buffer.from(bytes, 'base64') }, window),
     'files/look': ({ note, links }) => device.files.look(note, links),
     'files/want': async ({ address }) => {
       device.files.wanted.add(address)

@@ -8,13 +8,13 @@ export const newDir = `${contentsDir}/new`
 /** Files that no longer match their hash. They are kept for the user, and the content is fetched again. */
 export const damagedDir = `${contentsDir}/damaged`
 /** Size of one read or write; bounds the memory used per file. */
-export const pieceBytes = 256 * 1024
+export const chunkBytes = 256 * 1024
 
 /** Whether the content exists and matches its hash. Read-only. */
 export async function isSoundIn(disk: Disk, hash: string): Promise<boolean> {
   const running = createHash('sha256')
   for (let at = 0; ; ) {
-    const bytes = await readIfThere(disk, fileOf(hash), at, at + pieceBytes)
+    const bytes = await readIfThere(disk, fileOf(hash), at, at + chunkBytes)
     if (bytes === null) return false
     if (bytes.length === 0) return running.digest('hex') === hash
     running.update(bytes)
@@ -27,17 +27,17 @@ export function contentIn(
   disk: Disk,
   { hash, size }: { readonly hash: string; readonly size: number },
 ): AsyncGenerator<Uint8Array> {
-  return piecesOf(disk, fileOf(hash), 0, size)
+  return chunksOf(disk, fileOf(hash), 0, size)
 }
 
-export async function* piecesOf(
+export async function* chunksOf(
   disk: Disk,
   file: string,
   from: number,
   to: number,
 ): AsyncGenerator<Uint8Array> {
   for (let at = from; at < to; ) {
-    const bytes = await disk.read(file, at, Math.min(to, at + pieceBytes))
+    const bytes = await disk.read(file, at, Math.min(to, at + chunkBytes))
     if (bytes.length === 0) throw new DiskFailed('broken', file, 'it became shorter')
     yield bytes
     at += bytes.length

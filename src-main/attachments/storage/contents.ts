@@ -16,7 +16,7 @@ import {
   writeAll,
 } from '../../disk/durable.ts'
 import { Arriving } from './arriving.ts'
-import { contentsDir, damagedDir, fileOf, isSoundIn, newDir, piecesOf } from './content-file.ts'
+import { chunksOf, contentsDir, damagedDir, fileOf, isSoundIn, newDir } from './content-file.ts'
 import { NewFile, nameIn, shownIn } from './new-file.ts'
 
 export type ByteSource = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
@@ -131,9 +131,9 @@ export class Contents {
       const had = found === undefined || found.size > size ? 0 : found.size
       if (found !== undefined && had === 0) await removeIfThere(this.#disk, temporary)
       // An earlier run's bytes are written again: after a failed fsync they are in the page cache alone (see `rewrite`).
-      for await (const piece of piecesOf(this.#disk, temporary, 0, had)) {
-        if (this.#written.has(hash)) file.count(piece)
-        else await file.append(piece)
+      for await (const chunk of chunksOf(this.#disk, temporary, 0, had)) {
+        if (this.#written.has(hash)) file.count(chunk)
+        else await file.append(chunk)
       }
       this.#written.add(hash)
       const place = async () => {
@@ -168,7 +168,7 @@ export class Contents {
 
   /** Does not verify the hash: use only after a successful `read`. */
   stream(hash: string, from: number, to: number): AsyncGenerator<Uint8Array> {
-    return piecesOf(this.#disk, fileOf(hash), from, to)
+    return chunksOf(this.#disk, fileOf(hash), from, to)
   }
 
   /** Removes the content durably, unless it is about to be named. */
@@ -214,11 +214,11 @@ export class Contents {
     const file = this.#newFile(temporary)
     const head: Uint8Array[] = []
     try {
-      for await (const piece of bytes) {
+      for await (const chunk of bytes) {
         const { size } = file
-        if (size + piece.length > this.#bytesMax) return fail({ kind: 'too-large' })
-        if (size < kindBytes) head.push(piece.slice(0, kindBytes - size))
-        await file.append(piece)
+        if (size + chunk.length > this.#bytesMax) return fail({ kind: 'too-large' })
+        if (size < kindBytes) head.push(chunk.slice(0, kindBytes - size))
+        await file.append(chunk)
       }
     } catch (cause) {
       if (cause instanceof DiskFailed) throw cause

@@ -180,11 +180,11 @@ async function responseTo(
 
 /** Detects the type from the first bytes, as for every other file, and accepts only pictures. */
 async function judged(url: URL, response: IncomingMessage): Promise<Outcome<WebPicture, ApiError>> {
-  const pieces: AsyncIterator<Buffer> = response[Symbol.asyncIterator]()
+  const chunks: AsyncIterator<Buffer> = response[Symbol.asyncIterator]()
   let head = Buffer.alloc(0)
   try {
     while (head.length < kindBytes) {
-      const next = await pieces.next()
+      const next = await chunks.next()
       if (next.done) break
       head = Buffer.concat([head, next.value])
     }
@@ -205,7 +205,7 @@ async function judged(url: URL, response: IncomingMessage): Promise<Outcome<WebP
   return ok({
     type,
     name,
-    bytes: bounded(head, { [Symbol.asyncIterator]: () => pieces }, response),
+    bytes: bounded(head, { [Symbol.asyncIterator]: () => chunks }, response),
   })
 }
 

@@ -14,7 +14,7 @@ import {
 import { beginning, type Walk, walked } from './walk.ts'
 
 /** Size of one read. Other tasks run between reads. */
-export const pieceBytes = 128 * 1024
+export const chunkBytes = 128 * 1024
 
 export interface FileState {
   /** Null if the note has no file. */
@@ -69,16 +69,16 @@ async function readFile(
   const version = versionIn(head)
   if (version !== null && version > formatVersion) throw new NewerHistory(name)
   if (version === null) return { name, size: 0, isTorn: true, walk: beginning }
-  for (let [walk, size, wanted] = [beginning, headerBytes, pieceBytes]; ; ) {
+  for (let [walk, size, wanted] = [beginning, headerBytes, chunkBytes]; ; ) {
     const bytes = await disk.read(name, size, size + wanted)
-    const piece = await offloadFor(offload, bytes.length).run(walked, walk, bytes)
-    for (const frame of piece.frames) take(frame)
-    walk = piece.walk
-    size += piece.length
-    if (piece.next === null || bytes.length < wanted) {
-      return { name, size, isTorn: piece.length < bytes.length, walk }
+    const chunk = await offloadFor(offload, bytes.length).run(walked, walk, bytes)
+    for (const frame of chunk.frames) take(frame)
+    walk = chunk.walk
+    size += chunk.length
+    if (chunk.next === null || bytes.length < wanted) {
+      return { name, size, isTorn: chunk.length < bytes.length, walk }
     }
-    wanted = Math.max(pieceBytes, piece.next)
+    wanted = Math.max(chunkBytes, chunk.next)
   }
 }
 

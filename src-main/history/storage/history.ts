@@ -182,7 +182,7 @@ export class History {
   }
 
   /** A piece of the note's file for another device; null when it is not complete here. */
-  async piece(
+  async readChunk(
     id: NoteId,
     from: number,
     bytesMax: number,

@@ -28,13 +28,13 @@ const expandLength = 8_192
 /** A cursor closer than this to the edge of a visible piece opens a new piece. */
 const marginLength = 256
 /** Maximum number of visible pieces; the oldest collapse again. */
-const piecesMax = 12
+const visibleRangesMax = 12
 
 interface Shown {
   /** Lines that are longer than `shownWholeMax`, in order. */
   readonly lines: readonly Span[]
   /** The visible ranges of these lines, besides their starts; newest last. */
-  readonly pieces: readonly Span[]
+  readonly ranges: readonly Span[]
   readonly decorations: DecorationSet
 }
 
@@ -48,9 +48,9 @@ const shown = StateField.define<Shown>({
     if (!docChanged && selection === undefined && asked.length === 0) return before
     const lines = docChanged ? linesAfter(before.lines, transaction) : before.lines
     if (lines.length === 0) return before.lines.length === 0 ? before : shownIn(state, lines, [])
-    const pieces = docChanged ? before.pieces.map((piece) => mapped(piece, changes)) : before.pieces
+    const ranges = docChanged ? before.ranges.map((range) => mapped(range, changes)) : before.ranges
     const more = asked.map((at) => within(lines, at, [0, expandLength]))
-    return shownIn(state, lines, [...pieces, ...more])
+    return shownIn(state, lines, [...ranges, ...more])
   },
   provide: (field) => EditorView.decorations.from(field, ({ decorations }) => decorations),
 })
@@ -106,14 +106,14 @@ function linesAfter(before: readonly Span[], { changes, newDoc }: Transaction): 
 }
 
 function shownIn(state: EditorState, lines: readonly Span[], known: readonly Span[]): Shown {
-  const pieces = [...known]
+  const ranges = [...known]
   for (const { head } of state.selection.ranges) {
     const line = lines.find(({ from, to }) => from <= head && head <= to)
-    if (line !== undefined && !pieces.some((piece) => isWellIn(piece, head, line))) {
-      pieces.push(within([line], head, [contextLength, contextLength]))
+    if (line !== undefined && !ranges.some((range) => isWellIn(range, head, line))) {
+      ranges.push(within([line], head, [contextLength, contextLength]))
     }
   }
-  const kept = pieces.slice(-piecesMax)
+  const kept = ranges.slice(-visibleRangesMax)
   const builder = new RangeSetBuilder<Decoration>()
   for (const line of lines) {
     for (const { from, to } of gapsIn(line, kept)) {
@@ -121,24 +121,24 @@ function shownIn(state: EditorState, lines: readonly Span[], known: readonly Spa
       builder.add(start, end, Decoration.replace({ widget: new Rest(end - start) }))
     }
   }
-  return { lines, pieces: kept, decorations: builder.finish() }
+  return { lines, ranges: kept, decorations: builder.finish() }
 }
 
-function isWellIn(piece: Span, at: number, line: Span): boolean {
-  const isAfter = at - marginLength >= piece.from || piece.from <= line.from
-  const isBefore = at + marginLength <= piece.to || piece.to >= line.to
-  return piece.from <= at && at <= piece.to && isAfter && isBefore
+function isWellIn(range: Span, at: number, line: Span): boolean {
+  const isAfter = at - marginLength >= range.from || range.from <= line.from
+  const isBefore = at + marginLength <= range.to || range.to >= line.to
+  return range.from <= at && at <= range.to && isAfter && isBefore
 }
 
 /** The hidden ranges of a line. Gaps too short to be worth a placeholder stay visible. */
-function gapsIn({ from, to }: Span, pieces: readonly Span[]): readonly Span[] {
+function gapsIn({ from, to }: Span, ranges: readonly Span[]): readonly Span[] {
   const gaps: Span[] = []
   let at = from + contextLength
   const end = { from: to, to }
-  for (const piece of [...pieces, end].sort((one, other) => one.from - other.from)) {
-    const next = Math.min(piece.from, to)
+  for (const range of [...ranges, end].sort((one, other) => one.from - other.from)) {
+    const next = Math.min(range.from, to)
     if (next - at > marginLength) gaps.push({ from: at, to: next })
-    at = Math.max(at, piece.to)
+    at = Math.max(at, range.to)
   }
   return gaps
 }

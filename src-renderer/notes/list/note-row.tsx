@@ -104,11 +104,11 @@ function Marked({
   readonly text: string
   readonly highlights: readonly RegExp[]
 }) {
-  const pieces: ReactNode[] = []
+  const parts: ReactNode[] = []
   let at = 0
   for (const { from, to } of matchesOf(highlights, text)) {
-    pieces.push(text.slice(at, from), <mark key={from}>{text.slice(from, to)}</mark>)
+    parts.push(text.slice(at, from), <mark key={from}>{text.slice(from, to)}</mark>)
     at = to
   }
-  return [...pieces, text.slice(at)]
+  return [...parts, text.slice(at)]
 }

@@ -40,10 +40,10 @@ export async function countDocument(doc: Text, signal: AbortSignal): Promise<Cou
       for (const child of part.children) if (!signal.aborted) total = sum(total, await count(child))
     } else {
       for (let from = 0; from < part.length && !signal.aborted; ) {
-        const piece = part.sliceString(from, from + chunkLengthMax)
-        const isLast = from + piece.length === part.length
-        const end = isLast ? piece.length : piece.lastIndexOf(' ') + 1 || piece.length
-        total = sum(total, countWords(piece.slice(0, end)))
+        const chunk = part.sliceString(from, from + chunkLengthMax)
+        const isLast = from + chunk.length === part.length
+        const end = isLast ? chunk.length : chunk.lastIndexOf(' ') + 1 || chunk.length
+        total = sum(total, countWords(chunk.slice(0, end)))
         from += end
         if (performance.now() < until) continue
         await new Promise((resume) => setTimeout(resume))

@@ -15,13 +15,13 @@ export async function firstState(
   pause: () => Promise<void>,
 ): Promise<EditorState> {
   const lineEnd = lineEndOf(text)
-  const pieceAt = (at: number) => Text.of(text.slice(at, at + chunkLength).split(lineEnd))
-  let doc = pieceAt(0)
+  const chunkAt = (at: number) => Text.of(text.slice(at, at + chunkLength).split(lineEnd))
+  let doc = chunkAt(0)
   if (text.length <= chunkLength) return stateOf(doc)
   while (doc.length < text.length) {
     await pause()
     const until = performance.now() + sliceMs
-    do doc = doc.append(pieceAt(doc.length))
+    do doc = doc.append(chunkAt(doc.length))
     while (doc.length < text.length && performance.now() < until)
   }
   await pause()

@@ -7,19 +7,19 @@ import { withCommands } from './queue.ts'
 
 /** The queue of a new note. Text that does not fit in the create command is appended by change commands. */
 export function pendingCreation(create: CreateNote): PendingNote {
-  const [body = '', ...rest] = pieces(create.body)
+  const [body = '', ...rest] = chunks(create.body)
   const { noteId, client, seq, at } = create
   let length = body.length
-  const adding = rest.map((piece): ChangeNote => {
-    const changes = replacing(length, length, length, piece)
-    length += piece.length
+  const adding = rest.map((chunk): ChangeNote => {
+    const changes = replacing(length, length, length, chunk)
+    length += chunk.length
     return { kind: 'note.change', noteId, client, seq, at, base: 0, changes }
   })
   const nothing = { noteId, base: 0, baseText: '', commands: [], sentCount: 0 }
   return withCommands(nothing, [{ ...create, body }, ...adding])
 }
 
-function pieces(text: string): readonly string[] {
+function chunks(text: string): readonly string[] {
   if (fitsInBytes(text, bodyBytesMax)) return [text]
   const lengthMax = Math.floor(bodyBytesMax / 3) // A UTF-16 unit takes at most three bytes.
   const found: string[] = []

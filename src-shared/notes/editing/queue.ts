@@ -39,10 +39,10 @@ export function addChanges(
     const joined = joinedTo(last, changes, header.at)
     if (joined !== null) return withCommands(pending, [...pending.commands.slice(0, -1), joined])
   }
-  const pieces = split(changes, splitSectionsMax)
-  const added = pieces.map((piece, place): ChangeNote => {
-    const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes: piece }
-    return merged === undefined || place < pieces.length - 1
+  const chunks = split(changes, splitSectionsMax)
+  const added = chunks.map((chunk, place): ChangeNote => {
+    const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes: chunk }
+    return merged === undefined || place < chunks.length - 1
       ? command
       : { ...command, receipt: merged }
   })

@@ -238,7 +238,7 @@ export function invert(changes: Changes, removed: string): Changes {
 /** Splits a change set into consecutive change sets of at most `max` sections each. */
 export function split(changes: Changes, max: number): readonly Changes[] {
   if (changes.length <= max) return [changes]
-  const pieces: Changes[] = []
+  const chunks: Changes[] = []
   let done = 0
   let left = lengthBefore(changes)
   for (let from = 0; from < changes.length; from += max - 2) {
@@ -251,7 +251,7 @@ export function split(changes: Changes, max: number): readonly Changes[] {
       left -= typeof section === 'number' ? section : section[0]
     }
     keep(sections, left)
-    pieces.push(sections)
+    chunks.push(sections)
   }
-  return pieces.filter((piece) => !isIdle(piece))
+  return chunks.filter((chunk) => !isIdle(chunk))
 }

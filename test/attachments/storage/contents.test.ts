@@ -9,7 +9,7 @@ import { seededRandom } from '../../support/seeded-random.ts'
 const text = (from: Uint8Array | null): string | null => from && new TextDecoder().decode(from)
 const hashOf = (words: string): string => createHash('sha256').update(words).digest('hex')
 
-function pieces(...words: string[]): Uint8Array[] {
+function chunks(...words: string[]): Uint8Array[] {
   return words.map((word) => new TextEncoder().encode(word))
 }
 
@@ -21,7 +21,7 @@ function open(disk: LyingDisk, bytesMax?: number): { contents: Contents; lines: 
 }
 
 async function added(contents: Contents, ...words: string[]): Promise<Content> {
-  const content = await contents.add('words.txt', pieces(...words))
+  const content = await contents.add('words.txt', chunks(...words))
   if (!content.ok) throw new Error(content.error.kind)
   return content.value
 }
@@ -55,7 +55,7 @@ test('[P1] content is whole or absent after a power cut at any disk call; [P2] i
     await added(open(disk).contents, 'before')
     let left = verbs
     disk.fault = () => (--left <= 0 ? { kind: 'cut' } : null)
-    const adding = await open(disk).contents.add('Отпуск.png', pieces('one ', 'two'))
+    const adding = await open(disk).contents.add('Отпуск.png', chunks('one ', 'two'))
     isDone = adding.ok
     const { contents } = open(disk.crash(luck(seededRandom(verbs))))
     const cutOff = await contents.cutOff()
@@ -70,7 +70,7 @@ test('[P1] content is whole or absent after a power cut at any disk call; [P2] i
 test('[P2] an addition interrupted by a kill is reported at the next start', async () => {
   const disk = new LyingDisk()
   async function* cut(): AsyncGenerator<Uint8Array> {
-    yield* pieces('half')
+    yield* chunks('half')
     await new Promise(() => undefined)
   }
   void open(disk).contents.add('film.mp4', cut())
@@ -84,22 +84,22 @@ test('[P2] an addition interrupted by a kill is reported at the next start', asy
 test('an oversized, aborted or out-of-space addition leaves nothing behind, and the next one succeeds', async () => {
   const disk = new LyingDisk()
   const { contents } = open(disk, 8)
-  expect(await contents.add('a', pieces('12345678'))).toMatchObject({ ok: true })
-  expect(await contents.add('a', pieces('12345678', '9'))).toMatchObject({
+  expect(await contents.add('a', chunks('12345678'))).toMatchObject({ ok: true })
+  expect(await contents.add('a', chunks('12345678', '9'))).toMatchObject({
     error: { kind: 'too-large' },
   })
   async function* broken(): AsyncGenerator<Uint8Array> {
-    yield* pieces('half')
+    yield* chunks('half')
     throw new Error('the page was closed')
   }
   expect(await contents.add('b', broken())).toMatchObject({ error: { kind: 'broken-off' } })
   disk.capacity = 12
-  expect(await contents.add('c', pieces('123', '456'))).toMatchObject({
+  expect(await contents.add('c', chunks('123', '456'))).toMatchObject({
     error: { kind: 'disk', failure: 'full' },
   })
   expect([...disk.files().keys()]).toEqual([`files/${hashOf('12345678')}`])
   disk.capacity = 99
-  expect(await contents.add('c', pieces('123', '456'))).toMatchObject({ ok: true })
+  expect(await contents.add('c', chunks('123', '456'))).toMatchObject({ ok: true })
 })
 
 test('[P3] corrupt content is never served and is quarantined', async () => {
@@ -120,9 +120,9 @@ test('[P4] no content is accepted after a failed fsync', async () => {
   const before = await added(contents, 'before')
   disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'full' } : null)
   const broken = { error: { kind: 'disk', failure: 'broken' } }
-  expect(await contents.add('a', pieces('a'))).toMatchObject(broken)
+  expect(await contents.add('a', chunks('a'))).toMatchObject(broken)
   disk.fault = () => null
-  expect(await contents.add('a', pieces('a'))).toMatchObject(broken)
+  expect(await contents.add('a', chunks('a'))).toMatchObject(broken)
   expect((await contents.hashes()).has(hashOf('a'))).toBe(false)
   expect(await contents.arriving(hashOf('a'), 1)).toBeNull()
   expect(await all(contents, before)).toBe('before')
@@ -144,17 +144,17 @@ test('a fetch from another device resumes where it stopped and is verified by ha
   const disk = new LyingDisk()
   const hash = hashOf('hello world')
   const first = await open(disk).contents.arriving(hash, 11)
-  await first?.take(pieces('hello ')[0] as Uint8Array)
+  await first?.take(chunks('hello ')[0] as Uint8Array)
   const { contents } = open(disk.copy())
   expect(await contents.cutOff()).toEqual([])
   const second = await contents.arriving(hash, 11)
   if (second === null) throw new Error('nobody else brings it in')
   expect(await contents.arriving(hash, 11)).toBeNull()
   expect(second.at).toBe(6)
-  await second.take(pieces('wOrld')[0] as Uint8Array)
+  await second.take(chunks('wOrld')[0] as Uint8Array)
   expect(await second.finish()).toBe(false)
   expect([second.at, (await contents.hashes()).has(hash)]).toEqual([0, false])
-  await second.take(pieces('hello world')[0] as Uint8Array)
+  await second.take(chunks('hello world')[0] as Uint8Array)
   expect([second.isWhole, await second.finish()]).toEqual([true, true])
   expect(text(await contents.read(hash, 0, 11))).toBe('hello world')
 })
@@ -162,7 +162,7 @@ test('a fetch from another device resumes where it stopped and is verified by ha
 test('a resumed fetch rewrites its bytes once per run, and frees their space on a full disk', async () => {
   const disk = new LyingDisk()
   const hash = hashOf('hello world')
-  await (await open(disk).contents.arriving(hash, 11))?.take(pieces('hello ')[0] as Uint8Array)
+  await (await open(disk).contents.arriving(hash, 11))?.take(chunks('hello ')[0] as Uint8Array)
   const [later, full] = [disk.copy(), disk.copy()]
   let writes = 0
   later.fault = ({ verb }) => {
@@ -211,7 +211,7 @@ test('an addition that failed does not keep an equal content from being removed'
   const { hash } = await added(contents, 'hello')
   contents.named(hash)
   disk.fault = ({ verb }) => (verb === 'rename' ? { kind: 'fail', failure: 'full' } : null)
-  expect((await contents.add('again.txt', pieces('hello'))).ok).toBe(false)
+  expect((await contents.add('again.txt', chunks('hello'))).ok).toBe(false)
   await contents.remove(hash)
   expect((await contents.hashes()).has(hash)).toBe(false)
 })

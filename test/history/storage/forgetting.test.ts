@@ -23,9 +23,9 @@ async function framesOf(disk: LyingDisk, name = complete): Promise<HistoryFrame[
 }
 
 async function fileOf(history: History): Promise<Uint8Array> {
-  const piece = await history.piece(noteId, 0, fetchedBytesMax)
-  if (piece === null) throw new Error('not complete')
-  return piece.bytes.slice()
+  const chunk = await history.readChunk(noteId, 0, fetchedBytesMax)
+  if (chunk === null) throw new Error('not complete')
+  return chunk.bytes.slice()
 }
 
 /** Revision n puts "<n>" at the end and takes out what the one before put there: only its history has that. */
@@ -158,7 +158,7 @@ test('[H5] pruning is retried on a full disk, and pruned versions are not listed
   await history.flush()
   author.forget(6, history)
   disk.fault = ({ verb }) => (verb === 'write' ? { kind: 'fail', failure: 'full' } : null)
-  expect(await history.piece(noteId, 0, fetchedBytesMax)).toBeNull()
+  expect(await history.readChunk(noteId, 0, fetchedBytesMax)).toBeNull()
   await expectKept(history, author, 6)
   disk.fault = () => null
   await fileOf(history)

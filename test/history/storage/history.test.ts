@@ -29,9 +29,9 @@ async function textsOf(history: History, author: Author): Promise<(string | null
 }
 
 async function fileOf(history: History): Promise<Uint8Array> {
-  const piece = await history.piece(noteId, 0, fetchedBytesMax)
-  if (piece === null) throw new Error('not complete')
-  return piece.bytes.slice()
+  const chunk = await history.readChunk(noteId, 0, fetchedBytesMax)
+  if (chunk === null) throw new Error('not complete')
+  return chunk.bytes.slice()
 }
 
 function manyEdits(author: Author, count: number, ...listening: readonly History[]): void {
@@ -217,7 +217,7 @@ test('missing versions are reported as missing, and later ones are available', a
   expect(textAt(past, author.note.rev - 1)).toBe(author.texts[author.note.rev - 1])
   expect(textAt(past, 2)).toBeNull()
   expect(await history.lacking(10)).toEqual([noteId])
-  expect(await history.piece(noteId, 0, 100)).toBeNull()
+  expect(await history.readChunk(noteId, 0, 100)).toBeNull()
 })
 
 test('versions right after a gap stay available after the note drops them from memory', async () => {

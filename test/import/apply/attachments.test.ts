@@ -21,9 +21,9 @@ async function unpacked(bytes: AsyncIterable<Uint8Array>): Promise<Record<string
     for await (const member of members) {
       if (!('file' in member) || member.file.path === 'quire.json') continue
       const { path, bytes: content } = member.file
-      const pieces = content instanceof Uint8Array ? [content] : content
+      const chunks = content instanceof Uint8Array ? [content] : content
       const sum = createHash('sha256')
-      for await (const piece of pieces) sum.update(piece)
+      for await (const chunk of chunks) sum.update(chunk)
       found[path] = sum.digest('hex')
     }
   })

@@ -290,12 +290,12 @@ test('a body is bounded in bytes, not in units', () => {
 
 test('what merges into one note may exceed what one device may type, up to a limit; shrinking is always allowed', () => {
   const log = new Log()
-  const piece = 'x'.repeat(bodyBytesMax)
-  log.apply(create({ body: piece }))
+  const chunk = 'x'.repeat(bodyBytesMax)
+  log.apply(create({ body: chunk }))
   let seq = 2
   while (log.note.body.length < mergedBodyBytesMax) {
     log.apply(
-      change({ seq: seq++, base: log.note.rev, changes: [log.note.body.length, [0, piece]] }),
+      change({ seq: seq++, base: log.note.rev, changes: [log.note.body.length, [0, chunk]] }),
     )
   }
   const { rev, body } = log.note

@@ -193,11 +193,11 @@ test('the sections of a change set are bounded, exactly', () => {
 test('a change set of many sections splits into several that come to the same', () => {
   fc.assert(
     fc.property(edit(), fc.integer({ min: 3, max: 6 }), ({ before, changes }, max) => {
-      const pieces = split(changes, max)
-      expect(pieces.reduce(splice, before)).toBe(splice(before, changes))
-      for (const piece of pieces) {
-        expect(piece.length).toBeLessThanOrEqual(max)
-        expect(normalise(piece)).toEqual(piece)
+      const chunks = split(changes, max)
+      expect(chunks.reduce(splice, before)).toBe(splice(before, changes))
+      for (const chunk of chunks) {
+        expect(chunk.length).toBeLessThanOrEqual(max)
+        expect(normalise(chunk)).toEqual(chunk)
       }
     }),
     { numRuns: 500 },
