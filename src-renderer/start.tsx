@@ -13,7 +13,7 @@ import { createDevices } from './devices/devices-store.ts'
 import { openTodayIfWanted } from './notes/daily/daily-settings.ts'
 import { shortenParseSlices } from './notes/editor/parse-slices.ts'
 import { createNotes } from './notes/notes.ts'
-import { createLooks } from './settings/appearance.ts'
+import { createAppearanceStore } from './settings/appearance.ts'
 import { followSettings } from './settings/follow-settings.ts'
 import { createStatus } from './status/status-store.ts'
 import { createNotices } from './ui/announce.ts'
@@ -21,7 +21,7 @@ import { loadDeferred } from './ui/deferred.tsx'
 
 shortenParseSlices()
 
-const looks = createLooks()
+const appearanceStore = createAppearanceStore()
 const bridge = openBridge()
 const status = createStatus(bridge)
 const notices = createNotices()
@@ -29,7 +29,7 @@ const notes = createNotes(bridge, { notices, nonce: nonceOfPage(), status: statu
 const layout = createLayout()
 followAddress(notes, layout)
 openTodayIfWanted(notes)
-followSettings(bridge, looks, notes)
+followSettings(bridge, appearanceStore, notes)
 
 // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
 addEventListener('beforeunload', (event) => {
@@ -61,7 +61,7 @@ if (place !== null) {
         devices: createDevices(bridge),
         status,
         layout,
-        looks,
+        appearanceStore,
       }}
     />,
   )

@@ -115,7 +115,7 @@ export class Attachments {
 
   readonly #damaged = (): void => {
     this.#holders.announceLoss()
-    this.#fetcher.look()
+    this.#fetcher.scheduleScan()
     this.#ports.changed()
   }
 
@@ -238,7 +238,7 @@ export class Attachments {
   /** `index`: log index of the latest file change. */
   #renamed(index: number): void {
     this.#holders.named(index)
-    this.#fetcher.look()
+    this.#fetcher.scheduleScan()
     this.#namesChanged()
   }
 
@@ -297,7 +297,7 @@ export class Attachments {
   }
 
   /** Resolves a note's links, in order. Missing contents move to the front of the fetch queue. */
-  look(home: LinkHome, links: readonly string[]): readonly (FileFacts | null)[] {
+  resolveLinks(home: LinkHome, links: readonly string[]): readonly (FileFacts | null)[] {
     const found = links.map((link) => this.names.find(link, home))
     const missing = found.flatMap((each) =>
       each === null || this.#here?.has(each.hash) !== false ? [] : [each.hash],
@@ -412,7 +412,7 @@ export class Attachments {
       if (this.naming.needs(hash)) continue
       this.#purged.delete(hash)
       contents.remove(hash).then(
-        () => this.#fetcher.look(), // it may have got a name meanwhile
+        () => this.#fetcher.scheduleScan(), // it may have got a name meanwhile
         (error: unknown) => log.warn(`files: ${String(error)}`),
       )
     }

@@ -41,9 +41,9 @@ export const rangeBytesMax = 4 * 1024 * 1024
 export const givingWayMs = 1_000
 export const restMs = 160
 /** Debounce delay, so that a snapshot or a burst of new names causes only one scan for missing contents. */
-export const lookSoonMs = 200
+export const scanDebounceMs = 200
 /** Retry interval while a content is still missing. */
-export const lookAgainMs = 15_000
+export const retryMs = 15_000
 
 const requestSchema = z.strictObject({
   hash: z.string().refine(isHash),
@@ -56,7 +56,7 @@ const rangeSchema = requestSchema.extend({ to: z.int().min(0).max(fileBytesMax) 
 export class Fetcher {
   readonly #ports: FetcherPorts
   #cancel: () => void = () => undefined
-  #isLooking = false
+  #isScanning = false
   #isDue = false
   #isClosed = true
   /** Hashes that a window is waiting for, latest request first. They are fetched before all others. */
@@ -84,12 +84,12 @@ export class Fetcher {
 
   start(): void {
     this.#isClosed = false
-    this.look()
+    this.scheduleScan()
   }
 
-  look(ms: number = lookSoonMs): void {
+  scheduleScan(ms: number = scanDebounceMs): void {
     this.#cancel()
-    if (!this.#isClosed) this.#cancel = this.#ports.clock.after(ms, () => void this.#look())
+    if (!this.#isClosed) this.#cancel = this.#ports.clock.after(ms, () => void this.#scan())
   }
 
   /** Moves these contents to the front of the queue. */
@@ -100,7 +100,7 @@ export class Fetcher {
       this.#isDue = true
     }
     this.#wanted = [...new Set([...hashes, ...this.#wanted])].slice(0, wantedMax)
-    this.look(0)
+    this.scheduleScan(0)
   }
 
   /** Throttles fetching for a moment, so that file transfers do not delay edits. */
@@ -113,22 +113,22 @@ export class Fetcher {
     this.#cancel()
   }
 
-  async #look(): Promise<void> {
+  async #scan(): Promise<void> {
     this.#isDue = true
-    if (this.#isLooking) return
-    this.#isLooking = true
+    if (this.#isScanning) return
+    this.#isScanning = true
     try {
       let isAll = true
       while (this.#isDue && !this.#isClosed) {
         this.#isDue = false
         isAll = await this.#fetchAll()
       }
-      if (!isAll) this.look(lookAgainMs)
+      if (!isAll) this.scheduleScan(retryMs)
     } catch (error) {
       this.#ports.log.error(`files: ${String(error)}`)
-      this.look(lookAgainMs)
+      this.scheduleScan(retryMs)
     } finally {
-      this.#isLooking = false
+      this.#isScanning = false
     }
   }
 

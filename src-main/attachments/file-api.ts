@@ -92,15 +92,18 @@ export class FileApi {
   }
 
   /** Resolves a note's links to files. */
-  async look(note: NoteId, links: readonly string[]): Promise<readonly (FileFacts | null)[]> {
+  async resolveLinks(
+    note: NoteId,
+    links: readonly string[],
+  ): Promise<readonly (FileFacts | null)[]> {
     const member = await this.#parts()
-    return member.attachments.look(homeIn(member, note), links)
+    return member.attachments.resolveLinks(homeIn(member, note), links)
   }
 
   /** The distinct files that the text links to. */
   async of(note: NoteId, text: string): Promise<readonly FileFacts[]> {
     const { attachments } = await this.#parts()
-    const found = await this.look(
+    const found = await this.resolveLinks(
       note,
       attachments.names.mayBeLinkedFrom(text) ? linksIn(text) : [],
     )

@@ -64,7 +64,7 @@ export class NoteLinks {
     for (const note of this.#changed.values()) {
       if (length >= settleLengthMax) return false
       length += note.body.length
-      this.#look(note)
+      this.#scan(note)
     }
     return true
   }
@@ -87,14 +87,14 @@ export class NoteLinks {
       (changed.body.length <= eagerScanLengthMax || this.#unseen.has(id))
     ) {
       this.#unseen.delete(id)
-      if (this.#names().mayBeLinkedFrom(changed.body)) this.#look(changed)
+      if (this.#names().mayBeLinkedFrom(changed.body)) this.#scan(changed)
       else this.#links.delete(id)
     }
     const found = this.#links.get(id)
     return found?.links.flatMap((link) => this.#names().find(link, found.home) ?? []) ?? []
   }
 
-  #look({ id, body, origin }: Note): void {
+  #scan({ id, body, origin }: Note): void {
     this.#changed.delete(id)
     this.#unseen.delete(id)
     // Copied, because a slice would keep the whole text in memory.

@@ -48,8 +48,8 @@ export const transferMs = 3_000
 export const transferTries = 3
 export const transferTryMs = 1_200
 /** A learner that was chosen to vote, and seems not ready, is looked at again so often, after so long. */
-const looksMax = 4
-export const lookMs = 400
+const readinessChecksMax = 4
+export const readinessCheckMs = 400
 /** Devices in one group: messages, tables and quorums are all made for a household, not for a data centre. */
 export const membersMax = 31
 
@@ -215,13 +215,18 @@ export class GroupChanges {
     choose: (roles: GroupRoles) => T | null,
   ): Promise<T | null> {
     const { roles, members, conditions } = this.#ports
-    for (let looks = 0; ; looks++) {
+    for (let checks = 0; ; checks++) {
       const now = roles()
       const found = now === null ? null : choose(now)
       const learner = members().find(({ id, role }) => id === chosen && role === 'learner')
-      if (now === null || found !== null || learner?.online !== true || looks === looksMax)
+      if (
+        now === null ||
+        found !== null ||
+        learner?.online !== true ||
+        checks === readinessChecksMax
+      )
         return found
-      await conditions.until(() => false, lookMs)
+      await conditions.until(() => false, readinessCheckMs)
     }
   }
 

@@ -74,7 +74,7 @@ export class Hours {
   }
 
   /** Call periodically while this device is an active member. */
-  look({ members, voters, isHere }: HoursView): void {
+  sample({ members, voters, isHere }: HoursView): void {
     const now = this.#now()
     const { began, on, heard, since } = this.#counted
     // Times in the future were recorded before the clock was set back.

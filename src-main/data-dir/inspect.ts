@@ -83,10 +83,10 @@ function verdictOf(findings: readonly JournalFinding[]): JournalVerdict {
 /** Reports a read error as damage, so that an unreadable file never counts as sound. */
 async function guarded(
   file: string,
-  look: () => Promise<JournalFinding[]>,
+  inspect: () => Promise<JournalFinding[]>,
 ): Promise<JournalFinding[]> {
   try {
-    return await look()
+    return await inspect()
   } catch (cause) {
     if (!(cause instanceof DiskFailed)) throw cause
     return [damaged(cause.file || file, `It cannot be read: ${cause.message}.`, diskAdvice)]

@@ -18,7 +18,7 @@ import { type ConfState, type Entry, nobody, type SnapshotMetadata } from '../ra
 import { emptyConfState, MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { Journal, Log, Recovered } from '../replica/ports.ts'
 import { type Restoring, SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
-import { closedJournal, readForLooking } from '../state/read-only-log.ts'
+import { closedJournal, loadReadOnly } from '../state/read-only-log.ts'
 import { NoteFileStore } from '../store/file-store.ts'
 import type { NoteStore } from '../store/note-store.ts'
 import { forgetUnsentMark, lossMessage, unsentMissing } from './unsent-mark.ts'
@@ -91,7 +91,7 @@ export async function recover(options: RecoverOptions): Promise<Outcome<Recovery
   const opened = await openJournal(disk, { clock, random, onNotice, restore, segmentBytesMax })
   if (!opened.ok) {
     const { kind, file, message } = opened.error
-    const mayBeRead = kind === 'behind-its-mark' && (await readForLooking(disk, machine))
+    const mayBeRead = kind === 'behind-its-mark' && (await loadReadOnly(disk, machine))
     if (mayBeRead) return openFiles(options, { ...nothingLogged, notices: [`${file}: ${message}`] })
     const as = kind === 'newer-format' ? 'newer' : kind === 'disk' ? 'disk' : 'damaged'
     return fail(userError(as, logError(file, message, advices[kind])))

@@ -18,12 +18,12 @@ export const historyRequest = 'history/read'
 export const chunkBytesMax = 256 * 1024
 export const chunkTimeoutMs = 10_000
 /** Delay of the first scan: after a start, and after a snapshot was installed. */
-export const firstLookMs = 30_000
-export const snapshotLookMs = 1_000
+export const firstScanMs = 30_000
+export const snapshotScanMs = 1_000
 /** Delay of the next scan: after one that fetched something, and after one that did not. */
-export const nextLookMs = 200
-export const idleLookMs = 60_000
-export const notesPerLook = 64
+export const nextScanMs = 200
+export const idleScanMs = 60_000
+export const notesPerScan = 64
 
 const requestSchema = z.strictObject({ id: z.string().refine(isNoteId), from: z.int().min(0) })
 const responseSchema = z.union([
@@ -35,7 +35,7 @@ const responseSchema = z.union([
 export class PastFetcher {
   readonly #ports: PastFetcherPorts
   #cancel: () => void = () => undefined
-  #isLooking = false
+  #isScanning = false
   #isClosed = false
 
   constructor(ports: PastFetcherPorts) {
@@ -47,13 +47,13 @@ export class PastFetcher {
   begin(): void {
     this.#ports.history
       .isFresh()
-      .then((isFresh) => this.lookIn(isFresh ? snapshotLookMs : firstLookMs))
+      .then((isFresh) => this.scheduleScan(isFresh ? snapshotScanMs : firstScanMs))
       .catch((error: unknown) => this.#failed(error))
   }
 
-  lookIn(ms: number): void {
+  scheduleScan(ms: number): void {
     this.#cancel()
-    if (!this.#isClosed) this.#cancel = this.#ports.clock.after(ms, () => void this.#look())
+    if (!this.#isClosed) this.#cancel = this.#ports.clock.after(ms, () => void this.#scan())
   }
 
   close(): void {
@@ -80,20 +80,20 @@ export class PastFetcher {
     return ok({ bytes: Buffer.from(chunk.bytes).toString('base64'), size: chunk.size })
   }
 
-  async #look(): Promise<void> {
-    if (this.#isLooking) return
-    this.#isLooking = true
+  async #scan(): Promise<void> {
+    if (this.#isScanning) return
+    this.#isScanning = true
     try {
       const isAnybodyThere = this.#ports.peers.online().length > 0
-      const lacking = isAnybodyThere ? await this.#ports.history.lacking(notesPerLook) : []
+      const lacking = isAnybodyThere ? await this.#ports.history.lacking(notesPerScan) : []
       let found = 0
       for (const id of lacking) if (!this.#isClosed && (await this.fetch(id))) found++
-      const isAll = isAnybodyThere && lacking.length < notesPerLook && found === lacking.length
-      if (!isAll) this.lookIn(found > 0 ? nextLookMs : idleLookMs)
+      const isAll = isAnybodyThere && lacking.length < notesPerScan && found === lacking.length
+      if (!isAll) this.scheduleScan(found > 0 ? nextScanMs : idleScanMs)
     } catch (error) {
       this.#failed(error)
     } finally {
-      this.#isLooking = false
+      this.#isScanning = false
     }
   }
 

@@ -5,7 +5,7 @@ import type { OwnerRecord } from './owner-record.ts'
 /** Without a system lock: how long a second process waits for the owner's heartbeat, in ms. */
 export const signMsMax = 10_000
 /** Interval at which the owner reads its record, and checks for heartbeat requests. */
-const lookMs = 1_000
+const pollMs = 1_000
 /** An owner that was suspended for longer may have been presumed dead. */
 export const pausedMsMax = 2_000
 /** Two processes that start together have both written their record after this time; the later write wins. */
@@ -83,7 +83,7 @@ export async function takeOwnership(
   const isOurs = ({ owner }: OwnerRecord) => owner === own.owner || owner === written?.owner
   if (!isLocked || isInDoubt) {
     // An owner that woke up just before this record has seen it by then.
-    await place.wait(isInDoubt ? pausedMsMax + lookMs : settleMs)
+    await place.wait(isInDoubt ? pausedMsMax + pollMs : settleMs)
     const now = place.record()
     if (now !== null && now.owner !== own.owner) {
       await release()
@@ -134,7 +134,7 @@ function held(
     if (!isReleased && Math.abs(place.now() - seenAt) > pausedMsMax) isOwner()
   }
   // Also without a pause: the share may have been out of reach.
-  const stop = place.every(lookMs, () => {
+  const stop = place.every(pollMs, () => {
     if (!isOwner() || !place.isHeartbeatRequested()) return
     beat += 1
     void place.requestHeartbeat(false).then(() => place.write({ ...own, beat }))
@@ -154,7 +154,7 @@ async function givesSign(place: SharedPlace, before: OwnerRecord): Promise<boole
   await place.requestHeartbeat(true)
   const until = place.now() + signMsMax
   while (place.now() < until) {
-    await place.wait(lookMs / 4)
+    await place.wait(pollMs / 4)
     const now = place.record()
     if (now === null) break // the owner has exited cleanly
     if (now.owner !== before.owner || now.beat !== before.beat) return true

@@ -31,11 +31,11 @@ export class Turns {
         this.#waiting.delete(waiting)
         go()
       })
-      this.#look()
+      this.#serveNext()
     })
   }
 
-  #look(): void {
+  #serveNext(): void {
     if (this.#isResting) return
     const order = [...this.#served]
     const [next] = [...this.#waiting].sort((a, b) => order.indexOf(a.host) - order.indexOf(b.host))
@@ -46,7 +46,7 @@ export class Turns {
     this.#isResting = true
     this.#clock.after(this.#apartMs, () => {
       this.#isResting = false
-      this.#look()
+      this.#serveNext()
     })
     next.go()
   }

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 
-interface Look {
+interface RuntimeLookup {
   readonly env: Readonly<Record<string, string | undefined>>
   /** Directory of the npm package `electron`; null if not installed. */
   readonly packageDir: string | null
@@ -9,7 +9,7 @@ interface Look {
 }
 
 /** The executable that the npm package would start, without asking the package to download it. Null: it is not there. */
-export function findElectron({ env, packageDir, exists, read }: Look): string | null {
+export function findElectron({ env, packageDir, exists, read }: RuntimeLookup): string | null {
   if (packageDir === null) return null
   const name = read(join(packageDir, 'path.txt'))?.trim()
   const override = env.ELECTRON_OVERRIDE_DIST_PATH

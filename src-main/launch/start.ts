@@ -15,12 +15,12 @@ const require = createRequire(import.meta.url)
 const { env } = process
 const project = resolve(import.meta.dirname, '../..')
 const packageDir = electronDir()
-const look = { env, packageDir, exists: existsSync, read: readText }
+const lookup = { env, packageDir, exists: existsSync, read: readText }
 const print = createPrinter()
 
 // Build in parallel with the download.
 const built = build()
-const runtime = findElectron(look) ?? (await fetched())
+const runtime = findElectron(lookup) ?? (await fetched())
 await built
 if (runtime === null) await openInBrowser()
 else openDesktop(runtime)
@@ -37,7 +37,7 @@ async function fetched(): Promise<string | null> {
   print('Downloading Electron (first start only). Press Ctrl+C to cancel.')
   const outcome = await fetchRuntime({ packageDir, env, print })
   if (!outcome.ok) print(`Couldn’t download Electron: ${outcome.error}.`)
-  return findElectron(look)
+  return findElectron(lookup)
 }
 
 /**

@@ -25,7 +25,7 @@ export function withTextEdits(document: Document, edits: readonly TextEdit[], at
 }
 
 /** More unread notes than this are not looked through: one of them is taken to link. */
-export const unreadLookedMax = 200
+export const unreadScannedMax = 200
 
 /** Answers at once, and errs towards true. */
 export function mayBeLinked(
@@ -35,7 +35,7 @@ export function mayBeLinked(
   if (index.sourcesOf(names).size > 0) return true
   const unread = index.unread()
   return (
-    unread.length > unreadLookedMax ||
+    unread.length > unreadScannedMax ||
     unread.some((id) => {
       const text = notes.note(id)?.text
       return text === null || /\[\[|\][(:]/.test(text ?? '')

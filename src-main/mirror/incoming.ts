@@ -42,7 +42,7 @@ export class Incoming {
     const { records, skipped } = this.#session
     const began = this.#clock.now()
     const found = await this.#differences()
-    const lookMs = this.#clock.now() - began
+    const lastScanMs = this.#clock.now() - began
     const last = this.#seen
     this.#seen = new Map([...found].map(([path, file]) => [path, file?.stamp ?? null]))
     for (const path of last.keys()) if (!found.has(path)) skipped.delete(path)
@@ -63,7 +63,7 @@ export class Incoming {
       await this.#session.forget(path)
       this.#seen.delete(path)
     }
-    return lookMs
+    return lastScanMs
   }
 
   /** Files that are new or changed, and recorded files that are missing (null). */

@@ -122,12 +122,14 @@ export class Mirror {
     const pause = () => session.pause()
     await session.layout.update(pause)
     if (clock.now() >= this.#scanAt) {
-      const lookMs = await incoming.scan()
+      const lastScanMs = await incoming.scan()
       // If the disk went away during the scan, its files only seemed deleted.
       await folder.ensureAvailable(fileSystem)
       this.#scanAt =
         clock.now() +
-        (incoming.hasDoubts ? settleMs : Math.min(scanMsMax, Math.max(scanMs, scanShare * lookMs)))
+        (incoming.hasDoubts
+          ? settleMs
+          : Math.min(scanMsMax, Math.max(scanMs, scanShare * lastScanMs)))
       await session.layout.update(pause)
     }
     const hasMore = await writeChanges(session, (path) => incoming.isInDoubt(path))

@@ -60,7 +60,7 @@ export class Dialler {
     const attempts = this.#attempts.get(key)
     if (attempts !== undefined) attempts.failures = 0
     if (attempts !== undefined) attempts.nextAt = Math.min(attempts.nextAt, this.#soon())
-    this.look()
+    this.refresh()
   }
 
   /** Resets all back-offs. Call after a network change or a wake from sleep. */
@@ -69,11 +69,11 @@ export class Dialler {
       attempts.failures = 0
       attempts.nextAt = 0
     }
-    this.look()
+    this.refresh()
   }
 
   /** Starts the attempts that are due. Call when a member goes offline or an address may be new. */
-  look(): void {
+  refresh(): void {
     if (this.#isClosed) return
     this.#stopTimer()
     const now = this.#options.clock.now()
@@ -84,7 +84,7 @@ export class Dialler {
       else if (this.#inFlight < dialsInFlightMax) void this.#try(attempts)
     }
     if (earliest === Number.POSITIVE_INFINITY) return
-    this.#stopTimer = this.#options.clock.after(earliest - now, () => this.look())
+    this.#stopTimer = this.#options.clock.after(earliest - now, () => this.refresh())
   }
 
   close(): void {
@@ -121,7 +121,7 @@ export class Dialler {
     attempts.isBusy = false
     attempts.failures = met ? 0 : attempts.failures + 1
     attempts.nextAt = this.#options.clock.now() + this.#wait(attempts.failures)
-    this.look()
+    this.refresh()
   }
 
   #soon(): number {

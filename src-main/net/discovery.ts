@@ -107,7 +107,7 @@ export class Discovery {
     this.#stops.push(
       clock.every(questionMs, () => this.#query()),
       clock.every(sessionMs, () => this.#renew()),
-      clock.every(1_000, () => this.#lookAgain()),
+      clock.every(1_000, () => this.#requery()),
     )
   }
 
@@ -245,7 +245,7 @@ export class Discovery {
     }
   }
 
-  #lookAgain(): void {
+  #requery(): void {
     this.#forget()
     this.#secondsQueried += 1
     if (this.#isDoubtful || requeryAfterSeconds.includes(this.#secondsQueried)) this.#query()

@@ -106,7 +106,7 @@ export class PeerNetwork implements Transport {
       else if (record.removedAt !== null) this.cut(id, removedBye(this.#selfId, record))
     }
     for (const { id } of this.#others()) this.#peer(id)
-    this.#dialler.look()
+    this.#dialler.refresh()
   }
 
   /** Adds an address to dial, from discovery or from the user. */
@@ -324,7 +324,7 @@ export class PeerNetwork implements Transport {
     if (!this.#isOpen) return
     this.#options.log.info(`net: ${peer.id} is ${online ? 'here' : 'away'}`)
     this.#options.events.onPresence(peer.id, online)
-    if (!online) this.#dialler.look()
+    if (!online) this.#dialler.refresh()
   }
 
   #lost(peer: PeerMember, reason: string): void {
@@ -333,7 +333,7 @@ export class PeerNetwork implements Transport {
     if (!this.#isOpen) return
     this.#options.log.info(`net: lost ${peer.id}: ${reason}`)
     this.#lostTo(peer.id)
-    this.#dialler.look()
+    this.#dialler.refresh()
   }
 
   /** Reports a bye in which a peer refuses this device. */

@@ -12,7 +12,7 @@ export interface JoiningMember {
 }
 
 /** Interval between progress updates. */
-export const arrivalLookMs = 250
+export const progressIntervalMs = 250
 
 export interface ArrivalPorts {
   readonly clock: Clock
@@ -20,23 +20,29 @@ export interface ArrivalPorts {
   readonly over: Promise<unknown>
   /** Timeout without progress. There is no overall timeout, so that a slow link can finish. */
   readonly idleMs: number
-  look(): JoiningProgress | null
+  progress(): JoiningProgress | null
   emit(progress: JoiningProgress): void
 }
 
 /** Reports progress while a joining device catches up. Resolves to false if the transfer stalls. */
-export function arrival({ clock, over, idleMs, look, emit }: ArrivalPorts): Promise<boolean> {
+export function arrival({
+  clock,
+  over,
+  idleMs,
+  progress: readProgress,
+  emit,
+}: ArrivalPorts): Promise<boolean> {
   return new Promise((resolve) => {
     let seen = ''
     const end = (isHere: boolean): void => {
-      stopLooking()
+      stopPolling()
       stopWaiting()
       resolve(isHere)
     }
     const waitAgain = () => clock.after(idleMs, () => end(false))
     let stopWaiting = waitAgain()
-    const stopLooking = clock.every(arrivalLookMs, () => {
-      const progress = look()
+    const stopPolling = clock.every(progressIntervalMs, () => {
+      const progress = readProgress()
       const now = JSON.stringify(progress)
       if (progress === null || now === seen) return
       seen = now

@@ -37,7 +37,7 @@ export class Listening {
   }
 
   /** Call when `wanted` may have changed. Does not wait for a delayed close or retry. */
-  look(): Promise<void> {
+  refresh(): Promise<void> {
     if (this.#moving !== null) return this.#moving
     if (this.#isClosed || this.#stopTimer !== null || !this.#isOff()) return Promise.resolve()
     if (this.#ports.wanted() === null) {
@@ -47,11 +47,11 @@ export class Listening {
     return this.#move()
   }
 
-  /** Like `look`, but skips the retry delay, because the user is waiting. True if the port is open with the wanted key. */
+  /** Like `refresh`, but skips the retry delay, because the user is waiting. True if the port is open with the wanted key. */
   async hurry(): Promise<boolean> {
     this.#stopTimer?.()
     this.#stopTimer = null
-    await this.look()
+    await this.refresh()
     while (this.#moving !== null) await this.#moving
     return this.isOpen && !this.#isOff()
   }

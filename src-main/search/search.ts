@@ -38,7 +38,7 @@ export class Candidates {
 export const searchSliceMs = 8
 export const searchBudgetMs = 2_000
 /** Notes with a signature are short: reading the clock costs as much as searching one. */
-const notesPerLook = 16
+const notesPerClockCheck = 16
 
 export const foundNothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 
@@ -81,7 +81,7 @@ export async function search(
       if (isInScope(note, within)) found.push(note)
       else elsewhere++
     }
-    if (note.signature !== null && ++read % notesPerLook !== 0) continue
+    if (note.signature !== null && ++read % notesPerClockCheck !== 0) continue
     const now = clock.now()
     isComplete = limit >= searchLimitMax || now - started < searchBudgetMs
     if (!isComplete) break

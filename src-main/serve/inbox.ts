@@ -16,7 +16,7 @@ import { findRunningDevice } from './api-client.ts'
 
 /** How long `quire add` waits for a running Quire, and its poll interval, in ms. */
 const takenMsMax = 5_000
-const lookMs = 50
+const pollMs = 50
 
 /**
  * Durably writes a text into the inbox and returns its path; throws on a disk error. The file is named after the future note's
@@ -67,9 +67,9 @@ async function isHandedOver(notes: string, id: NoteId, body: string): Promise<bo
 
 /** Waits for the running app to turn the file into a note and delete it. False on timeout. */
 async function isTaken(file: string, withinMs: number): Promise<boolean> {
-  for (let left = withinMs; left > 0; left -= lookMs) {
+  for (let left = withinMs; left > 0; left -= pollMs) {
     if (!existsSync(file)) return true
-    await wait(lookMs)
+    await wait(pollMs)
   }
   return !existsSync(file)
 }

@@ -20,8 +20,8 @@ export class PageKeys {
   }
 
   has(given: string): boolean {
-    const looked = digest(given)
-    return [...this.#keys.values()].some((key) => timingSafeEqual(key, looked))
+    const digested = digest(given)
+    return [...this.#keys.values()].some((key) => timingSafeEqual(key, digested))
   }
 }
 

@@ -10,7 +10,7 @@ import type { StateMachine } from './machine.ts'
  * Loads a log that has lost its end, for reading only: the member may have acknowledged the lost entries. False: the group has
  * no other member, so no device has those entries.
  */
-export async function readForLooking(disk: Disk, machine: StateMachine): Promise<boolean> {
+export async function loadReadOnly(disk: Disk, machine: StateMachine): Promise<boolean> {
   const { index, records, entries } = await salvage(disk)
   if (index > 0) {
     await machine.restore({ index, term: 0, confState: emptyConfState }, records, true)

@@ -17,7 +17,7 @@ import type { NoteStore } from '../store/note-store.ts'
 import type { StateMachine, TextLoader } from './machine.ts'
 
 /** Interval between scans for unused texts. */
-export const lookMs = 30_000
+export const pollMs = 30_000
 /** A text stays in memory this long after its last use. */
 export const idleMs = 300_000
 /** No text is evicted while all loaded texts together have at most this many UTF-16 units. */
@@ -43,12 +43,12 @@ export interface RestingTextsPorts {
 
 /** Eviction thresholds. Only tests lower them. */
 export interface TextLimits {
-  readonly lookMs: number
+  readonly pollMs: number
   readonly idleMs: number
   readonly loadedLengthMax: number
 }
 
-const realLimits: TextLimits = { lookMs, idleMs, loadedLengthMax }
+const realLimits: TextLimits = { pollMs, idleMs, loadedLengthMax }
 
 /**
  * Evicts unused texts from memory (they rest), and loads them on demand (they wake).
@@ -64,7 +64,7 @@ export class RestingTexts implements TextLoader {
   /** Loaded texts, for frozen states that still hold the resting note: the disk may have a newer version by now. */
   readonly #woken = new WeakMap<RestingNote, Note>()
   #stopClock: (() => void) | null = null
-  #isLooking = false
+  #isScanning = false
   /** Avoids a scan of all notes on each keystroke of a search. */
   #mayAnyRest = false
 
@@ -75,7 +75,7 @@ export class RestingTexts implements TextLoader {
 
   start(): void {
     const { clock, failed } = this.#ports
-    this.#stopClock = clock.every(this.#limits.lookMs, () => {
+    this.#stopClock = clock.every(this.#limits.pollMs, () => {
       this.rest().catch(failed)
     })
   }
@@ -118,8 +118,8 @@ export class RestingTexts implements TextLoader {
 
   /** Evicts texts that were not used for `idleMs`. */
   async rest(): Promise<void> {
-    if (this.#isLooking) return
-    this.#isLooking = true
+    if (this.#isScanning) return
+    this.#isScanning = true
     const { clock, log, machine } = this.#ports
     let [began, count] = [clock.now(), 0]
     for (const [id, at] of this.#usedAt) if (this.#isLongAgo(at)) this.#usedAt.delete(id)
@@ -138,7 +138,7 @@ export class RestingTexts implements TextLoader {
       began = clock.now()
     }
     if (count > 0) log.info(`app: ${count} texts rest`)
-    this.#isLooking = false
+    this.#isScanning = false
   }
 
   get #notes(): ReadonlyMap<NoteId, HeldNote> {

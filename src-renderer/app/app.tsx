@@ -12,7 +12,7 @@ import { Switcher } from '../notes/list/switcher.tsx'
 import { NoteDialogs } from '../notes/note-dialogs.tsx'
 import { type Notes, NotesContext } from '../notes/notes.ts'
 import { WorkspaceView } from '../notes/workspace/workspace-view.tsx'
-import type { Looks } from '../settings/appearance.ts'
+import type { AppearanceStore } from '../settings/appearance.ts'
 import { isBackFromLanguageChange } from '../settings/language-change.ts'
 import { Details } from '../status/details.tsx'
 import { Locked } from '../status/locked.tsx'
@@ -44,7 +44,7 @@ export interface Models {
   readonly devices: Devices
   readonly status: StatusModel
   readonly layout: Layout
-  readonly looks: Looks
+  readonly appearanceStore: AppearanceStore
 }
 
 /** The root component: the only one that knows all features. */
@@ -60,8 +60,8 @@ export function App({ models }: { readonly models: Models }) {
   )
 }
 
-function Shell({ bridge, notes, status, layout, looks }: Models) {
-  useMeasuredFace(looks, notes)
+function Shell({ bridge, notes, status, layout, appearanceStore }: Models) {
+  useMeasuredFace(appearanceStore, notes)
   const filePickers = useRef<FilePickers | null>(null)
   const searchField = useRef<HTMLInputElement | null>(null)
   const over = useMemo(
@@ -167,7 +167,7 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
       {typeof what === 'object' && what !== null ? (
         <SettingsDialog
           bridge={bridge}
-          looks={looks}
+          appearanceStore={appearanceStore}
           page={what.settings}
           onPage={(settings) => over.set({ settings })}
           onNote={showNote}
@@ -181,13 +181,13 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
 }
 
 /** Fonts differ in width, so the editor measures its text again once a font has loaded. */
-function useMeasuredFace(looks: Looks, notes: Notes): void {
+function useMeasuredFace(appearanceStore: AppearanceStore, notes: Notes): void {
   useEffect(() => {
     const measure = () => void document.fonts.ready.then(() => notes.editor.get()?.requestMeasure())
     // The first render waits only briefly for fonts, and may have used a fallback font.
     measure()
-    return looks.subscribe(measure)
-  }, [looks, notes])
+    return appearanceStore.subscribe(measure)
+  }, [appearanceStore, notes])
 }
 
 interface BarProps {

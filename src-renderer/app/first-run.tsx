@@ -14,10 +14,10 @@ export function FirstRun({ run }: { readonly run: (command: CommandId) => void }
   return (
     <div className="first-run">
       <p>{t('Already have notes somewhere else?')}</p>
-      <Button look="quiet" onClick={() => run('files.import')}>
+      <Button variant="quiet" onClick={() => run('files.import')}>
         <Upload size={15} aria-hidden /> {t('Import notes')}
       </Button>
-      <Button look="quiet" onClick={() => run('devices.add')}>
+      <Button variant="quiet" onClick={() => run('devices.add')}>
         <MonitorSmartphone size={15} aria-hidden /> {t('Add a device')}
       </Button>
     </div>

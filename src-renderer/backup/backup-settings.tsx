@@ -71,7 +71,7 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
       <FolderField label={t('Backup folder')} value={folder} bridge={bridge} onChange={setFolder} />
       <div className="backup-actions">
         <Button
-          look={isScheduled ? 'plain' : 'main'}
+          variant={isScheduled ? 'plain' : 'main'}
           blocked={isScheduled ? null : noFolder}
           onClick={() =>
             run(bridge.call('backups/schedule', { folder: isScheduled ? null : path }), null, null)
@@ -100,7 +100,7 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
                 </span>
               </div>
               <Button
-                look="quiet"
+                variant="quiet"
                 onClick={() =>
                   run(
                     bridge.call('backups/verify', { path: backup.path }),
@@ -111,7 +111,7 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
               >
                 {t('Verify')}
               </Button>
-              <Button look="quiet" onClick={() => setRestoring(backup)}>
+              <Button variant="quiet" onClick={() => setRestoring(backup)}>
                 {t('Restore…')}
               </Button>
             </li>

@@ -36,7 +36,7 @@ export function MirrorSettings({ bridge, status }: MirrorSettingsProps) {
       <FolderField label={t('Mirror folder')} value={folder} bridge={bridge} onChange={setFolder} />
       <div className="backup-actions">
         <Button
-          look={isOn ? 'plain' : 'main'}
+          variant={isOn ? 'plain' : 'main'}
           blocked={isOn || path !== '' ? null : t('Choose a folder first.')}
           onClick={choose}
         >

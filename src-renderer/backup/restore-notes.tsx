@@ -106,7 +106,7 @@ export function RestoreNotes({ bridge, backup, onBack }: RestoreNotesProps) {
           {t('Back')}
         </Button>
         <Button
-          look="main"
+          variant="main"
           blocked={chosen.size === 0 ? t('Select the notes to restore.') : null}
           onClick={restore}
         >

@@ -118,7 +118,7 @@ function NearbyLine({ device, blocked, purpose, onPick }: NearbyLineProps) {
         </span>
       </span>
       <Button
-        look={isWaiting ? 'main' : 'plain'}
+        variant={isWaiting ? 'main' : 'plain'}
         blocked={isWaiting ? blocked : t('Choose “Show a code” on that device first.')}
         onClick={onPick}
       >

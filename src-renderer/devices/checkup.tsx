@@ -19,7 +19,7 @@ export function Checkup() {
   const now = useNow()
   const [report, setReport] = useState<DoctorReport | string | null>(null)
   const [isBusy, setBusy] = useState(false)
-  const look = async (): Promise<void> => {
+  const check = async (): Promise<void> => {
     setBusy(true)
     setReport(await devices.doctor())
     setBusy(false)
@@ -43,7 +43,7 @@ export function Checkup() {
           </>
         )}
       </div>
-      <Button blocked={isBusy ? t('Checking…') : null} onClick={() => void look()}>
+      <Button blocked={isBusy ? t('Checking…') : null} onClick={() => void check()}>
         {isBusy ? t('Checking…') : report === null ? t('Check connection') : t('Check again')}
       </Button>
     </section>

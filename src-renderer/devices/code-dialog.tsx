@@ -64,7 +64,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
         </div>
         <DialogActions>
           <Button onClick={onClose}>{t('Cancel')}</Button>
-          <Button look="main" {...first} onClick={() => void add(true)}>
+          <Button variant="main" {...first} onClick={() => void add(true)}>
             {t('Add and merge notes')}
           </Button>
         </DialogActions>
@@ -89,7 +89,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
           <Button onClick={onClose}>{t('Cancel')}</Button>
           <Button
             type="submit"
-            look="main"
+            variant="main"
             blocked={
               isWhole(code) ? (isAsking ? t('Please wait.') : null) : t('Enter the whole code.')
             }
@@ -139,7 +139,7 @@ function Arriving({ id, onClose }: { readonly id: DeviceId; readonly onClose: ()
         )}
       </div>
       <DialogActions>
-        <Button look={isDone ? 'main' : 'plain'} {...first} onClick={onClose}>
+        <Button variant={isDone ? 'main' : 'plain'} {...first} onClick={onClose}>
           {isDone ? t('Done') : t('Close')}
         </Button>
       </DialogActions>

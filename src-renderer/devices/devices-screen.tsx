@@ -23,7 +23,7 @@ interface DevicesScreenProps {
 export function DevicesScreen({ before }: DevicesScreenProps) {
   const devices = useDevices()
   const { status } = useStore(devices)
-  useEffect(() => devices.lookAround(), [devices])
+  useEffect(() => devices.pollNearby(), [devices])
   const members = status?.members.filter((member) => !member.removed) ?? []
   const blocked = changesDisabledReason(status)
   const isRemoved = status?.device.role === 'removed'

@@ -61,10 +61,10 @@ export interface Devices extends Readable<DevicesState> {
   hostPairing(): Promise<ErrorMessage>
   respondToPairing(welcome: boolean): Promise<void>
   /** Polls for nearby devices. Returns a function that stops polling. */
-  lookAround(): () => void
+  pollNearby(): () => void
 }
 
-const lookEveryMs = 2_500
+const pollMs = 2_500
 
 export function createDevices(bridge: WindowBridge): Devices {
   const store = createStore<DevicesState>({ status: null, pairing: null, nearby: [] })
@@ -78,7 +78,7 @@ export function createDevices(bridge: WindowBridge): Devices {
   bridge.connection.subscribe(follow)
   follow()
 
-  const look = (): void => {
+  const poll = (): void => {
     if (bridge.connection.get().kind !== 'open') return
     quietly(bridge.call('devices/nearby', null).then((nearby) => store.merge({ nearby })))
   }
@@ -177,9 +177,9 @@ export function createDevices(bridge: WindowBridge): Devices {
     closePairing: async () => {
       quietly(bridge.call('pairing/close', null).then((pairing) => store.merge({ pairing })))
     },
-    lookAround: () => {
-      look()
-      const timer = setInterval(look, lookEveryMs)
+    pollNearby: () => {
+      poll()
+      const timer = setInterval(poll, pollMs)
       return () => clearInterval(timer)
     },
   }

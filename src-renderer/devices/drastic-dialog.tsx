@@ -77,7 +77,7 @@ export function DrasticDialog({
             {isOver ? t('Done') : t('Cancel')}
           </Button>
           {isOver ? null : (
-            <Button type="submit" look="danger" blocked={disabledReason(would, typed, isBusy)}>
+            <Button type="submit" variant="danger" blocked={disabledReason(would, typed, isBusy)}>
               {isBusy ? busy : act}
             </Button>
           )}

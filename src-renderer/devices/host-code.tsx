@@ -27,7 +27,7 @@ export function HostCode({ blocked }: { readonly blocked: string | null }) {
         <p>{t('It will get a copy of all your notes.')}</p>
         <p className="own-code-answers">
           <Button onClick={() => void devices.respondToPairing(false)}>{t('Cancel')}</Button>
-          <Button look="main" onClick={() => void devices.respondToPairing(true)}>
+          <Button variant="main" onClick={() => void devices.respondToPairing(true)}>
             {t('Add device')}
           </Button>
         </p>

@@ -12,7 +12,7 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
   const [done, setDone] = useState<Done | null>(null)
   const isHere = member.online === true
   const [place] = member.addresses
-  const look = async (address: string): Promise<void> => {
+  const check = async (address: string): Promise<void> => {
     setState('looking')
     const reached = await devices.reach(member.id, address)
     setDone(reached)
@@ -40,7 +40,7 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
         <AddressField
           name={member.name}
           isBusy={state === 'looking'}
-          onAddress={(address) => void look(address)}
+          onAddress={(address) => void check(address)}
           onCancel={() => {
             setDone(null)
             setState('calm')
@@ -82,7 +82,7 @@ function AddressField({ name, isBusy, onAddress, onCancel }: AddressFieldProps) 
         onChange={(event) => setTyped(event.target.value)}
         onKeyDown={(event) => event.key === 'Escape' && onCancel()}
       />
-      <Button type="submit" look="main" blocked={isBusy ? t('Connecting…') : null}>
+      <Button type="submit" variant="main" blocked={isBusy ? t('Connecting…') : null}>
         {isBusy ? t('Connecting…') : t('Connect')}
       </Button>
       <Button onClick={onCancel}>{t('Cancel')}</Button>

@@ -150,7 +150,7 @@ function RenameField({ name, onDone }: RenameFieldProps) {
         onChange={(event) => setTyped(event.target.value)}
         onKeyDown={(event) => event.key === 'Escape' && onDone(null)}
       />
-      <Button type="submit" look="main">
+      <Button type="submit" variant="main">
         {t('Rename')}
       </Button>
       <Button onClick={() => onDone(null)}>{t('Cancel')}</Button>

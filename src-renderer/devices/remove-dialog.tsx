@@ -84,7 +84,7 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
           <Button onClick={() => setRecovering(true)}>{t('Recover with this copy…')}</Button>
         ) : null}
         <Button
-          look="danger"
+          variant="danger"
           blocked={blocked ?? disabledReason(consequences, isBusy)}
           onClick={() => void remove()}
         >

@@ -56,7 +56,7 @@ export function ShownCode({ pairing, children, onClose }: ShownCodeProps) {
               })}
         </p>
       )}
-      <Button look="quiet" onClick={onClose}>
+      <Button variant="quiet" onClick={onClose}>
         {t('Hide code')}
       </Button>
     </div>

@@ -252,7 +252,7 @@ function NoteStrip({
       <Button onClick={() => void notes.restore([note.id])}>
         <RotateCcw size={14} aria-hidden /> {t('Restore')}
       </Button>
-      <Button look="quiet" onClick={() => notes.openDialog.set('purge')}>
+      <Button variant="quiet" onClick={() => notes.openDialog.set('purge')}>
         {t('Delete permanently…')}
       </Button>
     </div>

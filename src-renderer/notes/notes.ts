@@ -268,11 +268,11 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     purge: (ids) => takeAway(ids, store.purge),
   }
   // Opening another note clears the selection. Notes that leave the list are deselected, so commands affect no hidden note.
-  let looked = browse.get().current
+  let viewed = browse.get().current
   const prune = (): void => {
     const { current } = browse.get()
-    const isElsewhere = current !== looked
-    looked = current
+    const isElsewhere = current !== viewed
+    viewed = current
     const picked = organise.picked.get()
     if (picked.size === 0) return
     if (isElsewhere) return organise.picked.set(new Set())

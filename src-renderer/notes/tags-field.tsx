@@ -127,7 +127,7 @@ function useFitting(
   useLayoutEffect(() => {
     const box = list.current
     if (box === null) return
-    const look = (): void => {
+    const measure = (): void => {
       const items = [...box.children] as HTMLElement[]
       const first = items[0]
       // Hide even the first tag if only a few of its letters fit.
@@ -140,8 +140,8 @@ function useFitting(
         before.fitting === now.fitting && before.spare === now.spare ? before : now,
       )
     }
-    look()
-    const observer = new ResizeObserver(look)
+    measure()
+    const observer = new ResizeObserver(measure)
     observer.observe(box)
     return () => observer.disconnect()
   }, [list, tags])

@@ -8,7 +8,7 @@ export interface Appearance {
   readonly size: 'small' | 'usual' | 'large' | 'larger'
 }
 
-export interface Looks extends Readable<Appearance> {
+export interface AppearanceStore extends Readable<Appearance> {
   choose(part: Partial<Appearance>): void
 }
 
@@ -18,7 +18,7 @@ const faces: readonly string[] = ['serif', 'sans', 'mono']
 const sizes: readonly string[] = ['small', 'usual', 'large', 'larger']
 
 /** How this window looks: kept on this device, never replicated. */
-export function createLooks(): Looks {
+export function createAppearanceStore(): AppearanceStore {
   const store = createStore<Appearance>({
     theme: 'system',
     face: 'serif',

@@ -3,11 +3,15 @@ import type { WindowBridge } from '../bridge.ts'
 import type { Notes } from '../notes/notes.ts'
 import { changedShortcuts } from '../ui/changed-shortcuts.ts'
 import { languageSetting, onLanguageStored } from '../ui/language.ts'
-import type { Looks } from './appearance.ts'
+import type { AppearanceStore } from './appearance.ts'
 
 /** Tells the desktop shell the settings that its menus show, and follows a change of language in another window. */
-export function followSettings(bridge: WindowBridge, looks: Looks, notes: Notes): void {
-  const sendTheme = (): void => bridge.choose(looks.get().theme)
+export function followSettings(
+  bridge: WindowBridge,
+  appearanceStore: AppearanceStore,
+  notes: Notes,
+): void {
+  const sendTheme = (): void => bridge.choose(appearanceStore.get().theme)
   const sendShortcuts = (): void => {
     const ofCommands = Object.entries(changedShortcuts.get()).filter(([id]) => isCommandId(id))
     void bridge.desktop?.setShortcuts(Object.fromEntries(ofCommands))
@@ -15,7 +19,7 @@ export function followSettings(bridge: WindowBridge, looks: Looks, notes: Notes)
   sendTheme()
   sendShortcuts()
   void bridge.desktop?.setLanguage(languageSetting())
-  looks.subscribe(sendTheme)
+  appearanceStore.subscribe(sendTheme)
   changedShortcuts.subscribe(sendShortcuts)
   onLanguageStored(async () => {
     // A window that is busy keeps its language until it is next loaded.

@@ -16,7 +16,7 @@ import { MirrorSettings } from '../backup/mirror-settings.tsx'
 import type { WindowBridge } from '../bridge.ts'
 import { useStatus } from '../status/status-store.ts'
 import { Dialog } from '../ui/dialog.tsx'
-import type { Looks } from './appearance.ts'
+import type { AppearanceStore } from './appearance.ts'
 import { AppearancePage } from './appearance-page.tsx'
 import { DesktopPage } from './desktop-page.tsx'
 import { EditorPage } from './editor-page.tsx'
@@ -27,7 +27,7 @@ import './settings.css'
 
 interface SettingsDialogProps {
   readonly bridge: WindowBridge
-  readonly looks: Looks
+  readonly appearanceStore: AppearanceStore
   readonly page: SettingsPage
   readonly onPage: (page: SettingsPage) => void
   /** Called before a note is opened, to reveal the note pane. */
@@ -47,7 +47,7 @@ function subscribeToWidth(listener: () => void): () => void {
 
 export function SettingsDialog({
   bridge,
-  looks,
+  appearanceStore,
   page,
   onPage,
   onNote,
@@ -59,7 +59,12 @@ export function SettingsDialog({
   }
   const isNarrow = useSyncExternalStore(subscribeToWidth, () => narrow.matches)
   const pages: Page[] = [
-    ['appearance', t('Appearance'), Palette, <AppearancePage key="page" looks={looks} />],
+    [
+      'appearance',
+      t('Appearance'),
+      Palette,
+      <AppearancePage key="page" appearanceStore={appearanceStore} />,
+    ],
     ['editor', t('Editor'), PenLine, <EditorPage key="page" onLeave={leave} />],
     ['language', t('Language'), Languages, <LanguagePage key="page" bridge={bridge} />],
     ['shortcuts', t('Keyboard shortcuts'), Keyboard, <ShortcutsPage key="page" bridge={bridge} />],

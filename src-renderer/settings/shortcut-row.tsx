@@ -110,7 +110,7 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
           <p role="alert">{problemText(problem, shownKeys(wanted))}</p>
           {problem.kind === 'possible' ? (
             <>
-              <Button look="quiet" onClick={() => finish(null)}>
+              <Button variant="quiet" onClick={() => finish(null)}>
                 {t('Cancel')}
               </Button>
               <Button autoFocus onClick={() => finish(problem.changes)}>

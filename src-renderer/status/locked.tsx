@@ -41,7 +41,7 @@ export function Locked() {
             {problem}
           </p>
         )}
-        <Button type="submit" look="main">
+        <Button type="submit" variant="main">
           {t('Reconnect')}
         </Button>
       </form>

@@ -2,15 +2,15 @@ import type { ButtonHTMLAttributes, ReactNode, Ref } from 'react'
 import './button.css'
 
 interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
-  readonly look?: 'plain' | 'quiet' | 'main' | 'danger'
+  readonly variant?: 'plain' | 'quiet' | 'main' | 'danger'
   /** Why the button is disabled. It stays focusable, so that keyboard and screen reader users can get the reason. */
   readonly blocked?: string | null
   readonly children: ReactNode
   readonly ref?: Ref<HTMLButtonElement>
 }
 
-export function Button({ look = 'plain', blocked = null, className, ...rest }: ButtonProps) {
-  return <button {...pressable(blocked, rest)} className={classes('button', look, className)} />
+export function Button({ variant = 'plain', blocked = null, className, ...rest }: ButtonProps) {
+  return <button {...pressable(blocked, rest)} className={classes('button', variant, className)} />
 }
 
 interface IconButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {

@@ -27,7 +27,7 @@ export function Confirm(props: ConfirmProps) {
         </Button>
         <Button
           {...(destroys ? {} : first)}
-          look={destroys ? 'danger' : 'main'}
+          variant={destroys ? 'danger' : 'main'}
           blocked={blocked}
           onClick={onConfirm}
         >

@@ -19,7 +19,7 @@ export function keepFocus(root: HTMLElement, within: string): () => void {
     if (!(target instanceof HTMLElement)) return
     trail = [placeOf(target, within), ...trail].slice(0, trailMax)
   }
-  const look = (changes: readonly MutationRecord[]): void => {
+  const check = (changes: readonly MutationRecord[]): void => {
     const focused = document.activeElement
     // A hidden element keeps the focus until the next frame.
     const isHidden = changes.some(({ type }) => type === 'attributes') && !isShown(focused)
@@ -33,7 +33,7 @@ export function keepFocus(root: HTMLElement, within: string): () => void {
       return next.focus()
     }
   }
-  const observer = new MutationObserver(look)
+  const observer = new MutationObserver(check)
   observer.observe(root, { childList: true, subtree: true, attributeFilter: ['hidden'] })
   root.addEventListener('focusin', remember)
   return () => {

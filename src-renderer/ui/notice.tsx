@@ -22,7 +22,7 @@ export function NoticeBar({ notices }: { readonly notices: Notices }) {
           <span className="notice-text">{notice.text}</span>
           {notice.act === null ? null : (
             <Button
-              look="quiet"
+              variant="quiet"
               onClick={() => {
                 notice.act?.run()
                 notices.clear()
@@ -42,10 +42,10 @@ export function NoticeBar({ notices }: { readonly notices: Notices }) {
 
 /** Clears the notice after `noticeMs`, but not while it is hovered or focused. */
 function goInTime(notices: Notices): () => void {
-  let timer = setTimeout(look, noticeMs)
-  function look(): void {
+  let timer = setTimeout(check, noticeMs)
+  function check(): void {
     const isHeld = document.querySelector('.notice:is(:hover, :focus-within)') !== null
-    if (isHeld) timer = setTimeout(look, leftMs)
+    if (isHeld) timer = setTimeout(check, leftMs)
     else notices.clear()
   }
   return () => clearTimeout(timer)

@@ -9,9 +9,9 @@ import { isInsidePair } from './replicated/splice.ts'
 
 export const previewLengthMax = 160
 /** How far into a text title and preview are looked for. UTF-16 units. */
-const lookLengthMax = 20_000
+const scanLengthMax = 20_000
 /** Plain text that is nearly always enough for both. The list needs ten thousand previews at once. */
-const firstLookLength = 192
+const firstScanLength = 192
 /** The same in the source, which has more marks where it needs the parser. */
 const firstParseLength = 288
 /** How much further a look goes to reach the end of a line or a comment. */
@@ -100,7 +100,7 @@ function namedTitle(matter: FrontMatter | null, path: string | null): string | n
 function* plainBeginnings(text: string, start: number): Generator<string> {
   let isWhole = true
   const simple = simplePlainText(text, start, (plain) => {
-    isWhole = plain.length < firstLookLength
+    isWhole = plain.length < firstScanLength
     return !isWhole
   })
   if (simple !== null) yield simple
@@ -111,14 +111,14 @@ function* plainBeginnings(text: string, start: number): Generator<string> {
 /** Ever longer beginnings of the text after `start`, each behind a line break, so that a rule is not read as more front matter. */
 function* beginnings(text: string, start: number): Generator<string> {
   for (let length = firstParseLength; ; length *= 3) {
-    const end = endOfLook(text, start, Math.min(length, lookLengthMax))
+    const end = endOfScan(text, start, Math.min(length, scanLengthMax))
     yield `\n${text.slice(start, end)}`
-    if (end >= text.length || length >= lookLengthMax) return
+    if (end >= text.length || length >= scanLengthMax) return
   }
 }
 
 /** A look ends with a line, and behind a comment that it has opened, so that it cuts no construct in two. */
-function endOfLook(text: string, start: number, length: number): number {
+function endOfScan(text: string, start: number, length: number): number {
   if (start + length >= text.length) return text.length
   const seen = text.slice(start, start + length)
   const ahead = text.slice(start + length, start + length + overhangMax)
@@ -136,7 +136,7 @@ function firstLine(plain: string): { readonly words: string; readonly end: numbe
   line.lastIndex = 0
   for (let found = line.exec(plain); found !== null; found = line.exec(plain)) {
     const words = cut(
-      onOneLine(found[0].slice(0, lookLengthMax).replace(/^#+/, '')),
+      onOneLine(found[0].slice(0, scanLengthMax).replace(/^#+/, '')),
       titleLengthMax,
     )
     if (words !== '') return { words, end: line.lastIndex }

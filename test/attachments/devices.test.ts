@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
-import { lookSoonMs } from '../../src-main/attachments/fetcher.ts'
+import { scanDebounceMs } from '../../src-main/attachments/fetcher.ts'
 import type { FileFacts } from '../../src-shared/ipc/contract.ts'
 import { applied, Household, until, value, wait } from '../app/support/devices.ts'
 
@@ -91,7 +91,7 @@ test('a device without a majority accepts an image under a local name and keeps 
   expect(link).toMatch(/^photo-[0-9a-f]{10}\.png$/)
   expect(await add(one, note, 'photo.png', png('too'))).not.toBe(link)
 
-  const [facts] = await one.files.look(note, [link])
+  const [facts] = await one.files.resolveLinks(note, [link])
   expect(facts).toMatchObject({ path: link, isHere: true, holders: 1 })
   expect(await one.files.content(facts?.hash ?? '')).not.toBeNull()
   expect((await bytesAt(one, link))?.equals(png('alone'))).toBe(true)
@@ -171,7 +171,7 @@ test('a damaged copy is fetched again, and the status sentence is updated', asyn
   const laptop = await household.start('Lap', dir)
   const sentence = async () => (await laptop.status()).sentence
   await until('rest', async () => (await sentence()) === 'All notes are on all 2 devices.')
-  await pause(2 * lookSoonMs) // the search for missing contents after a start is over
+  await pause(2 * scanDebounceMs) // the search for missing contents after a start is over
   expect(await bytesAt(laptop, 'a.png')).toBeNull()
   expect(await sentence()).toMatch(/^The text of all notes .* still syncing/)
   const again = await until('it is fetched again', () => bytesAt(laptop, 'a.png'))

@@ -4,10 +4,10 @@ import {
   chunksAhead,
   Fetcher,
   givingWayMs,
-  lookSoonMs,
   rangeBytesMax,
   rangeRequest,
   restMs,
+  scanDebounceMs,
 } from '../../src-main/attachments/fetcher.ts'
 import { chunkBytes } from '../../src-main/attachments/storage/content-file.ts'
 import { Contents } from '../../src-main/attachments/storage/contents.ts'
@@ -163,7 +163,7 @@ test('deleting a file during its fetch through a pipe rejects it without a failu
   const { clock, fetcher, seen, forget } = await piped({ bytesMax: film.length })
   fetcher.start()
   fetcher.giveWay()
-  clock.advance(lookSoonMs)
+  clock.advance(scanDebounceMs)
   for (let n = 0; n < 5; n++) {
     await turns()
     if (n === 2) await forget()
@@ -178,7 +178,7 @@ test('a pipe fetches one chunk at a time, with pauses, during typing', async () 
   const { clock, fetcher, seen } = await piped({ bytesMax: film.length })
   fetcher.start()
   fetcher.giveWay()
-  clock.advance(lookSoonMs)
+  clock.advance(scanDebounceMs)
   await turns()
   expect(seen.ranges).toHaveLength(0)
   for (let n = 1; n <= 10; n++) {

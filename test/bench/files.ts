@@ -14,7 +14,7 @@ import { type HeadlessDevice, startGroup, until } from '../support/headless-devi
 const fileBytes = 1024 * 1024 * 1024
 const chunkBytes = 256 * 1024
 const memoryBytesMax = 32 * 1024 * 1024
-const memoryLookMs = 50
+const memoryPollMs = 50
 
 export async function benchFiles(print: (line: object) => void): Promise<void> {
   const bareMs = await bare()
@@ -46,7 +46,7 @@ async function ours(): Promise<{ readonly ms: number; readonly memoryBytes: numb
     let peak = before
     const watching = setInterval(() => {
       peak = Math.max(peak, residentBytes(to))
-    }, memoryLookMs)
+    }, memoryPollMs)
     const { api, token } = from.apiFile()
     const put = await fetch(`${api}/v1/files/film.bin`, {
       method: 'PUT',

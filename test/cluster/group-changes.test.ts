@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import {
   changeMs,
   GroupChanges,
-  lookMs,
   membersMax,
+  readinessCheckMs,
   transferTryMs,
 } from '../../src-main/cluster/group-changes.ts'
 import { dayHours, type GroupRoles } from '../../src-main/cluster/roles.ts'
@@ -321,6 +321,6 @@ test('a chosen successor is not refused in the moment after a quorum check', asy
   const removing = leader.peers.handle('1', 'group/remove', { id: '2', successor: '4' })
   await turns()
   leader.roles = withLearner(true)
-  leader.clock.advance(lookMs)
+  leader.clock.advance(readinessCheckMs)
   expect(await removing).toEqual(ok(null))
 })

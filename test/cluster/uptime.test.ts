@@ -32,15 +32,15 @@ class Life {
     return Hours.open({ disk: this.disk, clock, log, hourMs })
   }
 
-  look(hours: Hours): void {
-    hours.look({ members: ['2', '3'], voters: this.voters, isHere: (id) => this.here.has(id) })
+  sample(hours: Hours): void {
+    hours.sample({ members: ['2', '3'], voters: this.voters, isHere: (id) => this.here.has(id) })
   }
 
   /** It is on all the time. */
   pass(hours: Hours, count: number): void {
     for (let hour = 0; hour < count; hour++) {
       this.at += hourMs
-      this.look(hours)
+      this.sample(hours)
     }
   }
 }
@@ -48,13 +48,13 @@ class Life {
 test('uptime hours are counted across restarts and dropped after a week', async () => {
   const life = new Life()
   const first = await life.open()
-  life.look(first)
+  life.sample(first)
   life.pass(first, 9)
   expect(first.own).toEqual({ on: 10, of: 10 })
   await first.close()
   life.at += 10 * hourMs
   const second = await life.open()
-  life.look(second)
+  life.sample(second)
   expect(second.own).toEqual({ on: 11, of: 20 })
   life.pass(second, hoursKept)
   expect(second.own).toEqual({ on: hoursKept, of: hoursKept })
@@ -70,7 +70,7 @@ test('a device counts as always on after nearly a full day of uptime', () => {
 test('offline time is counted in whole hours and survives the observer’s restart', async () => {
   const life = new Life()
   const before = await life.open()
-  life.look(before)
+  life.sample(before)
   life.here.delete('3')
   life.pass(before, dayHours)
   expect(before.away('3')).toBe(dayHours - 1)
@@ -79,17 +79,17 @@ test('offline time is counted in whole hours and survives the observer’s resta
   life.pass(after, 1)
   expect([after.away('2'), after.away('3')]).toEqual([0, dayHours])
   life.here.add('3')
-  life.look(after)
+  life.sample(after)
   expect(after.away('3')).toBe(0)
 })
 
 test('time during which this device was off does not count as others being offline', async () => {
   const life = new Life()
   const hours = await life.open()
-  life.look(hours)
+  life.sample(hours)
   life.here.delete('3')
   life.at += 60 * hourMs
-  life.look(hours)
+  life.sample(hours)
   expect(hours.away('3')).toBe(0)
   life.pass(hours, noticedHoursMin - 1)
   expect(hours.away('3')).toBeGreaterThan(dayHours)
@@ -98,7 +98,7 @@ test('time during which this device was off does not count as others being offli
 test('last-seen times reported by other members count, and older reports are ignored', async () => {
   const life = new Life()
   const hours = await life.open()
-  life.look(hours)
+  life.sample(hours)
   life.here.delete('3')
   life.pass(hours, 30)
   hours.recordSilence('3', 40)
@@ -110,18 +110,18 @@ test('last-seen times reported by other members count, and older reports are ign
 test('the voter set counts as stable a day after a change, also one made while this device was off', async () => {
   const life = new Life()
   const hours = await life.open()
-  life.look(hours)
+  life.sample(hours)
   life.pass(hours, dayHours)
   expect(hours.isSettled).toBe(false)
   life.pass(hours, 1)
   expect(hours.isSettled).toBe(true)
   life.voters = ['3', '2', '1']
-  life.look(hours)
+  life.sample(hours)
   expect(hours.isSettled).toBe(true)
   await hours.close()
   life.voters = ['1', '2', '4']
   const next = await life.open()
-  life.look(next)
+  life.sample(next)
   life.pass(next, dayHours)
   expect(next.isSettled).toBe(false)
   life.pass(next, 1)
@@ -131,7 +131,7 @@ test('the voter set counts as stable a day after a change, also one made while t
 test('setting the clock back by years leaves no future timestamps', async () => {
   const life = new Life()
   const hours = await life.open()
-  life.look(hours)
+  life.sample(hours)
   life.here.delete('3')
   life.at -= 20_000 * hourMs
   life.pass(hours, dayHours + 1)
@@ -146,7 +146,7 @@ test('an unreadable uptime file only loses the counts', async () => {
     await life.disk.makeDir('identity')
     await replaceFile(life.disk, hoursFile, new TextEncoder().encode(text))
     const hours = await life.open()
-    life.look(hours)
+    life.sample(hours)
     expect(hours.own).toEqual({ on: 1, of: 1 })
   }
 })

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import {
   chunkBytesMax,
-  firstLookMs,
-  idleLookMs,
+  firstScanMs,
+  idleScanMs,
   PastFetcher,
-  snapshotLookMs,
+  snapshotScanMs,
 } from '../../src-main/history/history-fetcher.ts'
 import type { History } from '../../src-main/history/storage/history.ts'
 import { Peers } from '../../src-main/net/peer-requests.ts'
@@ -60,12 +60,12 @@ test('a note received in a snapshot gets its history from a peer that has it', a
   const empty = openHistory(new LyingDisk(), [author.note])
   const newcomer = openHistory(new LyingDisk(), [author.note])
   const { member, asked } = members({ '1': empty, '2': holder, '3': newcomer })
-  member('3').fetcher.lookIn(snapshotLookMs)
-  member('3').advance(snapshotLookMs)
+  member('3').fetcher.scheduleScan(snapshotScanMs)
+  member('3').advance(snapshotScanMs)
   await settle()
   expect(asked).toEqual(['1', '2'])
   expect((await newcomer.history.read(author.note)).isComplete).toBe(true)
-  member('3').advance(idleLookMs)
+  member('3').advance(idleScanMs)
   await settle()
   expect(asked).toHaveLength(2)
 })
@@ -83,12 +83,12 @@ test('nothing is requested while no peer is connected, and the fetch is retried 
   const newcomer = openHistory(new LyingDisk(), [author.note])
   const { member, asked, offline } = members({ '2': holder, '3': newcomer })
   offline.add('2')
-  member('3').fetcher.lookIn(firstLookMs)
-  member('3').advance(firstLookMs)
+  member('3').fetcher.scheduleScan(firstScanMs)
+  member('3').advance(firstScanMs)
   await settle()
   expect(asked).toEqual([])
   offline.delete('2')
-  member('3').advance(idleLookMs)
+  member('3').advance(idleScanMs)
   await settle()
   expect(asked).toEqual(['2'])
   expect(await newcomer.history.lacking(1)).toEqual([])

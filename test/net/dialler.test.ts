@@ -55,14 +55,14 @@ async function turns(): Promise<void> {
 
 test('all addresses are tried side by side, at once', async () => {
   const { dialler, dials, clock } = scene(['127.0.0.1:1', '127.0.0.1:2', '127.0.0.1:3'])
-  dialler.look()
+  dialler.refresh()
   expect(dials.map(({ address }) => address)).toEqual(['127.0.0.1:1', '127.0.0.1:2', '127.0.0.1:3'])
   expect(dials.every(({ at }) => at === clock.now())).toBe(true)
 })
 
 test('backoff doubles from a quarter second to five seconds, with half of it jitter', async () => {
   const { dialler, dials, clock } = scene(['127.0.0.1:1'])
-  dialler.look()
+  dialler.refresh()
   await pass(clock, 60_000)
   const waits = dials.slice(1).map(({ at }, index) => at - (dials[index]?.at ?? 0))
   for (const [index, wait] of waits.entries()) {
@@ -78,17 +78,17 @@ test('nothing is dialled while all members are connected', async () => {
   const wanted: string[] = []
   const { dialler, dials, clock } = scene(wanted)
   dialler.hint('127.0.0.1:9')
-  dialler.look()
+  dialler.refresh()
   await pass(clock, 10_000)
   expect(dials).toEqual([])
   wanted.push('127.0.0.1:1')
-  dialler.look()
+  dialler.refresh()
   expect(dials.map(({ address }) => address)).toEqual(['127.0.0.1:1', '127.0.0.1:9'])
 })
 
 test('an address that has just announced itself is tried again soon, however often it failed', async () => {
   const { dialler, dials, clock } = scene(['127.0.0.1:1'])
-  dialler.look()
+  dialler.refresh()
   await pass(clock, 30_000)
   const before = dials.length
   dialler.hint('127.0.0.1:1')
@@ -98,7 +98,7 @@ test('an address that has just announced itself is tried again soon, however oft
 
 test('after waking all failures are forgotten', async () => {
   const { dialler, dials, clock } = scene(['127.0.0.1:1', '127.0.0.1:2'])
-  dialler.look()
+  dialler.refresh()
   await pass(clock, 30_000)
   const before = dials.length
   dialler.forgetFailures()
@@ -114,10 +114,10 @@ test('the address of a connected member is not dialled for other members', () =>
 
 test('a member that lets us in and hangs up at once is not redialled at once', async () => {
   const { dialler, dials, clock } = scene(['127.0.0.1:1'], () => true)
-  dialler.look()
+  dialler.refresh()
   for (let again = 0; again < 5; again++) {
     await turns()
-    dialler.look()
+    dialler.refresh()
   }
   expect(dials.length).toBe(1)
   await pass(clock, redialMsMin + 25)
@@ -128,7 +128,7 @@ test('concurrent dials are limited, and the rest are queued', async () => {
   const wanted = Array.from({ length: 2 * dialsInFlightMax }, (_, at) => `127.0.0.1:${at + 1}`)
   const { dialler, dials, hold, letGo } = scene(wanted)
   hold()
-  dialler.look()
+  dialler.refresh()
   expect(dials.length).toBe(dialsInFlightMax)
   letGo()
   await turns()
@@ -140,7 +140,7 @@ test('hints are bounded, and the oldest is dropped', async () => {
   const { dialler, dials, clock } = scene(wanted)
   for (let port = 1; port <= addressesMax + 1; port++) dialler.hint(`127.0.0.1:${port}`)
   wanted.push('127.0.0.1:60000')
-  dialler.look()
+  dialler.refresh()
   await pass(clock, 2_000)
   const tried = new Set(dials.map(({ address }) => address))
   expect(tried.size).toBe(addressesMax)
@@ -151,13 +151,13 @@ test('hints are bounded, and the oldest is dropped', async () => {
 test('an invalid address is not dialled', () => {
   const { dialler, dials } = scene(['not an address', '127.0.0.1:0'])
   dialler.hint('neither')
-  dialler.look()
+  dialler.refresh()
   expect(dials).toEqual([])
 })
 
 test('closing the dialler leaves no timer', async () => {
   const { dialler, clock } = scene(['127.0.0.1:1'])
-  dialler.look()
+  dialler.refresh()
   await turns()
   expect(clock.alarms).toBe(1)
   dialler.close()

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { arrival, arrivalLookMs } from '../../src-main/pairing/join-progress.ts'
+import { arrival, progressIntervalMs } from '../../src-main/pairing/join-progress.ts'
 import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
 import { formatJoinProgress } from '../../src-shared/ipc/join-progress.ts'
 import { HandClock } from '../net/hand-clock.ts'
@@ -17,7 +17,7 @@ function scene() {
     join = resolve
   })
   const emit = (progress: JoiningProgress) => told.push(progress)
-  void arrival({ clock, over: joined, idleMs, look: () => now, emit }).then((isHere) => {
+  void arrival({ clock, over: joined, idleMs, progress: () => now, emit }).then((isHere) => {
     end = isHere
   })
   return {
@@ -38,7 +38,7 @@ test('a slow join never times out while it progresses, and each step is reported
   const { clock, told, comes, ended, join } = scene()
   for (let done = 1; done <= 5; done++) {
     comes(done)
-    clock.advance(idleMs - arrivalLookMs)
+    clock.advance(idleMs - progressIntervalMs)
   }
   expect(told.map(({ done }) => done)).toEqual([1, 2, 3, 4, 5])
   expect(await ended()).toBe(null)
@@ -51,10 +51,10 @@ test('a join is abandoned after a minute without progress, at the start or midwa
   for (const before of [0, 3]) {
     const { clock, comes, ended } = scene()
     if (before > 0) comes(before)
-    clock.advance(arrivalLookMs)
-    clock.advance(idleMs - arrivalLookMs * 2)
+    clock.advance(progressIntervalMs)
+    clock.advance(idleMs - progressIntervalMs * 2)
     expect(await ended()).toBe(null)
-    clock.advance(arrivalLookMs * 2)
+    clock.advance(progressIntervalMs * 2)
     expect(await ended()).toBe(false)
     expect(clock.alarms).toBe(0)
   }

@@ -46,17 +46,17 @@ async function keyAt(port: number): Promise<string | null> {
 
 test('the port opens on demand with the given key, and closes shortly after it is released', async () => {
   const at = scene()
-  await at.listening.look()
+  await at.listening.refresh()
   expect(at.listening.isOpen).toBe(false)
   at.wanted = old
-  await at.listening.look()
+  await at.listening.refresh()
   expect(await keyAt(at.listener.port)).toBe(old.pin)
   at.wanted = null
-  await at.listening.look()
+  await at.listening.refresh()
   at.clock.advance(lingerMs - 1)
   expect(await keyAt(at.listener.port)).toBe(old.pin)
   at.clock.advance(1)
-  await at.listening.look()
+  await at.listening.refresh()
   expect(await keyAt(at.listener.port)).toBe(null)
   expect(at.moves).toBe(2)
 })
@@ -75,14 +75,14 @@ test('showing a code switches the listener to a new key on the same port at once
 test('a port that somebody else took is tried again', async () => {
   const first = scene()
   first.wanted = old
-  await first.listening.look()
+  await first.listening.refresh()
   const second = scene(first.listener.port)
   second.wanted = fresh
   expect(await second.listening.hurry()).toBe(false)
   expect(second.log.lines.join()).toContain('the port cannot be opened')
   await first.listening.close()
   second.clock.advance(retryMs)
-  await second.listening.look()
+  await second.listening.refresh()
   expect(await keyAt(second.listener.port)).toBe(fresh.pin)
 })
 

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterEach, expect, test } from 'vitest'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
-import { arrivalLookMs } from '../../src-main/pairing/join-progress.ts'
+import { progressIntervalMs } from '../../src-main/pairing/join-progress.ts'
 import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import { Household, until } from '../app/support/devices.ts'
 import { fillDirectory } from '../support/filled-directory.ts'
@@ -18,7 +18,7 @@ const filling = { notes: 1_000, entries: 6_000, charsPerNote: 2_000 }
 /** What comes in as a snapshot takes its time, however quick the machine is. */
 class SlowDisk extends NodeDisk {
   override async write(name: string, at: number, bytes: Uint8Array): Promise<number> {
-    if (name.includes('snap/')) await wait(arrivalLookMs / 2)
+    if (name.includes('snap/')) await wait(progressIntervalMs / 2)
     return super.write(name, at, bytes)
   }
 }

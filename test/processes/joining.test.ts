@@ -61,9 +61,9 @@ async function add(member: HeadlessDevice, newcomer: HeadlessDevice) {
   return { answer: member.call('POST', '/v1/devices', { ...code.body, notes: 'bring' }) }
 }
 
-async function seen(what: string, look: () => boolean): Promise<void> {
+async function seen(what: string, check: () => boolean): Promise<void> {
   const deadline = performance.now() + 240_000
-  while (!look()) {
+  while (!check()) {
     if (performance.now() > deadline) throw new Error(`not seen: ${what}`)
     await turn()
   }

@@ -9,7 +9,7 @@ import type * as electron from './stand-in/electron.ts'
 import type { Setting } from './stand-in/stand.ts'
 
 export const root = resolve(import.meta.dirname, '../..')
-const lookMs = 50
+const pollMs = 50
 /** Nothing of a test is said to the network. */
 const quiet = ['--no-discovery', '--peer-host=127.0.0.1']
 
@@ -112,7 +112,7 @@ export class Shell {
       const seen = await this.run(act, argument).catch(() => null)
       if (seen !== null && seen !== undefined && seen !== false) return seen as NonNullable<T>
       if (this.child.exitCode !== null) throw new Error(`it ended before: ${what}\n${this.#errors}`)
-      await new Promise((resume) => setTimeout(resume, lookMs))
+      await new Promise((resume) => setTimeout(resume, pollMs))
     }
   }
 

@@ -133,7 +133,7 @@ function hasSound({ disk }: Member, hash: string): boolean {
 }
 
 /** All bytes of all members are read for one look. */
-const lookMs = 1_000
+const pollMs = 1_000
 
 /** All is healed: what a device had is there, has its name, and comes to every other one. */
 export async function examineAdded(
@@ -170,8 +170,8 @@ export async function examineAdded(
     })
   }
   if (world.violations.length > 0 || world.profile.kind !== 'recoverable') return
-  for (let waited = 0; waited < waitMs && missing().length > 0; waited += lookMs) {
-    await world.run(lookMs)
+  for (let waited = 0; waited < waitMs && missing().length > 0; waited += pollMs) {
+    await world.run(pollMs)
   }
   if (missing().length > 0) {
     world.accuse('every file comes to every member', missing().slice(0, 3).join('; '))

@@ -7,7 +7,7 @@ import type { Member } from './member.ts'
 import type { World } from './world.ts'
 
 /** How often it is looked whether a copy can begin, and a lost device is asked to be removed. */
-const lookMs = 200
+const pollMs = 200
 const askMs = 1_500
 
 export function copySomebody(world: World): void {
@@ -22,11 +22,11 @@ export function copySomebody(world: World): void {
     if (!world.isTroubled || original.standing === 'gone') return
     const others = world.all.filter((each) => each !== original && each.standing !== 'gone')
     const isKnown = others.every((each) => (bootKnownTo(each, original.id) ?? 0) > boot)
-    if (!isKnown) return schedule.after(1_000 * lookMs, 'looks', null, look)
+    if (!isKnown) return schedule.after(1_000 * pollMs, 'looks', null, look)
     if (dice.chance(50) && mayLose(world, original)) lose(world, original)
     world.startCopy(original, image)
   }
-  schedule.after(1_000 * lookMs, 'looks', null, look)
+  schedule.after(1_000 * pollMs, 'looks', null, look)
 }
 
 /** One at a time, and only where those who are left can agree to do without it. */

@@ -235,6 +235,6 @@ function limitsOf(profile: Profile): MemberLimits {
     },
     // 0: as in the app, which is longer than any world lasts.
     texts:
-      textsIdleMs === 0 ? null : { lookMs: textsIdleMs, idleMs: textsIdleMs, loadedLengthMax: 0 },
+      textsIdleMs === 0 ? null : { pollMs: textsIdleMs, idleMs: textsIdleMs, loadedLengthMax: 0 },
   }
 }

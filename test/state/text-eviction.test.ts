@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
-import { idleMs, loadedLengthMax, lookMs } from '../../src-main/state/text-eviction.ts'
+import { idleMs, loadedLengthMax, pollMs } from '../../src-main/state/text-eviction.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { digestHex } from '../../src-shared/notes/replicated/digest.ts'
 import {
@@ -66,7 +66,7 @@ test('a text that is open or changed since the snapshot is not evicted', async (
 })
 
 test('a recently used text is evicted exactly when its grace period ends', async () => {
-  const bench = await RestingBench.begin({ lookMs, idleMs, loadedLengthMax: 0 })
+  const bench = await RestingBench.begin({ pollMs, idleMs, loadedLengthMax: 0 })
   await bench.run(create(1, 'one'))
   await bench.settle()
   expect(bench.resting()).toEqual([noteId(1)])
@@ -77,11 +77,11 @@ test('a recently used text is evicted exactly when its grace period ends', async
   bench.clock.advance(1)
   await bench.texts.rest()
   expect(bench.resting()).toEqual([noteId(1)])
-  expect(lookMs).toBeLessThan(idleMs)
+  expect(pollMs).toBeLessThan(idleMs)
 })
 
 test('texts are evicted only above the limit, and only as many as needed', async () => {
-  const bench = await RestingBench.begin({ lookMs, idleMs: 0, loadedLengthMax })
+  const bench = await RestingBench.begin({ pollMs, idleMs: 0, loadedLengthMax })
   const half = loadedLengthMax / 2
   await bench.run(create(1, 'a'.repeat(half)), create(2, 'b'.repeat(half)))
   await bench.settle()

@@ -25,7 +25,7 @@ import type { Access } from './access.ts'
 import { groupView } from './status.ts'
 
 /** Before a recovery, the device waits this long in case the old group still elects a leader. */
-export const recoverLookMs = 3_000
+export const recoveryWaitMs = 3_000
 
 export interface GroupApiPorts extends Access {
   readonly dataDir: string
@@ -125,7 +125,7 @@ export class GroupApi {
     if (error !== null) return fail(error)
     // A device that was just started, or has just woken, may not have met the others yet.
     if ((await this.recovering()).allowed) {
-      await member.conditions.until(() => member.self.leaderId !== null, recoverLookMs)
+      await member.conditions.until(() => member.self.leaderId !== null, recoveryWaitMs)
     }
     const would = await this.recovering()
     const { memberships, dataDir } = this.#ports

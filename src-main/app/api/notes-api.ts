@@ -67,7 +67,7 @@ export class NotesApi {
   /** Every note there is, in the trash or not, newest first. */
   async all(): Promise<readonly NoteSummary[]> {
     const { view } = await this.#ports.member()
-    await view.lookAhead()
+    await view.warmCache()
     return view.all()
   }
 

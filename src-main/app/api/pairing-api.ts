@@ -70,7 +70,7 @@ export class PairingApi {
     const { clock, random, log, listener, channel, memberships, neighbourhood, name, emit } = ports
     const announce = () => neighbourhood.announce()
     const changed = () => {
-      void this.#listening.look()
+      void this.#listening.refresh()
       announce()
     }
     const places = () => neighbourhood.ownAddresses()
@@ -115,7 +115,7 @@ export class PairingApi {
   /** Resumes an interrupted join, and opens the peer port if it is needed. */
   async start(): Promise<void> {
     this.#newcomer.resume()
-    await this.#listening.look()
+    await this.#listening.refresh()
     // The test at startup sees only loopback, so another program may hold the port on the network after all.
     if (this.expectsPeers && !this.#listening.isOpen && this.#ports.isPortAutomatic)
       await this.#movePort()
@@ -146,8 +146,8 @@ export class PairingApi {
   }
 
   /** Checks again whether the peer port should be open. */
-  look(): void {
-    void this.#listening.look()
+  refresh(): void {
+    void this.#listening.refresh()
   }
 
   /** Null while the listener is closed. */

@@ -386,7 +386,7 @@ export class Device {
 
   #statusMoved(): void {
     this.#events.status()
-    this.pairing.look()
+    this.pairing.refresh()
     if (this.#memberships.current.roster.memberIds().length > 1) this.#memberships.dismissUpgrade()
     const own = this.#memberships.current.machine.state.members.get(this.id)?.name
     if (own !== undefined && own !== this.#settings.name) this.#keep({ name: own })

@@ -133,7 +133,7 @@ function createCallHandlers(device: Device): CallHandlers {
       device.transfer.attachChunk({ ...chunk, bytes: Buffer.from(bytes, 'base64') }, window),
     'files/add': ({ bytes, ...chunk }, window) =>
       device.files.addChunk({ ...chunk, bytes: Buffer.from(bytes, 'base64') }, window),
-    'files/look': ({ note, links }) => device.files.look(note, links),
+    'files/look': ({ note, links }) => device.files.resolveLinks(note, links),
     'files/want': async ({ address }) => {
       device.files.wanted.add(address)
       return null

@@ -21,7 +21,7 @@ import type { CurrentMembership, EnteringMembership } from './current-membership
 import type { Membership } from './membership.ts'
 
 /** Fallback interval for checking a join; normally an event ends the wait. */
-const enteringLookMs = 60_000
+const joinPollMs = 60_000
 
 /**
  * The new membership catches up beside the old one, which is not touched until the group has committed a command from the new
@@ -38,8 +38,8 @@ export async function joinGroup(
     return fail(message('joining.switching', 'This device is already switching to another group.'))
   try {
     const { member, host, ended } = await begin(memberships, joining)
-    const look = () => arrivedAt(member)
-    const isOver = await arrival({ clock, over: ended, idleMs, look, emit: progressed })
+    const progress = () => arrivedAt(member)
+    const isOver = await arrival({ clock, over: ended, idleMs, progress, emit: progressed })
     return isOver ? ended : fail(noResponseMessage(host))
   } catch (error) {
     await forgetJoining(disk).catch(() => undefined) // the next start cleans up
@@ -126,7 +126,7 @@ async function awaitEntry(
   const { host } = kept
   const isOver = () => kept.isHeard || isHeard(joining) || isTakenBack(joining)
   const leftOff = fail(message('joining.abandoned', 'Joining {host} was canceled.', { host }))
-  while (!(await joining.conditions.until(isOver, enteringLookMs))) {
+  while (!(await joining.conditions.until(isOver, joinPollMs))) {
     if (joining.self.isClosed) return leftOff
   }
   if (memberships.entering?.member !== joining || memberships.isSwitching) return leftOff

@@ -1,7 +1,7 @@
 import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { LogPlace } from '../../../src-shared/notes/replicated/chain.ts'
 import { isDifference } from '../../cluster/failure.ts'
-import { snapshotLookMs } from '../../history/history-fetcher.ts'
+import { snapshotScanMs } from '../../history/history-fetcher.ts'
 import type { NoteObserver } from '../../notes/note-observer.ts'
 import type { MachineEvents } from '../../state/machine.ts'
 import { awakeNotes } from './derived-views.ts'
@@ -36,7 +36,7 @@ export function machineEvents(
       const notes = awakeNotes(machine)
       views.reset()
       member.history.replaced(notes)
-      member.fetcher.lookIn(snapshotLookMs)
+      member.fetcher.scheduleScan(snapshotScanMs)
       member.attachments.rescueAll()
       member.renames.lateArrivals.restored()
       member.documents.log.restored(isDifference(member.self.trouble))

@@ -90,7 +90,7 @@ function electionTick(member: Parts, pace: ElectionPace): number {
 }
 
 function countHours(member: Parts): void {
-  member.files.hours.look({
+  member.files.hours.sample({
     members: member.others(),
     voters: member.replica.confState.voters.map(String),
     isHere: (id) => member.roster.isOnline(id) === true,

@@ -284,16 +284,16 @@ export class Contents {
   #isSound(hash: string): Promise<boolean> {
     const known = this.#sound.get(hash)
     if (known !== undefined) return known
-    const looking = this.#inTurn(hash, () => this.#look(hash))
-    this.#sound.set(hash, looking)
-    void looking.then(
+    const verifying = this.#inTurn(hash, () => this.#verify(hash))
+    this.#sound.set(hash, verifying)
+    void verifying.then(
       (isSound) => !isSound && this.#sound.delete(hash),
       () => this.#sound.delete(hash),
     )
-    return looking
+    return verifying
   }
 
-  async #look(hash: string): Promise<boolean> {
+  async #verify(hash: string): Promise<boolean> {
     const held = await this.#list()
     if (!held.has(hash)) return false
     if (await isSoundIn(this.#disk, hash)) return true

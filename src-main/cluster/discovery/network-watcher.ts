@@ -1,7 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
 /** Poll interval for network changes; Node gets no notification of them. */
-export const lookMs = 2_000
+export const pollMs = 2_000
 
 export interface NetworkWatcherPorts {
   readonly clock: Clock
@@ -20,14 +20,14 @@ export class NetworkWatcher {
   constructor(ports: NetworkWatcherPorts) {
     this.#ports = ports
     this.#networks = ports.networks()
-    this.#stopTimer = ports.clock.every(lookMs, () => this.#look())
+    this.#stopTimer = ports.clock.every(pollMs, () => this.#poll())
   }
 
   close(): void {
     this.#stopTimer()
   }
 
-  #look(): void {
+  #poll(): void {
     const networks = this.#ports.networks()
     if (networks === this.#networks) return
     this.#networks = networks

@@ -2,7 +2,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 
 /** The poll interval, and how long a discovered member must be without a link to count as unreachable. */
-export const apartLookMs = 2_000
+export const unreachablePollMs = 2_000
 export const apartMs = 12_000
 
 export interface UnreachedMembersPorts {
@@ -26,7 +26,7 @@ export class UnreachedMembers {
 
   /** Call only once the membership is open: opening it may take longer than one poll interval. */
   start(): void {
-    this.#stopTimer = this.#ports.clock.every(apartLookMs, () => this.#look())
+    this.#stopTimer = this.#ports.clock.every(unreachablePollMs, () => this.#poll())
   }
 
   has(id: DeviceId): boolean {
@@ -37,7 +37,7 @@ export class UnreachedMembers {
     this.#stopTimer()
   }
 
-  #look(): void {
+  #poll(): void {
     const now = this.#ports.clock.now()
     const unlinked = new Set(this.#ports.unlinked())
     for (const id of this.#since.keys()) if (!unlinked.has(id)) this.#since.delete(id)

@@ -3,7 +3,7 @@ import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 /** The fraction of the shorter text's words that must occur in the other text. */
 const sharedMin = 0.4
 /** Length of the compared prefix, in UTF-16 units. */
-const lookLengthMax = 100_000
+const scanLengthMax = 100_000
 
 const wordPattern = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]|[\p{L}\p{N}]{3,}/gu
 
@@ -24,7 +24,7 @@ function wordsOf(text: string): ReadonlySet<string> {
   const from = frontMatterOf(text)?.end ?? 0
   return new Set(
     text
-      .slice(from, from + lookLengthMax)
+      .slice(from, from + scanLengthMax)
       .toLowerCase()
       .match(wordPattern),
   )

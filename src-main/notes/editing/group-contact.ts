@@ -35,7 +35,7 @@ export class GroupContact {
   }
 
   led(isLed: boolean): void {
-    this.#look()
+    this.#refresh()
     if (!isLed) this.#since = null
     else this.#since ??= this.#clock.now()
   }
@@ -47,24 +47,24 @@ export class GroupContact {
 
   /** Must be called regularly: a gap counts as sleep. */
   tick(): void {
-    this.#look()
+    this.#refresh()
   }
 
   /** Ticks are now `ms` apart on purpose, because the group rests. */
   allowGap(ms: number): void {
-    this.#look()
+    this.#refresh()
     this.#gapMs = ms
   }
 
   /** Whether a pending edit made at `at` counts as made apart from the changes that arrive now. */
   madeApart(at: number): boolean {
-    const now = this.#look()
+    const now = this.#refresh()
     return now - at > liveMs || this.#since === null || at < this.#since + catchingUpMs
   }
 
   /** A change of another device was applied. */
   arrived(noteId: NoteId, rev: number): void {
-    const at = this.#look()
+    const at = this.#refresh()
     const isLate = this.#since === null || at < this.#since + catchingUpMs
     this.#arrivals.push({ noteId, rev, at, isLate })
     if (this.#arrivals.length > 2 * arrivalsMax) this.#arrivals.splice(0, arrivalsMax)
@@ -72,12 +72,12 @@ export class GroupContact {
 
   /** Whether the change arrived recently and not as backlog. An edit that does not include it then counts as live typing. */
   isLive(noteId: NoteId, rev: number): boolean {
-    const now = this.#look()
+    const now = this.#refresh()
     const arrival = this.#arrivals.findLast((each) => each.noteId === noteId && each.rev === rev)
     return arrival !== undefined && !arrival.isLate && now - arrival.at <= liveMs
   }
 
-  #look(): number {
+  #refresh(): number {
     const now = this.#clock.now()
     if (this.#since !== null && now - this.#seenAt > sleptMs + this.#gapMs) this.#since = now
     this.#seenAt = now

@@ -86,7 +86,7 @@ export class PresenceExchange {
   constructor(ports: PresencePorts) {
     this.#ports = ports
     ports.peers.on(presenceRequest, schema, (report, from) => this.#onPeerPresence(from, report))
-    this.#stopClock = ports.clock.every(1_000, () => this.#look())
+    this.#stopClock = ports.clock.every(1_000, () => this.#expire())
     this.#moved = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
   }
 
@@ -158,7 +158,7 @@ export class PresenceExchange {
     this.#moved.close()
   }
 
-  #look(): void {
+  #expire(): void {
     const now = this.#ports.clock.now()
     let isLess = false
     for (const [id, { at }] of this.#peerPresence) {

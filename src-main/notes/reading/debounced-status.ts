@@ -25,7 +25,7 @@ export class Steady {
   readonly #ports: SteadyPorts
   /** Samples of the applied index, back to one that is at least a second old. */
   #passed: { readonly at: number; readonly index: number }[] = []
-  #lookedAt = Number.NEGATIVE_INFINITY
+  #sampledAt = Number.NEGATIVE_INFINITY
 
   constructor(ports: SteadyPorts) {
     this.#ports = ports
@@ -59,7 +59,7 @@ export class Steady {
     if (this.#passed.at(-1)?.index !== index) this.#passed.push({ at: clock.now(), index })
     while ((this.#passed[1]?.at ?? Number.POSITIVE_INFINITY) <= this.#before) this.#passed.shift()
     const aged = [...byIndex.between(before, this.index), ...this.#agedPending()]
-    this.#lookedAt = clock.now()
+    this.#sampledAt = clock.now()
     if (aged.length === 0) return
     notes(aged)
     status()
@@ -69,7 +69,7 @@ export class Steady {
     const aged: NoteId[] = []
     for (const open of this.#ports.pending()) {
       const since = waitingSince(open)
-      const isNews = since !== null && since > this.#lookedAt - steadyMs && since <= this.#before
+      const isNews = since !== null && since > this.#sampledAt - steadyMs && since <= this.#before
       if (isNews) aged.push(open.document.noteId)
     }
     return aged

@@ -68,7 +68,7 @@ export class NotesView {
     this.searchIndex = new SearchIndex({
       clock: ports.clock,
       ids: () => this.#ids(),
-      prepare: () => this.lookAhead(),
+      prepare: () => this.warmCache(),
       summary: (id) => {
         const note = this.summary(id, { members: [], applied: 0 })
         return note?.inlineTags === undefined ? note : { ...note, tags: tagsOf(note) }
@@ -125,7 +125,7 @@ export class NotesView {
   }
 
   /** Fills the cache of titles and previews in time slices, so that `all` does not block for long. */
-  async lookAhead(): Promise<void> {
+  async warmCache(): Promise<void> {
     const { state, clock } = this.#ports
     let began = clock.now()
     for (const id of [...state().notes.keys()]) {

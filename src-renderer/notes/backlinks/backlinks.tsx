@@ -147,7 +147,7 @@ function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
         ))}
       </ul>
       {more > 0 ? (
-        <Button look="quiet" onClick={onMore}>
+        <Button variant="quiet" onClick={onMore}>
           {t('Show more ({count, number})', { count: more })}
         </Button>
       ) : null}

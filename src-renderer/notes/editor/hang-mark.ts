@@ -30,15 +30,15 @@ export function busyWith(id: string): void {
 
 /** Watches for hangs that end, whatever began them, while a note is shown. Returns a function that stops. */
 export function watchHangs(shown: () => string | null): () => void {
-  const look = (tasks: readonly PerformanceEntry[]): void => {
+  const check = (tasks: readonly PerformanceEntry[]): void => {
     const id = shown()
     if (id === null || tasks.every(({ duration }) => duration < endedHangMs)) return
     tryToStore(localStorage, `${prefix}ended`, `0 ${id}`)
   }
-  const observer = new PerformanceObserver((tasks) => look(tasks.getEntries()))
+  const observer = new PerformanceObserver((tasks) => check(tasks.getEntries()))
   observer.observe({ type: 'longtask' }) // only Chromium reports them
   return () => {
-    look(observer.takeRecords())
+    check(observer.takeRecords())
     observer.disconnect()
   }
 }

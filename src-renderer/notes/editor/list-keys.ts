@@ -89,12 +89,12 @@ function itemAbove(lines: Lines, line: number, indentMax: number): Item | null {
 
 const tabbedItem = /^[ >]*\t+(?:[-*+]|\d{1,9}[.)])[ \t]/m
 /** In UTF-16 units. */
-const lookedMax = 20_000
+const scanLengthMax = 20_000
 
 /** Many programs indent lists with tabs. If the start of the text does, the editor indents with tabs too. */
 export function indentAsWritten(): Extension {
   return indentUnit.compute(['doc'], (state) =>
-    tabbedItem.test(state.sliceDoc(0, lookedMax)) ? '\t' : '  ',
+    tabbedItem.test(state.sliceDoc(0, scanLengthMax)) ? '\t' : '  ',
   )
 }
 

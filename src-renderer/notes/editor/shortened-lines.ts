@@ -16,7 +16,7 @@ import type { Span } from '../../../src-shared/markdown/span.ts'
  * seconds for a megabyte. The document is unchanged; a click on the placeholder shows more.
  */
 export function shortenedLines(): Extension {
-  return [shown, look]
+  return [shown, theme]
 }
 
 /** All lengths are in UTF-16 units. A longer line is collapsed. */
@@ -174,7 +174,7 @@ class Rest extends WidgetType {
   }
 }
 
-const look = EditorView.baseTheme({
+const theme = EditorView.baseTheme({
   '.cm-restOfLine': {
     margin: '0 0.3em',
     padding: '0 0.6em',

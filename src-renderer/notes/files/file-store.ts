@@ -47,7 +47,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
   /** Hashes of the files that failed to load. */
   const broken = new Set<string>()
 
-  const look = async (note: NoteId): Promise<void> => {
+  const resolveLinks = async (note: NoteId): Promise<void> => {
     const links = [...(pendingLookups.get(note) ?? [])]
     pendingLookups.delete(note)
     try {
@@ -65,7 +65,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
     if (links !== undefined) return void links.add(link)
     pendingLookups.set(note, new Set([link]))
     // Batches all links of one render into one call.
-    queueMicrotask(() => void look(note))
+    queueMicrotask(() => void resolveLinks(note))
   }
   const renew = (): void => {
     for (const each of known.values()) each.isFresh = false

@@ -54,7 +54,7 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
           {(Object.keys(choices) as Choice[]).map((each) => (
             <Button
               key={each}
-              look={choice === each ? 'main' : 'quiet'}
+              variant={choice === each ? 'main' : 'quiet'}
               aria-pressed={choice === each}
               onClick={() => setChoice(each)}
             >
@@ -83,13 +83,13 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
           ))}
         </ul>
         {shown.length > rows ? (
-          <Button look="quiet" onClick={() => setRows(rows + pageRows)}>
+          <Button variant="quiet" onClick={() => setRows(rows + pageRows)}>
             {t('Show more')}
           </Button>
         ) : null}
       </div>
       <DialogActions>
-        <Button look="main" {...first} onClick={onClose}>
+        <Button variant="main" {...first} onClick={onClose}>
           {t('Done')}
         </Button>
       </DialogActions>
@@ -152,7 +152,7 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
         {file.notes.slice(0, notesMax).map((id) => (
           <Button
             key={id}
-            look="quiet"
+            variant="quiet"
             onClick={() => {
               onClose()
               notes.open(id, 'text')

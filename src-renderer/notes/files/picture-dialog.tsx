@@ -36,7 +36,7 @@ export function PictureDialog() {
         )}
         <Button onClick={() => chooser.current?.click()}>{t('Replace…')}</Button>
         <Button onClick={() => files.save(file)}>{t('Save…')}</Button>
-        <Button look="main" {...first} onClick={close}>
+        <Button variant="main" {...first} onClick={close}>
           {t('Done')}
         </Button>
         <input

@@ -41,7 +41,7 @@ function Nodes({ label, model, nodes, children }: NodesProps) {
         ))}
       </ul>
       {nodes.length > limit ? (
-        <Button look="quiet" onClick={() => setLimit(limit + pageSize)}>
+        <Button variant="quiet" onClick={() => setLimit(limit + pageSize)}>
           {t('Show more ({count, number})', { count: nodes.length - limit })}
         </Button>
       ) : null}

@@ -83,11 +83,11 @@ export class GraphSurface {
 
   /** Around the middle of the canvas, unless a point is given. */
   zoom(factor: number, x = this.#size.width / 2, y = this.#size.height / 2): void {
-    this.#look(zoomed(this.#camera, factor, x, y))
+    this.#setCamera(zoomed(this.#camera, factor, x, y))
   }
 
   fit(): void {
-    this.#look(null)
+    this.#setCamera(null)
   }
 
   get #size() {
@@ -123,14 +123,14 @@ export class GraphSurface {
     this.#canvas.ariaBusy = 'false'
   }
 
-  #look(camera: Camera | null): void {
+  #setCamera(camera: Camera | null): void {
     this.#moved = camera
     this.#redraw()
   }
 
   #pan(across: number, down: number): void {
     const { scale, x, y } = this.#camera
-    this.#look({ scale, x: x + across, y: y + down })
+    this.#setCamera({ scale, x: x + across, y: y + down })
   }
 
   #redraw(): void {
@@ -191,7 +191,7 @@ export class GraphSurface {
       place.map((each) => each / camera.scale),
       2 * drag.node,
     )
-    this.#look(camera)
+    this.#setCamera(camera)
   }
 
   #wheel(event: WheelEvent): void {

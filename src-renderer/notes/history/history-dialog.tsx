@@ -58,7 +58,7 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
               onChoose={choose}
             />
             {cursor === null || isCutOff ? null : (
-              <Button look="quiet" onClick={more}>
+              <Button variant="quiet" onClick={more}>
                 {t('Show older versions')}
               </Button>
             )}
@@ -82,14 +82,14 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
         <DialogActions>
           <p className="history-kept">{keptSentence(kept)}</p>
           <Button
-            look="quiet"
+            variant="quiet"
             blocked={forgettingBlocked(sitting, kept, closed)}
             onClick={() => setForgetting(true)}
           >
             {t('Delete older versions…')}
           </Button>
           <Button
-            look="main"
+            variant="main"
             blocked={
               blocked ?? (version?.rev === note.rev ? t('This is the current version.') : null)
             }

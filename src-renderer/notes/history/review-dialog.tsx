@@ -54,7 +54,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
         <Sides {...{ review, mine, theirs, choices, choose }} />
       </div>
       <DialogActions>
-        <Button look="quiet" blocked={closed} onClick={onEdit}>
+        <Button variant="quiet" blocked={closed} onClick={onEdit}>
           {t('Edit manually')}
         </Button>
         {isShown ? (
@@ -72,7 +72,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
         {review.kind === 'title' ? null : (
           <Button
             {...first}
-            look="main"
+            variant="main"
             blocked={closed}
             onClick={() => (isMixed ? onChoose('done', choices) : onChoose('both'))}
           >

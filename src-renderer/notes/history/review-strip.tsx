@@ -41,7 +41,10 @@ export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
             {t('Done')}
           </Button>
         ) : null}
-        <Button look={isByHand ? 'quiet' : 'plain'} onClick={() => notes.openDialog.set('review')}>
+        <Button
+          variant={isByHand ? 'quiet' : 'plain'}
+          onClick={() => notes.openDialog.set('review')}
+        >
           {t('Review')}
         </Button>
       </div>

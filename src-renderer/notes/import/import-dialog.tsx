@@ -238,7 +238,7 @@ function Result({ title, action = null, children, onClose }: ResultProps) {
       </div>
       <DialogActions>
         {action}
-        <Button look="main" {...first} onClick={onClose}>
+        <Button variant="main" {...first} onClick={onClose}>
           {t('Done')}
         </Button>
       </DialogActions>

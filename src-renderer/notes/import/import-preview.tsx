@@ -103,7 +103,7 @@ export function PreviewDialog({
           {isEmpty ? t('Close') : t('Cancel')}
         </Button>
         {isEmpty ? null : (
-          <Button look="main" {...first} onClick={() => void imports.start()}>
+          <Button variant="main" {...first} onClick={() => void imports.start()}>
             {t('Import')}
           </Button>
         )}

@@ -31,7 +31,7 @@ export function ImportStart({ onFiles, onFolder, onClose }: ImportStartProps) {
       </div>
       <DialogActions>
         <Button onClick={choose(onFiles)}>{t('Choose files…')}</Button>
-        <Button look="main" {...first} onClick={choose(onFolder)}>
+        <Button variant="main" {...first} onClick={choose(onFolder)}>
           {t('Choose a folder…')}
         </Button>
       </DialogActions>

@@ -45,7 +45,7 @@ export function ListPane({ before, newKeys, searchField, onChosen }: ListPanePro
       <FoundWhere />
       {filter.kind === 'trash' && hasTrash ? (
         <div className="list-trash">
-          <Button look="quiet" onClick={() => notes.openDialog.set('empty-trash')}>
+          <Button variant="quiet" onClick={() => notes.openDialog.set('empty-trash')}>
             <Trash2 size={14} aria-hidden /> {t('Empty Trash…')}
           </Button>
         </div>
@@ -126,7 +126,7 @@ function FoundWhere() {
     <div className="found-where">
       <span role="status">{foundText(counted, filter)}</span>
       {elsewhere === 0 ? null : (
-        <Button look="plain" onClick={() => notes.browse.show({ kind: 'all' })}>
+        <Button variant="plain" onClick={() => notes.browse.show({ kind: 'all' })}>
           {t('Show {count, number} more in all notes', { count: elsewhere })}
         </Button>
       )}

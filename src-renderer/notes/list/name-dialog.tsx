@@ -119,7 +119,7 @@ export function NameField({ naming }: { readonly naming: Naming }) {
         </div>
         <DialogActions>
           <Button onClick={close}>{t('Cancel')}</Button>
-          <Button look="main" type="submit" blocked={wrong}>
+          <Button variant="main" type="submit" blocked={wrong}>
             {{ save: t('Save'), create: t('Create'), rename: t('Rename') }[act]}
           </Button>
         </DialogActions>

@@ -1,6 +1,6 @@
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { calloutIcon, calloutLook } from '../editor/preview/callout-types.ts'
+import { calloutIcon, calloutStyle } from '../editor/preview/callout-types.ts'
 import { renderDiagram } from '../editor/preview/render-diagram.ts'
 import { alignmentOf } from '../editor/tables/table-model.ts'
 import { renderHtmlBlock } from './html.ts'
@@ -66,7 +66,7 @@ const task: Block = (rendering, node) => {
 const quote: Block = (rendering, node) => {
   const header = node.getChild('CalloutHeader')
   if (header === null) return element('blockquote', '', renderBlocks(rendering, node))
-  const { kind, title } = calloutLook(sourceOf(rendering, header.getChild('CalloutType')))
+  const { kind, title } = calloutStyle(sourceOf(rendering, header.getChild('CalloutType')))
   const written = header.getChild('CalloutTitle')
   const words = element('strong', '', [
     written === null ? title : renderInlines(rendering, written),

@@ -66,17 +66,17 @@ export function preserveUnsentEdits(ports: Ports): Keeping {
     }
     return isAllKept
   }
-  const look = (): void => {
+  const poll = (): void => {
     isDue = false
     keep(keepMs)
     for (const session of sessions.unconfirmed()) void rescue(session)
-    if (sessions.unsent.get() > 0 || rescues.size > 0) lookSoon()
+    if (sessions.unsent.get() > 0 || rescues.size > 0) schedulePoll()
   }
-  const lookSoon = (): void => {
-    if (!isDue) setTimeout(look, keepMs)
+  const schedulePoll = (): void => {
+    if (!isDue) setTimeout(poll, keepMs)
     isDue = true
   }
-  sessions.unsent.subscribe(lookSoon)
+  sessions.unsent.subscribe(schedulePoll)
 
   /** Saves the text as a new note if its note was permanently deleted before the device received the edits. */
   const rescue = async (session: NoteSession): Promise<void> => {

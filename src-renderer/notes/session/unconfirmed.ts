@@ -12,7 +12,7 @@ import type { Sessions } from './sessions.ts'
 /** An edit that stays unconfirmed this long is shown as not saved, in ms. */
 export const unsavedMs = 1_000
 /** Polling interval while there are unconfirmed edits, in ms. */
-const lookMs = 200
+const pollMs = 200
 
 /** This window's edits that are not on disk yet. The badge and the status sentence show this. */
 export interface NotSaved {
@@ -54,7 +54,7 @@ export function followUnconfirmed({
 
   const reason = (of: readonly NoteSession[]) =>
     reasonOf(bridge.connection.get().kind, status.get(), of)
-  const look = (): void => {
+  const poll = (): void => {
     isDue = false
     const late = sessions.unconfirmed().filter((session) => ageOf(session) >= unsavedMs)
     if (late.length > 0) {
@@ -62,14 +62,14 @@ export function followUnconfirmed({
       const next = { notes: new Set(late.map(({ id }) => id)), ...reason(late) }
       if (!isSame(next, notSaved.get())) notSaved.set(next)
     } else if (performance.now() - lateAt >= settledMs) notSaved.set(null)
-    if (sessions.unsent.get() > 0 || notSaved.get() !== null) lookSoon()
+    if (sessions.unsent.get() > 0 || notSaved.get() !== null) schedulePoll()
   }
   // Every keystroke is briefly unsent, so one timer covers many of them.
-  const lookSoon = (): void => {
-    if (!isDue) setTimeout(look, lookMs)
+  const schedulePoll = (): void => {
+    if (!isDue) setTimeout(poll, pollMs)
     isDue = true
   }
-  sessions.unsent.subscribe(lookSoon)
+  sessions.unsent.subscribe(schedulePoll)
 
   return {
     notSaved,
@@ -97,13 +97,13 @@ export function followUnconfirmed({
 /** Resolves when all of the session's edits are durable. */
 export function nothingUnsent({ status }: NoteSession): Promise<void> {
   return new Promise((resolve) => {
-    const look = (): void => {
+    const poll = (): void => {
       if (status.get().unsent > 0) return
       stop()
       resolve()
     }
-    const stop = status.subscribe(look)
-    look()
+    const stop = status.subscribe(poll)
+    poll()
   })
 }
 

@@ -95,7 +95,7 @@ export function TasksPage({ before, closed }: TasksPageProps) {
           </section>
         ))}
         {more > 0 ? (
-          <Button look="quiet" onClick={() => setLimit(limit + pageSize)}>
+          <Button variant="quiet" onClick={() => setLimit(limit + pageSize)}>
             {t('Show more ({count, number})', { count: more })}
           </Button>
         ) : null}

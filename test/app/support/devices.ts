@@ -12,19 +12,19 @@ import type { Status } from '../../../src-shared/ipc/contract.ts'
 
 /** Only what hangs takes so long: on a busy machine everything may take many times its usual time. */
 const patienceMs = 240_000
-const lookMs = 5
+const pollMs = 5
 
 /** Looks again and again until it is there; fails with what was seen last. */
 export async function until<T>(
   what: string,
-  look: () => Promise<T | null | undefined | false> | T | null | undefined | false,
+  check: () => Promise<T | null | undefined | false> | T | null | undefined | false,
 ): Promise<T> {
   const deadline = performance.now() + patienceMs
   for (;;) {
-    const seen = await look()
+    const seen = await check()
     if (seen !== null && seen !== undefined && seen !== false) return seen
     if (performance.now() > deadline) throw new Error(`not in time: ${what}`)
-    await new Promise((resume) => setTimeout(resume, lookMs))
+    await new Promise((resume) => setTimeout(resume, pollMs))
   }
 }
 

@@ -2,7 +2,7 @@ import { type Recovery, recover } from '../../../src-main/data-dir/recover.ts'
 import type { Entry } from '../../../src-main/raft/entry.ts'
 import { emptyConfState } from '../../../src-main/raft/log/memory-storage.ts'
 import { StateMachine } from '../../../src-main/state/machine.ts'
-import { lookMs, RestingTexts, type TextLimits } from '../../../src-main/state/text-eviction.ts'
+import { pollMs, RestingTexts, type TextLimits } from '../../../src-main/state/text-eviction.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
@@ -33,7 +33,7 @@ export class RestingBench {
   }
 
   static async begin(
-    limits: TextLimits = { lookMs, idleMs: 0, loadedLengthMax: 0 },
+    limits: TextLimits = { pollMs, idleMs: 0, loadedLengthMax: 0 },
   ): Promise<RestingBench> {
     const bench = new RestingBench(limits)
     await bench.start()

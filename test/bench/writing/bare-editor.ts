@@ -6,7 +6,7 @@ import { drawSelection, EditorView, keymap } from '@codemirror/view'
 
 function showEditor(doc: string, isMarkdown: boolean): void {
   const language = [markdown({ base: markdownLanguage }), syntaxHighlighting(defaultHighlightStyle)]
-  const look = EditorView.theme({
+  const theme = EditorView.theme({
     '&': { height: '100vh', width: '700px' },
     '.cm-scroller': { font: '18px / 1.6 serif' },
   })
@@ -14,7 +14,7 @@ function showEditor(doc: string, isMarkdown: boolean): void {
   new EditorView({
     doc,
     parent: document.body,
-    extensions: [basics, look, isMarkdown ? language : []],
+    extensions: [basics, theme, isMarkdown ? language : []],
   })
 }
 

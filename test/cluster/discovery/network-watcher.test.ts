@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lookMs, NetworkWatcher } from '../../../src-main/cluster/discovery/network-watcher.ts'
+import { NetworkWatcher, pollMs } from '../../../src-main/cluster/discovery/network-watcher.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 
 function scene() {
@@ -18,21 +18,21 @@ function scene() {
 
 test('[45] another address is noticed within two seconds, once', () => {
   const { clock, at, moves } = scene()
-  clock.advance(10 * lookMs)
+  clock.advance(10 * pollMs)
   expect(moves()).toBe(0)
   at.networks = '10.0.0.3'
-  clock.advance(lookMs)
+  clock.advance(pollMs)
   expect(moves()).toBe(1)
-  clock.advance(10 * lookMs)
+  clock.advance(10 * pollMs)
   expect(moves()).toBe(1)
 })
 
 test('[46] a cable that is pulled and put back is noticed both times', () => {
   const { clock, at, moves } = scene()
   at.networks = ''
-  clock.advance(lookMs)
+  clock.advance(pollMs)
   at.networks = '192.168.1.7'
-  clock.advance(lookMs)
+  clock.advance(pollMs)
   expect(moves()).toBe(2)
 })
 
@@ -40,6 +40,6 @@ test('closing the watcher leaves no timer', () => {
   const { clock, at, surroundings, moves } = scene()
   surroundings.close()
   at.networks = ''
-  clock.advance(lookMs)
+  clock.advance(pollMs)
   expect([clock.alarms, moves()]).toEqual([0, 0])
 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import {
-  apartLookMs,
   apartMs,
   UnreachedMembers,
+  unreachablePollMs,
 } from '../../../src-main/cluster/discovery/unreached-members.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 
@@ -24,7 +24,7 @@ test('a member discovered but unconnected for some seconds is reported as unreac
   const { clock, at, apart } = scene()
   clock.advance(apartMs)
   expect(apart.has('2')).toBe(false)
-  clock.advance(apartLookMs)
+  clock.advance(unreachablePollMs)
   expect(apart.has('2')).toBe(true)
   clock.advance(apartMs)
   expect(at.changes).toBe(1)
@@ -32,14 +32,14 @@ test('a member discovered but unconnected for some seconds is reported as unreac
 
 test('a connection or silence clears the unreachable state, and a brief disconnection does not set it', () => {
   const { clock, at, apart } = scene()
-  clock.advance(apartMs + apartLookMs)
+  clock.advance(apartMs + unreachablePollMs)
   at.unlinked = []
-  clock.advance(apartLookMs)
+  clock.advance(unreachablePollMs)
   expect(apart.has('2')).toBe(false)
   at.unlinked = ['2']
-  clock.advance(apartMs - apartLookMs)
+  clock.advance(apartMs - unreachablePollMs)
   at.unlinked = []
-  clock.advance(apartLookMs)
+  clock.advance(unreachablePollMs)
   at.unlinked = ['2']
   clock.advance(apartMs)
   expect(apart.has('2')).toBe(false)
@@ -55,9 +55,9 @@ test('the member list is not read while the device is still loading its group', 
     return []
   }
   const apart = new UnreachedMembers({ clock, unlinked, changed: () => undefined })
-  clock.advance(3 * apartLookMs)
+  clock.advance(3 * unreachablePollMs)
   expect(asked).toBe(0)
   apart.start()
-  clock.advance(apartLookMs)
+  clock.advance(unreachablePollMs)
   expect(asked).toBe(1)
 })

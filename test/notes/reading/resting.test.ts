@@ -4,7 +4,7 @@ import { Readable } from 'node:stream'
 import { afterAll, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { systemClock } from '../../../src-main/host/system-clock.ts'
-import { lookMs } from '../../../src-main/state/text-eviction.ts'
+import { pollMs } from '../../../src-main/state/text-eviction.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { fillDirectory, noteIdAt } from '../../support/filled-directory.ts'
@@ -23,7 +23,7 @@ const patienceMs = 90_000
 function hurried(): { readonly clock: Clock; look(): void } {
   const looks: (() => void)[] = []
   const every: Clock['every'] = (ms, call) => {
-    if (ms !== lookMs) return systemClock.every(ms, call)
+    if (ms !== pollMs) return systemClock.every(ms, call)
     looks.push(call)
     return () => undefined
   }

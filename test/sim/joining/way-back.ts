@@ -10,7 +10,7 @@ type Way = 'restart' | 'recover' | 'code'
 const settleMsMax = 300_000
 /** Where something is gone for good nobody waits for it that long. */
 const maimedMsMax = 20_000
-const lookMs = 5_000
+const pollMs = 5_000
 const roundsMax = 6
 const lastResort = 'if your other devices are lost'
 
@@ -57,7 +57,7 @@ export async function wayBack(world: JoiningWorld): Promise<void> {
   const until = world.schedule.now + 1_000 * (world.isMaimed ? maimedMsMax : settleMsMax)
   while (world.schedule.now < until && !(await isQuiet(world))) {
     if (world.violations.length > 0) return
-    await world.run(lookMs)
+    await world.run(pollMs)
   }
   for (let round = 0; ; round++) {
     const [usable, stuck]: [Machine[], Machine[]] = [[], []]
@@ -67,7 +67,7 @@ export async function wayBack(world: JoiningWorld): Promise<void> {
     if (stuck.length === 0 || world.violations.length > 0) return
     if (round === roundsMax) break
     for (const machine of stuck) await takeWay(world, machine, usable)
-    await world.run(lookMs)
+    await world.run(pollMs)
   }
   const words = await Promise.all(world.kept.map((machine) => describe(world, machine)))
   world.accuse('the ways that the window names lead back', words.join(' | '))

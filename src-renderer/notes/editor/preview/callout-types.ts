@@ -26,7 +26,7 @@ const byName = new Map(
 )
 
 /** An unknown type looks like a note. `title` stands in for a missing one. */
-export function calloutLook(type: string): { readonly kind: CalloutKind; readonly title: string } {
+export function calloutStyle(type: string): { readonly kind: CalloutKind; readonly title: string } {
   const name = type.trim().toLowerCase()
   return { kind: byName.get(name) ?? 'note', title: name.charAt(0).toUpperCase() + name.slice(1) }
 }

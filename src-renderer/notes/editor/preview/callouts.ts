@@ -3,7 +3,7 @@ import { type EditorState, MapMode, StateEffect, StateField } from '@codemirror/
 import { Decoration, type EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { type CalloutKind, calloutIcon, calloutLook } from './callout-types.ts'
+import { type CalloutKind, calloutIcon, calloutStyle } from './callout-types.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { ems } from './line-layout.ts'
 import { redraw } from './revealing.ts'
@@ -56,9 +56,9 @@ export const callouts: Construct = {
     const header = headerOf(quote)
     const type = header?.getChild('CalloutType')
     if (header === null || !type) return
-    const look = calloutLook(draw.text(type.from, type.to))
-    drawBox(quote, look.kind, draw)
-    drawHeader(quote, header, look, draw)
+    const style = calloutStyle(draw.text(type.from, type.to))
+    drawBox(quote, style.kind, draw)
+    drawHeader(quote, header, style, draw)
   },
 }
 
@@ -88,14 +88,14 @@ function drawBox(quote: SyntaxNode, kind: CalloutKind, draw: InlineDraw): void {
 function drawHeader(
   quote: SyntaxNode,
   header: SyntaxNode,
-  look: ReturnType<typeof calloutLook>,
+  style: ReturnType<typeof calloutStyle>,
   draw: InlineDraw,
 ): void {
   const title = header.getChild('CalloutTitle')
   if (title !== null) draw.mark(title.from, title.to, 'md-callout-title')
   const line = draw.state.doc.lineAt(header.from)
   if (!draw.isRevealed(line.from, line.to)) {
-    const label = new Label(look.kind, title === null ? look.title : '')
+    const label = new Label(style.kind, title === null ? style.title : '')
     draw.replace(header.from, title?.from ?? header.to, label)
   }
   if (header.getChild('CalloutFold') === null || header.to >= quote.to) return

@@ -23,10 +23,10 @@ interface ValueLinkProps {
 export function ValueLink({ view, text, isTag = false }: ValueLinkProps): ReactNode {
   const ports = view.state.facet(linkPorts)
   const link = linkInValue(text)
-  const button = (label: string, open: (event: MouseEvent) => void, look?: string | false) => (
+  const button = (label: string, open: (event: MouseEvent) => void, className?: string | false) => (
     <button
       type="button"
-      className={classes('property-link', look)}
+      className={classes('property-link', className)}
       title={link === null || link.isExternal ? (link?.destination ?? text) : undefined}
       data-link={link === null ? undefined : text}
       dir="auto"

@@ -1,7 +1,7 @@
 import { BlockWrapper } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { isRightToLeft } from '../line-direction.ts'
-import { calloutLook } from '../preview/callout-types.ts'
+import { calloutStyle } from '../preview/callout-types.ts'
 import { ems } from '../preview/line-layout.ts'
 import type { Table } from './table-model.ts'
 
@@ -32,7 +32,7 @@ function placeOf({ doc }: Table, table: SyntaxNode): { class: string; style: str
     const type =
       node.name === 'Blockquote' ? node.getChild('CalloutHeader')?.getChild('CalloutType') : null
     if (type && !classes.has('md-callout')) {
-      const { kind } = calloutLook(doc.sliceString(type.from, type.to))
+      const { kind } = calloutStyle(doc.sliceString(type.from, type.to))
       classes.add('md-callout')
       if (node.to <= table.to) classes.add('md-callout-last')
       styles.push(`--callout-box: var(--callout-${kind})`, `--callout-start: ${ems(indent)}`)

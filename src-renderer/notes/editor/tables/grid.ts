@@ -151,8 +151,8 @@ function drawRow(table: Table, row: Row, cursor: number, { cells, lines }: Drawi
     if (isLast && to < lineEnd) lines.push(hidden.range(to, lineEnd))
     // A cell holds what is hidden at its edges, or the browser's caret would slip into the next. Missing cells stay outside.
     const edges = { inclusiveStart: true, inclusiveEnd: missing <= 0 || to < lineEnd }
-    const look = cellLook(table, cell, column, isHeader)
-    cells.push(Decoration.mark({ ...look, ...edges }).range(from, to))
+    const style = cellStyle(table, cell, column, isHeader)
+    cells.push(Decoration.mark({ ...style, ...edges }).range(from, to))
   }
   for (let count = 0; count < missing; count++) cells.push(missingCell.range(lineEnd))
 }
@@ -163,7 +163,7 @@ export function shownPart(cell: Cell, cursor: number): { start: number; end: num
   return { start: Math.min(cell.start, cursor), end: Math.max(cell.end, cursor) }
 }
 
-function cellLook(table: Table, cell: Cell, column: number, isHeader: boolean) {
+function cellStyle(table: Table, cell: Cell, column: number, isHeader: boolean) {
   const length = cell.end - cell.start
   const size = length <= shortCellMax ? ' is-short' : length >= longCellMin ? ' is-long' : ''
   const alignment = table.alignments[column] ?? null
