@@ -3,7 +3,7 @@ import { toHex } from '../src-shared/base/bytes.ts'
 import type { NoteId } from '../src-shared/base/ids.ts'
 import type { Outcome } from '../src-shared/base/outcome.ts'
 import { portableFileName } from '../src-shared/files/choosing.ts'
-import { mayBeOpened, shownAs } from '../src-shared/files/media.ts'
+import { mayBeOpened, mediaKindOf } from '../src-shared/files/media.ts'
 import { errorText } from '../src-shared/i18n/fields.ts'
 import { t } from '../src-shared/i18n/translate.ts'
 import type { Bridge } from '../src-shared/ipc/calls.ts'
@@ -34,7 +34,7 @@ export interface WindowBridge extends Bridge {
   unlock(pasted: string): string | null
   /** Exports these notes (null: all) as a zip of Markdown: through a save dialog on the desktop, as a download in a browser. */
   exportNotes(ids: readonly NoteId[] | null): Promise<Exported>
-  /** URL prefix of pictures, audio and video; see `shownFile` in src-main/serve. */
+  /** URL prefix of pictures, audio and video; see `serveInlineFile` in src-main/serve. */
   readonly filesAt: string
   /** Saves a copy: through a save dialog on the desktop, as a download in a browser. */
   saveFile(file: OutsideFile): Promise<Exported>
@@ -190,7 +190,7 @@ function browserBridge(): WindowBridge {
     savePdf: null,
     chooseFolder: null,
     opensFile: ({ type }) =>
-      type === 'application/pdf' || (shownAs(type) !== null && type !== 'image/svg+xml'),
+      type === 'application/pdf' || (mediaKindOf(type) !== null && type !== 'image/svg+xml'),
     openFile: async ({ hash }) => {
       window.open(filesAt + hash, '_blank', 'noopener')
       return null

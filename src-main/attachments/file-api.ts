@@ -233,10 +233,10 @@ export class FileApi {
 }
 
 function homeIn(member: FileParts, note: NoteId): LinkHome {
-  return homeOfNote(shownNote(member, note)?.origin ?? null)
+  return homeOfNote(visibleNote(member, note)?.origin ?? null)
 }
 
-function shownNote(
+function visibleNote(
   { documents, machine }: FileParts,
   id: NoteId,
 ): Pick<NoteDraft, 'origin'> | null {

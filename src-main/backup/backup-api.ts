@@ -11,12 +11,12 @@ import type {
 } from '../../src-shared/ipc/backup-calls.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import { draftOf, type NoteDraft } from '../../src-shared/notes/editing/draft.ts'
-import { shownFields } from '../../src-shared/notes/fields.ts'
+import { fieldsWithDefaults } from '../../src-shared/notes/fields.ts'
 import { byAge } from '../../src-shared/notes/list-order.ts'
 import { isAwake } from '../../src-shared/notes/resting.ts'
 import { headOf } from '../../src-shared/notes/title.ts'
 import type { Attachments } from '../attachments/attachments.ts'
-import { filesShownIn } from '../export/export-files.ts'
+import { filesLinkedFrom } from '../export/export-files.ts'
 import type { History } from '../history/storage/history.ts'
 import type { Identity } from '../identity/identity.ts'
 import type { Documents } from '../notes/editing/documents.ts'
@@ -114,7 +114,7 @@ export class BackupApi {
     }
     if (member.view.summary(id)?.trashed) idOf(await writes.wish(id, { kind: 'restore' }, saved))
     idOf(await writes.putText(id, { body, baseRev: null }, saved))
-    return idOf(await writes.edit(id, { title, tags, ...shownFields(fields) }, saved))
+    return idOf(await writes.edit(id, { title, tags, ...fieldsWithDefaults(fields) }, saved))
   }
 }
 
@@ -187,8 +187,8 @@ async function withFilesRestored(
   const unnamed = backup.pendingFiles.map(
     (file) => ({ ...file, state: 'kept', client: '0', at: '', changedAt: 0 }) as const,
   )
-  const shown = filesShownIn([{ body: text, origin }], [...state.files.values(), ...unnamed])
-  const files: NamedFile[] = shown
+  const embedded = filesLinkedFrom([{ body: text, origin }], [...state.files.values(), ...unnamed])
+  const files: NamedFile[] = embedded
     .filter(({ hash }) => manifest.files.some((file) => file.hash === hash))
     .map(({ source, path, hash, size, type }) => ({ source, path, hash, size, type }))
   const stored: string[] = []

@@ -8,8 +8,8 @@ import {
   codeLines,
   confirmationText,
   joiningLines,
+  type PairingCode,
   recoveredLines,
-  type ShownCode,
   statusLines,
 } from './device-lines.ts'
 import { quoted } from './printable.ts'
@@ -40,10 +40,10 @@ export async function showStatus({ api, context }: Request): Promise<void> {
 }
 
 export async function showCode({ api, context: { out }, options }: Request): Promise<void> {
-  const shown = await api.call<ShownCode>('POST', '/v1/pairing')
-  out.result(shown, codeLines(shown))
+  const pairing = await api.call<PairingCode>('POST', '/v1/pairing')
+  out.result(pairing, codeLines(pairing))
   if (out.isTerminal && !out.isJson) {
-    const command = `quire device add --address ${shown.address} --code ${shown.code}`
+    const command = `quire device add --address ${pairing.address} --code ${pairing.code}`
     out.notice(`Enter the code on one of your other devices, or run there:\n  ${command}`)
   }
   if (!options.wait) return

@@ -12,7 +12,7 @@ import type {
 import { needsAdministrator } from '../../src-shared/ipc/firewall.ts'
 import { counted, formatBytes, printableField, shellWord } from './printable.ts'
 
-export interface ShownCode {
+export interface PairingCode {
   readonly code: string
   readonly address: string
   readonly expiresAt: string
@@ -87,8 +87,8 @@ export function outboxLines({ notes }: { readonly notes: readonly Unsent[] }): r
 }
 
 /** Scripts read the first line. */
-export function codeLines(shown: ShownCode): readonly string[] {
-  const { code, address, expiresAt, otherAddresses = [], opening } = shown
+export function codeLines(pairing: PairingCode): readonly string[] {
+  const { code, address, expiresAt, otherAddresses = [], opening } = pairing
   return [
     `Code ${code}, address ${address}, until ${expiresAt}`,
     ...(otherAddresses.length === 0 ? [] : [`Other addresses: ${otherAddresses.join(', ')}`]),

@@ -94,7 +94,7 @@ export function pathOf({ notebook, title }: ListedNote): string {
 }
 
 /** People get the start of an id, which names the note as well; programs get all of it. */
-export function shownId({ out }: Context, id: string): string {
+export function displayId({ out }: Context, id: string): string {
   return out.isTerminal ? id.slice(0, shortIdLength) : id
 }
 

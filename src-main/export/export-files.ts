@@ -48,7 +48,7 @@ export function exportFiles(
 }
 
 /** The files that these notes link to, for a partial export. */
-export function filesShownIn(
+export function filesLinkedFrom(
   notes: readonly Linking[],
   records: Iterable<FileRecord>,
 ): readonly FileRecord[] {

@@ -4,7 +4,7 @@ import { withinBytes } from '../../src-shared/base/utf8.ts'
 import { nameFieldsIn, namesOf, renamedField } from '../../src-shared/links/note-names.ts'
 import { draftOf } from '../../src-shared/notes/editing/draft.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
-import { type FieldValues, shownFields } from '../../src-shared/notes/fields.ts'
+import { type FieldValues, fieldsWithDefaults } from '../../src-shared/notes/fields.ts'
 import {
   avoidReservedName,
   notebookOfPath,
@@ -50,7 +50,7 @@ export function chosenNote(
   const { text: body, purged: _purged, fields, ...facts } = draft
   // Only committed text has a revision.
   const rev = note !== null && note.body === body ? note.rev : 0
-  return { id, body, rev, ...facts, ...shownFields(fields), ...namesIn(fields) }
+  return { id, body, rev, ...facts, ...fieldsWithDefaults(fields), ...namesIn(fields) }
 }
 
 function namesIn(fields: FieldMap): Pick<ExportedNote, 'names'> {

@@ -4,7 +4,7 @@ import { isWallTime, readJson, writeJson } from '../../src-shared/base/json.ts'
 import { linkLengthMax } from '../../src-shared/files/links.ts'
 import { tagsSchema } from '../../src-shared/ipc/schemas.ts'
 import { formerNamesMax, nameFieldsIn } from '../../src-shared/links/note-names.ts'
-import { type FieldValues, shownFields } from '../../src-shared/notes/fields.ts'
+import { type FieldValues, fieldsWithDefaults } from '../../src-shared/notes/fields.ts'
 import { type FieldMap, readFieldMap } from '../../src-shared/notes/replicated/field-map.ts'
 import {
   fieldLengthMax,
@@ -88,7 +88,7 @@ export function readManifest(bytes: Uint8Array): Manifest | null {
     const entry = entrySchema.safeParse(each).data
     return entry === undefined
       ? []
-      : { ...entry, ...shownFields(each as Readonly<Record<string, unknown>>) }
+      : { ...entry, ...fieldsWithDefaults(each as Readonly<Record<string, unknown>>) }
   })
   const files = (read.data.files ?? []).flatMap((each) => fileSchema.safeParse(each).data ?? [])
   return {

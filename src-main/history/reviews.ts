@@ -53,7 +53,7 @@ export function reviewsOf(past: ReviewedPast, document: Document): readonly Revi
     const { text } = document
     const { base, over } = receipt
     const others = authorsOf(past, receipt)
-    const places = met === null ? null : met.map((place) => shown(place, text))
+    const places = met === null ? null : met.map((place) => toReviewConflict(place, text))
     return { kind: 'text', ...common, base, over, others, places }
   })
 }
@@ -67,7 +67,7 @@ function authorsOf({ known }: NotePast, { over, client }: TextReceipt): readonly
   return [...authors].sort()
 }
 
-function shown({ from, to, mine, theirs }: Conflict, text: string): ReviewPlace {
+function toReviewConflict({ from, to, mine, theirs }: Conflict, text: string): ReviewPlace {
   const start = Math.max(text.lastIndexOf('\n', from - 1) + 1, from - contextLengthMax, 0)
   const newline = text.indexOf('\n', to)
   const end = Math.min(newline < 0 ? text.length : newline, to + contextLengthMax)

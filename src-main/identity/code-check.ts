@@ -30,7 +30,7 @@ export function codeCheck(random: Random): CodeCheck {
         accepts: (proof) => expected !== null && equalBytes(proof, expected),
       }
     },
-    shown: (code, channel) => {
+    responder: (code, channel) => {
       const own = exchange('b', wordScalar(code, salt), randomScalar(random), contextOf(channel))
       let agreed: ReturnType<typeof own.finish> = null
       return {

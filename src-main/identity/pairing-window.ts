@@ -124,17 +124,17 @@ export class PairingWindow {
     this.#current.add(talk)
     this.#notify()
     const { check, pin } = this.#options
-    const shown = check.shown(this.#code, {
+    const responder = check.responder(this.#code, {
       typedPin: talk.link.pin,
       shownPin: pin,
       exported: (label, length) => talk.link.exported(label, length),
     })
-    const share = shown.respond(attempt.value.share)
+    const share = responder.respond(attempt.value.share)
     if (share === null) return this.#reject(talk, 'wrong-code')
     talk.send({ kind: 'share', share })
     const response = await talk.next(stepMs)
     if (!response.ok || response.value.kind !== 'proof') return
-    const proof = shown.check(response.value.proof)
+    const proof = responder.check(response.value.proof)
     if (proof === null) return this.#reject(talk, 'wrong-code')
     this.#tries -= 1 // A correct code does not use up a try.
     if (!wasWrong) this.#hosts.delete(host)

@@ -77,7 +77,7 @@ export type DialPairing = (
  */
 export interface CodeCheck {
   typed(code: string, channel: Binding): TypedCode
-  shown(code: string, channel: Binding): ShownCode
+  responder(code: string, channel: Binding): CodeResponder
 }
 
 /** What ties a proof to the channel: both pins, and the channel's own secret. */
@@ -95,7 +95,7 @@ export interface TypedCode {
   accepts(proof: Uint8Array): boolean
 }
 
-export interface ShownCode {
+export interface CodeResponder {
   /** Takes A's share and returns B's; null if the share is invalid. */
   respond(share: Uint8Array): Uint8Array | null
   /** B's own proof, if A's was right. */

@@ -19,19 +19,20 @@ export interface RejectedFile extends Translatable<'reason'> {
 }
 
 /** Limit for a path in a report, in UTF-16 units: a zip may hold 100,000 paths of maximum length. */
-export const shownPathLengthMax = 256
+export const displayPathLengthMax = 256
 
 export function rejectedFile(path: string, reason: Reason): RejectedFile {
-  return { kind: 'refused', path: shownPath(path), ...textField('reason', reason) }
+  return { kind: 'refused', path: displayPath(path), ...textField('reason', reason) }
 }
 
 export function warning(path: string, reason: Reason): ImportWarning {
-  return { kind: 'warning', path: shownPath(path), ...textField('reason', reason) }
+  return { kind: 'warning', path: displayPath(path), ...textField('reason', reason) }
 }
 
-export function shownPath(path: string): string {
-  const shown = path.length <= shownPathLengthMax ? path : `${path.slice(0, shownPathLengthMax)}…`
-  return shown.replace(/\p{Surrogate}/gu, '\ufffd')
+export function displayPath(path: string): string {
+  const formatted =
+    path.length <= displayPathLengthMax ? path : `${path.slice(0, displayPathLengthMax)}…`
+  return formatted.replace(/\p{Surrogate}/gu, '\ufffd')
 }
 
 /** How many names one line of a report lists. */
@@ -39,9 +40,9 @@ export const listedNamesMax = 20
 
 /** `“a”, “b” and 3 more`. */
 export function listed(names: readonly string[]): Text {
-  const shown = names.slice(0, listedNamesMax).map((name) => `“${shownPath(name)}”`)
-  const rest = names.length - shown.length
-  const first = shown.join(', ')
+  const formatted = names.slice(0, listedNamesMax).map((name) => `“${displayPath(name)}”`)
+  const rest = names.length - formatted.length
+  const first = formatted.join(', ')
   return rest > 0
     ? message('text.and-more', '{first} and {rest, number} more', { first, rest })
     : first

@@ -61,8 +61,8 @@ export async function findBacklinks<T>(
 
 export function withSentences({ source, text, links }: Backlink): LinkingNote {
   const contexts = links.slice(0, contextsMax).map((link) => {
-    const shown = link.kind === 'wiki' ? link.label : plainLine(link.label ?? '')
-    const context = contextOf(text, link, shown || link.destination.replaceAll('#', ' › '))
+    const label = link.kind === 'wiki' ? link.label : plainLine(link.label ?? '')
+    const context = contextOf(text, link, label || link.destination.replaceAll('#', ' › '))
     if (!link.isInFrontMatter) return context
     // Shows the property's name instead of quotes and list marks.
     const key = [...text.slice(0, link.from).matchAll(/^([^\s#-][^:\n]*):/gm)].at(-1)?.[1]

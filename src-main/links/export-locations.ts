@@ -2,7 +2,7 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../src-shared/files/file.ts'
 import { nameFieldsIn } from '../../src-shared/links/note-names.ts'
-import { shownFields } from '../../src-shared/notes/fields.ts'
+import { fieldsWithDefaults } from '../../src-shared/notes/fields.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import { exportFiles } from '../export/export-files.ts'
 import { type ExportedNote, type ExportPath, exportPaths } from '../export/export-paths.ts'
@@ -65,5 +65,5 @@ function exported(notes: NoteReader, id: NoteId): ExportedNote[] {
   if (note === null) return []
   const { title, tags, origin, fields, createdAt, updatedAt } = note
   const facts = { id, title, tags, origin, createdAt, updatedAt, names: nameFieldsIn(fields) }
-  return [{ ...facts, ...shownFields(fields), body: '', rev: 0 }]
+  return [{ ...facts, ...fieldsWithDefaults(fields), body: '', rev: 0 }]
 }

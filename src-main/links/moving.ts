@@ -1,7 +1,7 @@
 /** Writes that put notes into other notebooks, with the repair of the links that this would break. */
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { shownFields } from '../../src-shared/notes/fields.ts'
+import { fieldsWithDefaults } from '../../src-shared/notes/fields.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { NoteReader } from './note-reader.ts'
 import type { Renames } from './renames.ts'
@@ -27,7 +27,7 @@ export function movesAmong(
     const note = notebook === undefined ? null : notes.note(id)
     // A new note is put into its notebook at the first keystroke.
     if (note === null || note.title === '' || titles.isUnnamed(id)) return []
-    return notebook === undefined || shownFields(note.fields).notebook === notebook
+    return notebook === undefined || fieldsWithDefaults(note.fields).notebook === notebook
       ? []
       : { id, notebook }
   })

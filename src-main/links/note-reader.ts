@@ -44,7 +44,7 @@ export function createNoteReader({ state, documents, load }: NoteReaderPorts): N
       const note = state().notes.get(id)
       if (note === undefined) return null
       if (isAwake(note)) return readNote(id, note, note.body, note.rev)
-      return readNote(id, { ...note, shownTitle: note.body.head.title }, null, note.rev)
+      return readNote(id, { ...note, displayTitle: note.body.head.title }, null, note.rev)
     },
     text: (id) => {
       const document = pending(id)
@@ -66,10 +66,10 @@ export function readDocument(document: Document): ReadNote | null {
 type Facts = Pick<
   Note,
   'title' | 'origin' | 'fields' | 'tags' | 'trashed' | 'createdAt' | 'updatedAt'
-> & { readonly shownTitle?: string }
+> & { readonly displayTitle?: string }
 
 function readNote(id: NoteId, facts: Facts, text: string | null, stamp: number): ReadNote {
   const { title: ownTitle, origin, fields, tags, trashed, createdAt, updatedAt } = facts
-  const title = ownTitle ?? facts.shownTitle ?? derivedTitle(text ?? '', origin?.path ?? null)
+  const title = ownTitle ?? facts.displayTitle ?? derivedTitle(text ?? '', origin?.path ?? null)
   return { id, title, ownTitle, origin, fields, tags, trashed, createdAt, updatedAt, text, stamp }
 }

@@ -19,7 +19,7 @@ export const scanMs = 1_500
 const scanMsMax = 15_000
 const scanShare = 50
 const retryMs = 3_000
-export const skippedShownMax = 20
+export const skippedListedMax = 20
 
 export interface MirrorPorts {
   readonly folder: MirrorFolder
@@ -48,7 +48,7 @@ export class Mirror {
   }
 
   get status(): MirrorStatus {
-    const skipped = [...(this.#open?.session.skipped ?? [])].slice(0, skippedShownMax)
+    const skipped = [...(this.#open?.session.skipped ?? [])].slice(0, skippedListedMax)
     return {
       folder: this.#ports.folder.root,
       isUpToDate: !this.#isBehind && this.#error === null,

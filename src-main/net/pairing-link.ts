@@ -95,13 +95,13 @@ export function pairingDialler(channel: SecureChannel, clock: Clock): DialPairin
     const to = { address, protocol: pairingProtocol, ms: patienceMsMax } as const
     const dialled = await dialUpgrade(channel, clock, to)
     if (dialled.ok) return ok(pairingLink({ ...dialled.value, address: formatAddress(address) }))
-    const shown = formatAddress(address)
+    const formatted = formatAddress(address)
     return / 503$/.test(dialled.error)
       ? fail(
           userError(
             'closed',
             message('pairing.no-code-at', 'The device at {address} isn’t showing a code.', {
-              address: shown,
+              address: formatted,
             }),
           ),
         )
@@ -111,7 +111,7 @@ export function pairingDialler(channel: SecureChannel, clock: Clock): DialPairin
             message(
               'pairing.nobody-at',
               'Couldn’t reach Quire at {address}. Check the address and try again.',
-              { address: shown },
+              { address: formatted },
             ),
           ),
         )

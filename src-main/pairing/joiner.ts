@@ -336,7 +336,7 @@ export class Newcomer {
     const isOver = !isOpen || state.kind === 'burnt'
     if (isOver) this.#ports.guessedAt(this.#window?.isGuessedAt ?? false)
     this.#ports.log.info(`app: pairing ${state.kind}`)
-    this.#show(this.#shown(state))
+    this.#show(this.#toPairingState(state))
     this.#ports.changed()
   }
 
@@ -345,7 +345,7 @@ export class Newcomer {
     this.#ports.emit(state)
   }
 
-  #shown(state: PairingWindowState): PairingState {
+  #toPairingState(state: PairingWindowState): PairingState {
     const { places, opening } = this.#ports
     const [address = null, ...otherAddresses] = places()
     const shown = { ...closed, state: stateOf(state), address }

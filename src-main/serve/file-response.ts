@@ -1,16 +1,19 @@
-import { shownAs, unknownType } from '../../src-shared/files/media.ts'
+import { mediaKindOf, unknownType } from '../../src-shared/files/media.ts'
 import type { FileApi, OpenedFile } from '../attachments/file-api.ts'
 import { problemResponse } from './problem.ts'
 import { errorResponse } from './responses.ts'
 import { streamed } from './streamed.ts'
 
-/** URL prefix of attachments for browser pages. The page's key follows, then the part that `shownFile` parses. */
-export const shownFilesPath = '/files/'
+/** URL prefix of attachments for browser pages. The page's key follows, then the part that `serveInlineFile` parses. */
+export const inlineFilesPath = '/files/'
 /** The last path segment for a web picture, whose URL is in the query. */
 const webName = 'web'
 
 /** Serves a file to a Quire page. The URL ends with the content's hash, or with `web?address=URL`. */
-export async function shownFile(files: FileApi, { url, headers }: Request): Promise<Response> {
+export async function serveInlineFile(
+  files: FileApi,
+  { url, headers }: Request,
+): Promise<Response> {
   const { pathname, searchParams } = new URL(url)
   const name = pathname.slice(pathname.lastIndexOf('/') + 1)
   if (name === webName) {
@@ -20,7 +23,7 @@ export async function shownFile(files: FileApi, { url, headers }: Request): Prom
     const picture = await files.fromWeb(address)
     if (!picture.ok) return errorResponse(picture.error)
     const { type, bytes } = picture.value
-    return new Response(streamed(bytes), { headers: shownHeaders(type) })
+    return new Response(streamed(bytes), { headers: inlineHeaders(type) })
   }
   const opened = await files.content(name)
   if (opened === null) return problemResponse('no-such-file', 'the file is not on this device yet')
@@ -41,7 +44,7 @@ export function fileResponse(
   const headers: Record<string, string> = {
     etag: tag,
     'accept-ranges': 'bytes',
-    ...(use === 'saved' ? savedHeaders(type) : shownHeaders(type)),
+    ...(use === 'saved' ? savedHeaders(type) : inlineHeaders(type)),
   }
   const known = (requestHeaders.get('if-none-match') ?? '').split(',').map((each) => each.trim())
   if (known.includes(tag) || known.includes('*'))
@@ -75,16 +78,16 @@ function savedHeaders(type: string): Record<string, string> {
 }
 
 /** Lets an SVG render its embedded content, but not fetch anything or run scripts. */
-function shownHeaders(type: string): Record<string, string> {
+function inlineHeaders(type: string): Record<string, string> {
   // Browsers do not display a PDF under the `sandbox` directive; their PDF viewer has its own sandbox.
   const isPdf = type === 'application/pdf'
   // The player that a browser shows in a tab of its own requests the file again, and needs its origin for that.
-  const isPlayed = shownAs(type) === 'sound' || shownAs(type) === 'film'
+  const isPlayed = mediaKindOf(type) === 'sound' || mediaKindOf(type) === 'film'
   const sandbox = isPlayed ? "sandbox allow-same-origin; media-src 'self'; " : 'sandbox; '
   return {
     // Nothing of a note stays in the browser's cache.
     'cache-control': 'no-store',
-    'content-type': shownAs(type) === null && !isPdf ? unknownType : type,
+    'content-type': mediaKindOf(type) === null && !isPdf ? unknownType : type,
     'content-security-policy': `${isPdf ? '' : sandbox}default-src 'none'; img-src data:; font-src data:; style-src 'unsafe-inline'`,
     'x-content-type-options': 'nosniff',
   }

@@ -8,7 +8,7 @@ import type { Log } from '../replica/ports.ts'
 import type { Api } from './api.ts'
 import { serveAsset } from './assets.ts'
 import { boundedConnections, type Connections, connectionsMax } from './connections.ts'
-import { shownFile, shownFilesPath } from './file-response.ts'
+import { inlineFilesPath, serveInlineFile } from './file-response.ts'
 import { checkBearer, checkOrigin, type Gate, type GateVerdict } from './gate.ts'
 import { PageKeys } from './page-keys.ts'
 import { type GateKind, problemResponse } from './problem.ts'
@@ -158,10 +158,10 @@ function routes(options: RouteOptions, { gate, keys, connections }: Guards): Api
   attachmentRoutes(app, options.device)
   backupRoutes(app, options.device)
   eventRoutes(app, options.device)
-  app.get(`${shownFilesPath}:key/:name`, async (c) => {
+  app.get(`${inlineFilesPath}:key/:name`, async (c) => {
     if (!keys.has(c.req.param('key'))) return problemResponse('no-such-call', 'unknown page key')
     connections.proven(c.env.incoming.socket)
-    return shownFile(options.device.files, c.req.raw)
+    return serveInlineFile(options.device.files, c.req.raw)
   })
   rejectOtherMethods(app)
   app.all('/v1/*', () => problemResponse('no-such-call', 'see docs/api.md for the routes'))

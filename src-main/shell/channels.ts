@@ -8,7 +8,7 @@ export const windowScheme = 'quire'
 export const windowOrigin = `${windowScheme}://window`
 /** Attachments have a separate scheme, so that their content never shares the origin of the app's pages. */
 export const fileScheme = 'quire-file'
-export const shownFilesAt = `${fileScheme}://content/`
+export const inlineFilesUrl = `${fileScheme}://content/`
 
 /** One channel for all calls. The first argument is the call's name, which the main process validates. */
 export const callChannel = 'call'

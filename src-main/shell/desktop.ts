@@ -13,7 +13,7 @@ import { isOpenedAtLogin } from './login-item.ts'
 import { forgetPages, prepareSession } from './pages.ts'
 import { Preferences } from './preferences.ts'
 import { showQuestion } from './question.ts'
-import { isTrayShown, TrayIcon } from './tray.ts'
+import { isTrayVisible, TrayIcon } from './tray.ts'
 import { Windows } from './windows.ts'
 
 export interface DesktopPorts {
@@ -105,7 +105,7 @@ export class DesktopApp {
   async #openFirst(wanted: StartRequest): Promise<void> {
     if (wanted.isQuickNote) return this.#windows.openQuick({ isStart: true })
     const isBackground = wanted.isBackground || isOpenedAtLogin(platform)
-    if (isBackground && (await isTrayShown(platform))) return
+    if (isBackground && (await isTrayVisible(platform))) return
     this.#windows.open({ note: wanted.note, isMinimised: isBackground })
   }
 
@@ -189,7 +189,7 @@ export class DesktopApp {
   async #mayCloseLast(window: BrowserWindow): Promise<boolean> {
     if (platform === 'darwin') return true
     const { keepsRunning, quickNoteKeys: hasKeys } = this.#ports.settings.get()
-    const hasTray = await isTrayShown(platform)
+    const hasTray = await isTrayVisible(platform)
     const standing = { ...(await this.#standing()), keepsRunning, hasKeys, hasTray }
     const closing = closingOf(standing)
     const choice = typeof closing === 'string' ? closing : await showQuestion(closing, window)

@@ -6,7 +6,7 @@ import { net, protocol, type Session, session } from 'electron'
 import type { FileApi } from '../attachments/file-api.ts'
 import { parseProxyList } from '../attachments/web/proxy.ts'
 import { contentSecurityPolicy, noncePlaceholder } from '../serve/assets.ts'
-import { shownFile } from '../serve/file-response.ts'
+import { serveInlineFile } from '../serve/file-response.ts'
 import { fileScheme, windowOrigin, windowScheme } from './channels.ts'
 import { assetName } from './navigation.ts'
 
@@ -25,7 +25,7 @@ export function registerScheme(): void {
 /** Installs the scheme handlers and denies all permissions except `permitted`. Call after the app is ready. */
 export function prepareSession(assets: string, files: FileApi): void {
   protocol.handle(fileScheme, async (request) => {
-    const response = await shownFile(files, request)
+    const response = await serveInlineFile(files, request)
     // So that a page of ours can copy a picture.
     response.headers.set('access-control-allow-origin', windowOrigin)
     return response

@@ -10,6 +10,7 @@ import {
   eventChannel,
   exportChannel,
   getOptionsChannel,
+  inlineFilesUrl,
   isEventName,
   languageChannel,
   leavingChannel,
@@ -25,7 +26,6 @@ import {
   savePdfChannel,
   setOptionChannel,
   shortcutsChannel,
-  shownFilesAt,
 } from './channels.ts'
 
 /** A page that is still loading has no unsaved edits. */
@@ -57,7 +57,7 @@ const desktop: DesktopBridge = {
     setShortcuts: (changed) => ipcRenderer.invoke(shortcutsChannel, changed),
     pauseShortcuts: (isPaused) => ipcRenderer.invoke(pauseShortcutsChannel, isPaused),
   },
-  filesAt: shownFilesAt,
+  filesAt: inlineFilesUrl,
   saveFile: (file) => ipcRenderer.invoke(saveFileChannel, file),
   readFile: (hash) => ipcRenderer.invoke(readFileChannel, hash),
   saveHtml: (title, html) => ipcRenderer.invoke(saveHtmlChannel, title, html),

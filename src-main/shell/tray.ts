@@ -63,7 +63,7 @@ const requestTimeoutMs = 1_000
  * Whether tray icons are visible. Windows and macOS always show them; plain GNOME never does, and Electron does not report that.
  * So on Linux this asks the D-Bus session bus, and assumes no tray if it gets no answer.
  */
-export async function isTrayShown(platform: string): Promise<boolean> {
+export async function isTrayVisible(platform: string): Promise<boolean> {
   if (platform !== 'linux') return true
   const path = '/StatusNotifierWatcher'
   const get = 'org.freedesktop.DBus.Properties.Get'

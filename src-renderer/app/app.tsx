@@ -29,7 +29,7 @@ import { ContextMenu } from './context-menu.tsx'
 import { FirstRun } from './first-run.tsx'
 import { keysIn, listenForBackAndForward, listenForKeys } from './keys.ts'
 import { Panes } from './layout.tsx'
-import { type Layout, panesShown } from './layout-store.ts'
+import { type Layout, visiblePanes } from './layout-store.ts'
 import { Palette } from './palette.tsx'
 import { Sidebar } from './sidebar.tsx'
 import { followTitle } from './window-title.ts'
@@ -213,7 +213,7 @@ function Note({ layout, keysOf }: BarProps) {
 function BeforeList({ layout, keysOf }: BarProps) {
   const state = useStore(layout)
   if (state.mode === 'narrow') return <Back label={t('Back to the sidebar')} layout={layout} />
-  return panesShown(state).includes('sidebar') ? null : (
+  return visiblePanes(state).includes('sidebar') ? null : (
     <ShowSidebar layout={layout} keysOf={keysOf} />
   )
 }
@@ -229,11 +229,11 @@ function BeforeMain({ layout, keysOf }: BarProps) {
       />
     )
   }
-  const shown = panesShown(state)
-  if (shown.includes('list')) return null
+  const visible = visiblePanes(state)
+  if (visible.includes('list')) return null
   return (
     <>
-      {shown.includes('sidebar') ? null : <ShowSidebar layout={layout} keysOf={keysOf} />}
+      {visible.includes('sidebar') ? null : <ShowSidebar layout={layout} keysOf={keysOf} />}
       {screen === 'notes' ? (
         <IconButton
           label={t('Show the list')}

@@ -19,7 +19,7 @@ import type { SettingsPage } from '../settings/pages.ts'
 import type { Store } from '../ui/store.ts'
 import { exportNotes } from './export-notes.ts'
 import type { Layout, Pane } from './layout-store.ts'
-import { panesShown } from './layout-store.ts'
+import { visiblePanes } from './layout-store.ts'
 import { navigationActs, navigationDisabledReason } from './navigation-acts.ts'
 import { writingActs } from './writing-acts.ts'
 
@@ -188,7 +188,7 @@ export function disabledReason(command: CommandId, { notes, layout }: WindowPart
   }
   if (command === 'list.trash') {
     if (layout.get().screen !== 'notes') return t('Open a list of notes first.')
-    if (notes.shown().length === 0) return t('There are no notes to move.')
+    if (notes.visibleIds().length === 0) return t('There are no notes to move.')
   }
   if (command === 'list.export' && notes.listed().length === 0) return t('This list is empty.')
   if (command === 'trash.empty' && placesOf(byId).trash === 0) return t('Trash is empty.')
@@ -211,7 +211,7 @@ async function exportList(parts: WindowParts): Promise<void> {
 
 async function trashList(notes: Notes): Promise<void> {
   if (!(await isListedKnown(notes))) return
-  const ids = notes.shown()
+  const ids = notes.visibleIds()
   if (ids.length > bulkConfirmMin) notes.openDialog.set('trash-shown')
   else await notes.trashAll(ids)
 }
@@ -227,7 +227,7 @@ function isInField(): boolean {
 }
 
 function cyclePane({ layout, notes }: WindowParts, step: number): void {
-  const panes = panesShown(layout.get())
+  const panes = visiblePanes(layout.get())
   const inside = document.activeElement?.closest<HTMLElement>('[data-pane]')?.dataset.pane
   const at = panes.indexOf(inside as Pane)
   const { workspace } = notes

@@ -3,7 +3,7 @@ import { type CommandId, isCommandId } from '../../src-shared/ipc/commands.ts'
 import { activeCell } from '../notes/editor/tables/find-table.ts'
 import { type Shortcut, shortcutTable } from '../settings/shortcut-table.ts'
 import { changedShortcuts, currentKeys, type ShortcutChanges } from '../ui/changed-shortcuts.ts'
-import { acceleratorOf, isApple, matches, pressOf, shownKeys } from '../ui/keys.ts'
+import { acceleratorOf, formatShortcut, isApple, matches, pressOf } from '../ui/keys.ts'
 
 type Shell = 'desktop' | 'browser'
 
@@ -15,7 +15,7 @@ export function keysIn(
   const shown = new Map<string, string>()
   for (const shortcut of shortcutTable(shell, isApple())) {
     const keys = currentKeys(shortcut, changes)
-    if (keys !== null) shown.set(shortcut.id, shownKeys(keys))
+    if (keys !== null) shown.set(shortcut.id, formatShortcut(keys))
   }
   return (command) => shown.get(command) ?? null
 }

@@ -108,7 +108,7 @@ export function createLayout(): Layout {
 }
 
 /** The visible panes, in the order in which F6 visits them. */
-export function panesShown({
+export function visiblePanes({
   mode,
   sidebar,
   list,
@@ -117,10 +117,10 @@ export function panesShown({
   screen,
 }: LayoutState): readonly Pane[] {
   if (mode === 'narrow') return [pane]
-  const shown: Pane[] = ['main']
-  if (list && screen === 'notes') shown.unshift('list')
-  if (mode === 'wide' ? sidebar : isSidebarOver) shown.unshift('sidebar')
-  return shown
+  const visible: Pane[] = ['main']
+  if (list && screen === 'notes') visible.unshift('list')
+  if (mode === 'wide' ? sidebar : isSidebarOver) visible.unshift('sidebar')
+  return visible
 }
 
 function modeOf(width: number): LayoutMode {

@@ -3,7 +3,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { classes } from '../ui/button.tsx'
 import { Splitter } from '../ui/splitter.tsx'
 import { useStore } from '../ui/store.ts'
-import { type Layout, panesShown, widths } from './layout-store.ts'
+import { type Layout, visiblePanes, widths } from './layout-store.ts'
 import './layout.css'
 
 interface PanesProps {
@@ -19,9 +19,9 @@ interface PanesProps {
 export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
   const state = useStore(layout)
   const frame = useRef<HTMLElement>(null)
-  const shown = panesShown(state)
+  const visible = visiblePanes(state)
   const { mode, sidebarWidth, listWidth } = state
-  const isOver = mode === 'middle' && shown.includes('sidebar')
+  const isOver = mode === 'middle' && visible.includes('sidebar')
   useEffect(() => {
     frame.current?.style.setProperty('--sidebar-width', `${sidebarWidth}px`)
     frame.current?.style.setProperty('--list-width', `${listWidth}px`)
@@ -41,12 +41,12 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
       <section
         className={classes('pane', 'sidebar', isOver && 'is-over')}
         data-pane="sidebar"
-        hidden={!shown.includes('sidebar')}
+        hidden={!visible.includes('sidebar')}
         aria-label={t('Sidebar')}
       >
         {sidebar}
       </section>
-      {mode === 'wide' && shown.includes('sidebar') ? (
+      {mode === 'wide' && visible.includes('sidebar') ? (
         <Splitter
           label={t('Sidebar width')}
           width={sidebarWidth}
@@ -58,13 +58,13 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
       <section
         className="pane list"
         data-pane="list"
-        hidden={!shown.includes('list')}
+        hidden={!visible.includes('list')}
         inert={isOver}
         aria-label={t('List of notes')}
       >
         {list}
       </section>
-      {mode !== 'narrow' && shown.includes('list') ? (
+      {mode !== 'narrow' && visible.includes('list') ? (
         <Splitter
           label={t('List width')}
           width={listWidth}
@@ -77,7 +77,7 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
         className="pane main"
         aria-label={t('Main content')}
         data-pane="main"
-        hidden={!shown.includes('main')}
+        hidden={!visible.includes('main')}
         inert={isOver}
       >
         {main}

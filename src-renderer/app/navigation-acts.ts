@@ -107,10 +107,10 @@ export function navigationDisabledReason(
       return workspace.canReopen() ? null : t('There are no closed tabs.')
     case 'search.save':
       if (notes.browse.get().query.trim() === '') return t('Type a search first.')
-      return notes.searches.shown() === undefined ? null : t('This search is already saved.')
+      return notes.searches.active() === undefined ? null : t('This search is already saved.')
     case 'search.rename':
     case 'search.remove':
-      return notes.searches.shown() ? null : t('Select a saved search in the sidebar first.')
+      return notes.searches.active() ? null : t('Select a saved search in the sidebar first.')
     case 'template.insert': {
       const view = layout.get().screen === 'notes' ? notes.editor.get() : null
       if (view === null) return t('Open a note first.')

@@ -43,7 +43,7 @@ export function Sidebar({ layout, run, keysOf }: SidebarProps) {
         aria-label={t('Devices, notebooks and tags')}
       >
         <GroupPanel
-          isDevicesShown={screen === 'devices'}
+          isDevicesVisible={screen === 'devices'}
           onDevices={() => run('devices.open')}
           onDetails={() => run('status.details')}
           notSaved={unconfirmed.notSaved}

@@ -9,7 +9,7 @@ import { useNow } from '../ui/time.ts'
 import { backupTime } from './backup-time.ts'
 
 /** More are found by typing. */
-const shownMax = 200
+const visibleMax = 200
 
 interface RestoreNotesProps {
   readonly bridge: WindowBridge
@@ -82,7 +82,7 @@ export function RestoreNotes({ bridge, backup, onBack }: RestoreNotesProps) {
           {message}
         </p>
         <ul className="backup-list" aria-label={t('Notes in this backup')}>
-          {found.slice(0, shownMax).map(({ id, title, trashed }) => (
+          {found.slice(0, visibleMax).map(({ id, title, trashed }) => (
             <li key={id}>
               <label>
                 <input type="checkbox" checked={chosen.has(id)} onChange={() => toggle(id)} />
@@ -92,11 +92,11 @@ export function RestoreNotes({ bridge, backup, onBack }: RestoreNotesProps) {
             </li>
           ))}
         </ul>
-        {found.length > shownMax ? (
+        {found.length > visibleMax ? (
           <p>
             {t(
               '{count, plural, one {# more note} other {# more notes}}. Filter by title to narrow the list.',
-              { count: found.length - shownMax },
+              { count: found.length - visibleMax },
             )}
           </p>
         ) : null}

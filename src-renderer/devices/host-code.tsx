@@ -5,7 +5,7 @@ import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
 import { useDevices } from './devices-store.ts'
-import { ShownCode } from './shown-code.tsx'
+import { PairingCode } from './pairing-code.tsx'
 
 /** Pairing with a new device that cannot be reached: this device shows the code, the user types it there and confirms here. */
 export function HostCode({ blocked }: { readonly blocked: string | null }) {
@@ -15,9 +15,9 @@ export function HostCode({ blocked }: { readonly blocked: string | null }) {
   const close = (): void => void devices.closePairing()
   if (pairing?.isHost && pairing.state === 'waiting') {
     return (
-      <ShownCode pairing={pairing} onClose={close}>
+      <PairingCode pairing={pairing} onClose={close}>
         {t('On the new device, open Devices, choose this device and enter this code.')}
-      </ShownCode>
+      </PairingCode>
     )
   }
   if (pairing?.isHost && pairing.state === 'asking') {

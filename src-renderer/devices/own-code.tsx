@@ -8,7 +8,7 @@ import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
 import { JoinByCode } from './add-device.tsx'
 import { useDevices } from './devices-store.ts'
-import { ShownCode } from './shown-code.tsx'
+import { PairingCode } from './pairing-code.tsx'
 
 /** Why this device may join another group. In all other cases it must leave its group first. */
 export type JoinReason = 'alone' | 'removed' | 'stranded'
@@ -117,9 +117,9 @@ interface NowProps {
 function Now({ pairing, onClose }: NowProps) {
   if (pairing.state === 'joining') return <Arriving pairing={pairing} />
   return (
-    <ShownCode pairing={pairing} onClose={onClose}>
+    <PairingCode pairing={pairing} onClose={onClose}>
       {t('Enter this code on a device that has your notes.')}
-    </ShownCode>
+    </PairingCode>
   )
 }
 

@@ -26,7 +26,7 @@ export function NoteDialogs() {
   return (
     <>
       {openDialog === 'purge' ? <PurgeDialog notes={notes} /> : null}
-      {openDialog === 'trash-shown' ? <TrashShownDialog notes={notes} /> : null}
+      {openDialog === 'trash-shown' ? <TrashListedDialog notes={notes} /> : null}
       {openDialog === 'notebook' ? <NotebookPicker /> : null}
       {openDialog === 'tags' && picked.size > 1 ? <TagPicker /> : null}
       <NameDialog />
@@ -110,10 +110,10 @@ function useLeftFiles(notes: Notes, ids: readonly NoteId[]) {
 
 const filesNamedMax = 3
 
-function TrashShownDialog({ notes }: { readonly notes: Notes }) {
+function TrashListedDialog({ notes }: { readonly notes: Notes }) {
   const { filter } = useStore(notes.browse)
   const picked = useStore(notes.organise.picked)
-  const ids = notes.shown()
+  const ids = notes.visibleIds()
   const close = () => notes.openDialog.set(null)
   return (
     <Confirm

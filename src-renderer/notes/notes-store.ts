@@ -13,7 +13,7 @@ import {
 } from '../bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 
-export interface NotesShown {
+export interface NotesStoreState {
   /** `loading` until the first list is here. */
   readonly phase: 'loading' | 'ready'
   /** The top of the list from the previous run, shown while `loading`. */
@@ -21,7 +21,7 @@ export interface NotesShown {
   readonly byId: ReadonlyMap<NoteId, NoteSummary>
 }
 
-export interface NotesStore extends Readable<NotesShown> {
+export interface NotesStore extends Readable<NotesStoreState> {
   /** Returns the new note's id, or an error message. */
   create(body: string): Promise<{ readonly id: NoteId } | string>
   edit(edit: NoteEdit): Promise<ErrorMessage>
@@ -39,7 +39,7 @@ export function createNotesStore(
   bridge: WindowBridge,
   onGone: (ids: readonly NoteId[]) => void,
 ): NotesStore {
-  const store = createStore<NotesShown>({ phase: 'loading', first: [], byId: new Map() })
+  const store = createStore<NotesStoreState>({ phase: 'loading', first: [], byId: new Map() })
   /** Events received while the list was loading; they may be newer than the list. */
   let early: Events['notes'][] | null = null
 

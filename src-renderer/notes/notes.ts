@@ -103,7 +103,7 @@ export interface Notes {
   /** The selected notes, or all notes in the list if none is selected. */
   listed(): readonly NoteId[]
   /** `listed`, without trashed notes. */
-  shown(): readonly NoteId[]
+  visibleIds(): readonly NoteId[]
   /** Trashes the notes with a single Undo. */
   trashAll(ids: readonly NoteId[]): Promise<void>
   restore(ids: readonly NoteId[]): Promise<void>
@@ -250,7 +250,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
       const picked = organise.picked.get()
       return idsInList(store, browse).filter((id) => picked.size === 0 || picked.has(id))
     },
-    shown: () => notes.listed().filter((id) => store.get().byId.get(id)?.trashed === false),
+    visibleIds: () => notes.listed().filter((id) => store.get().byId.get(id)?.trashed === false),
     trashAll: async (ids) => {
       if (!(await takeAway(ids, store.trash))) return
       organise.picked.set(new Set())

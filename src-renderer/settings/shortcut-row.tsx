@@ -4,7 +4,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { DesktopPreferences } from '../../src-shared/ipc/desktop.ts'
 import { Button, classes, IconButton } from '../ui/button.tsx'
 import { currentKeys, type ShortcutChanges, setChangedShortcuts } from '../ui/changed-shortcuts.ts'
-import { acceleratorOf, isApple, shownKeys } from '../ui/keys.ts'
+import { acceleratorOf, formatShortcut, isApple } from '../ui/keys.ts'
 import { listed } from '../ui/number-format.ts'
 import { type Assignment, assignKeys } from './shortcut-changes.ts'
 import type { Shortcut } from './shortcut-table.ts'
@@ -34,7 +34,7 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
     return (
       <li>
         <span className="shortcut-name">{name}</span>
-        <kbd className="shortcut-fixed">{shownKeys(keys ?? '')}</kbd>
+        <kbd className="shortcut-fixed">{formatShortcut(keys ?? '')}</kbd>
       </li>
     )
   }
@@ -60,7 +60,7 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
     else if (pressed !== null && !event.repeat) assign(pressed)
   }
   const problem = wanted === null ? null : assignKeys(table, changes, shortcut, wanted)
-  const shown = isRecording ? t('Press keys…') : keys === null ? t('Not set') : shownKeys(keys)
+  const label = isRecording ? t('Press keys…') : keys === null ? t('Not set') : formatShortcut(keys)
   return (
     <li>
       <span className="shortcut-name">{name}</span>
@@ -72,7 +72,7 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
           keys === null && 'is-empty',
           keys !== shortcut.keys && 'is-changed',
         )}
-        aria-label={t('Change shortcut for “{name}”: {keys}', { name, keys: shown })}
+        aria-label={t('Change shortcut for “{name}”: {keys}', { name, keys: label })}
         aria-pressed={isRecording}
         onClick={({ currentTarget }) => {
           currentTarget.focus()
@@ -85,7 +85,7 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
           setRecording(false)
         }}
       >
-        {shown}
+        {label}
       </button>
       <span className="shortcut-actions">
         {keys === shortcut.keys ? null : (
@@ -107,7 +107,7 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
       </span>
       {problem === null || wanted === null ? null : (
         <div className="shortcut-problem">
-          <p role="alert">{problemText(problem, shownKeys(wanted))}</p>
+          <p role="alert">{problemText(problem, formatShortcut(wanted))}</p>
           {problem.kind === 'possible' ? (
             <>
               <Button variant="quiet" onClick={() => finish(null)}>

@@ -4,7 +4,7 @@ import type { WindowBridge } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
 import { changedShortcuts, currentKeys, setChangedShortcuts } from '../ui/changed-shortcuts.ts'
 import { Confirm } from '../ui/confirm.tsx'
-import { isApple, shownKeys } from '../ui/keys.ts'
+import { formatShortcut, isApple } from '../ui/keys.ts'
 import { useStore } from '../ui/store.ts'
 import { ShortcutRow } from './shortcut-row.tsx'
 import { groupTitles, shortcutTable } from './shortcut-table.ts'
@@ -20,7 +20,7 @@ export function ShortcutsPage({ bridge }: { readonly bridge: WindowBridge }) {
   const words = query.toLowerCase().split(/\s+/)
   const found = table.filter((shortcut) => {
     const keys = currentKeys(shortcut, changes)
-    const text = [shortcut.label, groupTitles[shortcut.group], keys && shownKeys(keys)]
+    const text = [shortcut.label, groupTitles[shortcut.group], keys && formatShortcut(keys)]
       .join(' ')
       .toLowerCase()
     return shortcut.id === edited || words.every((word) => text.includes(word))

@@ -13,7 +13,7 @@ import { useSentence } from './use-sentence.ts'
 import './group-panel.css'
 
 interface GroupPanelProps {
-  readonly isDevicesShown: boolean
+  readonly isDevicesVisible: boolean
   readonly onDevices: () => void
   readonly onDetails: () => void
   /** This window's unsaved edits; null if there are none. */
@@ -22,7 +22,7 @@ interface GroupPanelProps {
 
 /** The upper part of the sidebar: the status sentence, and one line per device. */
 export function GroupPanel(props: GroupPanelProps) {
-  const { isDevicesShown, onDevices, onDetails, notSaved } = props
+  const { isDevicesVisible, onDevices, onDetails, notSaved } = props
   const model = useStatusModel()
   const status = useStore(model.status)
   const connection = useStore(model.connection)
@@ -54,7 +54,7 @@ export function GroupPanel(props: GroupPanelProps) {
             ? t('Hide')
             : t('{count, plural, one {# device} other {# devices}}', { count: devices })}
         </button>
-        <IconButton label={t('Manage devices')} pressed={isDevicesShown} onClick={onDevices}>
+        <IconButton label={t('Manage devices')} pressed={isDevicesVisible} onClick={onDevices}>
           <Settings2 size={15} aria-hidden />
         </IconButton>
       </div>

@@ -13,11 +13,11 @@ export function useSentence(status: Status | null, isLost: boolean): string | nu
     ? t('Quire isn’t responding. Reconnecting…')
     : status && fieldText(status.steady, 'sentence')
   const safety = status === null || isLost ? null : safetyOf(status)
-  const [shownSafety, setShownSafety] = useState(safety)
-  const isWorse = safety !== null && shownSafety !== null && safety < shownSafety
+  const [displayedSafety, setDisplayedSafety] = useState(safety)
+  const isWorse = safety !== null && displayedSafety !== null && safety < displayedSafety
   const shown = useSettled(sentence, isWorse)
   useEffect(() => {
-    if (shown === sentence && safety !== null) setShownSafety(safety)
+    if (shown === sentence && safety !== null) setDisplayedSafety(safety)
   }, [shown, sentence, safety])
   return shown
 }

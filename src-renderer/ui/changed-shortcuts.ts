@@ -1,5 +1,5 @@
 /** The shortcuts that the user changed. They are kept on this device and shared by its windows. */
-import { isAccelerator, shownKeys } from './keys.ts'
+import { formatShortcut, isAccelerator } from './keys.ts'
 import { tryToStore } from './storage.ts'
 import { createStore, type Readable } from './store.ts'
 
@@ -31,9 +31,9 @@ export function currentKeys({ id, keys }: DefaultShortcut, changes = store.get()
 }
 
 /** The current keys as a menu or a tooltip shows them. */
-export function shownShortcut(shortcut: DefaultShortcut | null): string | null {
+export function currentShortcutLabel(shortcut: DefaultShortcut | null): string | null {
   const keys = shortcut && currentKeys(shortcut)
-  return keys === null ? null : shownKeys(keys)
+  return keys === null ? null : formatShortcut(keys)
 }
 
 /** Entries that are not valid are left out, so their defaults apply. */

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useId, useRef } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { classes, IconButton } from './button.tsx'
 import { focusFirst } from './first-focus.ts'
-import { shownKeys } from './keys.ts'
+import { formatShortcut } from './keys.ts'
 import './dialog.css'
 
 interface DialogProps {
@@ -50,7 +50,7 @@ export function Dialog({ title, place = 'middle', onClose, children, bare = fals
         <header className={bare ? 'unseen' : 'dialog-head'}>
           <h2 id={heading}>{title}</h2>
           {bare ? null : (
-            <IconButton label={t('Close')} keys={shownKeys('Escape')} onClick={onClose}>
+            <IconButton label={t('Close')} keys={formatShortcut('Escape')} onClick={onClose}>
               <X size={17} aria-hidden />
             </IconButton>
           )}

@@ -22,13 +22,13 @@ export function keepFocus(root: HTMLElement, within: string): () => void {
   const check = (changes: readonly MutationRecord[]): void => {
     const focused = document.activeElement
     // A hidden element keeps the focus until the next frame.
-    const isHidden = changes.some(({ type }) => type === 'attributes') && !isShown(focused)
+    const isHidden = changes.some(({ type }) => type === 'attributes') && !isVisible(focused)
     if ((focused !== document.body && !isHidden) || trail.length === 0) return
     const [last] = trail
     // The element is still visible, so the user removed the focus on purpose by clicking the background.
-    if (last !== undefined && isShown(last.element)) return
+    if (last !== undefined && isVisible(last.element)) return
     for (const place of trail) {
-      const next = isShown(place.element) ? place.element : successor(place)
+      const next = isVisible(place.element) ? place.element : successor(place)
       if (next === undefined) continue
       return next.focus()
     }
@@ -58,13 +58,13 @@ function placeOf(element: HTMLElement, within: string): Place {
 
 function successor({ around }: Place): HTMLElement | undefined {
   for (const { box, at } of around) {
-    if (!isShown(box)) continue
-    const all = [...box.querySelectorAll<HTMLElement>(focusable)].filter(isShown)
+    if (!isVisible(box)) continue
+    const all = [...box.querySelectorAll<HTMLElement>(focusable)].filter(isVisible)
     if (all.length > 0) return all[Math.min(Math.max(0, at), all.length - 1)]
   }
   return undefined
 }
 
-function isShown(element: Element | null): boolean {
+function isVisible(element: Element | null): boolean {
   return element?.isConnected === true && element.getClientRects().length > 0
 }

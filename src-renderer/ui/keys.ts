@@ -126,7 +126,7 @@ function keyName(part: string): string {
 }
 
 /** "Ctrl+Shift+F" or "⇧⌘F". */
-export function shownKeys(accelerator: string, apple = isApple()): string {
+export function formatShortcut(accelerator: string, apple = isApple()): string {
   const parts = accelerator.split('+')
   if (!apple) return parts.map(keyName).join('+')
   const key = parts.pop() ?? ''

@@ -37,12 +37,12 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
   const [active, setActive] = useState<number | null>(null)
   const id = useId()
   const list = useRef<HTMLDivElement>(null)
-  const shown = choices(typed)
+  const visible = choices(typed)
   // Until the user moves, the first choice that can be taken is selected; -1: there is none.
   const at =
     active === null
-      ? shown.findIndex(({ blocked }) => !blocked)
-      : Math.min(active, shown.length - 1)
+      ? visible.findIndex(({ blocked }) => !blocked)
+      : Math.min(active, visible.length - 1)
   useEffect(() => {
     list.current?.children[at]?.scrollIntoView({ block: 'nearest' })
   }, [at])
@@ -58,10 +58,10 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
     const step = steps[event.key]
     if (step !== undefined) {
       event.preventDefault()
-      setActive(wrap(at < 0 && step < 0 ? step : at + step, shown.length))
+      setActive(wrap(at < 0 && step < 0 ? step : at + step, visible.length))
     } else if (event.key === 'Enter') {
       event.preventDefault()
-      choose(shown[at], event)
+      choose(visible[at], event)
     }
   }
   return (
@@ -85,7 +85,7 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
         onKeyDown={keys}
       />
       <div className="picker-list" role="listbox" id={`${id}-list`} aria-label={title} ref={list}>
-        {shown.map((choice, index) => (
+        {visible.map((choice, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the field above has the keys, as a combobox does.
           // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the field; aria-activedescendant points here.
           <div
@@ -106,7 +106,7 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
           </div>
         ))}
       </div>
-      {shown.length === 0 ? <p className="picker-nothing">{nothing(typed)}</p> : null}
+      {visible.length === 0 ? <p className="picker-nothing">{nothing(typed)}</p> : null}
     </Dialog>
   )
 }

@@ -8,9 +8,9 @@ export const kindBytes = 1024
 
 export const unknownType = 'application/octet-stream'
 
-type Shown = 'picture' | 'sound' | 'film'
+type MediaKind = 'picture' | 'sound' | 'film'
 
-const shownTypes: Readonly<Record<string, Shown>> = {
+const mediaKinds: Readonly<Record<string, MediaKind>> = {
   'image/png': 'picture',
   'image/jpeg': 'picture',
   'image/gif': 'picture',
@@ -28,8 +28,8 @@ const shownTypes: Readonly<Record<string, Shown>> = {
 }
 
 /** Null: the window shows only a card with the file's name. */
-export function shownAs(type: string): Shown | null {
-  return shownTypes[type] ?? null
+export function mediaKindOf(type: string): MediaKind | null {
+  return mediaKinds[type] ?? null
 }
 
 /** Extensions of documents and media. No executables and no web pages. */

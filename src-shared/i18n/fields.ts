@@ -87,11 +87,11 @@ export function sentences(first: Message, ...others: readonly (Text | null)[]): 
   )
 }
 
-/** "A", "A and B", "A, B and C"; beyond `shownMax`, "A, B and 3 more". */
-export function listOf(items: readonly Text[], shownMax = items.length): Text {
-  const count = items.length - shownMax
+/** "A", "A and B", "A, B and C"; beyond `visibleMax`, "A, B and 3 more". */
+export function listOf(items: readonly Text[], visibleMax = items.length): Text {
+  const count = items.length - visibleMax
   const rest = count > 0 ? [message('text.more', '{count, number} more', { count })] : []
-  const all = [...items.slice(0, shownMax), ...rest]
+  const all = [...items.slice(0, visibleMax), ...rest]
   const last = all.pop() ?? ''
   if (all.length === 0) return last
   const others = all.reduce((before, next) =>

@@ -6,7 +6,7 @@ import type { NoteId } from '../base/ids.ts'
 import { isWallTime } from '../base/json.ts'
 import { sourceOf } from '../files/file.ts'
 import { fileNameOf } from '../markdown/paths.ts'
-import { shownFields } from '../notes/fields.ts'
+import { fieldsWithDefaults } from '../notes/fields.ts'
 import { notebookOfPath, noteEndings } from '../notes/file-names.ts'
 import { type FieldMap, type FieldSetting, withField } from '../notes/replicated/field-map.ts'
 import { textHash } from '../notes/replicated/forgetting.ts'
@@ -59,7 +59,10 @@ export function namesOf(note: NamedFacts, aliases: readonly string[] = none): No
   const { id, origin, fields, title, createdAt } = note
   const file = origin === null ? null : splitEnding(fileNameOf(origin.path))
   const isFileNamed = file !== null && fields[renamedField] !== true
-  const path = { folder: shownFields(fields).notebook ?? '', name: isFileNamed ? file.stem : title }
+  const path = {
+    folder: fieldsWithDefaults(fields).notebook ?? '',
+    name: isFileNamed ? file.stem : title,
+  }
   const formerNames = formerNamesIn(fields)
   const isCurrent = (former: NotePath) => folded(pathOf(former)) === folded(pathOf(path))
   const since = formerNames.find(isCurrent)?.since ?? createdAt
@@ -128,7 +131,7 @@ export function remembering(
 /** The fields of a note that is imported from `file`, with the record that it has its path only since then. */
 export function namedSince(fields: FieldMap, file: string, since: string): FieldMap {
   const path = {
-    folder: shownFields(fields).notebook ?? '',
+    folder: fieldsWithDefaults(fields).notebook ?? '',
     name: splitEnding(fileNameOf(file)).stem,
   }
   return remembering(fields, [{ ...path, since }]).reduce(withField, fields)

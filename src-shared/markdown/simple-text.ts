@@ -33,9 +33,9 @@ function simpleInline(line: string): string | null {
     const [, code, , emphasised, label, embed, name, wikiLabel, sign] = found
     const inner =
       label === undefined ? (code ?? emphasised ?? wikiLabel ?? name ?? sign) : simpleInline(label)
-    const shown = embed === '!' ? '' : (inner ?? null)
-    if (shown === null) return null
-    plain += line.slice(at, found.index) + shown
+    const displayText = embed === '!' ? '' : (inner ?? null)
+    if (displayText === null) return null
+    plain += line.slice(at, found.index) + displayText
     at = found.index + found[0].length
   }
 }

@@ -55,7 +55,7 @@ export function validateField(name: string, value: unknown): string | null {
 const known = new WeakMap<object, FieldValues>()
 
 /** The value of every known field. A missing or invalid value is shown as the default. */
-export function shownFields(fields: Readonly<Record<string, unknown>>): FieldValues {
+export function fieldsWithDefaults(fields: Readonly<Record<string, unknown>>): FieldValues {
   const before = known.get(fields)
   if (before !== undefined) return before
   const shown = fieldNames.map((name) => {

@@ -1,5 +1,5 @@
 import type { ExportedNote } from '../../src-main/export/export-paths.ts'
-import { shownFields } from '../../src-shared/notes/fields.ts'
+import { fieldsWithDefaults } from '../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../src-shared/notes/file-names.ts'
 import { originAt } from '../shared/notes/commands.ts'
 
@@ -12,7 +12,7 @@ export function exampleNote(number: number, parts: Partial<ExportedNote> = {}): 
     body: `# Note ${number}`,
     rev: 1,
     tags: [],
-    ...shownFields({}),
+    ...fieldsWithDefaults({}),
     origin: null,
     createdAt: time,
     updatedAt: time,

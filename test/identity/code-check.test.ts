@@ -18,7 +18,7 @@ function channel(secret = 1, fields: Partial<Binding> = {}): Binding {
 function meet(typed: string, shown: string, left = channel(), right = channel()) {
   const check = codeCheck(seededRandom(1))
   const member = check.typed(typed, left)
-  const newcomer = check.shown(shown, right)
+  const newcomer = check.responder(shown, right)
   const share = newcomer.respond(member.share)
   const proof = share === null ? null : member.prove(share)
   const response = proof === null ? null : newcomer.check(proof)
@@ -53,15 +53,15 @@ test('the right code fails with a different key at either end', () => {
 
 test('nothing is proven before the shares were exchanged', () => {
   const check = codeCheck(seededRandom(2))
-  expect(check.shown('482913', channel()).check(new Uint8Array(32))).toBe(null)
+  expect(check.responder('482913', channel()).check(new Uint8Array(32))).toBe(null)
   expect(check.typed('482913', channel()).accepts(new Uint8Array(32))).toBe(false)
-  expect(check.shown('482913', channel()).respond(new Uint8Array(65))).toBe(null)
+  expect(check.responder('482913', channel()).respond(new Uint8Array(65))).toBe(null)
 })
 
 test('a partial or reflected proof is rejected', () => {
   const check = codeCheck(seededRandom(3))
   const member = check.typed('482913', channel())
-  const newcomer = check.shown('482913', channel())
+  const newcomer = check.responder('482913', channel())
   const share = newcomer.respond(member.share) ?? new Uint8Array(0)
   const proof = member.prove(share) ?? new Uint8Array(0)
   const response = newcomer.check(proof) ?? new Uint8Array(0)
@@ -76,7 +76,7 @@ test('pairing fails on a channel that exports too little key material', () => {
   const check = codeCheck(seededRandom(4))
   const short = channel(1, { exported: () => new Uint8Array(31) })
   expect(() => check.typed('482913', short)).toThrow('as many bytes')
-  expect(() => check.shown('482913', short)).toThrow('as many bytes')
+  expect(() => check.responder('482913', short)).toThrow('as many bytes')
 })
 
 test('two dozen wrong codes: none is taken, and no two shares are alike', () => {
@@ -85,7 +85,7 @@ test('two dozen wrong codes: none is taken, and no two shares are alike', () => 
   let believed = 0
   for (let code = 0; code < 24; code++) {
     const member = check.typed(String(code).padStart(6, '0'), channel())
-    const newcomer = check.shown('482913', channel())
+    const newcomer = check.responder('482913', channel())
     const share = newcomer.respond(member.share)
     const proof = share && member.prove(share)
     if (proof && newcomer.check(proof) !== null) believed += 1

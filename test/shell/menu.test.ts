@@ -70,8 +70,8 @@ test('on macOS text-editing shortcuts are left out of the menu, which would capt
   const { all } = items('darwin')
   for (const command of commands) {
     const shown = all.find(({ id }) => id === command.id)?.accelerator ?? null
-    const isShown = command.keys === 'everywhere' || /^edit\.(un|re)do$/.test(command.id)
-    expect(shown, command.id).toBe(isShown ? command.accelerator : null)
+    const isVisible = command.keys === 'everywhere' || /^edit\.(un|re)do$/.test(command.id)
+    expect(shown, command.id).toBe(isVisible ? command.accelerator : null)
   }
 })
 

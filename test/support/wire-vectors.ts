@@ -19,7 +19,7 @@ import {
   encodeSnapshotMetadata,
 } from '../../src-main/raft/wire/snapshot.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import * as shown from './wire-shown.ts'
+import * as shown from './wire-json.ts'
 
 /**
  * One type of the wire, for a judge that knows it by name only: bytes in, what they mean and the
@@ -30,7 +30,7 @@ interface Codec {
 }
 
 export interface Reading {
-  readonly shown: shown.Shown
+  readonly shown: shown.VectorJson
   readonly encoded: string
   /** The same without the empty snapshot that old members put into every message. */
   readonly withoutEmptySnapshot: string
@@ -38,7 +38,7 @@ export interface Reading {
 
 type Verdict =
   | { readonly error: string }
-  | { readonly decoded: shown.Shown; readonly reencoded: string }
+  | { readonly decoded: shown.VectorJson; readonly reencoded: string }
 
 interface EncodeRow {
   readonly name: string
@@ -46,7 +46,7 @@ interface EncodeRow {
   readonly hex: string
   readonly hexPresence: string
   readonly hexV35?: string | null
-  readonly decoded: shown.Shown
+  readonly decoded: shown.VectorJson
 }
 
 interface DecodeRow {
@@ -116,7 +116,7 @@ function judgeWireError(reading: Outcome<Reading, WireError>): string | null {
   return differs('refused as out of range', JSON.stringify(reading))
 }
 
-function judgeMeaning(expected: shown.Shown, actual: shown.Shown): string | null {
+function judgeMeaning(expected: shown.VectorJson, actual: shown.VectorJson): string | null {
   if (shown.isSame(expected, actual)) return null
   return differs(JSON.stringify(expected), JSON.stringify(actual))
 }
@@ -164,7 +164,7 @@ function toHex(bytes: Uint8Array): string {
 function codecOf<T>(
   decodeBytes: (bytes: Uint8Array) => Outcome<T, WireError>,
   encode: (value: T) => Uint8Array,
-  show: (value: T) => shown.Shown,
+  show: (value: T) => shown.VectorJson,
   leaveOut: (value: T) => T = (value) => value,
 ): Codec {
   return {

@@ -19,7 +19,7 @@ export interface TortureResult {
   readonly failures: readonly string[]
 }
 
-export const failuresShownMax = 20
+export const failuresListedMax = 20
 
 /** Collects failures without filling the memory with them. */
 export class Failures {
@@ -28,6 +28,6 @@ export class Failures {
 
   add(words: string): void {
     this.count += 1
-    if (this.shown.length < failuresShownMax) this.shown.push(words)
+    if (this.shown.length < failuresListedMax) this.shown.push(words)
   }
 }

@@ -4,7 +4,7 @@ import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Disk } from '../../disk/disk.ts'
-import { filesShownIn } from '../../export/export-files.ts'
+import { filesLinkedFrom } from '../../export/export-files.ts'
 import { exportedNotes, outlinesOf } from '../../export/note-outlines.ts'
 import { zipOfNotes } from '../../export/write-zip.ts'
 import type { Importing, UploadFrom } from '../../import/apply/import.ts'
@@ -64,7 +64,7 @@ export class TransferApi {
     }
     for (const id of named) await texts.wake(id)
     const notes = [...exportedNotes(source, named)]
-    yield* zipOfNotes(notes, { ...out, records: filesShownIn(notes, out.records) })
+    yield* zipOfNotes(notes, { ...out, records: filesLinkedFrom(notes, out.records) })
   }
 
   /** The names of the files that `exportZip` would leave out now, because their bytes are not on this device. */
@@ -75,7 +75,7 @@ export class TransferApi {
     const files =
       named === null
         ? [...out.records]
-        : filesShownIn([...exportedNotes(source, named)], out.records)
+        : filesLinkedFrom([...exportedNotes(source, named)], out.records)
     const missing: string[] = []
     for (const file of files) {
       if (file.state === 'kept' && !(await out.isHere(file))) missing.push(file.path)

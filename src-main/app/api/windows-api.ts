@@ -40,7 +40,7 @@ export class WindowsApi {
     if (unread !== null) return fail(unread)
     const { documents, view } = member
     const document = documents.openFor(id, window)
-    const summary = view.shown(id)
+    const summary = view.displaySummary(id)
     if (document === null || summary === null) return fail(noSuchNote)
     const { version, text } = document
     return ok({ summary, epoch: this.#ports.epoch, version, text })

@@ -115,7 +115,7 @@ export class Device {
       clock,
       status: () => this.#status(),
       presence: () => this.windows.presence(),
-      summary: (id) => this.#memberships.current.view.shown(id),
+      summary: (id) => this.#memberships.current.view.displaySummary(id),
     })
     this.#contents = new Contents({ disk, warn: (line) => log.warn(line) })
     const firstTexts = new FirstTexts(disk, ports.id)

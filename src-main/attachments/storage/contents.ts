@@ -17,7 +17,7 @@ import {
 } from '../../disk/durable.ts'
 import { Arriving } from './arriving.ts'
 import { chunksOf, contentsDir, damagedDir, fileOf, isSoundIn, newDir } from './content-file.ts'
-import { NewFile, nameIn, shownIn } from './new-file.ts'
+import { encodeName, NewFile, nameIn } from './new-file.ts'
 
 export type ByteSource = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 
@@ -90,7 +90,7 @@ export class Contents {
 
   /** Resolves when the bytes are durable. They are protected from removal until `named` is called. */
   async add(name: string, bytes: ByteSource): Promise<Outcome<Content, AddFileError>> {
-    const temporary = `${newDir}/${this.#next++}-${shownIn(name)}`
+    const temporary = `${newDir}/${this.#next++}-${encodeName(name)}`
     return this.#guarded(temporary, async () => {
       await this.#prepare()
       await writeAll(this.#disk, temporary, 0, new Uint8Array(0))

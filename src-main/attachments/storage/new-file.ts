@@ -49,11 +49,11 @@ export class NewFile {
 }
 
 /** How much of the user's file name is encoded in the temporary file's name, in UTF-8 bytes. */
-const shownNameBytesMax = 120
+const encodedNameBytesMax = 120
 
 /** Encodes a name in any script with characters that every file system accepts. */
-export function shownIn(name: string): string {
-  const bytes = Buffer.from(name).subarray(0, shownNameBytesMax)
+export function encodeName(name: string): string {
+  const bytes = Buffer.from(name).subarray(0, encodedNameBytesMax)
   return bytes.toString('base64url')
 }
 

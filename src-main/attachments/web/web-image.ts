@@ -6,7 +6,7 @@ import { type ClientRequest, get as getPlain, type IncomingMessage } from 'node:
 import { get as getSecure } from 'node:https'
 import { isIP } from 'node:net'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { kindBytes, shownAs, typeOf } from '../../../src-shared/files/media.ts'
+import { kindBytes, mediaKindOf, typeOf } from '../../../src-shared/files/media.ts'
 import { causeOf, sentences, TextError, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { ApiError } from '../../requests/errors.ts'
@@ -197,7 +197,7 @@ async function judged(url: URL, response: IncomingMessage): Promise<Outcome<WebP
     )
   }
   const type = typeOf(head.subarray(0, kindBytes))
-  if (shownAs(type) !== 'picture') {
+  if (mediaKindOf(type) !== 'picture') {
     response.destroy()
     return fetchFailure(message('web-image.not-image', 'This link isn’t an image.'))
   }

@@ -10,7 +10,7 @@ import type { ApiClient } from '../../serve/api-client.ts'
 import { matchNotes } from '../../serve/note-lookup.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { hasNotes, withDevice } from '../connection.ts'
-import { ambiguous, shownId } from '../notes.ts'
+import { ambiguous, displayId } from '../notes.ts'
 import { counted, formatTime, quoted } from '../printable.ts'
 import { withProgress } from '../progress.ts'
 
@@ -97,7 +97,7 @@ export const restore: Command<{ list?: boolean; all?: boolean }> = {
     )
     if (!list) return out.result({ restored }, [`Restored ${counted(restored.length, 'note')}.`])
     const rows = notes.map(({ id, updatedAt, title }) => [
-      shownId(context, id),
+      displayId(context, id),
       out.isTerminal ? formatTime(updatedAt) : updatedAt,
       title,
     ])

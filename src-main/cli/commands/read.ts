@@ -2,7 +2,7 @@ import type { TaskPage } from '../../../src-shared/ipc/daily-calls.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, type Context, parseLimit, usageError } from '../command.ts'
 import { NoNotesYet, withDevice } from '../connection.ts'
-import { findNote, type ListedNote, listNotes, pathOf, readNote, shownId } from '../notes.ts'
+import { displayId, findNote, type ListedNote, listNotes, pathOf, readNote } from '../notes.ts'
 import { counted, formatTime, quoted } from '../printable.ts'
 
 export const searchLimitDefault = 100
@@ -98,7 +98,11 @@ export const tasks: Command<{ by?: string; limit?: string }> = {
     )
     const rows = page.tasks.map(({ noteId, noteTitle, text, due }) =>
       context.out.isTerminal
-        ? [shownId(context, noteId), `[ ] ${text}${due ? ` (due ${due})` : ''}`, quoted(noteTitle)]
+        ? [
+            displayId(context, noteId),
+            `[ ] ${text}${due ? ` (due ${due})` : ''}`,
+            quoted(noteTitle),
+          ]
         : [noteId, due ?? '', noteTitle, text],
     )
     context.out.table(page.tasks, rows)
@@ -120,7 +124,7 @@ function readOr<T>(context: Context, empty: T, read: (api: ApiClient) => Promise
 function rowOf(context: Context, note: ListedNote): string[] {
   const { id, updatedAt, title, notebook } = note
   return context.out.isTerminal
-    ? [shownId(context, id), formatTime(updatedAt), pathOf(note)]
+    ? [displayId(context, id), formatTime(updatedAt), pathOf(note)]
     : [id, updatedAt, notebook ?? '', title]
 }
 

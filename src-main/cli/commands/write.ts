@@ -2,7 +2,7 @@ import { isDate } from '../../../src-shared/daily/local-time.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { type Connection, hasNotes, withDevice } from '../connection.ts'
 import { findEditor } from '../editor.ts'
-import { findWritableNote, readNote, shownId, syncNotice, type Written } from '../notes.ts'
+import { displayId, findWritableNote, readNote, syncNotice, type Written } from '../notes.ts'
 import { formatTime, quoted } from '../printable.ts'
 import { keepUnsaved, readText } from '../text-input.ts'
 import { editNote } from './edit.ts'
@@ -124,7 +124,7 @@ async function write(
     },
   )
   const { id } = written
-  const line = out.isTerminal ? `${verb} ${quoted(title)} (${shownId(context, id)}).` : id
+  const line = out.isTerminal ? `${verb} ${quoted(title)} (${displayId(context, id)}).` : id
   out.result({ id, title, committed: notice === null }, [line])
   if (notice !== null) out.notice(notice)
 }

@@ -77,10 +77,10 @@ function finding(what: Message, state: Finding['state'], detail: Text): Finding 
 
 function addresses({ networks }: DoctorFacts): Finding {
   const what = message('doctor.addresses', 'Addresses of this device')
-  const shown = networks
+  const formatted = networks
     .map(({ address, name, kind }) => `${address} (${name}${kind === 'tunnel' ? ', VPN' : ''})`)
     .join(', ')
-  if (shown !== '') return finding(what, 'good', `${shown}.`)
+  if (formatted !== '') return finding(what, 'good', `${formatted}.`)
   return finding(
     what,
     'bad',

@@ -1,7 +1,7 @@
 import { readField, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import type { ReportLine } from '../../../src-shared/ipc/imports.ts'
-import { shownPath } from '../rejected-file.ts'
+import { displayPath } from '../rejected-file.ts'
 
 /** Collects what becomes of the files of an import. */
 export class Report {
@@ -15,7 +15,7 @@ export class Report {
 
   warn(path: string, reasons: readonly Text[]): void {
     for (const reason of reasons)
-      this.#warnings.push({ path: shownPath(path), ...textField('reason', reason) })
+      this.#warnings.push({ path: displayPath(path), ...textField('reason', reason) })
   }
 
   add({ files, refused, warnings = [] }: ImportReport): void {

@@ -31,7 +31,7 @@ import {
 import { decodedMarkdown, kindOfFile, type MarkdownText } from '../../export/markdown-file.ts'
 import type { Writes } from '../../notes/writes/writes.ts'
 import type { ImportedNote, ImportItem, SourceAttachment, SourceFile } from '../importer.ts'
-import { rejectedFile, shownPath } from '../rejected-file.ts'
+import { displayPath, rejectedFile } from '../rejected-file.ts'
 import { convertedFrom, decodeText, wideEncodingOf } from '../text/encoding.ts'
 import { datesOf } from '../text/front-matter-facts.ts'
 import type { AttachmentIntake } from './attachment-importer.ts'
@@ -164,7 +164,7 @@ export class NoteIntake {
     const { path, key, trashed = false } = note
     const keyedId =
       key === undefined ? undefined : this.#keyedIds.next(`${source}\n${key}`, trashed)
-    if (keyedId === null) return void report.unchanged.push(shownPath(path))
+    if (keyedId === null) return void report.unchanged.push(displayPath(path))
     const { title, tags, text, warnings } = validMetadata(note)
     const hash = await offloadFor(this.#ports.offload, text.length).run(textHash, text)
     const converted = { ...note, title, tags, warnings }
@@ -198,7 +198,7 @@ export class NoteIntake {
     if (path === null) return
     const named = this.#manifest.files.get(path) ?? { source, path }
     const taken = await this.#ports.files.take({ path, bytes }, named)
-    if (taken.ok) report.attached.push(shownPath(path))
+    if (taken.ok) report.attached.push(displayPath(path))
     else report.refused.push(rejectedFile(path, taken.error))
   }
 
@@ -208,7 +208,7 @@ export class NoteIntake {
     if (same !== null) {
       const written = await this.#change(file, same)
       if (!written.ok) report.refused.push(rejectedFile(path, causeOf(written.error)))
-      else (same.isChanged ? report.changed : report.unchanged).push(shownPath(path))
+      else (same.isChanged ? report.changed : report.unchanged).push(displayPath(path))
       return
     }
     const created = await this.#create(file, report, converted)
@@ -216,7 +216,7 @@ export class NoteIntake {
     const { id } = created.value
     const isTrashed =
       converted?.trashed && (await this.#ports.writes.wish(id, { kind: 'trash' }, this.#wait())).ok
-    ;(isTrashed ? report.trashed : report.created).push(shownPath(path))
+    ;(isTrashed ? report.trashed : report.created).push(displayPath(path))
     if (!isTrashed) this.changes.push({ kind: 'created', id, path, hash })
   }
 

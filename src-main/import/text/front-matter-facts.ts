@@ -9,7 +9,7 @@ import {
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { validateTag } from '../../../src-shared/notes/replicated/command-check.ts'
 import { tagLengthMax, tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { listed, type Reason, shownPath } from '../rejected-file.ts'
+import { displayPath, listed, type Reason } from '../rejected-file.ts'
 import { readDate } from './dates.ts'
 
 /** Metadata from a file's front matter. Read only once, at import; the text stays as it is. */
@@ -70,7 +70,7 @@ export function factsIn(text: string): FrontMatterFacts {
       if (written === null || isNull(written) || /\{\{|<%/.test(written)) continue
       const read = readDate(written)
       if (read.kind === 'time') return read.time
-      const property = `${key}: ${shownPath(written)}`
+      const property = `${key}: ${displayPath(written)}`
       warnings.push(
         read.kind === 'ambiguous'
           ? message(

@@ -71,13 +71,13 @@ export function relativeLink(from: string, to: string): string {
   )
 }
 
-const shownInline = /\.(png|jpe?g|gif|webp|avif|bmp|svg)$/i
+const embeddedImagePattern = /\.(png|jpe?g|gif|webp|avif|bmp|svg)$/i
 
 /** A link to an attachment; a picture is embedded. */
 export function attachmentLink(
   from: string,
   path: string,
-  isPicture = shownInline.test(path),
+  isPicture = embeddedImagePattern.test(path),
 ): string {
   return `${isPicture ? '!' : ''}[${linkLabel(escapeMarkdown(nameOf(path)))}](${relativeLink(from, path)})`
 }

@@ -15,7 +15,7 @@ import type {
   SearchResult,
 } from '../../../src-shared/ipc/contract.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
-import { shownFields } from '../../../src-shared/notes/fields.ts'
+import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { type Age, byAge, topOf } from '../../../src-shared/notes/list-order.ts'
 import { queryLengthMax, readQuery } from '../../../src-shared/notes/query.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
@@ -100,7 +100,7 @@ export class NotesView {
   }
 
   /** As a window shows it. */
-  shown(id: NoteId): NoteSummary | null {
+  displaySummary(id: NoteId): NoteSummary | null {
     return this.summary(id, { ...this.#ports.group(), steady: this.#ports.steady })
   }
 
@@ -198,7 +198,7 @@ export class NotesView {
       const place = (isPending ? draft : state().notes.get(id)) ?? null
       if (place === null || draft?.purged) continue
       const { trashed, tags, fields, updatedAt } = place
-      const { notebook, pinned } = shownFields(fields)
+      const { notebook, pinned } = fieldsWithDefaults(fields)
       yield { id, trashed, tags, notebook, pinned, updatedAt }
     }
   }
@@ -220,7 +220,7 @@ export class NotesView {
     const { id, rev, index, title, tags, trashed, fields, createdAt, updatedAt } = note
     const head = this.#head(note)
     const durability = this.#durability(id, { index, pending: 0 }, group)
-    const places = { tags, trashed, ...shownFields(fields) }
+    const places = { tags, trashed, ...fieldsWithDefaults(fields) }
     const facts = { id, rev, index, ...places, createdAt, updatedAt, durability }
     return {
       ...facts,
@@ -260,7 +260,7 @@ export class NotesView {
       index,
       tags,
       trashed,
-      ...shownFields(fields),
+      ...fieldsWithDefaults(fields),
       createdAt: note?.createdAt ?? createdAt,
       updatedAt,
       pending,

@@ -6,7 +6,7 @@ import {
 } from '../../../src-shared/files/file.ts'
 import { FileNames, linkTo, relinked } from '../../../src-shared/files/links.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
-import { filesShownIn } from '../../export/export-files.ts'
+import { filesLinkedFrom } from '../../export/export-files.ts'
 import { homeOfNote } from '../../notes/note-home.ts'
 import type { LastState } from './last-state.ts'
 import type { NewGroup } from './new-group.ts'
@@ -20,7 +20,7 @@ type FilesFrom = Pick<LastState, 'clusterId' | 'state' | 'pendingFiles'>
 /** Both groups have the same log up to `index`; `notes` were written here after it. */
 interface Since {
   readonly index: number
-  readonly notes: Parameters<typeof filesShownIn>[0]
+  readonly notes: Parameters<typeof filesLinkedFrom>[0]
 }
 
 /**
@@ -63,7 +63,7 @@ function filesOf(
   since: Since,
 ): readonly NamedFile[] {
   if (clusterId === to.identity.clusterId) return pendingFiles
-  const linked = new Set(filesShownIn(since.notes, state.files.values()))
+  const linked = new Set(filesLinkedFrom(since.notes, state.files.values()))
   const isKnown = (file: FileRecord): boolean => {
     const theirs = to.machine.state.files.get(fileKey(file))
     if (theirs?.hash !== file.hash || (theirs.state === 'purged' && linked.has(file))) return false

@@ -40,8 +40,8 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     const put = await files.put(address, bytes, wait)
     if (!put.ok) return errorResponse(put.error)
     const { facts, state } = put.value
-    if (state === 'saved') return json({ ...shown(facts), state }, 202)
-    return json(shown(facts), state === 'applied' ? 201 : 200)
+    if (state === 'saved') return json({ ...toJson(facts), state }, 202)
+    return json(toJson(facts), state === 'applied' ? 201 : 200)
   })
 
   app.delete('/v1/files/*', async (c) => {
@@ -50,7 +50,7 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     const purge = yesOrNo(queryOf(c.req.url).get('purge') ?? 'false')
     if (purge === null) return problemResponse('malformed', 'purge: true or false')
     const marked = await files.mark(address, purge ? 'purged' : 'trashed')
-    return marked.ok ? json(shown(marked.value)) : errorResponse(marked.error)
+    return marked.ok ? json(toJson(marked.value)) : errorResponse(marked.error)
   })
 
   app.post('/v1/files/*', async (c) => {
@@ -60,7 +60,7 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     if (!address.endsWith(ending))
       return problemResponse('no-such-call', 'see docs/api.md for the routes')
     const marked = await files.mark(address.slice(0, -ending.length), 'kept')
-    return marked.ok ? json(shown(marked.value)) : errorResponse(marked.error)
+    return marked.ok ? json(toJson(marked.value)) : errorResponse(marked.error)
   })
 }
 
@@ -80,11 +80,11 @@ function noAddress(): Response {
   return problemResponse('malformed', 'expected the percent-encoded path of a file')
 }
 
-export function shown({ path, size, type, hash, ...rest }: FileFacts) {
+export function toJson({ path, size, type, hash, ...rest }: FileFacts) {
   const { holders, members, isHere, isTrashed } = rest
   return { path, size, type, hash, holders, members, here: isHere, trashed: isTrashed }
 }
 
 function listed({ notes, ...facts }: ListedFile) {
-  return { ...shown(facts), notes }
+  return { ...toJson(facts), notes }
 }

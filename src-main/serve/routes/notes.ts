@@ -28,7 +28,7 @@ import {
   written,
   yesOrNo,
 } from '../responses.ts'
-import { shown as shownFile } from './attachments.ts'
+import { toJson as serveInlineFile } from './attachments.ts'
 
 const title = z.string().max(titleInputLengthMax)
 /** Only bounds parsing. The device checks the real limit in UTF-8 bytes, which results in 413. */
@@ -79,7 +79,7 @@ export function noteRoutes(app: Api, device: Device): void {
     if (!page.ok) return errorResponse(page.error)
     const notes = page.value.notes.map(async (note) => ({
       ...listed(note),
-      files: (await device.files.linkedFrom(note.id)).map(shownFile),
+      files: (await device.files.linkedFrom(note.id)).map(serveInlineFile),
     }))
     return json({ notes: await Promise.all(notes), cursor: page.value.cursor })
   })
@@ -173,6 +173,6 @@ function listed(note: NoteSummary) {
 }
 
 function detailed({ summary, body: text, draft, pending, files }: NoteDetail) {
-  const note = { ...listed(summary), body: text, files: files.map(shownFile) }
+  const note = { ...listed(summary), body: text, files: files.map(serveInlineFile) }
   return pending === 0 ? note : { ...note, draft: draft ?? text, pending }
 }

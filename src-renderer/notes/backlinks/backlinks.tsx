@@ -9,7 +9,7 @@ import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useLiveQuery } from '../live-query.ts'
 import { useNotes } from '../notes.ts'
-import { OpenButton, shownTitle } from '../workspace/open-button.tsx'
+import { displayTitle, OpenButton } from '../workspace/open-button.tsx'
 import './backlinks.css'
 
 /** How many notes are listed at first, and added by "Show more". */
@@ -126,7 +126,7 @@ function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
         {found.notes.map(({ id, title, contexts, count: all }) => (
           <li key={id}>
             <OpenButton id={id} className="backlink-title">
-              {shownTitle(title)}
+              {displayTitle(title)}
             </OpenButton>
             {contexts.map((context) => (
               <div key={context.from} className="backlink-context">
@@ -135,7 +135,7 @@ function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
                   <mark>{plainly(context.match)}</mark>
                   {plainly(context.after)}
                 </OpenButton>
-                {action?.(id, shownTitle(title), context)}
+                {action?.(id, displayTitle(title), context)}
               </div>
             ))}
             {all > contexts.length ? (

@@ -9,10 +9,10 @@ import { byName } from '../list/list-sort.ts'
 import { NameField } from '../list/name-dialog.tsx'
 import { rankNotes } from '../list/note-ranking.ts'
 import { useNotes } from '../notes.ts'
-import { shownTitle } from '../workspace/open-button.tsx'
+import { displayTitle } from '../workspace/open-button.tsx'
 import { applyTemplate, createFromTemplate } from './daily-acts.ts'
 
-const shownMax = 200
+const visibleMax = 200
 
 /** Asks which template to insert; for a new note, also for its title. */
 export function TemplateDialogs() {
@@ -65,13 +65,13 @@ function TemplatePicker({ title, onChoose }: TemplatePickerProps) {
   const matching = (typed: string): readonly NoteSummary[] =>
     typed.trim() === ''
       ? templates.toSorted((a, b) => byName(a.title, b.title))
-      : rankNotes(templates, new Map(), typed, shownMax).map(({ note }) => note)
+      : rankNotes(templates, new Map(), typed, visibleMax).map(({ note }) => note)
   return (
     <Picker
       title={title}
       placeholder={t('Choose a template…')}
       choices={(typed) =>
-        matching(typed).map((note) => ({ key: note.id, label: shownTitle(note.title) }))
+        matching(typed).map((note) => ({ key: note.id, label: displayTitle(note.title) }))
       }
       nothing={(typed) =>
         templates.length === 0

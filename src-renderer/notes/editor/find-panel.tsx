@@ -17,7 +17,7 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { shownKeys } from '../../ui/keys.ts'
+import { formatShortcut } from '../../ui/keys.ts'
 import { createStore, type Readable, useStore } from '../../ui/store.ts'
 import './find-panel.css'
 
@@ -95,14 +95,14 @@ function FindBar({ view, changes }: FindBarProps) {
         </span>
         <IconButton
           label={t('Previous match')}
-          keys={shownKeys('Shift+Enter')}
+          keys={formatShortcut('Shift+Enter')}
           onClick={() => findPrevious(view)}
         >
           <ChevronUp size={17} aria-hidden />
         </IconButton>
         <IconButton
           label={t('Next match')}
-          keys={shownKeys('Enter')}
+          keys={formatShortcut('Enter')}
           onClick={() => findNext(view)}
         >
           <ChevronDown size={17} aria-hidden />
@@ -124,7 +124,7 @@ function FindBar({ view, changes }: FindBarProps) {
         </IconButton>
         <IconButton
           label={t('Close')}
-          keys={shownKeys('Escape')}
+          keys={formatShortcut('Escape')}
           onClick={() => closeSearchPanel(view)}
         >
           <X size={17} aria-hidden />

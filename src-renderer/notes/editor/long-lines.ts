@@ -29,8 +29,8 @@ function decorate({ state, visibleRanges }: EditorView): DecorationSet {
   for (const { from, to } of visibleRanges) {
     for (let at = from; at <= to; ) {
       const line = state.doc.lineAt(at)
-      const shown = state.sliceDoc(Math.max(line.from, from), Math.min(line.to, to))
-      if (line.from > last && longWord.test(shown)) {
+      const visible = state.sliceDoc(Math.max(line.from, from), Math.min(line.to, to))
+      if (line.from > last && longWord.test(visible)) {
         builder.add(line.from, line.from, mark)
         last = line.from
       }

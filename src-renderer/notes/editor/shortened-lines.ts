@@ -16,11 +16,11 @@ import type { Span } from '../../../src-shared/markdown/span.ts'
  * seconds for a megabyte. The document is unchanged; a click on the placeholder shows more.
  */
 export function shortenedLines(): Extension {
-  return [shown, theme]
+  return [collapsedLines, theme]
 }
 
 /** All lengths are in UTF-16 units. A longer line is collapsed. */
-export const shownWholeMax = 16_384
+export const uncollapsedLengthMax = 16_384
 /** Shown at the start of the line, and on each side of a cursor. */
 const contextLength = 2_048
 /** Revealed by one click. */
@@ -30,8 +30,8 @@ const marginLength = 256
 /** Maximum number of visible pieces; the oldest collapse again. */
 const visibleRangesMax = 12
 
-interface Shown {
-  /** Lines that are longer than `shownWholeMax`, in order. */
+interface CollapsedLines {
+  /** Lines that are longer than `uncollapsedLengthMax`, in order. */
   readonly lines: readonly Span[]
   /** The visible ranges of these lines, besides their starts; newest last. */
   readonly ranges: readonly Span[]
@@ -40,17 +40,18 @@ interface Shown {
 
 const showMore = StateEffect.define<number>()
 
-const shown = StateField.define<Shown>({
-  create: (state) => shownIn(state, [...longLinesOf(state.doc, 0)], []),
+const collapsedLines = StateField.define<CollapsedLines>({
+  create: (state) => collapseLines(state, [...longLinesOf(state.doc, 0)], []),
   update: (before, transaction) => {
     const { docChanged, selection, effects, changes, state } = transaction
     const asked = effects.flatMap((effect) => (effect.is(showMore) ? [effect.value] : []))
     if (!docChanged && selection === undefined && asked.length === 0) return before
     const lines = docChanged ? linesAfter(before.lines, transaction) : before.lines
-    if (lines.length === 0) return before.lines.length === 0 ? before : shownIn(state, lines, [])
+    if (lines.length === 0)
+      return before.lines.length === 0 ? before : collapseLines(state, lines, [])
     const ranges = docChanged ? before.ranges.map((range) => mapped(range, changes)) : before.ranges
     const more = asked.map((at) => within(lines, at, [0, expandLength]))
-    return shownIn(state, lines, [...ranges, ...more])
+    return collapseLines(state, lines, [...ranges, ...more])
   },
   provide: (field) => EditorView.decorations.from(field, ({ decorations }) => decorations),
 })
@@ -70,7 +71,7 @@ function within(lines: readonly Span[], at: number, [before, behind]: [number, n
 
 /** A line never spans two nodes of the text's tree, so short nodes can be skipped. */
 function* longLinesOf(text: Text, offset: number): Generator<Span> {
-  if (text.length <= shownWholeMax) return
+  if (text.length <= uncollapsedLengthMax) return
   if (text.children === null) return yield* longLines(text.toString(), offset)
   let at = offset
   for (const child of text.children) {
@@ -79,14 +80,14 @@ function* longLinesOf(text: Text, offset: number): Generator<Span> {
   }
 }
 
-/** Advances by up to `shownWholeMax` at a time, so short lines are not visited one by one. */
+/** Advances by up to `uncollapsedLengthMax` at a time, so short lines are not visited one by one. */
 function longLines(text: string, offset: number): readonly Span[] {
   const found: Span[] = []
-  for (let at = 0; at + shownWholeMax < text.length; ) {
-    const end = text.lastIndexOf('\n', at + shownWholeMax)
+  for (let at = 0; at + uncollapsedLengthMax < text.length; ) {
+    const end = text.lastIndexOf('\n', at + uncollapsedLengthMax)
     if (end >= at) at = end + 1
     else {
-      const next = text.indexOf('\n', at + shownWholeMax)
+      const next = text.indexOf('\n', at + uncollapsedLengthMax)
       const to = next < 0 ? text.length : next
       found.push({ from: offset + at, to: offset + to })
       at = to + 1
@@ -105,7 +106,11 @@ function linesAfter(before: readonly Span[], { changes, newDoc }: Transaction): 
   return lines.sort((one, other) => one.from - other.from)
 }
 
-function shownIn(state: EditorState, lines: readonly Span[], known: readonly Span[]): Shown {
+function collapseLines(
+  state: EditorState,
+  lines: readonly Span[],
+  known: readonly Span[],
+): CollapsedLines {
   const ranges = [...known]
   for (const { head } of state.selection.ranges) {
     const line = lines.find(({ from, to }) => from <= head && head <= to)

@@ -14,7 +14,7 @@ export interface FoundLink {
   /** The requested width in CSS pixels; null: natural size. */
   readonly width: number | null
   /** The file is embedded, not only linked. */
-  readonly isShown: boolean
+  readonly isEmbedded: boolean
 }
 
 /** `words|300`, `300` and `300x200`, as Obsidian writes a width. In a table the bar is escaped. */
@@ -32,7 +32,7 @@ export function foundLink(link: MarkdownLink): FoundLink {
     link: isExternal ? path : kind === 'wiki' ? `[[${destination}]]` : destination,
     alt: label.slice(0, sized?.index),
     width: sized === null ? null : Number(sized[1]),
-    isShown: isEmbed,
+    isEmbedded: isEmbed,
   }
 }
 

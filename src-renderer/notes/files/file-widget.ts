@@ -1,7 +1,7 @@
 /** The editor widget for a file: a picture, a player, or a card with the file's name and actions. */
 
 import { type EditorView, WidgetType } from '@codemirror/view'
-import { shownAs } from '../../../src-shared/files/media.ts'
+import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
@@ -41,7 +41,7 @@ export class FileWidget extends WidgetType {
     return (
       (mine === undefined) === (theirs === undefined) &&
       this.#url === other.#url &&
-      this.#found.isShown === other.#found.isShown &&
+      this.#found.isEmbedded === other.#found.isEmbedded &&
       this.#found.alt === other.#found.alt &&
       this.#found.width === other.#found.width &&
       this.#found.link === other.#found.link &&
@@ -55,13 +55,13 @@ export class FileWidget extends WidgetType {
 
   override get estimatedHeight(): number {
     const size = sizeOf(this.#url)
-    if (size === null || !this.#found.isShown) return -1
+    if (size === null || !this.#found.isEmbedded) return -1
     return (size.height * (this.#found.width ?? size.width)) / size.width
   }
 
   override toDOM(view: EditorView): HTMLElement {
     const box = this.#content(view)
-    if (this.#found.isShown) enterOnClick(view, box, () => 2)
+    if (this.#found.isEmbedded) enterOnClick(view, box, () => 2)
     return box
   }
 
@@ -81,14 +81,14 @@ export class FileWidget extends WidgetType {
     if (file === null) return card(nameIn(this.#found.link), t('File not found'))
     if (file.isTrashed) return card(nameOf(file), t('Deleted. You can restore it in Attachments.'))
     if (!file.isHere) return card(nameOf(file), locationLabel(file))
-    const shown = this.#found.isShown ? shownAs(file.type) : null
-    if (shown === null) return this.#attachment(file)
+    const mediaKind = this.#found.isEmbedded ? mediaKindOf(file.type) : null
+    if (mediaKind === null) return this.#attachment(file)
     if (this.#url === null) {
       return card(nameOf(file), t('This file is damaged or its format isn’t supported.'))
     }
-    return shown === 'picture'
+    return mediaKind === 'picture'
       ? this.#picture(file, this.#url, view)
-      : player(shown, this.#url, file)
+      : player(mediaKind, this.#url, file)
   }
 
   /** The widget handles its own clicks. */
@@ -137,7 +137,7 @@ export class FileWidget extends WidgetType {
     const page = /#page=(\d{1,6})\b/.exec(this.#found.link)?.[1]
     const facts =
       (page === undefined ? '' : `${t('Page {page}', { page })} · `) + formatSize(file.size)
-    const box = card(this.#found.isShown ? name : '', facts)
+    const box = card(this.#found.isEmbedded ? name : '', facts)
     if (this.#ports.store.opens(file)) {
       box.append(button(t('Open'), () => this.#ports.open(file), t('Open {name}', { name })))
     }

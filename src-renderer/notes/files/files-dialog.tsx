@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { folded } from '../../../src-shared/base/fold.ts'
-import { shownAs } from '../../../src-shared/files/media.ts'
+import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
@@ -45,7 +45,7 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
     folded(name.normalize()).includes(folded(sought.trim().normalize()))
   const isSought = (file: ListedFile) =>
     matches(nameOf(file)) || file.notes.some((id) => matches(byId.get(id)?.title))
-  const shown =
+  const visible =
     typeof files === 'string' || files === null ? [] : files.filter(among[choice]).filter(isSought)
   return (
     <Dialog title={t('Attachments')} place="wide" onClose={onClose}>
@@ -69,11 +69,15 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
             onChange={(event) => seek(event.target.value)}
           />
           <span role="status">
-            {files === null ? t('Loading…') : typeof files === 'string' ? files : totalLabel(shown)}
+            {files === null
+              ? t('Loading…')
+              : typeof files === 'string'
+                ? files
+                : totalLabel(visible)}
           </span>
         </fieldset>
         <ul className="file-rows">
-          {shown.slice(0, rows).map((file) => (
+          {visible.slice(0, rows).map((file) => (
             <FileRow
               key={file.path}
               file={file}
@@ -82,7 +86,7 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
             />
           ))}
         </ul>
-        {shown.length > rows ? (
+        {visible.length > rows ? (
           <Button variant="quiet" onClick={() => setRows(rows + pageRows)}>
             {t('Show more')}
           </Button>
@@ -102,8 +106,8 @@ const pageRows = 500
 
 const among: Readonly<Record<Choice, (file: ListedFile) => boolean>> = {
   all: ({ isTrashed }) => !isTrashed,
-  pictures: ({ isTrashed, type }) => !isTrashed && shownAs(type) === 'picture',
-  others: ({ isTrashed, type }) => !isTrashed && shownAs(type) !== 'picture',
+  pictures: ({ isTrashed, type }) => !isTrashed && mediaKindOf(type) === 'picture',
+  others: ({ isTrashed, type }) => !isTrashed && mediaKindOf(type) !== 'picture',
   unused: ({ isTrashed, notes }) => !isTrashed && notes.length === 0,
   trash: ({ isTrashed }) => isTrashed,
 }

@@ -7,9 +7,9 @@ import { type Notices, undoAction } from '../../ui/announce.ts'
 import { createStore, type Store } from '../../ui/store.ts'
 import type { NoteSession } from '../session/session.ts'
 import { addFiles, addingFiles } from './adding-files.ts'
+import { embeddedFiles } from './embedded-files.ts'
 import { relinking } from './file-links.ts'
 import { createFileStore, type FilesView, nameOf } from './file-store.ts'
-import { shownFiles } from './shown-files.ts'
 
 /** Pictures and attachments in the window. */
 export interface NoteFiles {
@@ -98,7 +98,7 @@ export function createNoteFiles(
   }
   const inText = [
     addingFiles({ take: (files, at) => void attach(files, at) }),
-    shownFiles({
+    embeddedFiles({
       store,
       enlarge: (file, alt) => enlarged.set({ file, alt }),
       save,

@@ -2,7 +2,7 @@ import { ChevronRight } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
-import { OpenButton, shownTitle } from '../workspace/open-button.tsx'
+import { displayTitle, OpenButton } from '../workspace/open-button.tsx'
 import type { GraphProps } from './graph-canvas.tsx'
 import { degreeOf, type GraphModel, type GraphNode } from './graph-model.ts'
 
@@ -13,10 +13,10 @@ const pageSize = 100
 export function GraphList({ model, matches }: GraphProps) {
   const { centre, byDegree } = model
   const ordered = centre < 0 ? byDegree : [centre, ...byDegree.filter((at) => at !== centre)]
-  const shown = matches === null ? ordered : ordered.filter((at) => matches.has(at))
+  const visible = matches === null ? ordered : ordered.filter((at) => matches.has(at))
   return (
     <div className="page-scroll graph-list" tabIndex={-1} data-page-focus>
-      <Nodes label={t('Notes in the graph')} model={model} nodes={shown}>
+      <Nodes label={t('Notes in the graph')} model={model} nodes={visible}>
         {(node) => <Row model={model} node={node} isCentre={node === model.nodes[centre]} />}
       </Nodes>
     </div>
@@ -57,7 +57,7 @@ interface RowProps {
 
 function Row({ model, node, isCentre }: RowProps) {
   const [isOpen, setOpen] = useState(isCentre)
-  const title = shownTitle(node.title)
+  const title = displayTitle(node.title)
   const links = t('{count, plural, one {# link} other {# links}}', { count: degreeOf(node) })
   const neighbours = (heading: string, nodes: readonly number[]) =>
     nodes.length === 0 ? null : (
@@ -66,7 +66,7 @@ function Row({ model, node, isCentre }: RowProps) {
         <Nodes label={`${title}: ${heading}`} model={model} nodes={nodes}>
           {(other) => (
             <OpenButton id={other.id} className="graph-neighbour">
-              {shownTitle(other.title)}
+              {displayTitle(other.title)}
             </OpenButton>
           )}
         </Nodes>

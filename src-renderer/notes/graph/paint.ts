@@ -1,5 +1,5 @@
 /** Draws one frame of the graph. The work per frame is bounded, however many notes and links there are. */
-import { shownTitle } from '../workspace/open-button.tsx'
+import { displayTitle } from '../workspace/open-button.tsx'
 import type { Camera, Size } from './camera.ts'
 import { degreeOf, type GraphModel } from './graph-model.ts'
 
@@ -127,7 +127,7 @@ function drawLabels({ context, model, size, x, y, radius }: Frame, nodes: readon
   context.lineJoin = 'round'
   context.lineWidth = 3
   for (const node of nodes.slice(0, labelTriesMax)) {
-    const text = shortened(shownTitle(model.nodes[node]?.title ?? ''))
+    const text = shortened(displayTitle(model.nodes[node]?.title ?? ''))
     const { width } = context.measureText(text)
     const left = Math.max(4, Math.min(x(node) - width / 2, size.width - width - 4))
     const [right, top] = [left + width + 8, y(node) + radius(node) + 3]

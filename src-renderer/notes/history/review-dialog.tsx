@@ -27,7 +27,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
   const now = useNow()
   const { mine, theirs } = sidesOf(review, nameOf)
   const places = review.kind === 'title' ? null : review.places
-  const isShown = review.kind === 'title' || places !== null
+  const isVisible = review.kind === 'title' || places !== null
   const [choices, setChoices] = useState<readonly PlaceChoice[]>(() =>
     (places ?? []).map(() => 'both'),
   )
@@ -57,7 +57,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
         <Button variant="quiet" blocked={closed} onClick={onEdit}>
           {t('Edit manually')}
         </Button>
-        {isShown ? (
+        {isVisible ? (
           <>
             <Button blocked={closed} onClick={() => onChoose('mine')}>
               {t('Keep version from {device}', { device: mine })}

@@ -16,7 +16,7 @@ interface FileListProps {
 export function FileList({ lines, summary, isOpen = false }: FileListProps) {
   if (lines.length === 0) return null
   const message = summary(lines.length)
-  const shown = lines.slice(0, listedMax).map((line, at) => ({
+  const visible = lines.slice(0, listedMax).map((line, at) => ({
     at,
     ...(typeof line === 'string'
       ? { path: line, reason: null }
@@ -27,7 +27,7 @@ export function FileList({ lines, summary, isOpen = false }: FileListProps) {
       <summary>{message}</summary>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls, also by keyboard */}
       <ul aria-label={message} tabIndex={0}>
-        {shown.map(({ at, path, reason }) => (
+        {visible.map(({ at, path, reason }) => (
           <li key={at}>
             <code>{plainly(path)}</code> {reason === null ? null : <span>{plainly(reason)}</span>}
           </li>

@@ -149,8 +149,8 @@ function inserting(target: string, label: string | null): Apply {
       : /^[^[\]|#]*?((?:\\?\||#)[^[\]]*)?\]\]/
     const [replaced = '', kept = ''] = ending.exec(following) ?? []
     const bar = isIn(state, from, /^Table$/) ? '\\|' : '|'
-    const shown = label === null || kept.includes('|') ? '' : bar + labelSource('wiki', label)
-    const insert = `${target}${kept}${shown}]]`
+    const displayText = label === null || kept.includes('|') ? '' : bar + labelSource('wiki', label)
+    const insert = `${target}${kept}${displayText}]]`
     view.dispatch({
       changes: { from, to: to + replaced.length, insert },
       selection: { anchor: from + insert.length },

@@ -12,7 +12,7 @@ import { startBehindTitle } from '../../../src-shared/notes/title.ts'
 import { unlessLost } from '../../bridge.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { asNoteLink } from '../editor/preview/link-targets.ts'
-import { fileOf, fileWidget, followToFile, hasFileEnding } from '../files/shown-files.ts'
+import { fileOf, fileWidget, followToFile, hasFileEnding } from '../files/embedded-files.ts'
 import { renderMarkdown } from '../render/render-markdown.ts'
 import { type Embed, element, type RenderPorts } from '../render/rendering.ts'
 import type { Following, Gesture } from './following.ts'
@@ -22,7 +22,7 @@ import type { LinkStore } from './link-store.ts'
 export const embedDepthMax = 3
 export const nestedEmbedsMax = 20
 /** More of a text is not shown, in UTF-16 units. */
-export const shownLengthMax = 50_000
+export const visibleLengthMax = 50_000
 
 export interface ContentPorts {
   readonly store: LinkStore
@@ -30,7 +30,7 @@ export interface ContentPorts {
   showTag(tag: string): void
 }
 
-export interface Shown {
+export interface EmbedTarget {
   readonly target: LinkedNote
   readonly anchor: Anchor
 }
@@ -48,7 +48,7 @@ export function keyOf(id: NoteId | null, { heading, block }: Anchor): string {
 export function linkedContent(
   ports: ContentPorts,
   view: EditorView,
-  { target, anchor }: Shown,
+  { target, anchor }: EmbedTarget,
   outer: readonly string[],
 ): LinkedContent {
   const name = [target.title || t('Untitled'), ...(anchor.heading?.split('#') ?? [])].join(' › ')
@@ -68,8 +68,8 @@ export function linkedContent(
     if (part === null || part.trim() === '')
       body.replaceChildren(remark(emptyMessage(part, anchor)))
     else {
-      const { element: rendered, ready } = renderMarkdown(part.slice(0, shownLengthMax), inner)
-      const rest = part.length > shownLengthMax ? [remark(t('Open the note to read more.'))] : []
+      const { element: rendered, ready } = renderMarkdown(part.slice(0, visibleLengthMax), inner)
+      const rest = part.length > visibleLengthMax ? [remark(t('Open the note to read more.'))] : []
       body.replaceChildren(rendered, ...rest)
       void ready.then(() => view.requestMeasure())
     }
@@ -85,7 +85,7 @@ export function linkedContent(
 }
 
 /** Without a first line that only repeats the title above it. */
-function partOf(text: string, { target, anchor }: Shown): string | null {
+function partOf(text: string, { target, anchor }: EmbedTarget): string | null {
   const part = anchoredText(text, anchor)
   if (part === null || anchor.block !== null) return part
   if (anchor.heading !== null) return part.replace(/^.*(?:\r?\n(?:[=-]+[ \t]*(?=\r?\n|$))?)?/, '')

@@ -2,7 +2,7 @@ import { type EditorView, WidgetType } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { element } from '../render/rendering.ts'
-import { type ContentPorts, keyOf, linkedContent, type Shown } from './linked-content.ts'
+import { type ContentPorts, type EmbedTarget, keyOf, linkedContent } from './linked-content.ts'
 
 /** Measured heights, so that scrolling past an embed that is drawn again does not jump. */
 const heights = new Map<string, number>()
@@ -12,18 +12,20 @@ const cleanups = new WeakMap<HTMLElement, () => void>()
 /** `![[Note]]` and `![[Note#Heading]]` in the editor. */
 export class NoteEmbed extends WidgetType {
   readonly #ports: ContentPorts
-  readonly #shown: Shown & { readonly within: NoteId | null }
+  readonly #embedTarget: EmbedTarget & { readonly within: NoteId | null }
   readonly #key: string
 
-  constructor(ports: ContentPorts, shown: Shown & { readonly within: NoteId | null }) {
+  constructor(ports: ContentPorts, shown: EmbedTarget & { readonly within: NoteId | null }) {
     super()
     this.#ports = ports
-    this.#shown = shown
+    this.#embedTarget = shown
     this.#key = keyOf(shown.target.id, shown.anchor)
   }
 
   override eq(other: NoteEmbed): boolean {
-    return other.#key === this.#key && other.#shown.target.title === this.#shown.target.title
+    return (
+      other.#key === this.#key && other.#embedTarget.target.title === this.#embedTarget.target.title
+    )
   }
 
   override get estimatedHeight(): number {
@@ -31,11 +33,11 @@ export class NoteEmbed extends WidgetType {
   }
 
   override toDOM(view: EditorView): HTMLElement {
-    const outer = [keyOf(this.#shown.within, { heading: null, block: null })]
-    const content = linkedContent(this.#ports, view, this.#shown, outer)
+    const outer = [keyOf(this.#embedTarget.within, { heading: null, block: null })]
+    const content = linkedContent(this.#ports, view, this.#embedTarget, outer)
     const box = element('span', 'note-embed', [content.element])
     box.role = 'group'
-    box.ariaLabel = t('Embedded note: {title}', { title: this.#shown.target.title })
+    box.ariaLabel = t('Embedded note: {title}', { title: this.#embedTarget.target.title })
     // Keeps its room until the text has arrived.
     box.style.minHeight = `${heights.get(this.#key) ?? 0}px`
     const observer = new ResizeObserver(() => {

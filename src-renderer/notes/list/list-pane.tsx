@@ -130,7 +130,7 @@ function FoundWhere() {
           {t('Show {count, number} more in all notes', { count: elsewhere })}
         </Button>
       )}
-      {notes.searches.shown() === undefined ? (
+      {notes.searches.active() === undefined ? (
         <IconButton
           label={t('Save this search')}
           onClick={() => notes.openDialog.set('save-search')}

@@ -30,7 +30,7 @@ export function NameDialog() {
 function namingOf({ browse, organise, searches }: Notes, asked: string | null): Naming | null {
   const { filter, query } = browse.get()
   if (asked === 'save-search') {
-    const old = searches.shown()
+    const old = searches.active()
     return {
       title: old === undefined ? t('Save this search') : t('Rename this saved search'),
       label: t('Name'),

@@ -46,18 +46,18 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
     return { ...row, path: row.notebook }
   })
   const saved = useStore(searches)
-  const shownSearch = searches.shown()
+  const activeSearch = searches.active()
   const branches = useBranches()
   const { onDrag, into } = useNotebookDrag(notebooks)
   const show = (to: Filter): void => {
-    if (shownSearch !== undefined) notes.browse.search('')
+    if (activeSearch !== undefined) notes.browse.search('')
     notes.browse.show(to)
   }
   const item = (to: Filter, more: Omit<PlaceProps, 'onShow'>) => (
     <Place
       key={more.label}
       {...more}
-      isCurrent={!isElsewhere && shownSearch === undefined && sameFilter(filter, to)}
+      isCurrent={!isElsewhere && activeSearch === undefined && sameFilter(filter, to)}
       onShow={() => {
         show(to)
         onChosen()
@@ -102,7 +102,7 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
                 label={plainly(search.query)}
                 name={plainly(search.name)}
                 icon={Search}
-                isCurrent={!isElsewhere && search === shownSearch}
+                isCurrent={!isElsewhere && search === activeSearch}
                 onShow={() => {
                   searches.show(search)
                   onChosen()

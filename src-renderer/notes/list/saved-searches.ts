@@ -14,7 +14,7 @@ export interface SavedSearch {
 /** Searches in the sidebar. They are kept on this device. */
 export interface SavedSearches extends Readable<readonly SavedSearch[]> {
   /** The saved search that the list shows now. */
-  shown(): SavedSearch | undefined
+  active(): SavedSearch | undefined
   show(search: SavedSearch): void
   /** Saves the list's search, or renames it if it is saved already. */
   save(name: string): void
@@ -26,26 +26,26 @@ export const searchNameLengthMax = 100
 
 export function createSavedSearches(browse: BrowseStore, notices: Notices): SavedSearches {
   const list = createStoredList('quire.searches', isSavedSearch)
-  const shown = (): SavedSearch | undefined => {
+  const active = (): SavedSearch | undefined => {
     const { query, filter } = browse.get()
     return list.get().find((each) => each.query === query.trim() && sameFilter(each.filter, filter))
   }
   return {
     get: list.get,
     subscribe: list.subscribe,
-    shown,
+    active,
     show: ({ query, filter }) => {
       browse.show(filter)
       browse.search(query)
     },
     save: (name) => {
       const { query, filter } = browse.get()
-      const [search, old] = [{ name, query: query.trim(), filter }, shown()]
+      const [search, old] = [{ name, query: query.trim(), filter }, active()]
       const all = list.get()
       list.set(old === undefined ? [...all, search] : all.with(all.indexOf(old), search))
     },
     remove: () => {
-      const search = shown()
+      const search = active()
       if (search === undefined) return
       list.set(list.get().filter((each) => each !== search))
       const undo = undoAction(() => list.set([...list.get(), search]))

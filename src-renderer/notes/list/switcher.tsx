@@ -9,12 +9,12 @@ import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { relativeTime, useNow } from '../../ui/time.ts'
 import { useNotes } from '../notes.ts'
-import { shownTitle } from '../workspace/open-button.tsx'
+import { displayTitle } from '../workspace/open-button.tsx'
 import { whereFor } from '../workspace/open-options.ts'
 import { notesNamed } from './browse.ts'
 import { type RankedNote, rankNotes } from './note-ranking.ts'
 
-const shownMax = 50
+const visibleMax = 50
 const createKey = 'new'
 
 type Aliases = ReadonlyMap<NoteId, readonly string[]>
@@ -35,13 +35,13 @@ function useAliases(): Aliases {
 }
 
 /** The notes that match the typed text, best first. */
-export function useNoteChoices(max = shownMax): (typed: string) => readonly PickerItem[] {
+export function useNoteChoices(max = visibleMax): (typed: string) => readonly PickerItem[] {
   const { byId } = useStore(useNotes().store)
   const aliases = useAliases()
   const now = useNow()
   return (typed) =>
     matches(byId, aliases, typed, max).map(({ note, alias }) => {
-      const title = shownTitle(note.title)
+      const title = displayTitle(note.title)
       const time = relativeTime(note.updatedAt, now)
       return {
         key: note.id,

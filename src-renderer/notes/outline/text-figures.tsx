@@ -9,15 +9,15 @@ import { WordCount } from './word-count.tsx'
 export function TextFigures() {
   const { editor, showsOutline } = useNotes()
   const view = useStore(editor)
-  const isShown = useStore(showsOutline)
+  const isVisible = useStore(showsOutline)
   return (
     <>
       {view === null ? null : <WordCount view={view} />}
       <IconButton
         label={t('Outline')}
         className="outline-toggle"
-        pressed={isShown}
-        onClick={() => showsOutline.set(!isShown)}
+        pressed={isVisible}
+        onClick={() => showsOutline.set(!isVisible)}
       >
         <TableOfContents size={15} aria-hidden />
       </IconButton>

@@ -94,13 +94,13 @@ function propertyList(text: string): readonly HTMLElement[] {
     const { name, value, valueSpan } = property
     const values =
       value.kind === 'other' ? [text.slice(valueSpan.from, valueSpan.to)] : textsOf(property)
-    const shown = values.map((each) => {
+    const formatted = values.map((each) => {
       const link = linkInValue(each)
       return link === null ? each : labelOf(link)
     })
-    return shown.length === 0
+    return formatted.length === 0
       ? []
-      : [element('dt', '', [name]), element('dd', '', [shown.join(', ')])]
+      : [element('dt', '', [name]), element('dd', '', [formatted.join(', ')])]
   })
   return rows.length === 0 ? [] : [element('dl', 'page-properties', rows)]
 }

@@ -33,15 +33,15 @@ export function embedOf(link: MarkdownLink): Embed {
 /** Shows a link until the embed is there, and for good if there is none. */
 export function renderEmbed(rendering: Rendering, embed: Embed): Node {
   const { link, alt, destination } = embed
-  const shown = rendering.ports.embed?.(embed) ?? null
-  if (shown instanceof Node) return shown
+  const embedded = rendering.ports.embed?.(embed) ?? null
+  if (embedded instanceof Node) return embedded
   const fallback =
     link === null
       ? renderAddress(rendering, destination, [alt || destination])
       : renderLink(rendering, link, [labelOf({ ...link, label: alt })])
-  if (shown !== null) {
+  if (embedded !== null) {
     const replace = (node: Node | null) => node !== null && fallback.replaceWith(node)
-    rendering.pending.push(shown.then(replace))
+    rendering.pending.push(embedded.then(replace))
   }
   return fallback
 }

@@ -10,7 +10,7 @@ import { useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored-choice.ts'
 import { useNow } from '../../ui/time.ts'
 import { useNotes } from '../notes.ts'
-import { OpenButton, shownTitle } from '../workspace/open-button.tsx'
+import { displayTitle, OpenButton } from '../workspace/open-button.tsx'
 import { whereFor } from '../workspace/open-options.ts'
 import { groupTasks, type Period, periodOf, taskId } from './task-groups.ts'
 import { type Tasks, useTasks } from './use-tasks.ts'
@@ -79,7 +79,7 @@ export function TasksPage({ before, closed }: TasksPageProps) {
                 periodLabels[key as Period]
               ) : (
                 <OpenButton id={key} className="task-note">
-                  {shownTitle(own[0]?.noteTitle ?? '')}
+                  {displayTitle(own[0]?.noteTitle ?? '')}
                 </OpenButton>
               )}
             </h3>
@@ -136,20 +136,20 @@ function TaskRow({ task, tasks, today, closed, namesNote }: TaskRowProps) {
       </label>
       <OpenButton id={noteId} at={at} className="task-text">
         <span>{plainly(text)}</span>
-        {namesNote ? <small>{shownTitle(task.noteTitle)}</small> : null}
+        {namesNote ? <small>{displayTitle(task.noteTitle)}</small> : null}
       </OpenButton>
       {due === null ? null : (
         <time className={classes('task-due', isLate && 'is-late')} dateTime={due} title={due}>
           {isLate && !namesNote
-            ? t('Overdue, {date}', { date: shownDate(due, today) })
-            : shownDate(due, today)}
+            ? t('Overdue, {date}', { date: formatDate(due, today) })
+            : formatDate(due, today)}
         </time>
       )}
     </li>
   )
 }
 
-function shownDate(date: string, today: string): string {
+function formatDate(date: string, today: string): string {
   const period = periodOf(date, today)
   if (period === 'today' || period === 'tomorrow') return periodLabels[period]
   const isThisYear = date.slice(0, 4) === today.slice(0, 4)

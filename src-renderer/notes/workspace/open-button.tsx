@@ -29,6 +29,6 @@ export function OpenButton({ id, at, className, children }: OpenButtonProps) {
   )
 }
 
-export function shownTitle(title: string): string {
+export function displayTitle(title: string): string {
   return title === '' ? t('Empty note') : plainly(title)
 }

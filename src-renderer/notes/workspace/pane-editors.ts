@@ -21,7 +21,7 @@ export interface PaneEditors extends PaneEditor {
   /** The pane's editor, if it shows the pane's session. The previous one may still be mounted. */
   viewOf(pane: number): EditorView | null
   /** Runs `act` as soon as the pane's editor shows its current session; never, if the pane goes on to another page first. */
-  whenShown(pane: number, act: (view: EditorView) => void): void
+  whenVisible(pane: number, act: (view: EditorView) => void): void
 }
 
 interface Slot extends PaneEditor {
@@ -84,9 +84,9 @@ export function createPaneEditors(
     for (const key of slots.keys()) {
       if (!state.panes.some((pane) => pane.key === key)) slots.delete(key)
     }
-    const shown = state.panes.map((pane) => ({ slot: slotOf(pane.key), ...activeTab(pane) }))
-    const changed = shown.filter(({ slot, page }) => !isShowing(slot, page))
-    const kept = shown.filter((each) => !changed.includes(each))
+    const visible = state.panes.map((pane) => ({ slot: slotOf(pane.key), ...activeTab(pane) }))
+    const changed = visible.filter(({ slot, page }) => !isShowing(slot, page))
+    const kept = visible.filter((each) => !changed.includes(each))
     const taken = new Set(kept.map(({ slot }) => slot.session.get()))
     for (const { slot, page } of changed) {
       const next = sessionFor(page, taken)
@@ -94,7 +94,7 @@ export function createPaneEditors(
       slot.waiting = []
       slot.session.set(next)
     }
-    for (const { slot, page } of shown) slot.page = page
+    for (const { slot, page } of visible) slot.page = page
     const pages = allTabs(state).map(({ page }) => page)
     for (const draft of drafts.keys()) {
       if (!pages.some((page) => isSamePage(page, { kind: 'draft', draft }))) drafts.delete(draft)
@@ -111,7 +111,7 @@ export function createPaneEditors(
     of: slotOf,
     follow,
     viewOf,
-    whenShown: (pane, act) => {
+    whenVisible: (pane, act) => {
       slotOf(pane).waiting.push(act)
       runWaiting(pane)
     },

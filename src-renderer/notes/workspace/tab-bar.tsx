@@ -7,7 +7,7 @@ import { plainly } from '../../ui/number-format.ts'
 import { useSelected } from '../../ui/store.ts'
 import { draggedNotes, isNotes } from '../list/drag-out.ts'
 import { useNotes } from '../notes.ts'
-import type { NotesShown } from '../notes-store.ts'
+import type { NotesStoreState } from '../notes-store.ts'
 import { middleButton } from './open-options.ts'
 import { activeTab, type Page, type Pane, type Tab } from './tabs.ts'
 
@@ -124,7 +124,7 @@ function TabButton({ tab, isSelected, keysOf }: TabButtonProps) {
   )
 }
 
-export function pageTitle(page: Page, { byId, first, phase }: NotesShown): string {
+export function pageTitle(page: Page, { byId, first, phase }: NotesStoreState): string {
   switch (page.kind) {
     case 'note': {
       const note = byId.get(page.id) ?? first.find(({ id }) => id === page.id)

@@ -118,7 +118,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
       )
       const place = page.kind === 'note' ? page.place : undefined
       if (isSame || place === undefined) continue
-      editors.whenShown(pane.key, (view) => restorePlace(view, place))
+      editors.whenVisible(pane.key, (view) => restorePlace(view, place))
     }
   }
   const change = (make: (state: Tabs) => Tabs): void => {
@@ -129,7 +129,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     const state = store.get()
     const { kind } = activePage(state)
     if (kind === 'note' || kind === 'draft') {
-      editors.whenShown(state.active, (view) => {
+      editors.whenVisible(state.active, (view) => {
         if (store.get().active === state.active) focusWhenVisible(view)
       })
     } else {
@@ -141,7 +141,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     if (isFocusWanted) isFocusWanted = !focusPage()
   }
   const reveal = (target: Target): void =>
-    editors.whenShown(store.get().active, (view) => {
+    editors.whenVisible(store.get().active, (view) => {
       if (revealTarget(view, target)) return
       if ('heading' in target)
         notices.notify(t('This note has no heading “{heading}”.', { heading: target.heading }))

@@ -10,7 +10,7 @@ import { areEqual, type Changes, isIdle, splice, weightOf } from '../replicated/
 import { diff } from './diff.ts'
 import { type Document, type TextStep, unknownAuthor, withSteps } from './document.ts'
 import { type EarlierMerge, type Meeting, meet, receiptFor } from './merge-apart.ts'
-import { mapOver, shownLength, textAfter, withCommands } from './queue.ts'
+import { mapOver, pendingTextLength, textAfter, withCommands } from './queue.ts'
 import { isBareTemplate } from './template-creation.ts'
 import { composeAll } from './text.ts'
 import { union } from './union.ts'
@@ -316,7 +316,10 @@ function arrived(document: Document, walk: Walk): Document {
     : withCommands({ ...before, base, baseText: note.body, sentCount }, commands, walk.firstSeq)
   let { text } = document
   for (const update of steps) text = splice(text, update.changes)
-  assert(text.length === shownLength(pending), '[D4] the screen shows what is agreed and pending')
+  assert(
+    text.length === pendingTextLength(pending),
+    '[D4] the screen shows what is agreed and pending',
+  )
   // The texts are equal; share one string to save memory.
   if (pending.commands.length === 0) text = note.body
   assert(base === note.rev, '[D4] a document ends at the revision it was brought to')

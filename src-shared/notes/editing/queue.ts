@@ -145,7 +145,7 @@ export function textAfter(text: string, commands: readonly NoteCommand[]): strin
 }
 
 /** The length of `textOf(pending)`, without building the text. */
-export function shownLength(pending: PendingNote): number {
+export function pendingTextLength(pending: PendingNote): number {
   let length = pending.baseText.length
   for (const command of pending.commands) {
     if (command.kind === 'note.create') length = command.body.length

@@ -15,7 +15,7 @@ import type {
   StepBatch,
 } from '../../../src-shared/ipc/contract.ts'
 import type { TextStep } from '../../../src-shared/notes/editing/document.ts'
-import { type FieldValues, fieldsIn, shownFields } from '../../../src-shared/notes/fields.ts'
+import { type FieldValues, fieldsIn, fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { editedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
 
@@ -73,7 +73,7 @@ export class FakeNotes {
       title: note.title ?? null,
       tags: [...(note.tags ?? [])].sort(),
       trashed: note.trashed ?? false,
-      ...shownFields({}),
+      ...fieldsWithDefaults({}),
       ...fieldsIn(note),
       createdAt: at,
       updatedAt: at,

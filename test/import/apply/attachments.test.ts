@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
-import { filesShownIn } from '../../../src-main/export/export-files.ts'
+import { filesLinkedFrom } from '../../../src-main/export/export-files.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
 import { type Files, Shelf } from '../../app/support/shelf.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
@@ -192,7 +192,7 @@ test('links as other editors write them go out byte for byte, with their files',
   const shelf = await Shelf.open()
   await shelf.take(files, 'Vault')
   expect(await unpacked(shelf.zip())).toEqual(hashed(files))
-  const shown = filesShownIn(shelf.notes(), shelf.desk.machine.state.files.values())
+  const shown = filesLinkedFrom(shelf.notes(), shelf.desk.machine.state.files.values())
   expect(shown.map(({ path }) => path)).toEqual(Object.keys(files).slice(1, -1))
 })
 

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { ZipFile } from 'yazl'
 import { exportPaths } from '../../../src-main/export/export-paths.ts'
 import { readManifest } from '../../../src-main/export/manifest.ts'
-import { rejectedFile, shownPathLengthMax } from '../../../src-main/import/rejected-file.ts'
+import { displayPathLengthMax, rejectedFile } from '../../../src-main/import/rejected-file.ts'
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
 import { bytesOf, Shelf } from '../../app/support/shelf.ts'
 import { testIf } from '../../support/skipping.ts'
@@ -330,7 +330,7 @@ test('any imported folder is exported byte for byte, and reimporting it changes 
 })
 
 test('a rejected path is shortened for display', () => {
-  const { path } = rejectedFile(`${'😀'.repeat(shownPathLengthMax)}\0`, 'It is too long.')
-  expect(path.length).toBe(shownPathLengthMax + 1)
+  const { path } = rejectedFile(`${'😀'.repeat(displayPathLengthMax)}\0`, 'It is too long.')
+  expect(path.length).toBe(displayPathLengthMax + 1)
   expect(isWellFormed(path)).toBe(true)
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type LayoutState, panesShown } from '../../../src-renderer/app/layout-store.ts'
+import { type LayoutState, visiblePanes } from '../../../src-renderer/app/layout-store.ts'
 
 const wide: LayoutState = {
   mode: 'wide',
@@ -13,22 +13,22 @@ const wide: LayoutState = {
 }
 
 test('a wide window shows three panes, except those that were hidden', () => {
-  expect(panesShown(wide)).toEqual(['sidebar', 'list', 'main'])
-  expect(panesShown({ ...wide, list: false })).toEqual(['sidebar', 'main'])
-  expect(panesShown({ ...wide, sidebar: false, list: false })).toEqual(['main'])
+  expect(visiblePanes(wide)).toEqual(['sidebar', 'list', 'main'])
+  expect(visiblePanes({ ...wide, list: false })).toEqual(['sidebar', 'main'])
+  expect(visiblePanes({ ...wide, sidebar: false, list: false })).toEqual(['main'])
 })
 
 test('at medium width the sidebar opens as an overlay', () => {
   const middle: LayoutState = { ...wide, mode: 'middle' }
-  expect(panesShown(middle)).toEqual(['list', 'main'])
-  expect(panesShown({ ...middle, isSidebarOver: true })).toEqual(['sidebar', 'list', 'main'])
+  expect(visiblePanes(middle)).toEqual(['list', 'main'])
+  expect(visiblePanes({ ...middle, isSidebarOver: true })).toEqual(['sidebar', 'list', 'main'])
 })
 
 test('a narrow window shows one pane at a time', () => {
   const narrow: LayoutState = { ...wide, mode: 'narrow', pane: 'sidebar' }
-  expect(panesShown(narrow)).toEqual(['sidebar'])
+  expect(visiblePanes(narrow)).toEqual(['sidebar'])
 })
 
 test('the devices screen has no list beside it', () => {
-  expect(panesShown({ ...wide, screen: 'devices' })).toEqual(['sidebar', 'main'])
+  expect(visiblePanes({ ...wide, screen: 'devices' })).toEqual(['sidebar', 'main'])
 })

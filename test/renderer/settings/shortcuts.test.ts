@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { assignKeys } from '../../../src-renderer/settings/shortcut-changes.ts'
 import { groupTitles, shortcutTable } from '../../../src-renderer/settings/shortcut-table.ts'
 import { parseChanges } from '../../../src-renderer/ui/changed-shortcuts.ts'
-import { isAccelerator, shownKeys } from '../../../src-renderer/ui/keys.ts'
+import { formatShortcut, isAccelerator } from '../../../src-renderer/ui/keys.ts'
 
 const table = shortcutTable('desktop', false)
 
@@ -79,7 +79,7 @@ test('docs/shortcuts.md lists every default shortcut', async () => {
   const cell = (id, isApple) => {
     const [desktop, browser] = (['desktop', 'browser'] as const).map((shell) => {
       const keys = shortcutTable(shell, isApple).find((each) => each.id === id)?.keys
-      return keys ? `\`${shownKeys(keys, isApple)}\`` : ''
+      return keys ? `\`${formatShortcut(keys, isApple)}\`` : ''
     })
     return desktop === browser ? desktop : `${desktop} (browser: ${browser})`
   }

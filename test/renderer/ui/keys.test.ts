@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest'
-import { acceleratorOf, isAccelerator, matches, shownKeys } from '../../../src-renderer/ui/keys.ts'
+import {
+  acceleratorOf,
+  formatShortcut,
+  isAccelerator,
+  matches,
+} from '../../../src-renderer/ui/keys.ts'
 import { commands, isCommandId } from '../../../src-shared/ipc/commands.ts'
 
 const pressed = (
@@ -46,8 +51,8 @@ test('every default shortcut is written as it would be recorded', () => {
 })
 
 test('keys are shown as each system writes them', () => {
-  expect(shownKeys('CmdOrCtrl+Shift+F', false)).toBe('Ctrl+Shift+F')
-  expect(shownKeys('CmdOrCtrl+Shift+F', true)).toBe('⇧⌘F')
+  expect(formatShortcut('CmdOrCtrl+Shift+F', false)).toBe('Ctrl+Shift+F')
+  expect(formatShortcut('CmdOrCtrl+Shift+F', true)).toBe('⇧⌘F')
 })
 
 test('no two commands share an id, a label or keys', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { shownAs, typeOf } from '../../../src-shared/files/media.ts'
+import { mediaKindOf, typeOf } from '../../../src-shared/files/media.ts'
 
 const latin = (text: string): Uint8Array => Uint8Array.from(text, (letter) => letter.charCodeAt(0))
 
@@ -18,5 +18,5 @@ test.each([
   ['', 'application/octet-stream', null],
 ])('%j is %s', (text, type, shown) => {
   expect(typeOf(latin(text))).toBe(type)
-  expect(shownAs(type)).toBe(shown)
+  expect(mediaKindOf(type)).toBe(shown)
 })

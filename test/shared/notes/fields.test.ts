@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { toUtf8 } from '../../../src-shared/base/utf8.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
 import {
+  fieldsWithDefaults,
   iconLengthMax,
   keptFields,
-  shownFields,
   validateField,
 } from '../../../src-shared/notes/fields.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
@@ -164,10 +164,10 @@ test('unknown or malformed fields are kept and not shown', () => {
   log.apply(setting('notebook', ' x', { seq: 1 }))
   log.apply(setting(unknown, 'red', { seq: 2 }))
   log.apply(setting('pinned', 'yes', { seq: 3 }))
-  expect(shownFields(log.note.fields)).toEqual(shownFields({}))
+  expect(fieldsWithDefaults(log.note.fields)).toEqual(fieldsWithDefaults({}))
   expect(log.note.fields).toEqual({ [unknown]: 'red', notebook: ' x', pinned: 'yes' })
   const said = { pinned: true, notebook: 'Letters/Old' }
-  expect(shownFields(keptFields(said))).toMatchObject(said)
+  expect(fieldsWithDefaults(keptFields(said))).toMatchObject(said)
   expect(keptFields({ pinned: false, notebook: null })).toEqual({})
 })
 

@@ -17,7 +17,7 @@ import {
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { type CommandId, shortcutOf } from '../../../../src-shared/ipc/commands.ts'
 import { IconButton } from '../../../ui/button.tsx'
-import { type DefaultShortcut, shownShortcut } from '../../../ui/changed-shortcuts.ts'
+import { currentShortcutLabel, type DefaultShortcut } from '../../../ui/changed-shortcuts.ts'
 import { makeLink, toggleMark } from '../markdown-keys.ts'
 import { tableAt } from '../tables/find-table.ts'
 import { isLineKind, type LineKind, setLineKind } from './block-commands.ts'
@@ -87,7 +87,7 @@ export function ToolbarButtons({ view }: { readonly view: EditorView }) {
     <IconButton
       key={label}
       label={label}
-      keys={shownShortcut(keys)}
+      keys={currentShortcutLabel(keys)}
       pressed={isOn?.(state)}
       tabIndex={-1}
       onClick={() => run(view)}

@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import { fileWidget } from '../../files/embedded-files.ts'
 import { picturesIn } from '../../files/file-links.ts'
-import { fileWidget } from '../../files/shown-files.ts'
 import type { BlockDraw, Construct, InlineDraw } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 import { drawFile } from './media.ts'

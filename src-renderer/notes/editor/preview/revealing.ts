@@ -85,15 +85,15 @@ const releaseEvents = ['mouseup', 'dragend', 'keydown', 'contextmenu', 'blur'] a
 
 const tracking = ViewPlugin.define(
   (view) => {
-    let isShown = true
+    let isVisible = true
     const isPressed = () => view.state.field(revealingField).isPressed
     const isStale = () => view.state.field(revealingField).isFocused !== view.hasFocus
     const syncFocus = (): void =>
       queueMicrotask(() => {
-        if (isShown && isStale()) view.dispatch({ effects: setFocused.of(view.hasFocus) })
+        if (isVisible && isStale()) view.dispatch({ effects: setFocused.of(view.hasFocus) })
       })
     const release = (): void => {
-      if (!isShown || !isPressed()) return
+      if (!isVisible || !isPressed()) return
       const { main } = view.state.selection
       const isSlip = !main.empty && !hasWidth(view, main)
       const cursor = isSlip ? { selection: EditorSelection.cursor(main.head) } : {}
@@ -107,7 +107,7 @@ const tracking = ViewPlugin.define(
       syncFocus,
       update: () => isStale() && syncFocus(),
       destroy: () => {
-        isShown = false
+        isVisible = false
         for (const name of releaseEvents) window.removeEventListener(name, release)
       },
     }

@@ -8,7 +8,7 @@ import {
   type TransactionSpec,
 } from '@codemirror/state'
 import { gridAt, isTypingSource } from './find-table.ts'
-import { shownPart } from './grid.ts'
+import { visiblePart } from './grid.ts'
 import {
   addressAt,
   type Cell,
@@ -169,7 +169,7 @@ function touchedCells(table: Table, { from, to }: Change): readonly CellInRow[] 
 }
 
 function inCell({ doc, selection }: EditorState, { row, cell }: CellInRow, change: Change): Mended {
-  const { start, end } = shownPart(cell, selection.main.empty ? selection.main.head : -1)
+  const { start, end } = visiblePart(cell, selection.main.empty ? selection.main.head : -1)
   // The browser may report a typed space as inserted on the other side of the padding.
   const isPlainInsert =
     change.from === change.to && change.from >= cell.from && change.to <= cell.to

@@ -143,10 +143,10 @@ function drawRow(table: Table, row: Row, cursor: number, { cells, lines }: Drawi
     const from = column === 0 ? row.from : cell.from
     const to = !isLast ? cell.to + 1 : missing > 0 ? cell.to : lineEnd
     if (from === to) continue
-    const shown = shownPart(cell, cursor)
+    const visible = visiblePart(cell, cursor)
     // An empty cell keeps one space: a composition needs a text node to begin in.
-    const end = shown.start === shown.end ? Math.min(shown.end + 1, cell.to) : shown.end
-    if (from < shown.start) lines.push(hidden.range(from, shown.start))
+    const end = visible.start === visible.end ? Math.min(visible.end + 1, cell.to) : visible.end
+    if (from < visible.start) lines.push(hidden.range(from, visible.start))
     if (end < to) lines.push(hidden.range(end, to))
     if (isLast && to < lineEnd) lines.push(hidden.range(to, lineEnd))
     // A cell holds what is hidden at its edges, or the browser's caret would slip into the next. Missing cells stay outside.
@@ -158,7 +158,7 @@ function drawRow(table: Table, row: Row, cursor: number, { cells, lines }: Drawi
 }
 
 /** The content, with the spaces between it and the cursor. */
-export function shownPart(cell: Cell, cursor: number): { start: number; end: number } {
+export function visiblePart(cell: Cell, cursor: number): { start: number; end: number } {
   if (cursor < cell.from || cursor > cell.to) return cell
   return { start: Math.min(cell.start, cursor), end: Math.max(cell.end, cursor) }
 }

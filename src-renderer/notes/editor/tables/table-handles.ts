@@ -2,7 +2,7 @@
 
 import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { shownShortcut } from '../../../ui/changed-shortcuts.ts'
+import { currentShortcutLabel } from '../../../ui/changed-shortcuts.ts'
 import { isApple } from '../../../ui/keys.ts'
 import { showMenu } from '../../../ui/show-menu.tsx'
 import { cellElement } from './cell-geometry.ts'
@@ -19,7 +19,7 @@ function openMenu(view: EditorView, at: Point, ...groups: TableCommand['group'][
   const items = listed.map((command, index) => ({
     key: command.label,
     label: command.label,
-    keys: shownShortcut(tableShortcut(command, isApple())),
+    keys: currentShortcutLabel(tableShortcut(command, isApple())),
     startsGroup: index > 0 && listed[index - 1]?.group !== command.group,
   }))
   // The frame stays, to show which cell the menu is about.

@@ -3,7 +3,7 @@ import { EditorSelection, type EditorState, type StateCommand } from '@codemirro
 import type { Command, EditorView, KeyBinding } from '@codemirror/view'
 import { positionOnNextLine } from './cell-geometry.ts'
 import { type ActiveCell, activeCell, gridAt } from './find-table.ts'
-import { shownPart } from './grid.ts'
+import { visiblePart } from './grid.ts'
 import { keyOn, tableCommand, tableCommands } from './table-commands.ts'
 import { addRowBelow, deleteRow, reachCell } from './table-edits.ts'
 import { cellOf, rowOf, rowPrefix, type Table, textOf } from './table-model.ts'
@@ -106,7 +106,7 @@ function enterGrid(view: EditorView, step: 1 | -1): boolean {
 /** At the start of a cell nothing is deleted, except an empty row. */
 const backspace = inGrid((view, { table, address, cell }) => {
   const { empty, head } = view.state.selection.main
-  if (!empty || head > shownPart(cell, head).start) return false
+  if (!empty || head > visiblePart(cell, head).start) return false
   if (address.column > 0 || address.row === 0 || !isEmptyRow(table, address.row)) return true
   const above = rowOf(table, address.row - 1).cells.at(-1)
   tableCommand(deleteRow)(view)

@@ -3,7 +3,7 @@ import { EditorView } from '@codemirror/view'
 import { expect, test } from 'vitest'
 import {
   shortenedLines,
-  shownWholeMax,
+  uncollapsedLengthMax,
 } from '../../../../src-renderer/notes/editor/shortened-lines.ts'
 
 /** What of the text is not on the screen. */
@@ -20,7 +20,7 @@ function opened(doc: string): EditorState {
   return EditorState.create({ doc, extensions: [shortenedLines()] })
 }
 
-const long = 'x'.repeat(shownWholeMax + 1)
+const long = 'x'.repeat(uncollapsedLengthMax + 1)
 
 test('only a line above the limit is shown in part, wherever it stands among others', () => {
   const short = 'a line\n'.repeat(10_000)
@@ -32,7 +32,7 @@ test('only a line above the limit is shown in part, wherever it stands among oth
 
 test('what is around a cursor is shown, whatever is typed before it', () => {
   let state = opened(`${long}${long}`)
-  const at = shownWholeMax
+  const at = uncollapsedLengthMax
   state = state.update({ selection: { anchor: at } }).state
   state = state.update({ changes: { from: 0, insert: 'typed before ' } }).state
   const { head } = state.selection.main
@@ -49,7 +49,7 @@ test('lines become long and short again as they are edited', () => {
 })
 
 test('no pair of surrogates is cut', () => {
-  const doc = `a${'😀'.repeat(shownWholeMax)}`
+  const doc = `a${'😀'.repeat(uncollapsedLengthMax)}`
   for (const place of hidden(opened(doc)).flat()) {
     const unit = doc.charCodeAt(place)
     expect(unit >= 0xdc00 && unit <= 0xdfff).toBe(false)

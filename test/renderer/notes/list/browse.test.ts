@@ -6,7 +6,7 @@ import {
   shelvesOf,
 } from '../../../../src-renderer/notes/list/browse.ts'
 import type { NoteSummary } from '../../../../src-shared/ipc/contract.ts'
-import { shownFields } from '../../../../src-shared/notes/fields.ts'
+import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 
 function note(id: string, part: Partial<NoteSummary> = {}): NoteSummary {
   return {
@@ -18,7 +18,7 @@ function note(id: string, part: Partial<NoteSummary> = {}): NoteSummary {
     index: 1,
     tags: [],
     trashed: false,
-    ...shownFields({}),
+    ...fieldsWithDefaults({}),
     createdAt: '2026-01-01T00:00:00.000Z',
     updatedAt: '2026-01-01T00:00:00.000Z',
     pending: 0,

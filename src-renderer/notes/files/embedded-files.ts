@@ -5,7 +5,7 @@ import { type EditorState, type Extension, Facet } from '@codemirror/state'
 import { type EditorView, ViewPlugin, type WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { fileLinkOf } from '../../../src-shared/files/links.ts'
-import { shownAs } from '../../../src-shared/files/media.ts'
+import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
 import { isExternalAddress } from '../../../src-shared/markdown/destination.ts'
@@ -19,17 +19,17 @@ import { type FilePorts, FileWidget } from './file-widget.ts'
 import { preloadSize } from './picture-sizes.ts'
 import { isOnWeb, WebPictureWidget } from './web-picture-widget.ts'
 
-export interface ShownFilesPorts extends FilePorts {
+export interface EmbeddedFilesPorts extends FilePorts {
   /** Stores a web picture as a file of this note. */
   keep(address: string): void
   notify(text: string): void
 }
 
-const filePorts = Facet.define<ShownFilesPorts, ShownFilesPorts | undefined>({
+const filePorts = Facet.define<EmbeddedFilesPorts, EmbeddedFilesPorts | undefined>({
   combine: ([ports]) => ports,
 })
 
-export function shownFiles(ports: ShownFilesPorts): Extension {
+export function embeddedFiles(ports: EmbeddedFilesPorts): Extension {
   const redrawing = ViewPlugin.define((view) => ({
     update: ({ viewportMoved, transactions }) => {
       if (viewportMoved || transactions.some(isRedrawRequested)) preloadAbove(view, ports)
@@ -44,7 +44,7 @@ const preloadLength = 4_000
 const preloadedMax = 8
 
 /** A picture that got its size only after it has scrolled in from above would push the text down. */
-function preloadAbove({ state, viewport }: EditorView, { store }: ShownFilesPorts): void {
+function preloadAbove({ state, viewport }: EditorView, { store }: EmbeddedFilesPorts): void {
   const embeds: SyntaxNode[] = []
   syntaxTree(state).iterate({
     from: Math.max(0, viewport.from - preloadLength),
@@ -57,7 +57,7 @@ function preloadAbove({ state, viewport }: EditorView, { store }: ShownFilesPort
     const link = linkOf(state, embed)
     const file = link === null ? null : fileOf(state, link)
     const url =
-      file?.isHere && !file.isTrashed && shownAs(file.type) === 'picture' && store.url(file)
+      file?.isHere && !file.isTrashed && mediaKindOf(file.type) === 'picture' && store.url(file)
     if (url) preloadSize(url)
   }
 }
@@ -109,7 +109,7 @@ export function followToFile(
   whenKnown(state, () => fileOf(state, link, note) !== undefined, follow)
 }
 
-function openFile(file: FileFacts, ports: ShownFilesPorts | undefined): void {
+function openFile(file: FileFacts, ports: EmbeddedFilesPorts | undefined): void {
   const name = nameOf(file)
   if (file.isTrashed)
     ports?.notify(t('“{name}” was deleted. You can restore it in Attachments.', { name }))
@@ -151,5 +151,5 @@ export async function fileWidget(
   const isKnown = () =>
     isExternalAddress(picture.link) || lookUp(state, picture.link, note) !== undefined
   await new Promise<void>((resolve) => whenKnown(state, isKnown, resolve))
-  return widgetFor(state, { ...picture, from: 0, to: 0, isShown: true }, note)
+  return widgetFor(state, { ...picture, from: 0, to: 0, isEmbedded: true }, note)
 }

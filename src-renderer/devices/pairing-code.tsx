@@ -7,7 +7,7 @@ import { Button } from '../ui/button.tsx'
 import { richText } from '../ui/rich-text.tsx'
 import { useSeconds } from '../ui/time.ts'
 
-interface ShownCodeProps {
+interface PairingCodeProps {
   readonly pairing: PairingState
   /** Tells the user where to type the code. */
   readonly children: ReactNode
@@ -18,7 +18,7 @@ interface ShownCodeProps {
 const otherAddressesMax = 2
 
 /** Shows the pairing code, and this device's addresses in case discovery fails. */
-export function ShownCode({ pairing, children, onClose }: ShownCodeProps) {
+export function PairingCode({ pairing, children, onClose }: PairingCodeProps) {
   const now = useSeconds()
   const code = pairing.code ?? ''
   const left = Math.max(0, Math.floor((Date.parse(pairing.expiresAt ?? '') - now) / 1000))

@@ -12,20 +12,20 @@ import type { AnyMessage } from '../../src-main/raft/wire/message.ts'
  * in hexadecimal, a type by name or, without one, by number; what is null or an empty list is left
  * out.
  */
-export interface Shown {
-  readonly [field: string]: ShownValue
+export interface VectorJson {
+  readonly [field: string]: VectorValue
 }
-type ShownValue = string | number | boolean | Shown | readonly ShownValue[]
+type VectorValue = string | number | boolean | VectorJson | readonly VectorValue[]
 
-export function entry({ type, term, index, data }: AnyEntry): Shown {
+export function entry({ type, term, index, data }: AnyEntry): VectorJson {
   return { Type: name(type), Term: `${term}`, Index: `${index}`, ...optional('Data', data) }
 }
 
-export function hardState({ term, vote, commit }: HardState): Shown {
+export function hardState({ term, vote, commit }: HardState): VectorJson {
   return { Term: `${term}`, Vote: `${vote}`, Commit: `${commit}` }
 }
 
-export function confState(state: ConfState): Shown {
+export function confState(state: ConfState): VectorJson {
   return {
     ...list('Voters', state.voters.map(String)),
     ...list('Learners', state.learners.map(String)),
@@ -35,15 +35,15 @@ export function confState(state: ConfState): Shown {
   }
 }
 
-export function metadata({ confState: state, index, term }: SnapshotMetadata): Shown {
+export function metadata({ confState: state, index, term }: SnapshotMetadata): VectorJson {
   return { ConfState: confState(state), Index: `${index}`, Term: `${term}` }
 }
 
-export function snapshot({ data, metadata: meta }: Snapshot): Shown {
+export function snapshot({ data, metadata: meta }: Snapshot): VectorJson {
   return { ...optional('Data', data), Metadata: metadata(meta) }
 }
 
-export function confChange({ id, type, nodeId, context }: AnyConfChange): Shown {
+export function confChange({ id, type, nodeId, context }: AnyConfChange): VectorJson {
   return {
     ID: `${id}`,
     Type: name(type),
@@ -52,11 +52,11 @@ export function confChange({ id, type, nodeId, context }: AnyConfChange): Shown 
   }
 }
 
-export function confChangeSingle({ type, nodeId }: AnyConfChangeSingle): Shown {
+export function confChangeSingle({ type, nodeId }: AnyConfChangeSingle): VectorJson {
   return { Type: name(type), NodeID: `${nodeId}` }
 }
 
-export function confChangeV2({ transition, changes, context }: AnyConfChangeV2): Shown {
+export function confChangeV2({ transition, changes, context }: AnyConfChangeV2): VectorJson {
   return {
     Transition: name(transition),
     ...list('Changes', changes.map(confChangeSingle)),
@@ -64,7 +64,7 @@ export function confChangeV2({ transition, changes, context }: AnyConfChangeV2):
   }
 }
 
-export function message(each: AnyMessage): Shown {
+export function message(each: AnyMessage): VectorJson {
   return {
     Type: name(each.type),
     To: `${each.to}`,
@@ -92,21 +92,21 @@ export function withoutEmptySnapshot(each: AnyMessage): AnyMessage {
  * What a decoder with explicit presence leaves out because it was not there, filled in with what
  * that means.
  */
-export function complete(type: string, part: Shown): Shown {
-  const filled: Record<string, ShownValue> = { ...defaults[type] }
+export function complete(type: string, part: VectorJson): VectorJson {
+  const filled: Record<string, VectorValue> = { ...defaults[type] }
   for (const [field, value] of Object.entries(part)) {
     const inner = typesOfFields[field]
     if (inner === undefined || typeof value !== 'object') filled[field] = value
     else if (Array.isArray(value)) filled[field] = value.map((each) => complete(inner, each))
-    else filled[field] = complete(inner, value as Shown)
+    else filled[field] = complete(inner, value as VectorJson)
   }
   return filled
 }
 
-export function isSame(one: ShownValue, other: ShownValue | undefined): boolean {
+export function isSame(one: VectorValue, other: VectorValue | undefined): boolean {
   if (typeof one !== 'object' || typeof other !== 'object') return one === other
   const [keys, others] = [Object.keys(one), Object.keys(other)]
-  const inner = (value: object, key: string) => (value as Record<string, ShownValue>)[key]
+  const inner = (value: object, key: string) => (value as Record<string, VectorValue>)[key]
   return (
     keys.length === others.length &&
     keys.every((key) => isSame(inner(one, key) ?? '', inner(other, key)))
@@ -114,7 +114,7 @@ export function isSame(one: ShownValue, other: ShownValue | undefined): boolean 
 }
 
 /** Whether a number that we count with is above 2^53 - 1; ids may be. */
-export function hasTooLarge(part: ShownValue, field = ''): boolean {
+export function hasTooLarge(part: VectorValue, field = ''): boolean {
   if (typeof part === 'object') {
     return Object.entries(part).some(([key, value]) => hasTooLarge(value, key))
   }
@@ -134,7 +134,7 @@ const typesOfFields: Readonly<Record<string, string>> = {
 
 const emptyConfState = { AutoLeave: false }
 const emptyMetadata = { ConfState: emptyConfState, Index: '0', Term: '0' }
-const defaults: Readonly<Record<string, Shown>> = {
+const defaults: Readonly<Record<string, VectorJson>> = {
   Entry: { Type: 'EntryNormal', Term: '0', Index: '0' },
   HardState: { Term: '0', Vote: '0', Commit: '0' },
   ConfState: emptyConfState,
@@ -161,10 +161,10 @@ function name(type: string): string | number {
   return /^-?[0-9]+$/.test(type) ? Number(type) : type
 }
 
-function optional(field: string, bytes: Uint8Array | null): Shown {
+function optional(field: string, bytes: Uint8Array | null): VectorJson {
   return bytes === null ? {} : { [field]: Buffer.from(bytes).toString('hex') }
 }
 
-function list(field: string, items: readonly ShownValue[]): Shown {
+function list(field: string, items: readonly VectorValue[]): VectorJson {
   return items.length === 0 ? {} : { [field]: items }
 }
