@@ -10,7 +10,7 @@ import { App } from './app/app.tsx'
 import { createLayout } from './app/layout-store.ts'
 import { openBridge } from './bridge.ts'
 import { createDevices } from './devices/devices-store.ts'
-import { openTodayIfWanted } from './notes/daily/daily-settings.ts'
+import { openTodayIfEnabled } from './notes/daily/daily-settings.ts'
 import { shortenParseSlices } from './notes/editor/parse-slices.ts'
 import { createNotes } from './notes/notes.ts'
 import { createAppearanceStore } from './settings/appearance.ts'
@@ -28,7 +28,7 @@ const notices = createNotices()
 const notes = createNotes(bridge, { notices, nonce: nonceOfPage(), status: status.status })
 const layout = createLayout()
 followAddress(notes, layout)
-openTodayIfWanted(notes)
+openTodayIfEnabled(notes)
 followSettings(bridge, appearanceStore, notes)
 
 // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.

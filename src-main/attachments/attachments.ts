@@ -302,7 +302,7 @@ export class Attachments {
     const missing = found.flatMap((each) =>
       each === null || this.#here?.has(each.hash) !== false ? [] : [each.hash],
     )
-    if (missing.length > 0) this.#fetcher.want(missing)
+    if (missing.length > 0) this.#fetcher.prioritize(missing)
     return found.map((each) => each && this.facts(each))
   }
 

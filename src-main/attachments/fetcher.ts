@@ -60,7 +60,7 @@ export class Fetcher {
   #isDue = false
   #isClosed = true
   /** Hashes that a window is waiting for, latest request first. They are fetched before all others. */
-  #wanted: readonly string[] = []
+  #requested: readonly string[] = []
   /** The large content that is being fetched, and whether it has to make way for one that a window wants. */
   #large: { readonly hash: string; isOvertaken: boolean } | null = null
   #writtenAt = Number.NEGATIVE_INFINITY
@@ -93,13 +93,13 @@ export class Fetcher {
   }
 
   /** Moves these contents to the front of the queue. */
-  want(hashes: readonly string[]): void {
-    const isNews = hashes.some((hash) => !this.#wanted.includes(hash))
+  prioritize(hashes: readonly string[]): void {
+    const isNews = hashes.some((hash) => !this.#requested.includes(hash))
     if (isNews && this.#large !== null && !hashes.includes(this.#large.hash)) {
       this.#large.isOvertaken = true
       this.#isDue = true
     }
-    this.#wanted = [...new Set([...hashes, ...this.#wanted])].slice(0, wantedMax)
+    this.#requested = [...new Set([...hashes, ...this.#requested])].slice(0, requestedMax)
     this.scheduleScan(0)
   }
 
@@ -142,7 +142,7 @@ export class Fetcher {
     }
     let missing = lacking.size
     while (!this.#isClosed && peers.online().length > 0) {
-      const next = this.#wanted.find((hash) => lacking.has(hash)) ?? lacking.keys().next().value
+      const next = this.#requested.find((hash) => lacking.has(hash)) ?? lacking.keys().next().value
       if (next === undefined) break
       const size = lacking.get(next) ?? 0
       this.#large = size < pipedBytesMin ? null : { hash: next, isOvertaken: false }
@@ -237,8 +237,8 @@ export class Fetcher {
         .request(from, rangeRequest, range, chunkTimeoutMs)
         .then((response) => response.ok || pipe.close())
       if (!(await coming)) return null
-      const wanted = rangeBytes * widening(clock.now() - requestedAt, paceMs)
-      rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, wanted))
+      const requested = rangeBytes * widening(clock.now() - requestedAt, paceMs)
+      rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, requested))
       offset = range.to
       ;[buffer, spare] = [spare, buffer]
       return bytes
@@ -268,4 +268,4 @@ export class Fetcher {
 
 const notGiven: PeerError = { kind: 'not-given', message: 'These bytes are not given this way.' }
 
-const wantedMax = 1_000
+const requestedMax = 1_000

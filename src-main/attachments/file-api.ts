@@ -25,7 +25,7 @@ import type { RestingTexts } from '../state/text-eviction.ts'
 import type { Attachments } from './attachments.ts'
 import type { ByteSource } from './storage/contents.ts'
 import type { ProxyResolver } from './web/proxy.ts'
-import { WantedPictures } from './web/requested-images.ts'
+import { RequestedImages } from './web/requested-images.ts'
 import { type WebPicture, webPicture } from './web/web-image.ts'
 
 /** What the calls about attachments need of the current membership. */
@@ -69,7 +69,7 @@ export const uploadsMax = 64
 
 export class FileApi {
   #proxyFor: ProxyResolver = async () => null
-  readonly wanted = new WantedPictures()
+  readonly requested = new RequestedImages()
   readonly #parts: () => Promise<FileParts>
   readonly #uploads: Uploads<AttachmentChunk, AddedFile>
 
@@ -123,8 +123,8 @@ export class FileApi {
     const notesOf = await mentions(member)
     const listed: ListedFile[] = []
     for (const [record, notes] of notesOf) {
-      const isWanted = note === null || notes.includes(note)
-      if (!isWanted) continue
+      const matches = note === null || notes.includes(note)
+      if (!matches) continue
       if (unused !== null && unused !== (notes.length === 0)) continue
       listed.push({ ...attachments.facts(record), notes })
     }

@@ -123,9 +123,9 @@ export class Naming {
   }
 
   /** Assigns the wanted name or a similar one. The returned name is safe to write into a text. */
-  async name(wanted: NamedFile): Promise<NamedFile> {
+  async name(requested: NamedFile): Promise<NamedFile> {
     for (let tries = 0; this.#ports.isLed() && tries < namesTried; tries++) {
-      const file = this.#free(wanted, (name) => name)
+      const file = this.#free(requested, (name) => name)
       if (this.#recordOf(file)?.hash === file.hash) return file
       const given = await this.#give([file])
       const isAgreed = await this.#ports.conditions.until(
@@ -136,7 +136,7 @@ export class Naming {
       if (!isAgreed) break // The name may still commit later; the file then has two names.
       if (this.#recordOf(file)?.hash === file.hash) return file // otherwise another device took the name first
     }
-    const own = this.#free(wanted, (name) => marked(name, wanted.hash))
+    const own = this.#free(requested, (name) => marked(name, requested.hash))
     await this.#give([own])
     return own
   }
@@ -187,12 +187,12 @@ export class Naming {
     }
   }
 
-  #free(wanted: NamedFile, like: (name: string) => string): NamedFile {
-    const at = wanted.path.lastIndexOf('/') + 1
-    const folder = wanted.path.slice(0, at)
-    const named = (name: string): NamedFile => ({ ...wanted, path: folder + name })
+  #free(requested: NamedFile, like: (name: string) => string): NamedFile {
+    const at = requested.path.lastIndexOf('/') + 1
+    const folder = requested.path.slice(0, at)
+    const named = (name: string): NamedFile => ({ ...requested, path: folder + name })
     const isTaken = (name: string) => !['has', 'free'].includes(this.standing(named(name)))
-    return named(numbered(like(wanted.path.slice(at)), isTaken))
+    return named(numbered(like(requested.path.slice(at)), isTaken))
   }
 
   #recordOf(file: NamedFile): FileRecord | undefined {

@@ -332,10 +332,10 @@ export class GroupChanges {
   }
 
   async #change(
-    wanted: { type: ConfChangeType; id: DeviceId; member: NewMember | null; by: DeviceId },
+    requested: { type: ConfChangeType; id: DeviceId; member: NewMember | null; by: DeviceId },
     isDone: () => boolean,
   ): Promise<PeerReply> {
-    const { type, id, member, by } = wanted
+    const { type, id, member, by } = requested
     const { name = null, addresses = null, pin = null } = member ?? {}
     const changes = [{ type, nodeId: BigInt(id) }]
     const context = encodeMemberContext({ id, name, addresses, pin, by })

@@ -47,7 +47,7 @@ export const promoteLagMax = 256
  * At most three by default, which tolerates one failure. If the user allows more, the count is odd: an even count needs a larger
  * majority and tolerates no more failures (thesis §4.2).
  */
-export function votersWanted(members: number, most: VotersMost = 3): number {
+export function targetVoterCount(members: number, most: VotersMost = 3): number {
   const count = most === 'all' ? members : Math.min(members, most)
   return count > 3 && count % 2 === 0 ? count - 1 : count
 }
@@ -55,9 +55,10 @@ export function votersWanted(members: number, most: VotersMost = 3): number {
 /** The next single change for the leader to propose (thesis §4.1); null if none is needed or possible now. */
 export function nextRoleChange(group: GroupRoles): RoleChange | null {
   const voters = votersOf(group)
-  const wanted = votersWanted(group.members.length, group.wished ?? undefined)
-  if (voters.length < wanted) return promotion(group, voters)
-  if (voters.length > wanted) return isKnownWhoIsOn(group, voters) ? demotion(group, voters) : null
+  const targetCount = targetVoterCount(group.members.length, group.wished ?? undefined)
+  if (voters.length < targetCount) return promotion(group, voters)
+  if (voters.length > targetCount)
+    return isKnownWhoIsOn(group, voters) ? demotion(group, voters) : null
   return exchange(group, voters)
 }
 
@@ -66,7 +67,7 @@ export function changeToVote(group: GroupRoles, id: DeviceId): RoleChange | null
   const voters = votersOf(group)
   const copy = group.members.find((member) => member.id === id && member.role === 'learner')
   if (copy === undefined) return null
-  if (voters.length < votersWanted(group.members.length, group.wished ?? undefined)) {
+  if (voters.length < targetVoterCount(group.members.length, group.wished ?? undefined)) {
     return mayVote(copy, voters, group.commit) ? { kind: 'promote', id } : null
   }
   const going = firstToGo(group, voters).find((voter) => inPlaceOf(group, voter.id, id) !== null)
@@ -106,8 +107,8 @@ export function stepsIn(
   chosen: DeviceId | null = null,
 ): DeviceId | null {
   const staying = votersOf(group).filter(({ id }) => id !== going)
-  const wanted = votersWanted(group.members.length - 1, group.wished ?? undefined)
-  return staying.length >= wanted ? null : inPlaceOf(group, going, chosen)
+  const targetCount = targetVoterCount(group.members.length - 1, group.wished ?? undefined)
+  return staying.length >= targetCount ? null : inPlaceOf(group, going, chosen)
 }
 
 /**

@@ -82,18 +82,18 @@ export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath
   const sorted = Array.from(notes, (note) => ({ note, since: sinceOf(note) }))
     .sort(bySeniority)
     .map(({ note }) => note)
-  const folders = new Set(sorted.flatMap((note) => foldersOf(wantedPath(note)).map(folded)))
+  const folders = new Set(sorted.flatMap((note) => foldersOf(preferredPath(note)).map(folded)))
   const taken = new Taken()
   const paths: ExportPath<N>[] = []
-  const late: { wanted: string; note: N }[] = []
+  const late: { preferred: string; note: N }[] = []
   for (const note of sorted) {
-    const wanted = wantedPath(note)
-    const isOwn = wanted === keptPath(note) && !folders.has(folded(wanted))
-    if (isOwn && taken.add(wanted)) paths.push({ path: wanted, note })
-    else late.push({ wanted, note })
+    const preferred = preferredPath(note)
+    const isOwn = preferred === keptPath(note) && !folders.has(folded(preferred))
+    if (isOwn && taken.add(preferred)) paths.push({ path: preferred, note })
+    else late.push({ preferred, note })
   }
   for (const folder of folders) taken.add(folder)
-  for (const { wanted, note } of late) paths.push({ path: taken.numbered(wanted), note })
+  for (const { preferred, note } of late) paths.push({ path: taken.numbered(preferred), note })
   return paths.sort((a, b) => compareLength(a.path, b.path))
 }
 
@@ -103,7 +103,7 @@ function keptPath(note: NamedNote): string | null {
   return path !== null && notebookOfPath(path) === note.notebook ? path : null
 }
 
-function wantedPath(note: NamedNote): string {
+function preferredPath(note: NamedNote): string {
   const path = originPath(note)
   const own = path?.slice(path.lastIndexOf('/') + 1)
   const isTitled = own === undefined || note.names?.[renamedField] === true
@@ -163,11 +163,11 @@ class Taken {
     return this.#folded.add(folded(path)).size > size
   }
 
-  numbered(wanted: string): string {
-    const { stem, ending } = splitNoteEnding(wanted)
-    const key = folded(wanted)
+  numbered(preferred: string): string {
+    const { stem, ending } = splitNoteEnding(preferred)
+    const key = folded(preferred)
     for (let number = this.#numbers.get(key) ?? 1; ; number++) {
-      const path = number === 1 ? wanted : `${stem} (${number})${ending}`
+      const path = number === 1 ? preferred : `${stem} (${number})${ending}`
       if (!this.add(path)) continue
       this.#numbers.set(key, number + 1)
       return path

@@ -165,9 +165,9 @@ function chosen(
   for (const [at, place] of met.entries()) {
     const { from, to } = place
     const now = text.slice(from, to)
-    const wanted = chosenText(place, now, typeof as === 'string' ? as : as[at])
-    if (now === wanted) continue
-    sections.push(from - done, [to - from, wanted])
+    const requested = chosenText(place, now, typeof as === 'string' ? as : as[at])
+    if (now === requested) continue
+    sections.push(from - done, [to - from, requested])
     done = to
   }
   return sections.length === 0

@@ -48,8 +48,8 @@ export class VersionsApi {
   /** Forgets the versions before `before`, for ever and on every device. */
   async forget(id: NoteId, before: number, wait: Wait): Promise<Outcome<Written, ApiError>> {
     const member = await this.#parts()
-    const wanted = await member.past.toForget(id, before)
-    return wanted.ok ? member.writes().wish(id, wanted.value, wait) : wanted
+    const requested = await member.past.toForget(id, before)
+    return requested.ok ? member.writes().wish(id, requested.value, wait) : requested
   }
 
   /** Merges that nobody has reviewed yet, oldest first. */

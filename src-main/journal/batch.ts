@@ -56,9 +56,9 @@ export class Batch {
   }
 
   #grow(more: number): void {
-    const wanted = this.#length + more
-    if (wanted <= this.#buffer.length) return
-    const larger = Buffer.allocUnsafe(Math.max(wanted, 2 * this.#buffer.length))
+    const needed = this.#length + more
+    if (needed <= this.#buffer.length) return
+    const larger = Buffer.allocUnsafe(Math.max(needed, 2 * this.#buffer.length))
     this.#buffer.copy(larger, 0, 0, this.#length)
     this.#buffer = larger
   }

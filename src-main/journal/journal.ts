@@ -106,7 +106,7 @@ export class DiskJournal implements Journal {
       metadata,
       file,
       failed: (cause) => log.fail(cause),
-      unnamed: (chain) => this.#unwanted(chain),
+      unnamed: (chain) => this.#discard(chain),
     })
   }
 
@@ -133,7 +133,7 @@ export class DiskJournal implements Journal {
   }
 
   /** Drops a snapshot that already has its final file name but that raft no longer wants. */
-  async #unwanted(chain: Chain): Promise<void> {
+  async #discard(chain: Chain): Promise<void> {
     this.#doubtful.push(chain)
     if (this.#parts.log.failed !== null || this.#isClosed) return
     await this.#inTurn(async () => this.#parts.shelf.sweep()).catch(ignorePassing)

@@ -59,9 +59,9 @@ export async function readShelf(
   if (first !== undefined && base > begin) {
     return fail(snapshotError({ ...first, kind: 'damaged' }))
   }
-  const wanted = new Set([...files.keys(), ...spoiled.map((one) => one.file)])
+  const needed = new Set([...files.keys(), ...spoiled.map((one) => one.file)])
   const orphans = [...sizes.keys()].filter(
-    (name) => parseSnapshotName(name.slice('snap/'.length)) !== null && !wanted.has(name),
+    (name) => parseSnapshotName(name.slice('snap/'.length)) !== null && !needed.has(name),
   )
   return ok({ chains, spoiled, orphans, isSpareUnread: false })
 }

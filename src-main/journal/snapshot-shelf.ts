@@ -90,9 +90,9 @@ export class SnapshotShelf {
 
   /** Removes unused files. After a full or read-only disk, the next sweep retries. */
   async sweep(): Promise<void> {
-    const wanted = new Set(this.#chains.flat().map((file) => file.name))
+    const needed = new Set(this.#chains.flat().map((file) => file.name))
     const isIdle = (name: string): boolean =>
-      !wanted.has(name) && !this.#readers.has(name) && !this.#awaited.has(name)
+      !needed.has(name) && !this.#readers.has(name) && !this.#awaited.has(name)
     const idle = [...this.#files].filter(isIdle)
     try {
       for (const name of idle) {

@@ -22,10 +22,10 @@ export async function withInlineTags(
     const text = notes.note(id)?.text ?? null
     return text === null || /#[^\s#]/.test(text)
   }
-  const wanted = new Set(summaries.filter(mayHaveTags).map(({ id }) => id))
-  if (wanted.size > 0) await index.read([...wanted])
+  const requested = new Set(summaries.filter(mayHaveTags).map(({ id }) => id))
+  if (requested.size > 0) await index.read([...requested])
   return summaries.map(({ inlineTags: _known, ...summary }) => {
-    const inlineTags = (wanted.has(summary.id) && index.get(summary.id)?.text?.tags) || []
+    const inlineTags = (requested.has(summary.id) && index.get(summary.id)?.text?.tags) || []
     return inlineTags.length === 0 ? summary : { ...summary, inlineTags }
   })
 }

@@ -69,23 +69,23 @@ export class MirrorApi {
     return this.#failed ?? this.#mirror?.status ?? null
   }
 
-  /** Resumes the stored mirror, unless another folder is `wanted`. A folder that cannot be used does not stop the device. */
-  async start(wanted: string | undefined): Promise<void> {
+  /** Resumes the stored mirror, unless another folder is `requested`. A folder that cannot be used does not stop the device. */
+  async start(requested: string | undefined): Promise<void> {
     let error: Text | null = null
-    const resuming = this.#turn.then(() => this.#resume(wanted))
+    const resuming = this.#turn.then(() => this.#resume(requested))
     this.#turn = resuming.catch(() => {
       error = message('mirror.settings', '{file} can’t be read. Choose the mirror folder again.', {
         file: settingsFile,
       })
     })
     await this.#turn
-    if (wanted !== undefined) {
-      const chosen = await this.choose(wanted)
+    if (requested !== undefined) {
+      const chosen = await this.choose(requested)
       error = chosen.ok ? null : causeOf(chosen.error)
     }
     if (error !== null)
       this.#failed = {
-        folder: wanted ?? '',
+        folder: requested ?? '',
         isUpToDate: false,
         ...textField('error', error),
         skipped: [],
@@ -108,12 +108,12 @@ export class MirrorApi {
     await this.#stop()
   }
 
-  async #resume(wanted: string | undefined): Promise<void> {
+  async #resume(requested: string | undefined): Promise<void> {
     const bytes = await readSmallFile(this.#ports.disk, settingsFile)
     // A request may have chosen a folder while the device still read its log.
     if (bytes === null || this.#mirror !== null) return
     const stored = settingsSchema.parse(JSON.parse(Buffer.from(bytes).toString()))
-    if ((wanted ?? stored.folder) === stored.folder) this.#run(stored)
+    if ((requested ?? stored.folder) === stored.folder) this.#run(stored)
   }
 
   async #choose(given: string | null): Promise<void> {

@@ -14,7 +14,7 @@ export interface DiallerOptions {
   readonly clock: Clock
   readonly random: Random
   /** Candidate addresses of the offline members; null: all members are online. */
-  readonly wanted: () => readonly string[] | null
+  readonly candidates: () => readonly string[] | null
   /** Whether the address belongs to this device or to an online member. */
   readonly isTaken: (text: string) => boolean
   /** Resolves to true if a member answered at the address within `ms`. */
@@ -93,8 +93,8 @@ export class Dialler {
   }
 
   #candidates(now: number): readonly Attempts[] {
-    const wanted = this.#options.wanted()
-    const texts = wanted === null ? [] : [...wanted, ...this.#hints]
+    const candidates = this.#options.candidates()
+    const texts = candidates === null ? [] : [...candidates, ...this.#hints]
     const chosen = new Map<string, Attempts>()
     for (const text of texts) {
       const parsed = parseAddress(text)

@@ -5,7 +5,7 @@ import { whereaboutsMax } from './limits.ts'
 
 export interface Search {
   /** Candidate addresses of the offline members; null: all members are online. */
-  readonly wanted: readonly string[] | null
+  readonly candidates: readonly string[] | null
   /** Addresses of the online members. */
   readonly taken: ReadonlySet<string>
 }
@@ -33,14 +33,14 @@ export class PeerAddresses {
 
   search(others: readonly MemberRecord[], isHere: (id: DeviceId) => boolean): Search {
     const taken = new Set<string>()
-    const wanted = new Set<string>()
+    const candidates = new Set<string>()
     for (const { id } of others) {
       if (isHere(id)) for (const text of this.#current.get(id)?.at ?? []) taken.add(text)
     }
     const missing = others.filter(({ id }) => !isHere(id))
     for (const { id, addresses } of missing) {
-      for (const text of [...this.of(id), ...addresses]) wanted.add(text)
+      for (const text of [...this.of(id), ...addresses]) candidates.add(text)
     }
-    return { wanted: missing.length === 0 ? null : [...wanted], taken }
+    return { candidates: missing.length === 0 ? null : [...candidates], taken }
   }
 }

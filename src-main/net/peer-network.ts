@@ -59,14 +59,14 @@ export class PeerNetwork implements Transport {
     this.#options = options
     const { clock, random } = options
     this.#introductions = new Introductions(options, toHex(random.bytes(16)), {
-      isSearching: () => this.#wanted() !== null,
+      isSearching: () => this.#dialCandidates() !== null,
       met: (link, hello, isNewLife) => this.#met(link, hello, isNewLife),
       onRejected: (bye, link) => this.#onRejected(bye, link),
     })
     this.#dialler = new Dialler({
       clock,
       random,
-      wanted: () => this.#wanted(),
+      candidates: () => this.#dialCandidates(),
       isTaken: (text) => this.#isTaken(text),
       dial: (address, ms) => this.#introductions.dial(address, ms),
     })
@@ -308,10 +308,10 @@ export class PeerNetwork implements Transport {
   }
 
   /** Candidate addresses of the offline members; null: all members are online. */
-  #wanted(): readonly string[] | null {
-    const wanted = this.#isOpen ? this.#search().wanted : null
+  #dialCandidates(): readonly string[] | null {
+    const candidates = this.#isOpen ? this.#search().candidates : null
     const { zones } = this.#options.listener
-    return wanted === null ? null : wanted.flatMap((text) => onOurLinks(text, zones))
+    return candidates === null ? null : candidates.flatMap((text) => onOurLinks(text, zones))
   }
 
   /** Whether the address belongs to this device or to an online member. */

@@ -10,7 +10,7 @@ export interface ListeningPorts {
   readonly listener: PeerListener
   readonly channel: ChannelOf
   /** The key to listen with; null if the port should be closed. */
-  wanted(): Credential | null
+  credential(): Credential | null
   /** Called after the port has opened or closed. */
   moved(): void
 }
@@ -36,11 +36,11 @@ export class Listening {
     return this.#now !== null
   }
 
-  /** Call when `wanted` may have changed. Does not wait for a delayed close or retry. */
+  /** Call when `credential` may have changed. Does not wait for a delayed close or retry. */
   refresh(): Promise<void> {
     if (this.#moving !== null) return this.#moving
     if (this.#isClosed || this.#stopTimer !== null || !this.#isOff()) return Promise.resolve()
-    if (this.#ports.wanted() === null) {
+    if (this.#ports.credential() === null) {
       this.#later(lingerMs)
       return Promise.resolve()
     }
@@ -65,7 +65,7 @@ export class Listening {
   }
 
   #isOff(): boolean {
-    return this.#ports.wanted()?.pin !== this.#now?.pin
+    return this.#ports.credential()?.pin !== this.#now?.pin
   }
 
   #move(): Promise<void> {
@@ -73,17 +73,17 @@ export class Listening {
       this.#moving = null
       this.#ports.moved()
       if (this.#isClosed || !this.#isOff() || this.#stopTimer !== null) return
-      if (this.#ports.wanted() === null) this.#later(lingerMs)
+      if (this.#ports.credential() === null) this.#later(lingerMs)
       else void this.#move()
     })
     return this.#moving
   }
 
   async #step(): Promise<void> {
-    const { listener, channel, log, wanted } = this.#ports
+    const { listener, channel, log, credential: requested } = this.#ports
     this.#now = null
     await listener.close()
-    const credential = wanted()
+    const credential = requested()
     if (credential === null || this.#isClosed) return
     const started = await listener.start(channel(credential))
     if (started.ok) {

@@ -86,12 +86,12 @@ export class SearchIndex {
   *matches(
     conditions: readonly Condition[],
     after: Age | null,
-    isWanted: (note: SearchCandidate & Age) => boolean,
+    matches: (note: SearchCandidate & Age) => boolean,
   ): Iterable<SearchCandidate> {
     const rows = this.#currentRows()
     for (const at of passing(this.candidates().texts, conditions)) {
       const row = rows[at] as Row
-      if ((after === null || byAge(after, row) < 0) && isWanted(row) && isFound(row, conditions))
+      if ((after === null || byAge(after, row) < 0) && matches(row) && isFound(row, conditions))
         yield row
     }
   }

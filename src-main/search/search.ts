@@ -64,7 +64,7 @@ export async function search(
   if (conditions.length === 0) return foundNothing
   const terms = highlightPatterns(conditions)
   // A note that its signature lets through nearly always has the wanted words, so the others decide sooner.
-  const inOrder = conditions.toSorted((a, b) => Number(a.isWanted) - Number(b.isWanted))
+  const inOrder = conditions.toSorted((a, b) => Number(a.isPositive) - Number(b.isPositive))
   const found: SearchCandidate[] = []
   let [elsewhere, isComplete] = [0, true]
   const started = clock.now()
@@ -119,7 +119,7 @@ function* worthReading(
 function isNamed(title: string, conditions: readonly Condition[]): boolean {
   let hasWords = false
   for (const each of conditions) {
-    if (!each.isWanted) continue
+    if (!each.isPositive) continue
     if (each.kind === 'words' && !each.term.pattern.test(title)) return false
     hasWords ||= each.kind === 'words'
     hasWords ||= each.kind === 'any' && each.options.some((option) => isNamed(title, option))
@@ -129,12 +129,12 @@ function isNamed(title: string, conditions: readonly Condition[]): boolean {
 
 /** The positions of the notes that the signatures do not rule out, ascending. */
 export function passing(signatures: SignatureList, conditions: readonly Condition[]): Int32Array {
-  const wanted = conditions.filter(({ isWanted }) => isWanted)
-  const terms = wanted.flatMap((each) =>
+  const positive = conditions.filter(({ isPositive }) => isPositive)
+  const terms = positive.flatMap((each) =>
     each.kind === 'words' ? each.term.text : each.kind === 'property' ? each.key : [],
   )
   let positions = signatures.mayHold(runsOf(terms))
-  for (const each of wanted) {
+  for (const each of positive) {
     if (each.kind !== 'any') continue
     const isPassing = new Uint8Array((positions.at(-1) ?? 0) + 1)
     for (const option of each.options)

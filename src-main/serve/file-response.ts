@@ -18,7 +18,7 @@ export async function serveInlineFile(
   const name = pathname.slice(pathname.lastIndexOf('/') + 1)
   if (name === webName) {
     const address = searchParams.get('address') ?? ''
-    if (!files.wanted.has(address))
+    if (!files.requested.has(address))
       return problemResponse('no-such-file', 'no window has requested this image')
     const picture = await files.fromWeb(address)
     if (!picture.ok) return errorResponse(picture.error)

@@ -38,8 +38,8 @@ export function serveOptionsOf(
   const peerPort = port(values['peer-port'])
   if (apiPort === null) return fail('--api-port needs a number from 0 to 65535.')
   if (peerPort === null) return fail('--peer-port needs a number from 0 to 65535.')
-  const wantedHost = values['peer-host'] ?? null
-  if (wantedHost !== null && isIP(wantedHost) === 0) {
+  const requestedHost = values['peer-host'] ?? null
+  if (requestedHost !== null && isIP(requestedHost) === 0) {
     return fail('--peer-host needs an IP address of this machine.')
   }
   const dataDir = values['data-dir']
@@ -52,7 +52,7 @@ export function serveOptionsOf(
     name: values.name ?? null,
     apiPort,
     peerPort,
-    peerHost: wantedHost === null || everywhere.has(wantedHost) ? null : wantedHost,
+    peerHost: requestedHost === null || everywhere.has(requestedHost) ? null : requestedHost,
     discovery: !values['no-discovery'],
     quietToken: values['quiet-token'] ?? false,
     ...(values.restore === undefined ? {} : { restoreFrom: resolve(from, values.restore) }),

@@ -21,7 +21,7 @@ export const backgroundFlag = '--background'
 const addVerb = 'add'
 
 /** Chromium adds and reorders arguments, so each one is searched for at any position. */
-export function wantedBy(argv: readonly string[]): StartRequest {
+export function parseStartRequest(argv: readonly string[]): StartRequest {
   return {
     note: argv.map(noteInLink).find((id) => id !== null) ?? null,
     isQuickNote: argv.includes(quickNoteFlag),

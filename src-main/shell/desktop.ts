@@ -93,30 +93,30 @@ export class DesktopApp {
     powerMonitor.on('shutdown', (event?: Electron.Event) => this.#shutDown(event))
   }
 
-  async begin(wanted: StartRequest): Promise<void> {
+  async begin(request: StartRequest): Promise<void> {
     const { device, notes } = this.#ports
-    await this.#openFirst(wanted)
+    await this.#openFirst(request)
     if (this.#ending === null) this.#closeChannel = publishChannel(device, notes)
     // The device may still be reading its log; a window shows the list meanwhile.
     this.#tray.setStatus(await device.status())
     await takeInbox(notes, device)
   }
 
-  async #openFirst(wanted: StartRequest): Promise<void> {
-    if (wanted.isQuickNote) return this.#windows.openQuick({ isStart: true })
-    const isBackground = wanted.isBackground || isOpenedAtLogin(platform)
+  async #openFirst(request: StartRequest): Promise<void> {
+    if (request.isQuickNote) return this.#windows.openQuick({ isStart: true })
+    const isBackground = request.isBackground || isOpenedAtLogin(platform)
     if (isBackground && (await isTrayVisible(platform))) return
-    this.#windows.open({ note: wanted.note, isMinimised: isBackground })
+    this.#windows.open({ note: request.note, isMinimised: isBackground })
   }
 
   /** Handles the request of a second instance or a link. False: this instance is quitting, so the next must handle it. */
-  async want(wanted: StartRequest): Promise<boolean> {
+  async handleStartRequest(request: StartRequest): Promise<boolean> {
     const { device, notes } = this.#ports
     if (this.#ending === null) await takeInbox(notes, device)
-    if (wanted.isAdding || wanted.isBackground) return true
+    if (request.isAdding || request.isBackground) return true
     if (this.#ending !== null) return false
-    if (wanted.note !== null) this.#windows.showNote(wanted.note)
-    else if (wanted.isQuickNote) this.#windows.openQuick()
+    if (request.note !== null) this.#windows.showNote(request.note)
+    else if (request.isQuickNote) this.#windows.openQuick()
     else this.#windows.bringForward()
     return true
   }

@@ -9,7 +9,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { Device } from '../app/device/open-device.ts'
 import { addFromTerminal } from '../serve/inbox.ts'
 import type { ServeOptions } from '../serve/options.ts'
-import { deviceOptions, textToAdd, wantedBy } from './arguments.ts'
+import { deviceOptions, parseStartRequest, textToAdd } from './arguments.ts'
 import { DesktopApp } from './desktop.ts'
 import { SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
@@ -114,7 +114,7 @@ function run(options: ServeOptions, settings: SettingsFile): void {
         device = given
         const built = import.meta.dirname
         desktop = new DesktopApp({ device, settings, notes, built, failed })
-        beginning ??= desktop.begin(wantedBy(args))
+        beginning ??= desktop.begin(parseStartRequest(args))
         return beginning
       }
       const opened = await openWithWays(options, settings, (early) => void begin(early))
@@ -144,18 +144,18 @@ function run(options: ServeOptions, settings: SettingsFile): void {
   preparePlatform()
   const started = app.whenReady().then(start)
   /** A request during startup waits until the app has started. A request during shutdown relaunches the app. */
-  const want = async (argv: readonly string[]): Promise<void> => {
-    const isDone = await (await started)?.want(wantedBy(argv))
+  const handleStart = async (argv: readonly string[]): Promise<void> => {
+    const isDone = await (await started)?.handleStartRequest(parseStartRequest(argv))
     if (isDone === false) startAgain(argv.slice(1))
   }
   const own = process.defaultApp ? [process.execPath, app.getAppPath()] : [process.execPath]
 
-  app.on('second-instance', (_event, argv) => void want(argv))
+  app.on('second-instance', (_event, argv) => void handleStart(argv))
   app.on('open-url', (event, address) => {
     event.preventDefault()
-    void want([...own, address])
+    void handleStart([...own, address])
   })
-  app.on('activate', () => void want(own))
+  app.on('activate', () => void handleStart(own))
   app.on('before-quit', (event) => {
     if (desktop !== null && !hasFailed && !desktop.mayQuit()) event.preventDefault()
   })

@@ -187,13 +187,13 @@ export class RestingTexts implements TextLoader {
     resting: readonly RestingNote[],
     take: (note: RestingNote, found: Note) => void,
   ): Promise<void> {
-    const wanted = new Map(resting.map((note) => [noteKey(note.id), note]))
+    const requested = new Map(resting.map((note) => [noteKey(note.id), note]))
     try {
       const reader = await this.#ports.journal.openSnapshot()
       if (reader === null) return
       try {
         for await (const { key, bytes } of reader.records()) {
-          const note = wanted.get(key)
+          const note = requested.get(key)
           if (note === undefined || bytes === null) continue
           const copy = noteIn(bytes)
           const found = copy === null ? null : wokenFrom(note, copy)

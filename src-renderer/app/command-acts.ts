@@ -249,12 +249,12 @@ function cyclePane({ layout, notes }: WindowParts, step: number): void {
 function focusPane(pane: Pane, notes: Notes): void {
   const view = notes.editor.get()
   if (pane === 'main' && view !== null) return view.focus()
-  const wanted = {
+  const target = {
     sidebar: ['[aria-current="page"]', '.member', 'button'],
     list: ['[role="listbox"]', 'input'],
     main: ['.is-active [data-page-focus]', '[tabindex="0"]', 'button'],
   }[pane]
   const box = document.querySelector(`[data-pane="${pane}"]`)
-  const found = wanted.flatMap((each) => box?.querySelector<HTMLElement>(each) ?? [])
+  const found = target.flatMap((each) => box?.querySelector<HTMLElement>(each) ?? [])
   found[0]?.focus()
 }

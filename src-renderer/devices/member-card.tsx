@@ -135,8 +135,8 @@ function RenameField({ name, onDone }: RenameFieldProps) {
   const [typed, setTyped] = useState(name)
   const keep = (event: SubmitEvent): void => {
     event.preventDefault()
-    const wanted = typed.trim()
-    onDone(wanted === '' || wanted === name ? null : wanted)
+    const entered = typed.trim()
+    onDone(entered === '' || entered === name ? null : entered)
   }
   return (
     <form className="rename" onSubmit={keep}>

@@ -37,12 +37,12 @@ export function NoteIcon({ note, isWritable }: NoteIconProps) {
   const [isChoosing, setChoosing] = useState(false)
   const { id, icon } = note
   const choices = (typed: string): readonly PickerItem[] => {
-    const wanted = typed.trim()
-    const isOne = wanted !== '' && validateIcon(wanted) === null
-    const named = common.filter(([, label]) => label.toLowerCase().includes(wanted.toLowerCase()))
+    const name = typed.trim()
+    const isOne = name !== '' && validateIcon(name) === null
+    const named = common.filter(([, label]) => label.toLowerCase().includes(name.toLowerCase()))
     return [
-      ...(isOne ? [{ key: wanted, label: wanted, aside: t('Use this character') }] : []),
-      ...(icon === null || wanted !== '' ? [] : [none]),
+      ...(isOne ? [{ key: name, label: name, aside: t('Use this character') }] : []),
+      ...(icon === null || name !== '' ? [] : [none]),
       ...named.map(([key, label]) => ({ key, label: `${key} ${label}` })),
     ]
   }

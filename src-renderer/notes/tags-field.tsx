@@ -163,9 +163,9 @@ function TagInput({ taken, onAdd, onEnd }: TagInputProps) {
   const known = useId()
   const isEnded = useRef(false)
   const add = (): void => {
-    const wanted = typed.trim().replace(/^#+/, '').trim()
-    const known = places.tags.find(({ tag }) => isSameName(tag, wanted))
-    if (wanted !== '') onAdd(known?.tag ?? wanted)
+    const name = typed.trim().replace(/^#+/, '').trim()
+    const known = places.tags.find(({ tag }) => isSameName(tag, name))
+    if (name !== '') onAdd(known?.tag ?? name)
     setTyped('')
   }
   const end = (isByKey: boolean): void => {

@@ -57,22 +57,22 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
   const keep = async (): Promise<void> => {
     setFocused(false)
     setTyped(null)
-    const wanted = isCancelled.current ? given : (typed ?? given).trim()
+    const requested = isCancelled.current ? given : (typed ?? given).trim()
     isCancelled.current = false
-    if (wanted === given || (given === '' && wanted === derived)) return
+    if (requested === given || (given === '' && requested === derived)) return
     // A note's first title is no news, unless it changed links.
     const isNews = (note?.title ?? '') !== ''
     try {
-      const error = await session.retitle(wanted, (renamed) => {
+      const error = await session.retitle(requested, (renamed) => {
         if (!isNews && renamed.updated.length === 0) return
         notes.links.announce(
-          wanted === '' ? t('Title removed.') : t('Renamed to “{title}”.', { title: wanted }),
+          requested === '' ? t('Title removed.') : t('Renamed to “{title}”.', { title: requested }),
           renamed,
         )
       })
       if (error === null) return
       notes.notices.notify(errorText(error))
-      setTyped((since) => since ?? wanted) // so that the user can shorten it or retry
+      setTyped((since) => since ?? requested) // so that the user can shorten it or retry
     } catch (error) {
       notes.notices.notify(errorMessage(error))
     }

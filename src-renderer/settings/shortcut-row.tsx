@@ -20,7 +20,7 @@ interface ShortcutRowProps {
 export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: ShortcutRowProps) {
   const [isRecording, setRecording] = useState(false)
   /** Keys that could not simply be assigned. */
-  const [wanted, setWanted] = useState<string | null>(null)
+  const [requested, setRequested] = useState<string | null>(null)
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (!isRecording) return
@@ -40,7 +40,7 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
   }
   const finish = (next: ShortcutChanges | null): void => {
     if (next !== null) setChangedShortcuts(next)
-    setWanted(null)
+    setRequested(null)
     setRecording(false)
     button.current?.focus()
   }
@@ -48,7 +48,7 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
     onEdit()
     const result = assignKeys(table, changes, shortcut, next)
     if (result.kind === 'possible' && result.owners.length === 0) return finish(result.changes)
-    setWanted(next)
+    setRequested(next)
     if (result.kind === 'possible') setRecording(false)
   }
   const record = (event: KeyboardEvent): void => {
@@ -59,7 +59,7 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
     if (pressed === 'Escape') finish(null)
     else if (pressed !== null && !event.repeat) assign(pressed)
   }
-  const problem = wanted === null ? null : assignKeys(table, changes, shortcut, wanted)
+  const problem = requested === null ? null : assignKeys(table, changes, shortcut, requested)
   const label = isRecording ? t('Press keys…') : keys === null ? t('Not set') : formatShortcut(keys)
   return (
     <li>
@@ -76,12 +76,12 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
         aria-pressed={isRecording}
         onClick={({ currentTarget }) => {
           currentTarget.focus()
-          setWanted(null)
+          setRequested(null)
           setRecording(!isRecording)
         }}
         onKeyDown={record}
         onBlur={() => {
-          if (isRecording) setWanted(null)
+          if (isRecording) setRequested(null)
           setRecording(false)
         }}
       >
@@ -105,9 +105,9 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
           </IconButton>
         )}
       </span>
-      {problem === null || wanted === null ? null : (
+      {problem === null || requested === null ? null : (
         <div className="shortcut-problem">
-          <p role="alert">{problemText(problem, formatShortcut(wanted))}</p>
+          <p role="alert">{problemText(problem, formatShortcut(requested))}</p>
           {problem.kind === 'possible' ? (
             <>
               <Button variant="quiet" onClick={() => finish(null)}>

@@ -20,7 +20,7 @@ export interface Searchable {
   readonly memo?: TextMemo
 }
 
-export type Condition = { readonly isWanted: boolean } & (
+export type Condition = { readonly isPositive: boolean } & (
   | { readonly kind: 'words'; readonly term: SearchTerm }
   | { readonly kind: 'tag' | 'notebook'; readonly name: RegExp }
   | { readonly kind: 'is'; readonly what: keyof typeof states }
@@ -53,7 +53,7 @@ export function readQuery(query: string): readonly Condition[] {
   const typed = query.replace(/[“”„]/g, '"')
   if (typed.trim() === 'OR') return [termCondition('OR', true)]
   const options = readOptions(typed)
-  return options.length > 1 ? [{ isWanted: true, kind: 'any', options }] : (options[0] ?? [])
+  return options.length > 1 ? [{ isPositive: true, kind: 'any', options }] : (options[0] ?? [])
 }
 
 /** The conditions between the `OR`s. */
@@ -69,17 +69,17 @@ function readOptions(query: string): Condition[][] {
 
 function readTerm({ 0: all, groups = {} }: RegExpExecArray): Condition | null {
   const { sign = '', group, property, value, key = '', phrase, word = '' } = groups
-  const isWanted = sign === ''
+  const isPositive = sign === ''
   const written = all.slice(sign.length)
   if (group !== undefined) {
     const options = readOptions(group)
-    return options.length === 0 ? null : { isWanted, kind: 'any', options }
+    return options.length === 0 ? null : { isPositive, kind: 'any', options }
   }
   if (property !== undefined) {
     const options = propertyConditions(property, value ?? '')
     // `[draft]` may also be meant as it is written.
     if (value === undefined) options.push(termCondition(written, true))
-    return { isWanted, kind: 'any', options: options.map((option) => [option]) }
+    return { isPositive, kind: 'any', options: options.map((option) => [option]) }
   }
   const name = (phrase ?? word).trim()
   const [place, state] = [key.toLowerCase(), name.toLowerCase()]
@@ -88,15 +88,15 @@ function readTerm({ 0: all, groups = {} }: RegExpExecArray): Condition | null {
   if (place === 'tag' || place === 'notebook') {
     const start = place === 'tag' ? '^' : '(?:^|/)'
     const pattern = `${start}${patternOf(name.replace(/^#/, ''))}(?:/|$)`
-    return { isWanted, kind: place, name: new RegExp(pattern, 'iu') }
+    return { isPositive, kind: place, name: new RegExp(pattern, 'iu') }
   }
-  if (place === 'is' && isState(state)) return { isWanted, kind: 'is', what: state }
+  if (place === 'is' && isState(state)) return { isPositive, kind: 'is', what: state }
   // With an unknown key, the colon is part of the search word.
-  return termCondition(key === '' ? name : written, isWanted)
+  return termCondition(key === '' ? name : written, isPositive)
 }
 
-function termCondition(term: string, isWanted: boolean): Condition {
-  return { isWanted, kind: 'words', term: new SearchTerm(term) }
+function termCondition(term: string, isPositive: boolean): Condition {
+  return { isPositive, kind: 'words', term: new SearchTerm(term) }
 }
 
 /** The letters and digits of scripts that put spaces between words. */
@@ -110,7 +110,7 @@ function propertyConditions(property: string, values: string): Condition[] {
   return (/^\s*"[^"]*"\s*$/.test(values) ? [values] : values.split(' OR ')).map((written) => {
     const term = unquoted(written)
     const value = term === '' ? null : new RegExp(wordEdge + patternOf(term) + wordEdge, 'iu')
-    return { isWanted: true, kind: 'property', key, value }
+    return { isPositive: true, kind: 'property', key, value }
   })
 }
 
@@ -124,7 +124,7 @@ function isState(name: string): name is keyof typeof states {
 }
 
 export function isFound(note: Searchable, conditions: readonly Condition[]): boolean {
-  return conditions.every((condition) => holds(note, condition) === condition.isWanted)
+  return conditions.every((condition) => holds(note, condition) === condition.isPositive)
 }
 
 function holds(note: Searchable, condition: Condition): boolean {
@@ -161,14 +161,16 @@ function hasProperty(text: string, key: string, value: RegExp | null): boolean {
 }
 
 /** The wanted conditions, with those of all options. */
-function wanted(conditions: readonly Condition[]): readonly Condition[] {
+function positiveConditions(conditions: readonly Condition[]): readonly Condition[] {
   return conditions.flatMap((each) => {
-    if (!each.isWanted) return []
-    return each.kind === 'any' ? each.options.flatMap(wanted) : [each]
+    if (!each.isPositive) return []
+    return each.kind === 'any' ? each.options.flatMap(positiveConditions) : [each]
   })
 }
 
 /** The patterns to highlight. */
 export function highlightPatterns(conditions: readonly Condition[]): readonly RegExp[] {
-  return wanted(conditions).flatMap((each) => (each.kind === 'words' ? [each.term.pattern] : []))
+  return positiveConditions(conditions).flatMap((each) =>
+    each.kind === 'words' ? [each.term.pattern] : [],
+  )
 }

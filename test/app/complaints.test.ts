@@ -101,9 +101,9 @@ test('what is typed while the other’s edits stream in is all there, in order (
     await new Promise((resume) => setTimeout(resume, 3))
   }
   const typed = letters.join('')
-  const wanted = `mine: ${typed}\ntheirs: ${typed.toUpperCase()}`
-  await until('both windows show both', () => mine.text === wanted && theirs.text === wanted)
-  expect(await agreed(two, id)).toBe(wanted)
+  const expected = `mine: ${typed}\ntheirs: ${typed.toUpperCase()}`
+  await until('both windows show both', () => mine.text === expected && theirs.text === expected)
+  expect(await agreed(two, id)).toBe(expected)
 })
 
 test('the cursor stays with its words while somebody types before and behind it (anytype-ts#1361)', async () => {
@@ -119,8 +119,8 @@ test('the cursor stays with its words while somebody types before and behind it 
     mine.type(String(n % 10))
     await new Promise((resume) => setTimeout(resume, 5))
   }
-  const wanted = `before ${'x'.repeat(11)}|01234567890123456789 after${'x'.repeat(9)}`
-  await until('both show it', () => mine.text === wanted && theirs.text === wanted)
+  const expected = `before ${'x'.repeat(11)}|01234567890123456789 after${'x'.repeat(9)}`
+  await until('both show it', () => mine.text === expected && theirs.text === expected)
   expect(mine.text.slice(0, mine.cursor).endsWith('|01234567890123456789')).toBe(true)
   while (mine.undo());
   await until('only what was typed here is taken back', () => {
@@ -179,9 +179,9 @@ test('checkboxes, lists, front matter and a table that both touched are neither 
     there: (window) =>
       window.goBehind('- [ ] two').type(' too').goBehind('| 2 |\n').type('| 3 | 4 |\n'),
   })
-  const wanted =
+  const expected =
     '---\ntags: [a, here]\n---\n- [ ] one done\n- [ ] two too\n\n| a | b |\n|---|---|\n| 1 | 2 |\n| 3 | 4 |\n'
-  await until('both have both', async () => (await agreed(met, id)) === wanted)
+  await until('both have both', async () => (await agreed(met, id)) === expected)
 })
 
 test('a second install with a copied identity reports the problem and erases nothing (anytype-ts#2241)', async () => {

@@ -202,7 +202,7 @@ test('an image requested by a window is fetched ahead of a video, which then res
   }
   fetcher.start()
   await pass(5)
-  fetcher.want([await addPicture()])
+  fetcher.prioritize([await addPicture()])
   await pass(5)
   expect([seen.arrived, await isHere()]).toEqual([1, false])
   await pass(film.length / chunkBytes + 5)

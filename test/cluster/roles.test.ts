@@ -7,7 +7,7 @@ import {
   promoteLagMax,
   type RoleView,
   stepsIn,
-  votersWanted,
+  targetVoterCount,
 } from '../../src-main/cluster/roles.ts'
 
 const voter = (id: string, more: Partial<RoleView> = {}): RoleView => ({
@@ -33,9 +33,11 @@ const group = (...members: RoleView[]): GroupRoles => ({
 
 test('all devices vote up to three, and a higher voter limit gives an odd number', () => {
   const counts = [1, 2, 3, 4, 5, 6, 7, 8]
-  expect(counts.map((members) => votersWanted(members))).toEqual([1, 2, 3, 3, 3, 3, 3, 3])
-  expect(counts.map((members) => votersWanted(members, 5))).toEqual([1, 2, 3, 3, 5, 5, 5, 5])
-  expect(counts.map((members) => votersWanted(members, 'all'))).toEqual([1, 2, 3, 3, 5, 5, 7, 7])
+  expect(counts.map((members) => targetVoterCount(members))).toEqual([1, 2, 3, 3, 3, 3, 3, 3])
+  expect(counts.map((members) => targetVoterCount(members, 5))).toEqual([1, 2, 3, 3, 5, 5, 5, 5])
+  expect(counts.map((members) => targetVoterCount(members, 'all'))).toEqual([
+    1, 2, 3, 3, 5, 5, 7, 7,
+  ])
 })
 
 test('a learner that has caught up is promoted', () => {

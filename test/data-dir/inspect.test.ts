@@ -197,8 +197,8 @@ test('leftovers of a killed process are listed and are not damage', async () => 
   const { verdict, files } = await findingsOf(disk)
   expect(verdict).toBe('repairable')
   const below = ['joining', 'outbox/0000000009.log.tmp', `notes/${noteId(7)}.json.tmp`]
-  const wanted = [...left, ...below, 'snap/0000000000000009-0000000000000001.tmp']
-  expect(files.toSorted()).toEqual(wanted.toSorted())
+  const expected = [...left, ...below, 'snap/0000000000000009-0000000000000001.tmp']
+  expect(files.toSorted()).toEqual(expected.toSorted())
   expect((await litterIn(disk)).toSorted()).toEqual(left.toSorted())
 })
 

@@ -25,11 +25,11 @@ const sizes = [
 
 const everyRule = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
 
-const wanted = process.argv.slice(2)
+const requested = process.argv.slice(2)
 const chosen = states.filter(
   ({ name }) =>
-    wanted.length === 0 ||
-    wanted.some((part) =>
+    requested.length === 0 ||
+    requested.some((part) =>
       part.endsWith('*') ? name.startsWith(part.slice(0, -1)) : name === part,
     ),
 )

@@ -95,16 +95,16 @@ async function trouble(): Promise<void> {
   await nas.start()
 }
 
-async function agreedText(id: string, wanted: string): Promise<void> {
+async function agreedText(id: string, expected: string): Promise<void> {
   await until(
     'all devices to hold what was typed',
     async () => {
       const bodies = await Promise.all(group.devices.map((each) => bodyOn(each, id)))
-      return bodies.every((body) => body === wanted)
+      return bodies.every((body) => body === expected)
     },
     30_000,
   ).catch(async (error: unknown) => {
-    expect(await bodyOn(laptop, id)).toBe(wanted)
+    expect(await bodyOn(laptop, id)).toBe(expected)
     throw error
   })
 }

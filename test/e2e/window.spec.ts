@@ -301,11 +301,11 @@ test('the mark of a nested item stands under the words of the item above, also b
   await page.goto(main.open)
   const line = (at: number) => page.locator('.cm-line').nth(at)
   const startOf = (at: number, letter: string) =>
-    line(at).evaluate((element, wanted) => {
+    line(at).evaluate((element, expected) => {
       const range = document.createRange()
       const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT)
       for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-        const from = node.textContent?.indexOf(wanted) ?? -1
+        const from = node.textContent?.indexOf(expected) ?? -1
         if (from < 0) continue
         range.setStart(node, from)
         range.setEnd(node, from + 1)

@@ -13,7 +13,7 @@ import { filesIn, hashesOn, notesOn, upload, zipOf } from './exports.ts'
 
 type Count = number | [number, number | null]
 type Title = string | string[]
-interface Wanted {
+interface Expected {
   title?: Title
   notebook?: string
   tags?: string[]
@@ -33,7 +33,7 @@ interface Wanted {
 interface Sample {
   path: string
   format: string
-  expect: { notes: Count; files?: string[]; named?: string[]; each: Wanted[] }
+  expect: { notes: Count; files?: string[]; named?: string[]; each: Expected[] }
 }
 
 const root = join(import.meta.dirname, '../../../shared/import')
@@ -62,8 +62,8 @@ function nodesIn(text: string, name: string): string[] {
 
 type Note = Awaited<ReturnType<typeof notesOn>>[number]
 
-/** The keys of `wanted` that the note does not meet. */
-async function faultsOf(device: Device, note: Note, wanted: Wanted): Promise<string[]> {
+/** The keys of `expected` that the note does not meet. */
+async function faultsOf(device: Device, note: Note, expected: Expected): Promise<string[]> {
   const { text, id } = note
   const words = plainTextOf(text).replace(/\s+/g, ' ')
   const tasks = tasksOf(text).filter((task) => task.text.trim() !== '')
@@ -71,11 +71,11 @@ async function faultsOf(device: Device, note: Note, wanted: Wanted): Promise<str
     .filter((link) => !link.isExternal)
     .map(({ kind, path }) => ({ form: kind === 'wiki' ? 'wiki' : 'markdown', name: path }))
   const resolved =
-    wanted.links &&
+    expected.links &&
     ((await handlers(device)['links/resolve']({ from: id, links }, 'w')) as ({
       title: string
     } | null)[])
-  const hashes = wanted.files && (await hashesOn(device, id))
+  const hashes = expected.files && (await hashesOn(device, id))
   const rows = nodesIn(text, '^Table(Header|Row)$').map((row) =>
     row
       .slice(1, -1)
@@ -84,24 +84,24 @@ async function faultsOf(device: Device, note: Note, wanted: Wanted): Promise<str
       .join('\n'),
   )
   const checks = {
-    notebook: (note.notebook ?? '').includes(wanted.notebook ?? ''),
-    tags: wanted.tags?.every((tag) => note.tags.includes(tag)),
-    created: note.createdAt === (wanted.created ?? note.createdAt),
-    updated: note.updatedAt === (wanted.updated ?? note.updatedAt),
-    pinned: note.pinned === (wanted.pinned ?? note.pinned),
-    trashed: note.trashed === (wanted.trashed ?? false),
-    open: fits(tasks.filter(({ state }) => state === ' ').length, wanted.open),
-    done: fits(tasks.filter(({ state }) => state === 'x').length, wanted.done),
-    files: wanted.files?.every((hash) => hashes?.includes(hash)),
-    links: wanted.links?.every((title) =>
+    notebook: (note.notebook ?? '').includes(expected.notebook ?? ''),
+    tags: expected.tags?.every((tag) => note.tags.includes(tag)),
+    created: note.createdAt === (expected.created ?? note.createdAt),
+    updated: note.updatedAt === (expected.updated ?? note.updatedAt),
+    pinned: note.pinned === (expected.pinned ?? note.pinned),
+    trashed: note.trashed === (expected.trashed ?? false),
+    open: fits(tasks.filter(({ state }) => state === ' ').length, expected.open),
+    done: fits(tasks.filter(({ state }) => state === 'x').length, expected.done),
+    files: expected.files?.every((hash) => hashes?.includes(hash)),
+    links: expected.links?.every((title) =>
       resolved?.some((each) => each && [title].flat().includes(each.title)),
     ),
-    has: wanted.has?.every((phrase) => words.includes(phrase) || text.includes(phrase)),
-    code: wanted.code?.every((line) =>
+    has: expected.has?.every((phrase) => words.includes(phrase) || text.includes(phrase)),
+    code: expected.code?.every((line) =>
       nodesIn(text, '^FencedCode$').some((code) => code.includes(line)),
     ),
-    rows: wanted.rows?.every((cells) => rows.includes(cells.join('\n'))),
-    lacks: wanted.lacks?.every((phrase) => !text.includes(phrase)),
+    rows: expected.rows?.every((cells) => rows.includes(cells.join('\n'))),
+    lacks: expected.lacks?.every((phrase) => !text.includes(phrase)),
   }
   return Object.entries(checks).flatMap(([key, isMet]) => (isMet === false ? key : []))
 }
@@ -113,7 +113,7 @@ test('the samples are there', (context) => {
 
 test.for(samples)(
   '$path imports as expected, and a second import adds nothing',
-  async ({ path, format, expect: wanted }) => {
+  async ({ path, format, expect: expected }) => {
     const file = join(root, path)
     const isFolder = statSync(file).isDirectory()
     const [name, data] = isFolder
@@ -124,15 +124,15 @@ test.for(samples)(
     expect(report.formats?.map((each) => each.format)).toContain(format.replace('joplin-', ''))
     const notes = await notesOn(device)
     const count = notes.filter(({ trashed }) => !trashed).length
-    expect(fits(count, wanted.notes), `${count} notes`).toBe(true)
-    expect(await hashesOn(device)).toEqual(expect.arrayContaining(wanted.files ?? []))
-    for (const named of wanted.named ?? [])
+    expect(fits(count, expected.notes), `${count} notes`).toBe(true)
+    expect(await hashesOn(device)).toEqual(expect.arrayContaining(expected.files ?? []))
+    for (const named of expected.named ?? [])
       expect(JSON.stringify([report.refused, report.warnings])).toContain(named)
 
     // Each entry needs a note of its own, so the most particular ones choose first.
     const unused = new Set(notes)
-    const particularity = (each: Wanted) => (each.title ? 100 : 0) + (each.has?.length ?? 0)
-    for (const each of wanted.each.toSorted((a, b) => particularity(b) - particularity(a))) {
+    const particularity = (each: Expected) => (each.title ? 100 : 0) + (each.has?.length ?? 0)
+    for (const each of expected.each.toSorted((a, b) => particularity(b) - particularity(a))) {
       const faults: string[] = []
       let found: Note | undefined
       for (const note of unused) {

@@ -110,8 +110,8 @@ test.each([
       }
       n += 1
       written += bytes + 80
-      const wanted = n + 1
-      while (n % 10 === 0 && follower.replica.applied < wanted) {
+      const needed = n + 1
+      while (n % 10 === 0 && follower.replica.applied < needed) {
         for (const { replica } of stations.values()) replica.tick()
         await new Promise((resolve) => setImmediate(resolve))
       }

@@ -10,7 +10,7 @@ import {
 import { seededRandom } from '../support/seeded-random.ts'
 import { HandClock } from './hand-clock.ts'
 
-function scene(wanted: string[], response: (address: string) => boolean = () => false) {
+function scene(requested: string[], response: (address: string) => boolean = () => false) {
   const clock = new HandClock()
   const dials: { at: number; address: string }[] = []
   const taken = new Set<string>()
@@ -19,7 +19,7 @@ function scene(wanted: string[], response: (address: string) => boolean = () => 
   const dialler = new Dialler({
     clock,
     random: seededRandom(3),
-    wanted: () => (wanted.length === 0 ? null : wanted),
+    candidates: () => (requested.length === 0 ? null : requested),
     isTaken: (text) => taken.has(text),
     dial: async (to) => {
       const address = formatAddress(to)
@@ -75,13 +75,13 @@ test('backoff doubles from a quarter second to five seconds, with half of it jit
 })
 
 test('nothing is dialled while all members are connected', async () => {
-  const wanted: string[] = []
-  const { dialler, dials, clock } = scene(wanted)
+  const requested: string[] = []
+  const { dialler, dials, clock } = scene(requested)
   dialler.hint('127.0.0.1:9')
   dialler.refresh()
   await pass(clock, 10_000)
   expect(dials).toEqual([])
-  wanted.push('127.0.0.1:1')
+  requested.push('127.0.0.1:1')
   dialler.refresh()
   expect(dials.map(({ address }) => address)).toEqual(['127.0.0.1:1', '127.0.0.1:9'])
 })
@@ -125,8 +125,8 @@ test('a member that lets us in and hangs up at once is not redialled at once', a
 })
 
 test('concurrent dials are limited, and the rest are queued', async () => {
-  const wanted = Array.from({ length: 2 * dialsInFlightMax }, (_, at) => `127.0.0.1:${at + 1}`)
-  const { dialler, dials, hold, letGo } = scene(wanted)
+  const requested = Array.from({ length: 2 * dialsInFlightMax }, (_, at) => `127.0.0.1:${at + 1}`)
+  const { dialler, dials, hold, letGo } = scene(requested)
   hold()
   dialler.refresh()
   expect(dials.length).toBe(dialsInFlightMax)
@@ -136,10 +136,10 @@ test('concurrent dials are limited, and the rest are queued', async () => {
 })
 
 test('hints are bounded, and the oldest is dropped', async () => {
-  const wanted: string[] = []
-  const { dialler, dials, clock } = scene(wanted)
+  const requested: string[] = []
+  const { dialler, dials, clock } = scene(requested)
   for (let port = 1; port <= addressesMax + 1; port++) dialler.hint(`127.0.0.1:${port}`)
-  wanted.push('127.0.0.1:60000')
+  requested.push('127.0.0.1:60000')
   dialler.refresh()
   await pass(clock, 2_000)
   const tried = new Set(dials.map(({ address }) => address))

@@ -22,13 +22,13 @@ function scene(port = 0) {
   const log = keptLog()
   const listen = { host: '127.0.0.1', port }
   const listener = new PeerListener({ listen, hosts: () => [], clock, log })
-  const made = { clock, log, listener, wanted: null as Credential | null, moves: 0 }
+  const made = { clock, log, listener, credential: null as Credential | null, moves: 0 }
   const listening = new Listening({
     clock,
     log,
     listener,
     channel: (credential) => tlsChannel(clock, credential),
-    wanted: () => made.wanted,
+    credential: () => made.credential,
     moved: () => {
       made.moves += 1
     },
@@ -48,10 +48,10 @@ test('the port opens on demand with the given key, and closes shortly after it i
   const at = scene()
   await at.listening.refresh()
   expect(at.listening.isOpen).toBe(false)
-  at.wanted = old
+  at.credential = old
   await at.listening.refresh()
   expect(await keyAt(at.listener.port)).toBe(old.pin)
-  at.wanted = null
+  at.credential = null
   await at.listening.refresh()
   at.clock.advance(lingerMs - 1)
   expect(await keyAt(at.listener.port)).toBe(old.pin)
@@ -63,10 +63,10 @@ test('the port opens on demand with the given key, and closes shortly after it i
 
 test('showing a code switches the listener to a new key on the same port at once', async () => {
   const at = scene()
-  at.wanted = old
+  at.credential = old
   expect(await at.listening.hurry()).toBe(true)
   const { port } = at.listener
-  at.wanted = fresh
+  at.credential = fresh
   expect(await at.listening.hurry()).toBe(true)
   expect(at.listener.port).toBe(port)
   expect(await keyAt(port)).toBe(fresh.pin)
@@ -74,10 +74,10 @@ test('showing a code switches the listener to a new key on the same port at once
 
 test('a port that somebody else took is tried again', async () => {
   const first = scene()
-  first.wanted = old
+  first.credential = old
   await first.listening.refresh()
   const second = scene(first.listener.port)
-  second.wanted = fresh
+  second.credential = fresh
   expect(await second.listening.hurry()).toBe(false)
   expect(second.log.lines.join()).toContain('the port cannot be opened')
   await first.listening.close()

@@ -75,10 +75,10 @@ async function newNote(body: string): Promise<Written> {
 }
 
 test('selected notes are exported, also from the trash, and a missing one is named', async () => {
-  const [wanted, trashed] = [await newNote('Only this'), await newNote('And this')]
+  const [expected, trashed] = [await newNote('Only this'), await newNote('And this')]
   const other = await newNote('Not this')
   await device.call('DELETE', `/v1/notes/${trashed.id}`)
-  const ids = [wanted.id, trashed.id, wanted.id]
+  const ids = [expected.id, trashed.id, expected.id]
   const headers = authorized(json)
   const request = { method: 'POST', headers, body: JSON.stringify({ ids }) }
   const response = await fetch(`${device.apiFile().api}/v1/export`, request)
@@ -87,10 +87,10 @@ test('selected notes are exported, also from the trash, and a missing one is nam
   expect(names).toContain('Only this.md')
   expect(names).toContain('And this.md')
   expect(names).not.toContain('Not this.md')
-  const missing = await device.call('POST', '/v1/export', { ids: [wanted.id, unknownNote] })
+  const missing = await device.call('POST', '/v1/export', { ids: [expected.id, unknownNote] })
   expect(missing).toMatchObject({ status: 404, body: { detail: expect.stringContaining('ffff') } })
   expect(await device.call('POST', '/v1/export', { ids: [] })).toMatchObject({ status: 400 })
-  for (const { id } of [wanted, trashed, other]) {
+  for (const { id } of [expected, trashed, other]) {
     await device.call('DELETE', `/v1/notes/${id}?purge=true`)
   }
 })

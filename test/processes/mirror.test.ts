@@ -136,9 +136,9 @@ test('a device killed while it writes leaves whole files, and loses nothing of e
     write(`Many/N${at}.md`, `${text}Added outside\n`)
   }
   await device.start()
-  const wanted = ids.map((_, at) => `${bodyOf(at, 2)}Added outside\n`)
-  await soon(texts).toEqual(wanted)
-  await soon(() => Promise.all(ids.map(async (id) => (await noteOf(id)).body))).toEqual(wanted)
+  const expected = ids.map((_, at) => `${bodyOf(at, 2)}Added outside\n`)
+  await soon(texts).toEqual(expected)
+  await soon(() => Promise.all(ids.map(async (id) => (await noteOf(id)).body))).toEqual(expected)
   expect(fs.readdirSync(join(folder, 'Many'))).toHaveLength(ids.length)
 })
 

@@ -1,17 +1,19 @@
 import { expect, test } from 'vitest'
-import { deviceOptions, textToAdd, wantedBy } from '../../src-main/shell/arguments.ts'
+import { deviceOptions, parseStartRequest, textToAdd } from '../../src-main/shell/arguments.ts'
 import { noteInLink, noteLink } from '../../src-shared/ipc/note-link.ts'
 
 const id = '0123456789abcdef0123456789abcdef'
 
 test('a note link is found among Chromium’s arguments', () => {
-  expect(wantedBy(['/opt/quire', '--original-process-start-time=1', noteLink(id)])).toEqual({
+  expect(
+    parseStartRequest(['/opt/quire', '--original-process-start-time=1', noteLink(id)]),
+  ).toEqual({
     note: id,
     isQuickNote: false,
     isBackground: false,
     isAdding: false,
   })
-  expect(wantedBy(['--quick-note'])).toMatchObject({ note: null, isQuickNote: true })
+  expect(parseStartRequest(['--quick-note'])).toMatchObject({ note: null, isQuickNote: true })
 })
 
 test('a note link is accepted as other programs rewrite it, and other arguments are not links', () => {
@@ -39,7 +41,7 @@ test('quire add takes its words, or asks for standard input', () => {
   expect(textToAdd([])).toBe(null)
   expect(textToAdd(['--name', 'x'])).toBe(null)
   expect(textToAdd(['--name', 'add'])).toBe(null)
-  expect(wantedBy(['quire', '--name', 'add']).isAdding).toBe(false)
+  expect(parseStartRequest(['quire', '--name', 'add']).isAdding).toBe(false)
   expect(textToAdd(['--data-dir', 'notes', 'add', 'milk'])).toBe('milk')
 })
 

@@ -13,8 +13,8 @@ test.afterEach(async () => machine.close())
 function listed(shell: Shell, title: string): Promise<unknown> {
   return shell.until(
     `the list has ${title}`,
-    ({ stand }, wanted) =>
-      stand.pages[0]?.locator('[data-pane="list"]').getByText(wanted).first().isVisible(),
+    ({ stand }, expected) =>
+      stand.pages[0]?.locator('[data-pane="list"]').getByText(expected).first().isVisible(),
     title,
   )
 }

@@ -26,8 +26,8 @@ async function typeNote(shell: Shell, text: string): Promise<void> {
 function textInEditor(shell: Shell, text: string): Promise<unknown> {
   return shell.until(
     `the editor shows ${text}`,
-    ({ stand }, wanted) =>
-      stand.pages[0]?.locator('.cm-content').getByText(wanted).first().isVisible(),
+    ({ stand }, expected) =>
+      stand.pages[0]?.locator('.cm-content').getByText(expected).first().isVisible(),
     text,
   )
 }

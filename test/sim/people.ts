@@ -133,11 +133,13 @@ export function tidyAt(world: World, member: Member): void {
   const fields = [{ pinned: dice.chance(50) }, { notebook: tag }]
   const unknown = { kind: 'set', field: 'colour', value: tag } as const
   const request = dice.pick([...fields, unknown, { title: `title ${tag}` }, { tags: [tag] }])
-  const wanted = dice.chance(20) ? ({ kind: note.trashed ? 'restore' : 'trash' } as const) : request
+  const requested = dice.chance(20)
+    ? ({ kind: note.trashed ? 'restore' : 'trash' } as const)
+    : request
   const done =
-    'kind' in wanted
-      ? process.writes.wish(note.id, wanted, wait)
-      : process.writes.edit(note.id, wanted, wait)
+    'kind' in requested
+      ? process.writes.wish(note.id, requested, wait)
+      : process.writes.edit(note.id, requested, wait)
   done.catch((error: unknown) => world.accuse('an edit does not throw', String(error)))
   if (wait.ms >= renameBelowMs) return
   const what = 'tags' in request ? 'tag' : 'notebook'

@@ -1,4 +1,4 @@
-import { votersWanted } from '../../src-main/cluster/roles.ts'
+import { targetVoterCount } from '../../src-main/cluster/roles.ts'
 import type { StateRecord } from '../../src-main/replica/ports.ts'
 import type { NoteStore } from '../../src-main/store/note-store.ts'
 import { votersWish } from '../../src-shared/members/table.ts'
@@ -161,7 +161,7 @@ function hasItsVoters({ profile }: World, { process }: Member): boolean {
   if (profile.awayEveryMs === 0 || profile.kind === 'anything' || process === null) return true
   const { voters, learners } = process.replica.confState
   const wish = votersWish(process.machine.state.members)
-  return voters.length === votersWanted(voters.length + learners.length, wish?.most)
+  return voters.length === targetVoterCount(voters.length + learners.length, wish?.most)
 }
 
 function unbounded(world: World): readonly string[] {

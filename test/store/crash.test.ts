@@ -53,12 +53,12 @@ async function check(disk: WatchedDisk, history: History, durable: number): Prom
   for (const [id, { index }] of found) {
     if (!all.has(id)) expect(index, `purged note ${id}`).toBeGreaterThan(durable)
   }
-  for (const [id, wanted] of all) {
+  for (const [id, expected] of all) {
     const isLaterPurged = history.some(
       (each) => each.index > durable && each.state === null && noteId(each.number) === id,
     )
     if (!isLaterPurged)
-      expect(found.get(id)?.index ?? 0, `note ${id}`).toBeGreaterThanOrEqual(wanted.index)
+      expect(found.get(id)?.index ?? 0, `note ${id}`).toBeGreaterThanOrEqual(expected.index)
   }
 }
 

@@ -143,10 +143,10 @@ export class LyingDisk implements Disk {
   async write(name: string, at: number, bytes: Uint8Array): Promise<number> {
     const fault = await this.#begin('write', name, true)
     const node = this.#names.get(name) ?? this.#create(name)
-    const wanted = fault?.kind === 'short' ? Math.min(fault.bytes, bytes.length) : bytes.length
+    const requested = fault?.kind === 'short' ? Math.min(fault.bytes, bytes.length) : bytes.length
     const room = Math.max(0, this.capacity - this.#used() + node.visible.size - at)
-    const taken = Math.min(wanted, room)
-    if (taken === 0 && wanted > 0) throw new DiskFailed('full', name, 'no space is left')
+    const taken = Math.min(requested, room)
+    if (taken === 0 && requested > 0) throw new DiskFailed('full', name, 'no space is left')
     if (taken > 0)
       node.change({ kind: 'bytes', at, bytes: new Uint8Array(bytes.subarray(0, taken)) })
     return taken

@@ -105,8 +105,8 @@ function differsFrom(recovered: Recovered, model: Model): string | null {
   const snapshot = recovered.snapshot?.index ?? 0
   if (snapshot !== model.snapshot) return `snapshot ${snapshot}, not ${model.snapshot}`
   const last = recovered.entries.at(-1)?.index ?? snapshot
-  const wanted = Math.max(lastOf(model), snapshot)
-  if (last !== wanted) return `ends at ${last}, not at ${wanted}`
+  const expected = Math.max(lastOf(model), snapshot)
+  if (last !== expected) return `ends at ${last}, not at ${expected}`
   for (const [n, entry] of recovered.entries.entries()) {
     const index = snapshot + 1 + n
     const expected = entryOf(index, model.terms[index] ?? 0)
@@ -115,13 +115,13 @@ function differsFrom(recovered: Recovered, model: Model): string | null {
       return `another entry at ${index}`
   }
   const { term, vote, commit } = recovered.hardState
-  const terms = [model.hardState.term, model.terms[wanted] ?? 0, model.terms[snapshot] ?? 0]
-  const wantedTerm = Math.max(...terms)
-  const wantedVote = wantedTerm > model.hardState.term ? 0n : model.hardState.vote
-  if (term !== wantedTerm) return `term ${term}, not ${wantedTerm}`
-  if (vote !== wantedVote) return `vote ${vote}, not ${wantedVote}`
-  const wantedCommit = Math.max(model.hardState.commit, snapshot)
-  return commit === wantedCommit ? null : `commit ${commit}, not ${wantedCommit}`
+  const terms = [model.hardState.term, model.terms[expected] ?? 0, model.terms[snapshot] ?? 0]
+  const expectedTerm = Math.max(...terms)
+  const expectedVote = expectedTerm > model.hardState.term ? 0n : model.hardState.vote
+  if (term !== expectedTerm) return `term ${term}, not ${expectedTerm}`
+  if (vote !== expectedVote) return `vote ${vote}, not ${expectedVote}`
+  const expectedCommit = Math.max(model.hardState.commit, snapshot)
+  return commit === expectedCommit ? null : `commit ${commit}, not ${expectedCommit}`
 }
 
 async function differsInState(
@@ -133,13 +133,13 @@ async function differsInState(
   const content = reader === null ? {} : await contentOf(reader.records())
   await reader?.close()
   const index = recovered.snapshot?.index ?? 0
-  const wanted = Object.fromEntries(
+  const expected = Object.fromEntries(
     recordsAt(model.terms, index).map(({ key, bytes }) => [
       key,
       Buffer.from(bytes ?? []).toString(),
     ]),
   )
-  const isSame = JSON.stringify(sorted(content)) === JSON.stringify(sorted(wanted))
+  const isSame = JSON.stringify(sorted(content)) === JSON.stringify(sorted(expected))
   return isSame ? null : `another state at ${index}`
 }
 

@@ -107,9 +107,9 @@ export async function isCalledSound(disk: Disk): Promise<boolean> {
   return (await examineJournal(disk)).verdict === 'sound'
 }
 
-function isSameLog(found: readonly Entry[], wanted: readonly Entry[]): boolean {
-  if (found.length !== wanted.length) return false
-  return wanted.every((entry, n) => {
+function isSameLog(found: readonly Entry[], expected: readonly Entry[]): boolean {
+  if (found.length !== expected.length) return false
+  return expected.every((entry, n) => {
     const other = found[n]
     if (other === undefined || other.index !== entry.index || other.term !== entry.term)
       return false

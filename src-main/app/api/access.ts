@@ -13,6 +13,6 @@ export interface Access {
 
 /** Loads a note's text. Returns null synchronously if it is already in memory. */
 export function awakened(member: Membership, id: NoteId): Promise<ApiError | null> | null {
-  const wake = (wanted: NoteId) => member.texts.wake(wanted)
+  const wake = (requested: NoteId) => member.texts.wake(requested)
   return woken({ wake, writeBlocker: () => member.self.writeBlocker() }, id)
 }

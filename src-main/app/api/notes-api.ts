@@ -200,8 +200,8 @@ export class NotesApi {
     return renameAll(await this.#ports.member(), change, wait)
   }
 
-  async #wish(id: NoteId, wanted: Wish, wait: Wait): Writing {
-    return (await this.#writes()).wish(id, wanted, wait)
+  async #wish(id: NoteId, edit: Wish, wait: Wait): Writing {
+    return (await this.#writes()).wish(id, edit, wait)
   }
 
   /** A write that moves the note to another notebook repairs the links that this breaks. */

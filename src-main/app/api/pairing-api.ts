@@ -1,3 +1,4 @@
+/** The calls for both sides of pairing, which share the peer port and must exclude each other. */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
@@ -108,8 +109,15 @@ export class PairingApi {
       isGuessedAt: ports.isGuessedAt,
       guessedAt: ports.guessedAt,
     })
-    const wanted = () => this.#wanted()
-    this.#listening = new Listening({ clock, log, listener, channel, wanted, moved: announce })
+    const requested = () => this.#listenCredential()
+    this.#listening = new Listening({
+      clock,
+      log,
+      listener,
+      channel,
+      credential: requested,
+      moved: announce,
+    })
   }
 
   /** Resumes an interrupted join, and opens the peer port if it is needed. */
@@ -131,7 +139,7 @@ export class PairingApi {
 
   /** The peer port is open, or should be. */
   get expectsPeers(): boolean {
-    return this.#listening.isOpen || this.#wanted() !== null
+    return this.#listening.isOpen || this.#listenCredential() !== null
   }
 
   /** Invalidates all pairing codes. */
@@ -287,7 +295,7 @@ export class PairingApi {
   }
 
   /** The credential to listen with: the pairing's while a code is shown, else the member's. Null: no peer is expected. */
-  #wanted(): Credential | null {
+  #listenCredential(): Credential | null {
     if (this.#newcomer.credential !== null) return this.#newcomer.credential
     const { current, entering } = this.#ports.memberships
     const { identity, roster } = current

@@ -61,7 +61,7 @@ export interface DevicePorts {
   /** The cached first rows of the note list; null: no cache. */
   readonly firstRows: readonly FirstRow[] | null
   /** A name that the person chose just now. */
-  readonly wantedName: string | null
+  readonly requestedName: string | null
   readonly vault: Vault
   /** The shell's warning about this machine, if any. */
   readonly caution: Text | null
@@ -229,7 +229,7 @@ export class Device {
     this.#keep({})
     await this.pairing.start()
     this.#neighbourhood.start()
-    if (this.#ports.wantedName !== null) void this.#takeName(this.#ports.wantedName)
+    if (this.#ports.requestedName !== null) void this.#takeName(this.#ports.requestedName)
     return ok(null)
   }
 

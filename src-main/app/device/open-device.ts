@@ -193,7 +193,7 @@ export async function openLocked(own: {
     channel,
     settings: { ...settings.value, peerPort: listener.value.port },
     discovery,
-    wantedName: options.name ?? null,
+    requestedName: options.name ?? null,
     vault,
     caution: options.caution ?? null,
     release,
@@ -238,8 +238,8 @@ async function settingsOf(
       ),
     )
   }
-  const wanted = options.name ?? read.value?.name ?? options.defaultName ?? hostname()
-  const name = cleanName(wanted) || 'My device'
+  const requested = options.name ?? read.value?.name ?? options.defaultName ?? hostname()
+  const name = cleanName(requested) || 'My device'
   const settings = {
     install: read.value?.install || newEpoch(options.random ?? systemRandom),
     name,

@@ -135,7 +135,7 @@ function createCallHandlers(device: Device): CallHandlers {
       device.files.addChunk({ ...chunk, bytes: Buffer.from(bytes, 'base64') }, window),
     'files/look': ({ note, links }) => device.files.resolveLinks(note, links),
     'files/want': async ({ address }) => {
-      device.files.wanted.add(address)
+      device.files.requested.add(address)
       return null
     },
     'files/keep': ({ note, address }) => device.files.keepFromWeb(note, address),

@@ -69,16 +69,16 @@ async function readFile(
   const version = versionIn(head)
   if (version !== null && version > formatVersion) throw new NewerHistory(name)
   if (version === null) return { name, size: 0, isTorn: true, walk: beginning }
-  for (let [walk, size, wanted] = [beginning, headerBytes, chunkBytes]; ; ) {
-    const bytes = await disk.read(name, size, size + wanted)
+  for (let [walk, size, requested] = [beginning, headerBytes, chunkBytes]; ; ) {
+    const bytes = await disk.read(name, size, size + requested)
     const chunk = await offloadFor(offload, bytes.length).run(walked, walk, bytes)
     for (const frame of chunk.frames) take(frame)
     walk = chunk.walk
     size += chunk.length
-    if (chunk.next === null || bytes.length < wanted) {
+    if (chunk.next === null || bytes.length < requested) {
       return { name, size, isTorn: chunk.length < bytes.length, walk }
     }
-    wanted = Math.max(chunkBytes, chunk.next)
+    requested = Math.max(chunkBytes, chunk.next)
   }
 }
 

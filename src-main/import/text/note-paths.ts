@@ -29,13 +29,13 @@ export class NotePaths {
 
   add(notebook: string, title: string): string {
     const stem = withinBytes(oneLine(title.replace(/[/#|[\]^]/g, ' ')), stemBytesMax).trim()
-    const wanted = joinPath(notebook, stem || 'Untitled')
+    const preferred = joinPath(notebook, stem || 'Untitled')
     const keyOf = (path: string) => path.normalize().toLowerCase()
-    let path = wanted
+    let path = preferred
     while (this.#numbers.has(keyOf(path))) {
-      const number = (this.#numbers.get(keyOf(wanted)) ?? 1) + 1
-      this.#numbers.set(keyOf(wanted), number)
-      path = `${wanted} (${number})`
+      const number = (this.#numbers.get(keyOf(preferred)) ?? 1) + 1
+      this.#numbers.set(keyOf(preferred), number)
+      path = `${preferred} (${number})`
     }
     this.#numbers.set(keyOf(path), 1)
     return `${path}.md`

@@ -175,10 +175,10 @@ export class Documents {
     return this.#notes.find(id)
   }
 
-  /** `wanted`: the preferred id. If it is taken, the note gets a new one. */
-  create(note: Omit<Creation, 'at'>, wanted: NoteId | null = null): Outcome<OpenNote, string> {
-    const isFree = wanted !== null && !this.isGiven(wanted)
-    const noteId = isFree ? wanted : newNoteId(this.#ports.random)
+  /** `requested`: the preferred id. If it is taken, the note gets a new one. */
+  create(note: Omit<Creation, 'at'>, requested: NoteId | null = null): Outcome<OpenNote, string> {
+    const isFree = requested !== null && !this.isGiven(requested)
+    const noteId = isFree ? requested : newNoteId(this.#ports.random)
     const opening = { noteId, client: this.#ports.client, version: this.#notes.nextVersion() }
     const created = createDocument(opening, { ...note, at: this.#ports.clock.wall() })
     if (!created.ok) return fail(created.error.reason)

@@ -147,7 +147,7 @@ export class NotesView {
     }
     const conditions = readQuery(request.query ?? '')
     const { tag, notebook = null } = request
-    const isWanted = (place: Place) =>
+    const matches = (place: Place) =>
       place.trashed === (request.trashed ?? false) &&
       (tag === null ||
         hasTag({ tags: place.tags, inlineTags: this.#ports.inlineTags(place.id) }, tag)) &&
@@ -157,8 +157,8 @@ export class NotesView {
     const notes: NoteSummary[] = []
     const places =
       conditions.length > 0
-        ? this.searchIndex.matches(conditions, after, isWanted)
-        : this.#placesAfter(after, isWanted)
+        ? this.searchIndex.matches(conditions, after, matches)
+        : this.#placesAfter(after, matches)
     for (const { id } of places) {
       const note = this.summary(id, group)
       if (note === null) continue
@@ -204,11 +204,11 @@ export class NotesView {
   }
 
   /** Newest first. */
-  *#placesAfter(after: Age | null, isWanted: (place: Place) => boolean): Iterable<Place> {
+  *#placesAfter(after: Age | null, matches: (place: Place) => boolean): Iterable<Place> {
     const { state, documents, group } = this.#ports
     const drafts = [...this.#places(Array.from(documents.withPending(), ({ noteId }) => noteId))]
     for (const { id } of this.#byAge.after(after, state(), group().applied, drafts)) {
-      yield* [...this.#places([id])].filter(isWanted)
+      yield* [...this.#places([id])].filter(matches)
     }
   }
 

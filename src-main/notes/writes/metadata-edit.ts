@@ -15,8 +15,8 @@ import type { EditNote } from './write-requests.ts'
 /** Atomic: if one wish is refused, none is applied. */
 export function withWishes(document: Document, wishes: readonly Wish[], at: string): Edited {
   let next = document
-  for (const wanted of wishes) {
-    const wished = wish(next, wanted, at)
+  for (const edit of wishes) {
+    const wished = wish(next, edit, at)
     if (!wished.ok)
       return fail(draftOfDocument(next) === null ? noSuchNote : doesNotFit(wished.error.reason))
     next = wished.value

@@ -117,8 +117,8 @@ export class Writes {
   }
 
   /** Trash, restore, purge, or forget older versions everywhere. */
-  wish(id: NoteId, wanted: Wish, wait: Wait): Promise<Result> {
-    return this.#edit(id, wait, (document, at) => withWishes(document, [wanted], at))
+  wish(id: NoteId, edit: Wish, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, (document, at) => withWishes(document, [edit], at))
   }
 
   /** Any edit, as it is: `amend` adds nothing to it. */

@@ -53,9 +53,9 @@ export function ownNote({ note, frames, pending, draft, named }: OwnSources): Ow
   const versions = past === null ? [] : appliedVersions(past, receipts, named)
   let rev = note?.rev ?? 0
   let text = textOfVersions(versions)
-  const reach = (wanted: string, at: string): void => {
-    if (versions.length > 0 && wanted === text) return
-    versions.push({ rev, at, author: null, changes: between(text, wanted) })
+  const reach = (requested: string, at: string): void => {
+    if (versions.length > 0 && requested === text) return
+    versions.push({ rev, at, author: null, changes: between(text, requested) })
   }
   const [first] = unsent
   const isCreation = first?.kind === 'note.create'

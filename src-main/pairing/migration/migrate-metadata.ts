@@ -32,8 +32,8 @@ export async function setLacking(
   ]
   const at = open.document.pending.commands.at(-1)?.at ?? open.document.note?.updatedAt ?? ''
   let { document } = open
-  for (const wanted of wishes) {
-    const wished = wish(document, wanted, at)
+  for (const edit of wishes) {
+    const wished = wish(document, edit, at)
     if (wished.ok) document = wished.value
   }
   if (document === open.document) to.documents.letGo(open)

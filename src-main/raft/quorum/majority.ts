@@ -45,7 +45,7 @@ export function committedByMajority(
 /** A vote is lost as soon as too few voters remain to win. An empty majority always wins. */
 export function voteOfMajority(voters: Majority, voteOf: VoteOf): VoteResult {
   if (voters.length === 0) return 'won'
-  const wanted = quorumSize(voters.length)
+  const needed = quorumSize(voters.length)
   let granted = 0
   let open = 0
   for (const voter of voters) {
@@ -53,6 +53,6 @@ export function voteOfMajority(voters: Majority, voteOf: VoteOf): VoteResult {
     if (vote === undefined) open++
     else if (vote) granted++
   }
-  if (granted >= wanted) return 'won'
-  return granted + open >= wanted ? 'pending' : 'lost'
+  if (granted >= needed) return 'won'
+  return granted + open >= needed ? 'pending' : 'lost'
 }

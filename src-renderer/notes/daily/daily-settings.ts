@@ -10,7 +10,7 @@ import { openToday } from './daily-acts.ts'
 export const opensTodayAtStart = createStoredFlag('quire.today-at-start')
 
 /** Waits for the list of notes. Does nothing after a reload, or in a window that was opened for a certain note. */
-export function openTodayIfWanted(notes: Notes): void {
+export function openTodayIfEnabled(notes: Notes): void {
   if (!opensTodayAtStart.get() || !isPlainStart()) return
   const stop = notes.store.subscribe(() => {
     if (notes.store.get().phase === 'loading') return

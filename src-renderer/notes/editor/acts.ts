@@ -106,15 +106,15 @@ function withOthersKept(transaction: Transaction): readonly Transaction[] {
   if (known === undefined) return [transaction]
   const { before, after } = known.value as Act
   const now = transaction.startState.doc
-  const wanted = now.eq(before) ? after : merged(before, now, after)
-  if (transaction.newDoc.eq(wanted)) return [transaction]
+  const target = now.eq(before) ? after : merged(before, now, after)
+  if (transaction.newDoc.eq(target)) return [transaction]
   const rest = transaction.state.update({
-    changes: difference(transaction.newDoc, wanted),
+    changes: difference(transaction.newDoc, target),
     annotations: Transaction.addToHistory.of(false),
   })
   return [transaction, rest]
 }
 
-function merged(base: Text, now: Text, wanted: Text): Text {
-  return textOf(merge(base.toString(), now.toString(), wanted.toString()).text)
+function merged(base: Text, now: Text, target: Text): Text {
+  return textOf(merge(base.toString(), now.toString(), target.toString()).text)
 }

@@ -63,8 +63,8 @@ function FindBar({ view, changes }: FindBarProps) {
     words: matchCountLabel(view, query),
   }
   const change = (part: { search?: string; replace?: string; caseSensitive?: boolean }): void => {
-    const { search: wanted, replace, caseSensitive } = { ...query, ...part }
-    const next = new SearchQuery({ search: wanted, replace, caseSensitive, literal: true })
+    const { search: requested, replace, caseSensitive } = { ...query, ...part }
+    const next = new SearchQuery({ search: requested, replace, caseSensitive, literal: true })
     view.dispatch({ effects: setSearchQuery.of(next) })
   }
   const keys = (event: KeyboardEvent): void => {

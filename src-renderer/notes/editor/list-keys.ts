@@ -111,12 +111,12 @@ function shifted(isIn: boolean): StateCommand {
     const isTabbed = state.facet(indentUnit) === '\t'
     const above = itemAbove(lines, first, isIn ? item.indent : item.indent - 1)
     const below = isTabbed ? Math.ceil((above?.text ?? 0) / tabStop) * tabStop : above?.text
-    const wanted = isIn
+    const target = isIn
       ? above?.indent === item.indent
         ? (below ?? 0)
         : item.indent
       : (above?.indent ?? 0)
-    const by = wanted - item.indent
+    const by = target - item.indent
     if (by === 0) return true
     const lastAt = doc.lineAt(to).number
     const last = endOfItem(lines, lastAt, itemAt(lines, lastAt) ?? item)
@@ -136,12 +136,12 @@ function indented(columns: number, isTabbed: boolean): string {
 }
 
 /** Changes only the start of the indentation, and keeps the whitespace next to the text. */
-function reindented(doc: Text, line: number, wanted: string): ChangeSpec {
+function reindented(doc: Text, line: number, target: string): ChangeSpec {
   const { margin, white } = parted(doc, line)
   let same = 0
-  while (same < white.length && white.at(-1 - same) === wanted.at(-1 - same)) same++
+  while (same < white.length && white.at(-1 - same) === target.at(-1 - same)) same++
   const from = doc.line(line).from + margin.length
-  return { from, to: from + white.length - same, insert: wanted.slice(0, wanted.length - same) }
+  return { from, to: from + white.length - same, insert: target.slice(0, target.length - same) }
 }
 
 export const nest = shifted(true)

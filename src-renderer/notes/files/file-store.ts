@@ -18,7 +18,7 @@ export interface FilesView extends Readable<number> {
   /** The URL at which this device proxies a web picture. Use it only after the user has asked for the picture. */
   webUrl(address: string): Promise<string>
   /** URLs of the web pictures that the user asked to see in this window. */
-  readonly wanted: Set<string>
+  readonly requested: Set<string>
   /** Stores a web picture as a file of the note. A string is an error message. */
   keep(note: NoteId, address: string): Promise<AddedFile | string>
   /** Uploads a file to the device. A string is an error message. */
@@ -95,7 +95,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
       broken.add(hash)
       changed()
     },
-    wanted: new Set(),
+    requested: new Set(),
     webUrl: async (address) => {
       // If the call fails, the picture fails to load, which the user is told.
       await bridge.call('files/want', { address }).catch(() => null)

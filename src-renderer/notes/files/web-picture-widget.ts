@@ -9,7 +9,7 @@ import { button, card } from './file-widget.ts'
 import { limitHeight } from './picture-sizes.ts'
 
 export interface WebPicturePorts {
-  readonly store: Pick<FilesView, 'webUrl' | 'wanted'>
+  readonly store: Pick<FilesView, 'webUrl' | 'requested'>
   keep(address: string): void
 }
 
@@ -35,7 +35,7 @@ export class WebPictureWidget extends WidgetType {
   override toDOM(view: EditorView): HTMLElement {
     const box = element('span', 'web-frame')
     enterOnClick(view, box, () => 2)
-    if (this.#ports.store.wanted.has(this.#found.link)) this.#show(box, view)
+    if (this.#ports.store.requested.has(this.#found.link)) this.#show(box, view)
     else this.#offer(box, view, t('Loading this image connects to {host}.', { host: this.#host }))
     return box
   }
@@ -53,7 +53,7 @@ export class WebPictureWidget extends WidgetType {
     const offer = card(alt === '' ? t('Web image') : alt, label)
     offer.append(
       button(t('Show image'), () => {
-        this.#ports.store.wanted.add(link)
+        this.#ports.store.requested.add(link)
         this.#show(box, view)
       }),
       button(t('Save a copy'), () => this.#ports.keep(link)),
@@ -73,7 +73,7 @@ export class WebPictureWidget extends WidgetType {
       view.requestMeasure()
     })
     picture.addEventListener('error', () => {
-      this.#ports.store.wanted.delete(link)
+      this.#ports.store.requested.delete(link)
       this.#offer(box, view, t('Couldn’t load the image from {host}.', { host: this.#host }))
     })
     box.replaceChildren(

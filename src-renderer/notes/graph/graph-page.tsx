@@ -94,5 +94,5 @@ export function GraphPage({ around, before }: GraphPageProps) {
 /** The page's code is loaded on first use, so it may arrive after the workspace has tried to focus it. */
 function useFocusOnArrival(): void {
   const { workspace } = useNotes()
-  useEffect(() => workspace.focusIfWanted(), [workspace])
+  useEffect(() => workspace.focusIfRequested(), [workspace])
 }

@@ -140,9 +140,9 @@ function useText(notes: Notes, note: string, rev: number): Known | null {
   const [known, setKnown] = useState<Known | null>(null)
   useEffect(() => {
     if (rev === 0) return setKnown({ ok: true, text: '' })
-    let isWanted = true
+    let isCurrent = true
     void notes.past.version(note, rev).then((found) => {
-      if (!isWanted) return
+      if (!isCurrent) return
       setKnown(
         found.ok
           ? { ok: true, text: found.value.text }
@@ -150,7 +150,7 @@ function useText(notes: Notes, note: string, rev: number): Known | null {
       )
     })
     return () => {
-      isWanted = false
+      isCurrent = false
     }
   }, [notes, note, rev])
   return known

@@ -9,15 +9,15 @@ export function useReviews(notes: Notes, note: NoteSummary): readonly Review[] |
   const { id, rev, index, reviews } = note
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these says that there is something new to ask for.
   useEffect(() => {
-    let isWanted = true
+    let isCurrent = true
     if (reviews === 0) setKnown([])
     else {
       void notes.past.reviews(id).then((found) => {
-        if (isWanted && found.ok) setKnown(found.value)
+        if (isCurrent && found.ok) setKnown(found.value)
       })
     }
     return () => {
-      isWanted = false
+      isCurrent = false
     }
   }, [notes, id, rev, index, reviews])
   return known

@@ -76,9 +76,9 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
   }, [before, nonce, hasParts, isCompared])
   useEffect(() => {
     const view = shown.current
-    const wanted = textOf(after)
-    if (view === null || view.state.doc.eq(wanted)) return
-    view.dispatch({ changes: difference(view.state.doc, wanted) })
+    const target = textOf(after)
+    if (view === null || view.state.doc.eq(target)) return
+    view.dispatch({ changes: difference(view.state.doc, target) })
   }, [after])
   return (
     <>

@@ -30,7 +30,7 @@ interface Known {
 
 export function createLinkStore(bridge: WindowBridge): LinkStore {
   const known = new Map<string, Known>()
-  const wanted = new Set<Known>()
+  const requested = new Set<Known>()
   const listeners = new Set<() => void>()
   const followers = new Set<{ readonly id: NoteId; load(): void }>()
   const emit = (): void => {
@@ -45,10 +45,10 @@ export function createLinkStore(bridge: WindowBridge): LinkStore {
     for (const [at, each] of batch.entries()) each.target = targets[at] ?? null
     if (isNews) emit()
   }
-  const fetchWanted = (): void => {
-    for (const { from } of wanted) {
-      const batch = [...wanted].filter((each) => each.from === from).slice(0, linksPerRequestMax)
-      for (const each of batch) wanted.delete(each)
+  const fetchRequested = (): void => {
+    for (const { from } of requested) {
+      const batch = [...requested].filter((each) => each.from === from).slice(0, linksPerRequestMax)
+      for (const each of batch) requested.delete(each)
       fetchBatch(from, batch).catch(unlessLost) // the next connection asks again
     }
   }
@@ -80,8 +80,8 @@ export function createLinkStore(bridge: WindowBridge): LinkStore {
       known.set(key, entry)
       if (entry.isStale) {
         entry.isStale = false
-        if (wanted.size === 0) queueMicrotask(fetchWanted)
-        wanted.add(entry)
+        if (requested.size === 0) queueMicrotask(fetchRequested)
+        requested.add(entry)
       }
       return entry.target
     },

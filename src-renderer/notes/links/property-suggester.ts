@@ -16,9 +16,9 @@ export function propertySuggester(bridge: Pick<WindowBridge, 'call'>): Suggester
       return [...byLink.values()]
     },
     tags: async (query) => {
-      const wanted = searchForm(query.replace(/^#/, ''))
+      const requested = searchForm(query.replace(/^#/, ''))
       return (await bridge.call('links/tags', null))
-        .filter(({ tag }) => searchForm(tag).includes(wanted))
+        .filter(({ tag }) => searchForm(tag).includes(requested))
         .toSorted((a, b) => b.count - a.count)
         .slice(0, suggestionsMax)
         .map(({ tag }) => ({ label: tag, text: tag }))

@@ -18,12 +18,12 @@ export function NotebookPicker() {
   const lieIn = new Set(ids.map((id) => byId.get(id)?.notebook ?? null))
   const empty = useStore(notes.organise.empty)
   const choices = (typed: string): readonly PickerItem[] => {
-    const wanted = typed.trim()
+    const entered = typed.trim()
     const all = shelvesOf(placesOf(byId), empty).map(({ notebook: name, notes }) => ({
       name,
       notes,
     }))
-    const found = all.filter(({ name }) => name.toLowerCase().includes(wanted.toLowerCase()))
+    const found = all.filter(({ name }) => name.toLowerCase().includes(entered.toLowerCase()))
     const known: PickerItem[] = found.map(({ name, notes: number }) => ({
       key: `${named}${name}`,
       label: plainly(name),
@@ -33,13 +33,13 @@ export function NotebookPicker() {
           : t('{count, plural, one {# note} other {# notes}}', { count: number }),
     }))
     const out: PickerItem[] =
-      (lieIn.size === 1 && lieIn.has(null)) || wanted !== ''
+      (lieIn.size === 1 && lieIn.has(null)) || entered !== ''
         ? []
         : [{ key: noneKey, label: t('No notebook') }]
-    const isNew = wanted !== '' && !all.some(({ name }) => isSameName(name, wanted))
+    const isNew = entered !== '' && !all.some(({ name }) => isSameName(name, entered))
     const made = {
       key: makeKey,
-      label: t('New notebook “{name}”', { name: wanted }),
+      label: t('New notebook “{name}”', { name: entered }),
       aside: t('Create'),
     }
     return [...known, ...out, ...(isNew ? [made] : [])]

@@ -13,16 +13,16 @@ export function TagPicker() {
   const { byId } = useStore(notes.store)
   const ids = notes.organise.chosen()
   const choices = (typed: string): readonly PickerItem[] => {
-    const wanted = typed.trim().replace(/^#+/, '')
+    const name = typed.trim().replace(/^#+/, '')
     const known = placesOf(byId).tags
-    const found = known.filter(({ tag }) => tag.toLowerCase().includes(wanted.toLowerCase()))
+    const found = known.filter(({ tag }) => tag.toLowerCase().includes(name.toLowerCase()))
     const hasAll = (tag: string) =>
       ids.every((id) => byId.get(id)?.tags.some((other) => isSameName(other, tag)))
-    const isNew = wanted !== '' && !known.some(({ tag }) => isSameName(tag, wanted))
+    const isNew = name !== '' && !known.some(({ tag }) => isSameName(tag, name))
     const made = {
-      key: wanted,
-      label: t('New tag “{name}”', { name: wanted }),
-      blocked: tagProblem(wanted),
+      key: name,
+      label: t('New tag “{name}”', { name }),
+      blocked: tagProblem(name),
     }
     return [
       ...found.map(({ tag }) => ({

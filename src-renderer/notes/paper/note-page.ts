@@ -53,13 +53,13 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
 
   /** `above` are the texts that embed this one. */
   const render = async ({ id, text }: NoteText, above: readonly string[]): Promise<HTMLElement> => {
-    const embed = async (wanted: Embed): Promise<Node | null> => {
-      const { link, destination, alt } = wanted
+    const embed = async (requested: Embed): Promise<Node | null> => {
+      const { link, destination, alt } = requested
       if (/^data:image\//i.test(destination))
         return Object.assign(element('img'), { src: destination, alt })
       if (link?.isExternal === true) return null
       const file = await ports.findFile(id, destination)
-      if (file !== null) return file.type.startsWith('image/') ? picture(file, wanted) : null
+      if (file !== null) return file.type.startsWith('image/') ? picture(file, requested) : null
       if (link === null || above.length >= embedDepthMax || ++embedded > embeddedNotesMax)
         return null
       const other = await ports.findNote(id, link)

@@ -60,7 +60,7 @@ export interface Workspace extends Readable<Tabs> {
   /** Moves the keyboard focus into the active pane. */
   focus(): void
   /** For a page that loads late: takes the focus if `focus` was called for it. */
-  focusIfWanted(): void
+  focusIfRequested(): void
 }
 
 interface WorkspacePorts {
@@ -82,7 +82,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
   )
   const notebooks = new Map<number, string>()
   let drafts = 0
-  let isFocusWanted = false
+  let isFocusRequested = false
   let closed: readonly Tab[] = []
   const editors = createPaneEditors(sessions, (draft, id) => {
     const became = (tab: Tab): Tab =>
@@ -93,7 +93,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     if (notebook !== undefined) file(id, notebook)
   })
   const commit = (next: Tabs): void => {
-    isFocusWanted = false
+    isFocusRequested = false
     editors.follow(next)
     store.set(next)
     saveTabs(next)
@@ -133,12 +133,12 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
         if (store.get().active === state.active) focusWhenVisible(view)
       })
     } else {
-      isFocusWanted = true
-      requestAnimationFrame(focusIfWanted)
+      isFocusRequested = true
+      requestAnimationFrame(focusIfRequested)
     }
   }
-  const focusIfWanted = (): void => {
-    if (isFocusWanted) isFocusWanted = !focusPage()
+  const focusIfRequested = (): void => {
+    if (isFocusRequested) isFocusRequested = !focusPage()
   }
   const reveal = (target: Target): void =>
     editors.whenVisible(store.get().active, (view) => {
@@ -166,7 +166,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     avoided,
     open,
     focus,
-    focusIfWanted,
+    focusIfRequested,
     openDraft: (notebook, where) => {
       drafts += 1
       if (notebook !== null) notebooks.set(drafts, notebook)

@@ -27,18 +27,18 @@ export type Wish =
   | { readonly kind: 'purge' }
 
 /** Queues a command for the change. Returns the same document if the change has no effect. */
-export function wish(document: Document, wanted: Wish, at: string): Outcome<Document, EditError> {
+export function wish(document: Document, edit: Wish, at: string): Outcome<Document, EditError> {
   const draft = draftOfDocument(document)
   if (draft === null || isGone(document)) return reject('the note was deleted')
-  if (changesNothing(draft, wanted, document.note)) return ok(document)
-  const command = commandFor(document, wanted, { at, title: draft.title })
+  if (changesNothing(draft, edit, document.note)) return ok(document)
+  const command = commandFor(document, edit, { at, title: draft.title })
   const error = validateCommand(command) ?? misshapen(command) ?? misplaced(document, command)
   if (error !== null) return reject(error)
-  if (wanted.kind === 'tags' && isTooMany(draft, wanted)) {
+  if (edit.kind === 'tags' && isTooMany(draft, edit)) {
     return reject(`a note holds at most ${tagsMax} tags`)
   }
   const { pending } = document
-  if (wanted.kind === 'purge' && pending.base === 0 && pending.sentCount === 0) {
+  if (edit.kind === 'purge' && pending.base === 0 && pending.sentCount === 0) {
     // The creation was never sent, so the purge need not be sent either.
     return ok({ ...document, pending: withCommands(pending, []), text: '' })
   }
@@ -58,27 +58,27 @@ function misplaced({ note }: Document, command: NoteCommand): string | null {
   return typeof patch === 'string' ? patch : null
 }
 
-function changesNothing(draft: NoteDraft, wanted: Wish, note: Note | null): boolean {
-  switch (wanted.kind) {
+function changesNothing(draft: NoteDraft, edit: Wish, note: Note | null): boolean {
+  switch (edit.kind) {
     case 'title':
-      return draft.title === wanted.title
+      return draft.title === edit.title
     case 'set':
-      return withField(draft.fields, wanted) === draft.fields
+      return withField(draft.fields, edit) === draft.fields
     case 'origin':
-      return JSON.stringify(draft.origin) === JSON.stringify(wanted.origin)
+      return JSON.stringify(draft.origin) === JSON.stringify(edit.origin)
     case 'dates':
       return (
-        (wanted.createdAt ?? draft.createdAt) === draft.createdAt &&
-        (wanted.updatedAt ?? draft.updatedAt) === draft.updatedAt
+        (edit.createdAt ?? draft.createdAt) === draft.createdAt &&
+        (edit.updatedAt ?? draft.updatedAt) === draft.updatedAt
       )
     case 'trash':
       return draft.trashed
     case 'restore':
       return !draft.trashed
     case 'tags':
-      return editedTags(draft.tags, wanted).join('\n') === draft.tags.join('\n')
+      return editedTags(draft.tags, edit).join('\n') === draft.tags.join('\n')
     case 'forget':
-      return note !== null && wanted.before <= keptFrom(note)
+      return note !== null && edit.before <= keptFrom(note)
     case 'purge':
       return false
   }
@@ -86,37 +86,37 @@ function changesNothing(draft: NoteDraft, wanted: Wish, note: Note | null): bool
 
 function isTooMany(
   draft: NoteDraft,
-  wanted: Pick<Extract<Wish, { kind: 'tags' }>, 'add' | 'remove'>,
+  edit: Pick<Extract<Wish, { kind: 'tags' }>, 'add' | 'remove'>,
 ) {
-  const tags = editedTags(draft.tags, wanted)
+  const tags = editedTags(draft.tags, edit)
   return tags.length > tagsMax && tags.length > draft.tags.length
 }
 
 function commandFor(
   document: Document,
-  wanted: Wish,
+  edit: Wish,
   seen: { readonly at: string; readonly title: string | null },
 ): NoteCommand {
   const header = { ...nextHeader(document), at: seen.at }
-  switch (wanted.kind) {
+  switch (edit.kind) {
     case 'title':
-      return { kind: 'note.title', ...header, title: wanted.title, before: seen.title }
+      return { kind: 'note.title', ...header, title: edit.title, before: seen.title }
     case 'set': {
-      const { field, value } = wanted
+      const { field, value } = edit
       return { kind: 'note.set', ...header, field, value, merge: mergeRuleOf(field) }
     }
     case 'origin':
-      return { kind: 'note.origin', ...header, origin: wanted.origin }
+      return { kind: 'note.origin', ...header, origin: edit.origin }
     case 'dates': {
-      const { kind: _kind, ...dates } = wanted
+      const { kind: _kind, ...dates } = edit
       return { kind: 'note.dates', ...header, ...dates }
     }
     case 'forget':
-      return { kind: 'note.forget', ...header, before: wanted.before, text: wanted.text }
+      return { kind: 'note.forget', ...header, before: edit.before, text: edit.text }
     case 'tags':
-      return { kind: 'note.tags', ...header, add: wanted.add, remove: wanted.remove }
+      return { kind: 'note.tags', ...header, add: edit.add, remove: edit.remove }
     default:
-      return { kind: `note.${wanted.kind}`, ...header }
+      return { kind: `note.${edit.kind}`, ...header }
   }
 }
 

@@ -78,7 +78,7 @@ async function typeAcross([writer, reader]: readonly [Page, Page], letter: strin
   await writer.locator('.cm-content').click()
   await writer.keyboard.press('Control+End')
   await typeLetters(writer, letter, keysARound)
-  await reader.waitForFunction((wanted) => window.typing.shown.length >= wanted, keysARound)
+  await reader.waitForFunction((expected) => window.typing.shown.length >= expected, keysARound)
   const pressed = await pressedOn(writer)
   const shown = await shownOn(reader)
   return shown.map((at, n) => at - (pressed[n] ?? at)).slice(warmKeys)

@@ -41,7 +41,7 @@ export async function measureToScreen(
     )
     await typeLetters(page, 'q', keys)
     const told = rush.stop()
-    await page.waitForFunction((wanted) => window.typing.shown.length >= wanted, keys)
+    await page.waitForFunction((expected) => window.typing.shown.length >= expected, keys)
     const [pressed, shown] = [await pressedOn(page), await shownOn(page)]
     return { ...figuresOf(shown.map((at, n) => at - (pressed[n] ?? at))), told }
   } finally {

@@ -9,22 +9,22 @@ declare global {
 
 /** Notes in the page itself when keys go down and when the letter stands in its text: nothing of the test is timed. */
 export async function watchLetters(page: Page, letter: string): Promise<void> {
-  await page.evaluate((wanted) => {
-    const typing = { pressed: [] as number[], shown: [] as number[], letter: wanted }
+  await page.evaluate((expected) => {
+    const typing = { pressed: [] as number[], shown: [] as number[], letter: expected }
     Object.assign(window, { typing })
     const text = document.querySelector('.cm-content')
     if (text === null) throw new Error('there is no text to watch')
     // No function has a name in here: the name would be kept by a helper that the page does not have.
-    let known = (text.textContent ?? '').split(wanted).length
+    let known = (text.textContent ?? '').split(expected).length
     addEventListener(
       'keydown',
       (event) => {
-        if (event.key === wanted) typing.pressed.push(performance.timeOrigin + event.timeStamp)
+        if (event.key === expected) typing.pressed.push(performance.timeOrigin + event.timeStamp)
       },
       true,
     )
     new MutationObserver(() => {
-      const there = (text.textContent ?? '').split(wanted).length
+      const there = (text.textContent ?? '').split(expected).length
       const now = performance.timeOrigin + performance.now()
       for (; known < there; known++) typing.shown.push(now)
     }).observe(text, { childList: true, characterData: true, subtree: true })

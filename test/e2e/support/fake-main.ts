@@ -202,10 +202,10 @@ function defaultHandlers(main: FakeMain): {
     'notes/kept': () => ok(null),
     'notes/push': (push) => notes.push(push),
     'notes/pull': ({ id, version }) => notes.pull(id, version),
-    'notes/create': ({ id: wanted, title, body, tags }) => {
-      if (wanted !== undefined && notes.all.has(wanted)) return ok({ id: wanted })
+    'notes/create': ({ id: expected, title, body, tags }) => {
+      if (expected !== undefined && notes.all.has(expected)) return ok({ id: expected })
       const id = notes.add({
-        ...(wanted === undefined ? {} : { id: wanted }),
+        ...(expected === undefined ? {} : { id: expected }),
         body: body ?? '',
         ...(title === undefined ? {} : { title }),
         ...(tags === undefined ? {} : { tags }),

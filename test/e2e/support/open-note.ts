@@ -38,7 +38,7 @@ export const test = base.extend<{ note: OpenNote }>({
         await before?.waitForElementState('hidden')
         await page.locator('.cm-content[contenteditable="true"]').focus()
       },
-      becomes: (wanted) => expect.poll(text).toBe(wanted),
+      becomes: (expected) => expect.poll(text).toBe(expected),
       insertElsewhere: (before, insert) => {
         const at = text().indexOf(before)
         main.notes.changeElsewhere(id, '22', at, at, insert)

@@ -111,7 +111,7 @@ test('writes are delayed until due, and flush soon when awaited', async () => {
 
 /** When the disk is first asked to do this, in ms, if `act` is called every 100 ms. An earlier write still awaits its sync. */
 async function firstCall(
-  wanted: string,
+  expected: string,
   act: (author: Author, history: History, ms: number) => void,
 ) {
   const disk = new LyingDisk()
@@ -120,7 +120,7 @@ async function firstCall(
   await history.flush()
   let isAsked = false
   disk.fault = ({ verb }) => {
-    isAsked ||= verb === wanted
+    isAsked ||= verb === expected
     return null
   }
   let ms = 0

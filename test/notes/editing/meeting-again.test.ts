@@ -49,7 +49,7 @@ async function agreed(devices: readonly Device[], id: string): Promise<string> {
   return found.text
 }
 
-function isAsWanted({ is, has = [], never = [] }: Case, text: string): boolean {
+function isAsExpected({ is, has = [], never = [] }: Case, text: string): boolean {
   if (is !== undefined) return is.includes(text)
   return has.every((part) => text.includes(part)) && !never.some((part) => text.includes(part))
 }
@@ -80,7 +80,7 @@ test(`${cases.length} everyday cases come out as a person would have merged them
   const wrong: unknown[] = []
   for (const [at, one] of cases.entries()) {
     const text = await agreed([laptop, desktop], ids[at] as string)
-    if (!isAsWanted(one, text)) wrong.push({ name: one.name, text })
+    if (!isAsExpected(one, text)) wrong.push({ name: one.name, text })
   }
   expect(wrong).toEqual([])
 })

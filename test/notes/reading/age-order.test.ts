@@ -11,8 +11,10 @@ test('notes follow a cursor newest first, with drafts in place of their applied 
   fc.assert(
     fc.property(ages, ages, fc.option(age), (applied, drafts, cursor) => {
       const shown = [...stateOf([...applied, ...drafts]).notes.values()]
-      const wanted = shown.filter((each) => cursor === null || byAge(cursor, each) < 0).sort(byAge)
-      expect([...new AgeOrder().after(cursor, stateOf(applied), 1, drafts)]).toEqual(wanted)
+      const expected = shown
+        .filter((each) => cursor === null || byAge(cursor, each) < 0)
+        .sort(byAge)
+      expect([...new AgeOrder().after(cursor, stateOf(applied), 1, drafts)]).toEqual(expected)
     }),
   )
 })

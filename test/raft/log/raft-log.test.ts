@@ -94,9 +94,9 @@ test('[B50] a slice that goes back, or beyond the end, is a bug', () => {
 
 /** What a plain array would give: from the front, as many as fit, at least one. */
 function modelSlice(entries: readonly Entry[], low: number, high: number, sizeMax: number) {
-  const wanted = entries.filter(({ index }) => index >= low && index < high)
+  const expected = entries.filter(({ index }) => index >= low && index < high)
   let size = 0
-  const fitting = wanted.filter((entry, place) => {
+  const fitting = expected.filter((entry, place) => {
     size += encodedEntrySize(entry)
     return place === 0 || size <= sizeMax
   })

@@ -66,8 +66,8 @@ export class Desk {
     return this
   }
 
-  wish(wanted: Wish): this {
-    const wished = wish(this.document, wanted, this.now)
+  wish(edit: Wish): this {
+    const wished = wish(this.document, edit, this.now)
     if (!wished.ok) throw new Error(wished.error.reason)
     this.document = wished.value
     return this

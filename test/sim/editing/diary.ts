@@ -84,8 +84,8 @@ export function runDiary(seed: number): DiaryOutcome {
   for (const device of devices) connect(device)
 
   const text = awakeNote((devices.at(-1) as Device).state, noteId)?.body ?? ''
-  const wanted = [...entries.values()].map((lines) => `\n${lines.join('\n')}\n`)
-  const missing = wanted.filter((entry) => !text.includes(`\n${entry}`)).length
-  const hasMore = text.length !== 'Log\n'.length + wanted.join('').length
+  const expected = [...entries.values()].map((lines) => `\n${lines.join('\n')}\n`)
+  const missing = expected.filter((entry) => !text.includes(`\n${entry}`)).length
+  const hasMore = text.length !== 'Log\n'.length + expected.join('').length
   return { entries: entries.size, fused: Math.max(missing, Number(hasMore)) }
 }

@@ -59,8 +59,8 @@ export const votersMutants: readonly Mutant[] = [
   {
     name: 'one voter too many votes for ever',
     file: roles,
-    from: 'if (voters.length > wanted) return isKnownWhoIsOn',
-    to: 'if (voters.length > wanted + 1) return isKnownWhoIsOn',
+    from: '  if (voters.length > targetCount)\n    return isKnownWhoIsOn(group, voters) ? demotion(group, voters) : null\n',
+    to: '  if (voters.length > targetCount + 1) return isKnownWhoIsOn(group, voters) ? demotion(group, voters) : null\n',
   },
   {
     name: 'a snapshot forgets how many are to vote',

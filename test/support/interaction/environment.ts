@@ -37,10 +37,10 @@ export class Environment {
   deliver(type: MessageType | null, recipients: readonly Recipient[]): number {
     let taken = 0
     for (const { id, drops } of recipients) {
-      const wanted = (message: Message) =>
+      const requested = (message: Message) =>
         message.to === id && (type === null || message.type === type) && !(drops && isOwn(message))
-      const messages = this.#messages.filter(wanted)
-      this.#messages = this.#messages.filter((message) => !wanted(message))
+      const messages = this.#messages.filter(requested)
+      this.#messages = this.#messages.filter((message) => !requested(message))
       taken += messages.length
       for (const message of messages) {
         this.output.write(`${drops ? 'dropped: ' : ''}${describeMessage(message)}\n`)

@@ -177,9 +177,9 @@ function stabilize(environment: Environment, directive: Directive): void {
   const { output } = environment
   const { level } = output
   const nodes = named(environment, directive)
-  const wanted = argumentOf(directive, 'log-level')
+  const requested = argumentOf(directive, 'log-level')
   try {
-    if (wanted !== undefined) output.setLevel(singleValue(wanted))
+    if (requested !== undefined) output.setLevel(singleValue(requested))
     environment.stabilize(nodes.length > 0 ? nodes : environment.nodes)
   } finally {
     output.setLevel(level)

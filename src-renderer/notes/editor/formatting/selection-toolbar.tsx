@@ -73,9 +73,9 @@ class SelectionToolbar {
   #show(): void {
     const view = this.#view
     const { from, to } = view.state.selection.main
-    const isWanted = this.#isChosen && !this.#isPressed && view.hasFocus && !hidesToolbar.get()
+    const shouldShow = this.#isChosen && !this.#isPressed && view.hasFocus && !hidesToolbar.get()
     const isVisualMode = view.scrollDOM.classList.contains('cm-vimMode')
-    if (!isWanted || isVisualMode || isWithin(view.state, from, unformatted)) return this.#hide()
+    if (!shouldShow || isVisualMode || isWithin(view.state, from, unformatted)) return this.#hide()
     const [start, end] = [view.coordsAtPos(from, 1), view.coordsAtPos(to, -1)]
     if (start === null || end === null) return this.#hide()
     const isNew = this.#bar === null

@@ -35,7 +35,7 @@ function headerOf(quote: SyntaxNode): SyntaxNode | null {
   return header?.name === 'CalloutHeader' ? header : null
 }
 
-function wantsFolding(state: EditorState, header: SyntaxNode): boolean {
+function startsFolded(state: EditorState, header: SyntaxNode): boolean {
   const sign = header.getChild('CalloutFold')
   if (sign === null) return false
   return state.field(calloutFolds).get(header.from) ?? state.sliceDoc(sign.from, sign.to) === '-'
@@ -47,7 +47,7 @@ export const callouts: Construct = {
   nodes: ['Blockquote'],
   block: (quote, draw) => {
     const header = headerOf(quote)
-    if (header === null || header.to >= quote.to || !wantsFolding(draw.state, header)) return true
+    if (header === null || header.to >= quote.to || !startsFolded(draw.state, header)) return true
     if (draw.isRevealed(header.to + 1, quote.to)) return true
     draw.add(folded, header.to, quote.to)
     return false

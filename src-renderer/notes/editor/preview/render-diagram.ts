@@ -52,7 +52,7 @@ let worker: Worker | null = null
 let queue: Promise<unknown> = Promise.resolve()
 const cache = new Map<string, DiagramResponse>()
 /** The source that each element is waiting for. While somebody types, earlier ones are skipped. */
-const wanted = new WeakMap<HTMLElement, string>()
+const requested = new WeakMap<HTMLElement, string>()
 
 function layOut(source: string, theme: Theme): Promise<DiagramResponse> {
   worker ??= new Worker(new URL('./diagram-worker.ts', import.meta.url))
@@ -86,16 +86,18 @@ export async function renderDiagram(
   source: string,
   theme?: Theme,
 ): Promise<void> {
-  wanted.set(element, source)
+  requested.set(element, source)
   const pictures: HTMLElement[] = []
   for (const each of theme === undefined ? (['light', 'dark'] as const) : [theme]) {
     let drawn = cache.get(each + source) ?? null
     if (drawn === null) {
-      const turn = queue.then(() => (wanted.get(element) === source ? layOut(source, each) : null))
+      const turn = queue.then(() =>
+        requested.get(element) === source ? layOut(source, each) : null,
+      )
       queue = turn.catch(() => null)
       drawn = await turn.catch(() => ({ error: t('Mermaid couldn’t be loaded.') }))
     }
-    if (drawn === null || wanted.get(element) !== source) return
+    if (drawn === null || requested.get(element) !== source) return
     if ('error' in drawn) {
       return showRenderError(
         element,

@@ -102,17 +102,17 @@ function editBehind(transaction: Transaction, source: string) {
 /** A note opens with its cursor at the very start, and a change of mode can leave it anywhere. */
 const cursorKeeper = ViewPlugin.define((view) => {
   let isAlive = true
-  const wanted = () => {
+  const requested = () => {
     const { selection, doc } = view.state
     const panel = panelOf(view.state)
     return panel === null ? null : behind(selection, panel.source.length, doc.length)
   }
   const move = (): void => {
-    const selection = isAlive ? wanted() : null
+    const selection = isAlive ? requested() : null
     if (selection !== null) view.dispatch({ selection })
   }
   const update = (): void => {
-    if (wanted() !== null) queueMicrotask(move)
+    if (requested() !== null) queueMicrotask(move)
   }
   update()
   return {

@@ -73,12 +73,12 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
       focusText(view)
       return void edit(removeProperty)
     }
-    const wanted = key as PropertyType
+    const requested = key as PropertyType
     const error = t('This value can’t be converted to “{type}”. Clear it first.', {
-      type: types[wanted].label,
+      type: types[requested].label,
     })
-    if (wanted !== type && edit((all, now) => convert(all, now, wanted) ?? error) === null) {
-      setEmptyType(wanted)
+    if (requested !== type && edit((all, now) => convert(all, now, requested) ?? error) === null) {
+      setEmptyType(requested)
     }
   }
   const openMenu = ({ currentTarget }: MouseEvent): void => {

@@ -10,9 +10,9 @@ export function vimKeys(isOn: Readable<boolean>): Extension {
     let isAlive = true
     const follow = async (): Promise<void> => {
       const { vimMode } = await (isOn.get() ? import('./vim-mode.ts') : { vimMode: off })
-      const wanted = isOn.get() ? vimMode : off
-      if (isAlive && slot.get(view.state) !== wanted)
-        view.dispatch({ effects: slot.reconfigure(wanted) })
+      const target = isOn.get() ? vimMode : off
+      if (isAlive && slot.get(view.state) !== target)
+        view.dispatch({ effects: slot.reconfigure(target) })
     }
     const unsubscribe = isOn.subscribe(() => void follow())
     void follow()

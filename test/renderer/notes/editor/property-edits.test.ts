@@ -123,8 +123,8 @@ test.each([
   ['a: 2024-01-02', 'datetime', 'a: 2024-01-02T00:00'],
   ['a: words', 'date', null],
   ['a: words', 'checkbox', null],
-] as const)('%j as a %s is %j', (yaml, type, wanted) => {
+] as const)('%j as a %s is %j', (yaml, type, expected) => {
   const { all, property, after } = open(yaml)
   const change = convert(all, property, type)
-  expect(change && after(change)).toBe(wanted)
+  expect(change && after(change)).toBe(expected)
 })

@@ -489,8 +489,8 @@ test('whatever the order of typing, cuts, lost answers and foreign changes, all 
       for (const view of views) expect(view.text).toBe(text)
       // Words may stand inside of others, so letters are counted.
       for (const letter of '<>0123456789') {
-        const wanted = words.join('').split(letter).length
-        expect(text.split(letter).length).toBe(wanted)
+        const expected = words.join('').split(letter).length
+        expect(text.split(letter).length).toBe(expected)
       }
     }),
     { numRuns: 150 },
