@@ -6,7 +6,7 @@ import type { PeerReply, Peers } from '../net/peer-requests.ts'
 import type { Log } from '../replica/ports.ts'
 import { fetchedBytesMax, type History } from './storage/history.ts'
 
-export interface PastFetcherPorts {
+export interface HistoryFetcherPorts {
   readonly history: History
   readonly clock: Clock
   readonly log: Log
@@ -32,13 +32,13 @@ const responseSchema = z.union([
 ])
 
 /** A snapshot carries no history, so this fetches it from other members, one note at a time, in the background. */
-export class PastFetcher {
-  readonly #ports: PastFetcherPorts
+export class HistoryFetcher {
+  readonly #ports: HistoryFetcherPorts
   #cancel: () => void = () => undefined
   #isScanning = false
   #isClosed = false
 
-  constructor(ports: PastFetcherPorts) {
+  constructor(ports: HistoryFetcherPorts) {
     this.#ports = ports
     ports.peers.on(historyRequest, requestSchema, (request) => this.#respond(request))
   }

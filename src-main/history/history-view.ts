@@ -3,7 +3,12 @@ import type { Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
-import type { HistoryPage, KeptPast, PastText, Review } from '../../src-shared/ipc/contract.ts'
+import type {
+  HistoryPage,
+  RetainedHistory,
+  Review,
+  VersionWithText,
+} from '../../src-shared/ipc/contract.ts'
 import type { Wish } from '../../src-shared/notes/editing/wishes.ts'
 import {
   isNeededByReview,
@@ -14,11 +19,11 @@ import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { noSuchNote } from '../requests/errors.ts'
-import type { PastFetcher } from './history-fetcher.ts'
-import { type ReviewedPast, withMerges } from './remerge.ts'
+import type { HistoryFetcher } from './history-fetcher.ts'
+import { type ReviewedHistory, withMerges } from './remerge.ts'
 import { reviewsOf } from './reviews.ts'
 import type { History } from './storage/history.ts'
-import { hasTextAt, type NotePast, textAt, versionsOf } from './storage/note-history.ts'
+import { hasTextAt, type NoteHistory, textAt, versionsOf } from './storage/note-history.ts'
 
 export interface ListVersions {
   /** 1 to `listLimitMax`. */
@@ -28,47 +33,47 @@ export interface ListVersions {
 
 export const historyPageVersions = 500
 
-export interface PastViewPorts {
+export interface HistoryViewPorts {
   /** Loads the note's text if needed. */
   note(id: NoteId): Promise<Note | undefined>
   readonly documents: Documents
   readonly history: History
-  readonly fetcher: Pick<PastFetcher, 'fetch'>
+  readonly fetcher: Pick<HistoryFetcher, 'fetch'>
   readonly offload: Offload
 }
 
 /** Answers queries about a note's history. Fetches missing history from other members on demand. */
-export class PastView {
-  readonly #ports: PastViewPorts
+export class HistoryView {
+  readonly #ports: HistoryViewPorts
 
-  constructor(ports: PastViewPorts) {
+  constructor(ports: HistoryViewPorts) {
     this.#ports = ports
   }
 
   async versions(id: NoteId, request: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
     const before = request.cursor === null ? Number.POSITIVE_INFINITY : Number(request.cursor)
     if (Number.isNaN(before)) return fail({ kind: 'malformed', message: 'cursor: invalid' })
-    const past = await this.#whole(id)
-    if (past === null)
+    const history = await this.#whole(id)
+    if (history === null)
       return this.#ports.documents.get(id) === undefined ? fail(noSuchNote) : ok(none)
-    const all = versionsOf(past).filter(({ rev }) => rev < before)
+    const all = versionsOf(history).filter(({ rev }) => rev < before)
     const versions = all.slice(0, request.limit)
     const last = versions.at(-1)
     const isMore = all.length > versions.length && last !== undefined
-    const { isComplete } = past
+    const { isComplete } = history
     const cursor = isMore ? String(last.rev) : null
-    return ok({ versions, cursor, isComplete, kept: keptOf(past) })
+    return ok({ versions, cursor, isComplete, kept: keptOf(history) })
   }
 
-  async version(id: NoteId, rev: number): Promise<Outcome<PastText, ApiError>> {
+  async version(id: NoteId, rev: number): Promise<Outcome<VersionWithText, ApiError>> {
     const note = await this.#ports.note(id)
     if (note === undefined) return fail(noSuchNote)
     if (rev < 1 || rev > note.rev) return fail(noSuchVersion(rev, note.rev))
     if (rev < keptFrom(note)) return fail(forgotten)
-    let past = await this.#ports.history.read(note)
-    if (!hasTextAt(past, rev)) past = (await this.#whole(id)) ?? past
-    const text = textAt(past, rev)
-    const version = past.known.get(rev)?.version
+    let history = await this.#ports.history.read(note)
+    if (!hasTextAt(history, rev)) history = (await this.#whole(id)) ?? history
+    const text = textAt(history, rev)
+    const version = history.known.get(rev)?.version
     if (text === null || version === undefined) return fail(notHere)
     return ok({ ...version, text })
   }
@@ -92,36 +97,36 @@ export class PastView {
     const note = await this.#ports.note(id)
     if (note === undefined) return documents.get(id) === undefined ? fail(noSuchNote) : ok([])
     if (note.receipts.length === 0) return ok([])
-    const past = await this.forReview(note)
+    const history = await this.forReview(note)
     await this.#ports.note(id) // its text may have left memory meanwhile
     const open = documents.find(id)
     if (open === null) return fail(noSuchNote)
-    const reviews = reviewsOf(past, open.document)
+    const reviews = reviewsOf(history, open.document)
     documents.letGo(open)
     return ok(reviews)
   }
 
   /** The history with the base texts of the note's receipts, if this device or a connected member has them. */
-  async forReview(note: Note): Promise<ReviewedPast> {
-    const past = await this.#ports.history.read(note)
+  async forReview(note: Note): Promise<ReviewedHistory> {
+    const history = await this.#ports.history.read(note)
     const isKnown = note.receipts.every(
-      (receipt) => receipt.kind === 'title' || hasTextAt(past, receipt.base),
+      (receipt) => receipt.kind === 'title' || hasTextAt(history, receipt.base),
     )
     const whole = isKnown ? null : await this.#whole(note.id)
-    return withMerges(whole ?? past, this.#ports.offload)
+    return withMerges(whole ?? history, this.#ports.offload)
   }
 
-  async #whole(id: NoteId): Promise<NotePast | null> {
+  async #whole(id: NoteId): Promise<NoteHistory | null> {
     const { history, fetcher } = this.#ports
     const note = await this.#ports.note(id)
     if (note === undefined) return null
-    const past = await history.read(note)
-    if (past.isComplete || !(await fetcher.fetch(id))) return past
+    const noteHistory = await history.read(note)
+    if (noteHistory.isComplete || !(await fetcher.fetch(id))) return noteHistory
     return history.read((await this.#ports.note(id)) ?? note)
   }
 }
 
-function keptOf({ note, known }: NotePast): KeptPast {
+function keptOf({ note, known }: NoteHistory): RetainedHistory {
   const from = keptFrom(note)
   const at = known.get(from)?.version.at ?? null
   return { from, at, policy: from === 1 ? 'everything' : 'since' }

@@ -4,7 +4,7 @@ import { merge } from '../../src-shared/notes/editing/merging/merge.ts'
 import type { Span } from '../../src-shared/notes/editing/merging/merged-text.ts'
 import type { TextReceipt } from '../../src-shared/notes/replicated/note.ts'
 import { type Changes, misfit, splice } from '../../src-shared/notes/replicated/splice.ts'
-import { type NotePast, textAt } from './storage/note-history.ts'
+import { type NoteHistory, textAt } from './storage/note-history.ts'
 
 /** A conflict's range, and what each side wrote there. */
 export interface Conflict extends Span {
@@ -18,32 +18,36 @@ export interface Remerged {
   readonly conflicts: readonly Conflict[]
 }
 
-export interface ReviewedPast extends NotePast {
+export interface ReviewedHistory extends NoteHistory {
   /** By the index of the receipt. Missing: the history needed is not on this device, or the changes were too long for the receipt. */
   readonly merges: ReadonlyMap<number, Remerged>
 }
 
-export async function withMerges(past: NotePast, offload: Offload): Promise<ReviewedPast> {
+export async function withMerges(history: NoteHistory, offload: Offload): Promise<ReviewedHistory> {
   const merges = new Map<number, Remerged>()
-  for (const receipt of past.note.receipts) {
-    const merged = receipt.kind === 'text' ? await mergeOf(receipt, past, offload) : null
+  for (const receipt of history.note.receipts) {
+    const merged = receipt.kind === 'text' ? await mergeOf(receipt, history, offload) : null
     if (merged !== null) merges.set(receipt.index, merged)
   }
-  return { ...past, merges }
+  return { ...history, merges }
 }
 
 /** A window asks again after each keystroke, and a long text takes seconds to merge. Edits keep a note's receipts the same objects. */
 const known = new WeakMap<TextReceipt, Promise<Remerged>>()
 
-function mergeOf(receipt: TextReceipt, past: NotePast, offload: Offload): Promise<Remerged> | null {
+function mergeOf(
+  receipt: TextReceipt,
+  history: NoteHistory,
+  offload: Offload,
+): Promise<Remerged> | null {
   const before = known.get(receipt)
   if (before !== undefined) return before
   const { base, over, rev, changes } = receipt
-  const [text, theirs] = [textAt(past, base), textAt(past, over[1])]
+  const [text, theirs] = [textAt(history, base), textAt(history, over[1])]
   if (text === null || theirs === null || changes === null) return null
   // Apply does not check a receipt's changes, because it lacks the base text.
   if (misfit(changes, text) !== null) return null
-  const result = textAt(past, rev)
+  const result = textAt(history, rev)
   const thread = offloadFor(offload, Math.max(text.length, theirs.length))
   const merging = thread.run(remerged, text, theirs, changes, result)
   if (result !== null) known.set(receipt, merging)

@@ -21,8 +21,8 @@ import { reviewedElsewhere } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
-import type { Conflict, ReviewedPast } from './remerge.ts'
-import { changesBetween, type NotePast, pastWith } from './storage/note-history.ts'
+import type { Conflict, ReviewedHistory } from './remerge.ts'
+import { changesBetween, historyWith, type NoteHistory } from './storage/note-history.ts'
 
 export interface ResolveReview {
   /** `Review.id`. */
@@ -41,24 +41,24 @@ export function reviewId(receipt: Receipt): string {
 }
 
 /** Unresolved reviews, oldest first. `document` is the note as this device shows it. */
-export function reviewsOf(past: ReviewedPast, document: Document): readonly Review[] {
-  const { note } = past
+export function reviewsOf(history: ReviewedHistory, document: Document): readonly Review[] {
+  const { note } = history
   return note.receipts.map((receipt) => {
     const { rev, client: deviceId, at } = receipt
     const common = { id: reviewId(receipt), rev, deviceId, at }
     if (receipt.kind === 'title') {
       return { kind: 'title', ...common, lost: receipt.lost, title: note.title }
     }
-    const met = metPlaces(past, document, receipt)
+    const met = metPlaces(history, document, receipt)
     const { text } = document
     const { base, over } = receipt
-    const others = authorsOf(past, receipt)
+    const others = authorsOf(history, receipt)
     const places = met === null ? null : met.map((place) => toReviewConflict(place, text))
     return { kind: 'text', ...common, base, over, others, places }
   })
 }
 
-function authorsOf({ known }: NotePast, { over, client }: TextReceipt): readonly DeviceId[] {
+function authorsOf({ known }: NoteHistory, { over, client }: TextReceipt): readonly DeviceId[] {
   const authors = new Set<DeviceId>()
   for (let rev = over[0]; rev <= over[1]; rev++) {
     const author = known.get(rev)?.version.deviceId
@@ -83,13 +83,13 @@ function toReviewConflict({ from, to, mine, theirs }: Conflict, text: string): R
 
 /** The conflicts with their ranges in the text on the screen. Null if they are not known here. */
 function metPlaces(
-  past: ReviewedPast,
+  history: ReviewedHistory,
   document: Document,
   { index, over, rev }: TextReceipt,
 ): readonly Conflict[] | null {
-  const merged = past.merges.get(index)
+  const merged = history.merges.get(index)
   if (merged === undefined) return null
-  const since = changesSince(past, document, merged.isSame ? rev : over[1])
+  const since = changesSince(history, document, merged.isSame ? rev : over[1])
   if (since === null) return null
   const found: Conflict[] = []
   for (const conflict of merged.conflicts) {
@@ -102,11 +102,11 @@ function metPlaces(
 
 /** The changes from `rev` to the text on the screen. */
 function changesSince(
-  past: NotePast,
+  history: NoteHistory,
   { pending, note }: Document,
   rev: number,
 ): readonly Changes[] | null {
-  const agreed = note === null ? null : changesBetween(pastWith(past, note), rev, note.rev)
+  const agreed = note === null ? null : changesBetween(historyWith(history, note), rev, note.rev)
   if (agreed === null) return null
   return [
     ...agreed,
@@ -121,21 +121,21 @@ export interface ReviewRequest {
   readonly places?: readonly PlaceChoice[] | undefined
 }
 
-/** Ends the review of a merge; `past` is the note's. */
+/** Ends the review of a merge; `history` is the note's. */
 export function resolveReview(
   writes: Pick<Writes, 'changeAmended'>,
-  past: ReviewedPast,
+  history: ReviewedHistory,
   { review: id, as, places }: ResolveReview,
   wait: Wait,
 ): Promise<Outcome<Written, ApiError>> {
   const choose = (document: Document, at: string) =>
-    withChoice(past, document, { id, as, places }, at)
-  return writes.changeAmended(past.note.id, choose, wait)
+    withChoice(history, document, { id, as, places }, at)
+  return writes.changeAmended(history.note.id, choose, wait)
 }
 
 /** The document with the review resolved. A chosen text replaces only the range of its conflict. */
 export function withChoice(
-  past: ReviewedPast,
+  history: ReviewedHistory,
   document: Document,
   { id, as, places }: ReviewRequest,
   at: string,
@@ -144,7 +144,7 @@ export function withChoice(
   if (receipt === undefined) return fail(reviewedElsewhere)
   const isChosen = places !== undefined || as === 'mine' || as === 'theirs'
   const isText = receipt.kind === 'text' && isChosen
-  const changes = isText ? chosen(past, document, receipt, places ?? as) : null
+  const changes = isText ? chosen(history, document, receipt, places ?? as) : null
   if (isText && changes === null) return fail(notKnown)
   const resolved = resolve(document, { receipt: receipt.index, as, changes }, at)
   return resolved.ok ? ok(resolved.value) : fail(reviewedElsewhere)
@@ -152,12 +152,12 @@ export function withChoice(
 
 /** Null: the conflicts are unknown here, or their number differs from the number of choices. */
 function chosen(
-  past: ReviewedPast,
+  history: ReviewedHistory,
   document: Document,
   receipt: TextReceipt,
   as: ReviewChoice | readonly PlaceChoice[],
 ): Changes | null {
-  const met = metPlaces(past, document, receipt)
+  const met = metPlaces(history, document, receipt)
   if (met === null || (typeof as !== 'string' && as.length !== met.length)) return null
   const { text } = document
   const sections: Section[] = []

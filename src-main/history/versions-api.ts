@@ -1,19 +1,24 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
-import type { HistoryPage, PastText, Review, WindowId } from '../../src-shared/ipc/contract.ts'
+import type {
+  HistoryPage,
+  Review,
+  VersionWithText,
+  WindowId,
+} from '../../src-shared/ipc/contract.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { noSuchNote } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
 import type { RestingTexts } from '../state/text-eviction.ts'
-import type { ListVersions, PastView } from './history-view.ts'
+import type { HistoryView, ListVersions } from './history-view.ts'
 import type { ResolveReview } from './reviews.ts'
 import { resolveReview } from './reviews.ts'
 
 /** What versions and reviews need of the current membership. */
 export interface VersionsParts {
-  readonly past: PastView
+  readonly historyView: HistoryView
   readonly texts: Pick<RestingTexts, 'note'>
   writes(by?: WindowId): Writes
 }
@@ -28,18 +33,18 @@ export class VersionsApi {
 
   /** Newest first. */
   async list(id: NoteId, request: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
-    return (await this.#parts()).past.versions(id, request)
+    return (await this.#parts()).historyView.versions(id, request)
   }
 
   /** The text at a revision. */
-  async read(id: NoteId, rev: number): Promise<Outcome<PastText, ApiError>> {
-    return (await this.#parts()).past.version(id, rev)
+  async read(id: NoteId, rev: number): Promise<Outcome<VersionWithText, ApiError>> {
+    return (await this.#parts()).historyView.version(id, rev)
   }
 
   /** A new change that brings the text at a revision back. */
   async revert(id: NoteId, rev: number, wait: Wait): Promise<Outcome<Written, ApiError>> {
     const member = await this.#parts()
-    const version = await member.past.version(id, rev)
+    const version = await member.historyView.version(id, rev)
     if (!version.ok) return version
     const writes = member.writes()
     return writes.putText(id, { body: version.value.text, baseRev: null }, wait)
@@ -48,13 +53,13 @@ export class VersionsApi {
   /** Forgets the versions before `before`, for ever and on every device. */
   async forget(id: NoteId, before: number, wait: Wait): Promise<Outcome<Written, ApiError>> {
     const member = await this.#parts()
-    const requested = await member.past.toForget(id, before)
+    const requested = await member.historyView.toForget(id, before)
     return requested.ok ? member.writes().wish(id, requested.value, wait) : requested
   }
 
   /** Merges that nobody has reviewed yet, oldest first. */
   async reviews(id: NoteId): Promise<Outcome<readonly Review[], ApiError>> {
-    return (await this.#parts()).past.reviews(id)
+    return (await this.#parts()).historyView.reviews(id)
   }
 
   /** `by`: the requesting window, which may undo the change. */
@@ -68,6 +73,6 @@ export class VersionsApi {
     const note = await member.texts.note(id)
     if (note === undefined) return fail(noSuchNote)
     const writes = member.writes(by)
-    return resolveReview(writes, await member.past.forReview(note), request, wait)
+    return resolveReview(writes, await member.historyView.forReview(note), request, wait)
   }
 }

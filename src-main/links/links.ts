@@ -12,7 +12,7 @@ import type { Attachments } from '../attachments/attachments.ts'
 import type { LocalMember } from '../cluster/local-member.ts'
 import type { NotesByIndex } from '../cluster/replication/notes-by-index.ts'
 import type { Disk } from '../disk/disk.ts'
-import type { PastView } from '../history/history-view.ts'
+import type { HistoryView } from '../history/history-view.ts'
 import { resolveReview } from '../history/reviews.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 import { homeOfNote } from '../notes/note-home.ts'
@@ -50,7 +50,7 @@ export interface LinksPorts {
   readonly documents: Documents
   readonly texts: Pick<RestingTexts, 'note' | 'whole'>
   readonly byIndex: Pick<NotesByIndex, 'indexOf'>
-  readonly past: Pick<PastView, 'reviews' | 'forReview'>
+  readonly historyView: Pick<HistoryView, 'reviews' | 'forReview'>
   readonly attachments: Pick<Attachments, 'names'>
   readonly conditions: ConditionWaiter
   writes(): Writes
@@ -88,13 +88,16 @@ export function createLinks(member: LinksPorts): Links {
     write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
     ownReviews: async (id) => {
       if (!machine.state.notes.get(id)?.receipts.length) return []
-      const reviews = await member.past.reviews(id)
+      const reviews = await member.historyView.reviews(id)
       return reviews.ok ? reviews.value.filter(({ deviceId }) => deviceId === member.selfId) : []
     },
     resolve: async (id, review, places) => {
       const note = await texts.note(id)
-      const past = note && (await member.past.forReview(note))
-      return past && resolveReview(member.writes(), past, { review, as: 'mine', places }, { ms: 0 })
+      const history = note && (await member.historyView.forReview(note))
+      return (
+        history &&
+        resolveReview(member.writes(), history, { review, as: 'mine', places }, { ms: 0 })
+      )
     },
     committed: async (ids) => {
       while (!member.self.isClosed) {

@@ -12,7 +12,7 @@ import { editorExtensions } from './editor/editor-setup.ts'
 import { markFound } from './editor/found-marks.ts'
 import { writingTools } from './editor/writing-tools.ts'
 import { createNoteFiles, type NoteFiles } from './files/note-files.ts'
-import { createPast, type PastCalls } from './history/past.ts'
+import { createHistoryCalls, type HistoryCalls } from './history/history-calls.ts'
 import { createImports, type Imports } from './import/imports.ts'
 import { createNoteLinks, type NoteLinks } from './links/note-links.ts'
 import { type BrowseStore, createBrowseStore } from './list/browse-store.ts'
@@ -68,7 +68,7 @@ export interface Notes {
   readonly presence: PresenceStore
   readonly files: NoteFiles
   readonly links: NoteLinks
-  readonly past: PastCalls
+  readonly history: HistoryCalls
   /** For the style sheets of editors, under the strict content security policy. */
   readonly nonce: string
   readonly notices: Notices
@@ -202,7 +202,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     link,
     imports: createImports(bridge),
     presence: createPresence(bridge),
-    past: createPast(bridge),
+    history: createHistoryCalls(bridge),
     files,
     links,
     nonce,

@@ -35,7 +35,6 @@ import type {
   NoteSummary,
   OpenedNote,
   PairingState,
-  PastText,
   Presence,
   Reached,
   Review,
@@ -43,6 +42,7 @@ import type {
   Status,
   StepBatch,
   Unsent,
+  VersionWithText,
   WindowId,
 } from './contract.ts'
 import { searchLimitMax } from './contract.ts'
@@ -192,7 +192,7 @@ export const calls = {
   'notes/history': call(
     z.strictObject({ id: noteId, cursor: z.string().max(20).nullable() }),
   ).tries<HistoryPage>(),
-  'notes/version': call(z.strictObject({ id: noteId, rev: version })).tries<PastText>(),
+  'notes/version': call(z.strictObject({ id: noteId, rev: version })).tries<VersionWithText>(),
   /** Every device forgets the versions before this one, for ever. */
   'notes/forget': call(z.strictObject({ id: noteId, before: version })).tries<null>(),
   'notes/reviews': call(oneNote).tries<readonly Review[]>(),

@@ -112,11 +112,11 @@ export interface HistoryPage {
   readonly cursor: string | null
   /** False: some versions are still only on other devices. */
   readonly isComplete: boolean
-  readonly kept: KeptPast
+  readonly kept: RetainedHistory
 }
 
 /** What every device keeps of a note's versions. */
-export interface KeptPast {
+export interface RetainedHistory {
   /** The oldest kept revision. */
   readonly from: number
   /** The time of that revision; null if this device does not know it. */
@@ -124,7 +124,7 @@ export interface KeptPast {
   readonly policy: 'everything' | 'since'
 }
 
-export interface PastText extends NoteVersion {
+export interface VersionWithText extends NoteVersion {
   readonly text: string
 }
 

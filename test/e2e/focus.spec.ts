@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
+import { giveHistory } from './support/fake-history.ts'
 import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { givePast } from './support/fake-past.ts'
-import { groups, mergedShopping, shoppingPast, someNotes } from './support/worlds.ts'
+import { groups, mergedShopping, shoppingHistory, someNotes } from './support/worlds.ts'
 
 /**
  * Whatever a command takes away, the focus goes to what takes its place: whoever works by keyboard goes on from there.
@@ -121,7 +121,7 @@ test('focus is kept when a tag, a notebook or a search is removed', async ({ pag
 
 test('focus is kept when a review, a notice, a code or a warning disappears', async ({ page }) => {
   for (const note of someNotes) main.notes.add(note)
-  givePast(main, shoppingPast, mergedShopping)
+  giveHistory(main, shoppingHistory, mergedShopping)
   main.setStatus({ caution: 'The key lies open.' })
   await page.goto(main.open)
   await press(page, 'Review')

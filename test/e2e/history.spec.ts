@@ -1,9 +1,9 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { giveHistory } from './support/fake-history.ts'
 import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { givePast } from './support/fake-past.ts'
 import { Devices } from './support/real-members.ts'
-import { groups, mergedShopping, renamed, shoppingPast } from './support/worlds.ts'
+import { groups, mergedShopping, renamed, shoppingHistory } from './support/worlds.ts'
 
 /** Versions of a note, and merges that wait for a review, in the window. */
 
@@ -48,7 +48,7 @@ test('by keyboard: open the history, pick a version, restore it and undo that', 
   page,
 }) => {
   main.notes.add({ body: '# Saturday market' })
-  givePast(main, shoppingPast, [])
+  giveHistory(main, shoppingHistory, [])
   await page.goto(main.open)
   await page.locator('.cm-content').first().click()
   await page.keyboard.press('Control+End')
@@ -68,7 +68,7 @@ test('by keyboard: open the history, pick a version, restore it and undo that', 
   await page.keyboard.press('Enter')
   await expect(page.getByText('Restored the version saved 3 h ago.')).toBeVisible()
   await expect(versions(page)).toBeHidden()
-  await expect.poll(text).toBe(shoppingPast[2]?.text)
+  await expect.poll(text).toBe(shoppingHistory[2]?.text)
   await page.locator('.cm-content').focus()
   await page.keyboard.press('Control+z')
   await expect.poll(text).toBe('# Saturday market, early')
@@ -80,7 +80,7 @@ test('the slider reaches each version of a group, compares it with the current o
   page,
 }) => {
   main.notes.add({ body: '# Saturday market\n\n- eggs\n- candles\n' })
-  givePast(main, shoppingPast, [])
+  giveHistory(main, shoppingHistory, [])
   await openHistory(page)
   await page.keyboard.press('End')
   await expect(page.locator('.version-text')).toContainText('bread, if there is rye')
@@ -108,7 +108,7 @@ test('by keyboard: the history shows what is retained, and deletes older version
   page,
 }) => {
   const id = main.notes.add({ body: '# Saturday market' })
-  givePast(main, shoppingPast, [])
+  giveHistory(main, shoppingHistory, [])
   await openHistory(page)
   await expect(page.getByText('All versions are kept on all your devices.')).toBeVisible()
   await page.keyboard.press('ArrowDown')
@@ -139,7 +139,7 @@ test('by keyboard: the history shows what is retained, and deletes older version
 
 test('Escape closes the history and returns focus to the text', async ({ page }) => {
   main.notes.add({ body: '# Saturday market' })
-  givePast(main, shoppingPast, [])
+  giveHistory(main, shoppingHistory, [])
   await openHistory(page)
   await page.keyboard.press('Escape')
   await expect(versions(page)).toBeHidden()
@@ -148,7 +148,7 @@ test('Escape closes the history and returns focus to the text', async ({ page })
 
 test('an unavailable version shows a message, and the others still open', async ({ page }) => {
   main.notes.add({ body: '# Saturday market' })
-  givePast(main, shoppingPast, [])
+  giveHistory(main, shoppingHistory, [])
   const message = 'This version is on another device only, which is offline.'
   main.answers['notes/version'] = async () => {
     return { ok: false as const, error: { kind: 'not-now', message } }
@@ -161,7 +161,7 @@ test('a conflict is announced, marked in the list, shown, and resolved by a choi
   page,
 }) => {
   const id = main.notes.add({ body: '# Saturday market' })
-  givePast(main, shoppingPast, mergedShopping)
+  giveHistory(main, shoppingHistory, mergedShopping)
   await page.goto(main.open)
   await expect(page.getByText('2 conflicts between two devices.')).toBeVisible()
   const row = page.getByRole('option', { name: /Saturday market/ })
@@ -184,7 +184,7 @@ test('each conflict has its own choice, a list navigates to it, and the notice i
 }) => {
   const id = main.notes.add({ body: '# Saturday market' })
   main.notes.add({ body: 'Nothing happened here' })
-  givePast(main, shoppingPast, mergedShopping)
+  giveHistory(main, shoppingHistory, mergedShopping)
   await page.goto(main.open)
   await page.getByRole('button', { name: /^Conflicts/ }).click()
   await expect(page.getByRole('option')).toHaveCount(1)
@@ -206,7 +206,7 @@ test('each conflict has its own choice, a list navigates to it, and the notice i
 
 test('resolving a conflict by hand focuses the text and ends with Done', async ({ page }) => {
   const id = main.notes.add({ body: '# Saturday market' })
-  givePast(main, shoppingPast, mergedShopping)
+  giveHistory(main, shoppingHistory, mergedShopping)
   await page.goto(main.open)
   await page.getByRole('button', { name: 'Review' }).click()
   await page.getByRole('button', { name: 'Edit manually' }).click()
@@ -222,7 +222,7 @@ test('resolving a conflict by hand focuses the text and ends with Done', async (
 
 test('a conflict already resolved elsewhere says so and offers no choice', async ({ page }) => {
   main.notes.add({ body: '# Saturday market' })
-  givePast(main, shoppingPast, mergedShopping)
+  giveHistory(main, shoppingHistory, mergedShopping)
   const message = 'This was reviewed already, here or on another device.'
   main.answers['notes/resolve'] = async () => {
     return { ok: false as const, error: { kind: 'not-now', message } }
@@ -235,7 +235,7 @@ test('a conflict already resolved elsewhere says so and offers no choice', async
 
 test('a title that lost a conflict can be restored', async ({ page }) => {
   const id = main.notes.add({ body: 'dough', title: 'Sourdough, the version that works' })
-  givePast(main, shoppingPast, renamed)
+  giveHistory(main, shoppingHistory, renamed)
   await page.goto(main.open)
   await expect(page.getByText('This note was renamed on two devices.')).toBeVisible()
   await page.getByRole('button', { name: 'Review' }).click()
@@ -268,12 +268,12 @@ test('text typed on a real device appears in its history', async ({ page }) => {
 
 test('the slider reaches every version of a group that is longer than a page', async ({ page }) => {
   main.notes.add({ body: 'Long' })
-  const past = Array.from({ length: 2_200 }, (_, at) => ({
+  const history = Array.from({ length: 2_200 }, (_, at) => ({
     age: at < 1_000 ? 90 : 5,
     deviceId: '11',
     text: `Long ${at}`,
   }))
-  givePast(main, past, [])
+  giveHistory(main, history, [])
   await openHistory(page)
   await expect(page.getByRole('slider')).toHaveAttribute('max', '1200')
   expect(asked('notes/history')).toHaveLength(3)

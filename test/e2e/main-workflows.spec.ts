@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { giveHistory } from './support/fake-history.ts'
 import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { givePast } from './support/fake-past.ts'
-import { groups, mergedShopping, shoppingPast, someNotes } from './support/worlds.ts'
+import { groups, mergedShopping, shoppingHistory, someNotes } from './support/worlds.ts'
 
 /**
  * What people do with Quire, each by keyboard alone and by mouse alone: the same controls, reached in either way. Letters are
@@ -92,7 +92,7 @@ const jobs: Readonly<Record<string, Job>> = {
   },
   '4 look at what was edited on two machines': async (page, hands) => {
     for (const note of someNotes) main.notes.add(note)
-    givePast(main, shoppingPast, mergedShopping)
+    giveHistory(main, shoppingHistory, mergedShopping)
     await page.goto(main.open)
     await hands.press(page.getByRole('button', { name: 'Review', exact: true }))
     await expect(page.getByRole('dialog')).toBeVisible()

@@ -2,13 +2,13 @@ import { keyLiesOpen } from '../../src-main/shell/key-ring.ts'
 import { deviceStates } from './device-states.ts'
 import { settingsStates } from './settings-states.ts'
 import { command, fill, fillWith, openNote, reveal, type State } from './state-acts.ts'
-import { givePast } from './support/fake-past.ts'
+import { giveHistory } from './support/fake-history.ts'
 import {
   groups,
   manyNotes,
   mergedShopping,
   renamed,
-  shoppingPast,
+  shoppingHistory,
   someNotes,
 } from './support/worlds.ts'
 import { writingStates } from './writing-states.ts'
@@ -304,7 +304,7 @@ export const states: readonly State[] = [
     name: 'history',
     set: (main) => {
       fill(main)
-      givePast(main, shoppingPast, [])
+      giveHistory(main, shoppingHistory, [])
     },
     go: async (page) => {
       await openNote(page, 'Sourdough')
@@ -316,7 +316,7 @@ export const states: readonly State[] = [
     name: 'history-sitting',
     set: (main) => {
       fill(main)
-      givePast(main, shoppingPast, [])
+      giveHistory(main, shoppingHistory, [])
     },
     go: async (page) => {
       await openNote(page, 'Sourdough')
@@ -330,7 +330,7 @@ export const states: readonly State[] = [
     name: 'history-against-now',
     set: (main) => {
       fill(main)
-      givePast(main, shoppingPast, [])
+      giveHistory(main, shoppingHistory, [])
     },
     go: async (page) => {
       await openNote(page, 'Sourdough')
@@ -357,7 +357,7 @@ export const states: readonly State[] = [
     name: 'history-forgetting',
     set: (main) => {
       fill(main)
-      givePast(main, shoppingPast, [])
+      giveHistory(main, shoppingHistory, [])
     },
     go: async (page) => {
       await openNote(page, 'Sourdough')
@@ -371,7 +371,7 @@ export const states: readonly State[] = [
     name: 'history-first-version',
     set: (main) => {
       fill(main)
-      givePast(main, shoppingPast, [])
+      giveHistory(main, shoppingHistory, [])
     },
     go: async (page) => {
       await openNote(page, 'Sourdough')
@@ -384,7 +384,7 @@ export const states: readonly State[] = [
     name: 'merged-apart',
     set: (main) => {
       fill(main)
-      givePast(main, shoppingPast, mergedShopping)
+      giveHistory(main, shoppingHistory, mergedShopping)
     },
     go: async (page) => {
       await openNote(page, 'Sourdough')
@@ -395,7 +395,7 @@ export const states: readonly State[] = [
     name: 'review',
     set: (main) => {
       fill(main)
-      givePast(main, shoppingPast, mergedShopping)
+      giveHistory(main, shoppingHistory, mergedShopping)
     },
     go: async (page) => {
       await openNote(page, 'Sourdough')
@@ -407,7 +407,7 @@ export const states: readonly State[] = [
     name: 'review-edit',
     set: (main) => {
       fill(main)
-      givePast(main, shoppingPast, mergedShopping)
+      giveHistory(main, shoppingHistory, mergedShopping)
     },
     go: async (page) => {
       await openNote(page, 'Sourdough')
@@ -422,7 +422,7 @@ export const states: readonly State[] = [
     name: 'review-title',
     set: (main) => {
       fill(main)
-      givePast(main, shoppingPast, renamed)
+      giveHistory(main, shoppingHistory, renamed)
     },
     go: async (page) => {
       await openNote(page, 'Sourdough')

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import {
   chunkBytesMax,
   firstScanMs,
+  HistoryFetcher,
   idleScanMs,
-  PastFetcher,
   snapshotScanMs,
 } from '../../src-main/history/history-fetcher.ts'
 import type { History } from '../../src-main/history/storage/history.ts'
@@ -16,7 +16,7 @@ import { Author, noteId, openHistory } from './storage/support.ts'
 const log = { debug() {}, info() {}, warn() {}, error() {} }
 
 interface Member {
-  readonly fetcher: PastFetcher
+  readonly fetcher: HistoryFetcher
   readonly peers: Peers
   readonly history: History
   advance(ms: number): void
@@ -37,14 +37,14 @@ function members(histories: Record<string, ReturnType<typeof openHistory>>) {
         return response.ok ? response : fail({ kind: 'refused', refusal: response.error })
       },
     })
-    const fetcher = new PastFetcher({ history, clock, log, peers })
+    const fetcher = new HistoryFetcher({ history, clock, log, peers })
     all.set(id, { fetcher, peers, history, advance: (ms) => clock.advance(ms) })
   }
   const member = (id: string): Member => all.get(id) as Member
   return { member, asked, offline }
 }
 
-function withPast(body = 'one'): { author: Author; holder: ReturnType<typeof openHistory> } {
+function withHistory(body = 'one'): { author: Author; holder: ReturnType<typeof openHistory> } {
   const holder = openHistory(new LyingDisk())
   const author = new Author().begin(body, holder.history)
   for (let n = 0; n < 5; n++) author.edit(0, 0, `${n} `, holder.history)
@@ -56,7 +56,7 @@ async function settle(): Promise<void> {
 }
 
 test('a note received in a snapshot gets its history from a peer that has it', async () => {
-  const { author, holder } = withPast()
+  const { author, holder } = withHistory()
   const empty = openHistory(new LyingDisk(), [author.note])
   const newcomer = openHistory(new LyingDisk(), [author.note])
   const { member, asked } = members({ '1': empty, '2': holder, '3': newcomer })
@@ -71,7 +71,7 @@ test('a note received in a snapshot gets its history from a peer that has it', a
 })
 
 test('a long history is fetched in chunks', async () => {
-  const { author, holder } = withPast('x'.repeat(2 * chunkBytesMax))
+  const { author, holder } = withHistory('x'.repeat(2 * chunkBytesMax))
   const newcomer = openHistory(new LyingDisk(), [author.note])
   const { member, asked } = members({ '2': holder, '3': newcomer })
   expect(await member('3').fetcher.fetch(noteId)).toBe(true)
@@ -79,7 +79,7 @@ test('a long history is fetched in chunks', async () => {
 })
 
 test('nothing is requested while no peer is connected, and the fetch is retried later', async () => {
-  const { author, holder } = withPast()
+  const { author, holder } = withHistory()
   const newcomer = openHistory(new LyingDisk(), [author.note])
   const { member, asked, offline } = members({ '2': holder, '3': newcomer })
   offline.add('2')
@@ -95,8 +95,8 @@ test('nothing is requested while no peer is connected, and the fetch is retried 
 })
 
 test('a peer’s response is verified, and a malformed request is rejected', async () => {
-  const { author, holder } = withPast()
-  const { author: other, holder: forger } = withPast('another')
+  const { author, holder } = withHistory()
+  const { author: other, holder: forger } = withHistory('another')
   const newcomer = openHistory(new LyingDisk(), [author.note])
   const { member } = members({ '1': forger, '3': newcomer })
   expect(other.note.id).toBe(author.note.id)

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { withMerges } from '../../src-main/history/remerge.ts'
 import { reviewsOf, withChoice } from '../../src-main/history/reviews.ts'
-import { pastOf } from '../../src-main/history/storage/note-history.ts'
+import { historyOf } from '../../src-main/history/storage/note-history.ts'
 import { reviewedElsewhere } from '../../src-main/notes/writes/write-requests.ts'
 import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
 import type { PlaceChoice, Review } from '../../src-shared/ipc/contract.ts'
@@ -29,15 +29,15 @@ function merged(): { log: Log; mine: Desk; theirs: Desk } {
   return { log, mine, theirs }
 }
 
-const pastAt = (note: Note) => withMerges(pastOf(note, []), noOffload)
+const historyAt = (note: Note) => withMerges(historyOf(note, []), noOffload)
 
 async function reviewsAt(desk: Desk): Promise<readonly Review[]> {
-  return reviewsOf(await pastAt(desk.log.note), desk.document)
+  return reviewsOf(await historyAt(desk.log.note), desk.document)
 }
 
 async function choose(desk: Desk, id: string, as: ReviewChoice): Promise<void> {
-  const past = await pastAt(desk.log.note)
-  const chosen = withChoice(past, desk.document, { id, as }, desk.now)
+  const history = await historyAt(desk.log.note)
+  const chosen = withChoice(history, desk.document, { id, as }, desk.now)
   if (!chosen.ok) throw new Error(chosen.error.message)
   desk.document = chosen.value
 }
@@ -77,7 +77,7 @@ test('a conflict record is re-merged only once across edits and review requests'
   }
   const asking = ['x', 'y', 'z'].map((letter) => {
     mine.type('', letter).settle()
-    return withMerges(pastOf(log.note, []), { ...noOffload, lengthMin: 0, run })
+    return withMerges(historyOf(log.note, []), { ...noOffload, lengthMin: 0, run })
   })
   expect((await Promise.all(asking)).map(({ merges }) => merges.size)).toEqual([1, 1, 1])
   expect(runs).toBe(1)
@@ -104,9 +104,9 @@ test('later local and remote edits shift the conflicts and are preserved', async
 
 test('each conflict has its own choice, and all are applied as one change', async () => {
   const { log, mine, theirs } = merged()
-  const past = await pastAt(log.note)
+  const history = await historyAt(log.note)
   const chooseEach = (desk: Desk, places: readonly PlaceChoice[]) =>
-    withChoice(past, desk.document, { id: '3', as: 'done', places }, desk.now)
+    withChoice(history, desk.document, { id: '3', as: 'done', places }, desk.now)
   expect(chooseEach(mine, ['mine'])).toMatchObject({ ok: false, error: { kind: 'not-now' } })
   const chosen = chooseEach(mine, ['theirs', { text: 'sea salt, coarse' }])
   if (!chosen.ok) throw new Error(chosen.error.message)
@@ -131,8 +131,8 @@ test('a finished or unknown review is rejected with a message', async () => {
   await chooseAndSettle(theirs, '3', 'both')
   mine.catchUp()
   for (const id of ['3', '9', 'title']) {
-    const past = await pastAt(mine.log.note)
-    expect(withChoice(past, mine.document, { id, as: 'mine' }, mine.now)).toEqual({
+    const history = await historyAt(mine.log.note)
+    expect(withChoice(history, mine.document, { id, as: 'mine' }, mine.now)).toEqual({
       ok: false,
       error: reviewedElsewhere,
     })
@@ -148,8 +148,8 @@ test('a conflict that cannot be shown side by side can still be resolved', async
   mine.document = advance(mine.document, log.note, [], 1)
   mine.settle()
   expect(await reviewsAt(mine)).toMatchObject([{ kind: 'text', places: null }])
-  const past = await pastAt(log.note)
-  expect(withChoice(past, mine.document, { id: '3', as: 'mine' }, mine.now)).toMatchObject({
+  const history = await historyAt(log.note)
+  expect(withChoice(history, mine.document, { id: '3', as: 'mine' }, mine.now)).toMatchObject({
     ok: false,
     error: { kind: 'not-now' },
   })
@@ -179,8 +179,8 @@ test('after resolving the first of two offline edits, the second is still a conf
 test('a conflict record that does not match its text is shown without conflicts', async () => {
   const { log, mine } = merged()
   const receipts = log.note.receipts.map((each) => ({ ...each, changes: [3, [0, 'x']] as const }))
-  const past = await pastAt({ ...log.note, receipts } as Note)
-  expect(reviewsOf(past, mine.document)).toMatchObject([{ kind: 'text', places: null }])
+  const history = await historyAt({ ...log.note, receipts } as Note)
+  expect(reviewsOf(history, mine.document)).toMatchObject([{ kind: 'text', places: null }])
 })
 
 test('a title conflict shows the losing and the winning title', async () => {

@@ -1,8 +1,8 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { Attachments } from '../../attachments/attachments.ts'
 import { notesDir } from '../../data-dir/recover.ts'
-import { PastFetcher } from '../../history/history-fetcher.ts'
-import { PastView } from '../../history/history-view.ts'
+import { HistoryFetcher } from '../../history/history-fetcher.ts'
+import { HistoryView } from '../../history/history-view.ts'
 import type { Links } from '../../links/links.ts'
 import { createLinks } from '../../links/links.ts'
 import { Steady } from '../../notes/reading/debounced-status.ts'
@@ -12,8 +12,8 @@ import type { EditingParts } from './editing-parts.ts'
 
 /** What is built on the notes: the list and search, versions, attachments and links. */
 export interface FeatureParts extends EditingParts {
-  readonly fetcher: PastFetcher
-  readonly past: PastView
+  readonly fetcher: HistoryFetcher
+  readonly historyView: HistoryView
   readonly attachments: Attachments
   readonly steady: Steady
   readonly view: NotesView
@@ -24,8 +24,14 @@ export interface FeatureParts extends EditingParts {
 export function createFeatureParts(parts: EditingParts): FeatureParts {
   const { machine, documents, texts, history, holdings, peers, roster, byIndex } = parts
   const { disk, clock, log, offload, events } = parts.options
-  const fetcher = new PastFetcher({ history, clock, log, peers })
-  const past = new PastView({ note: (id) => texts.note(id), documents, history, fetcher, offload })
+  const fetcher = new HistoryFetcher({ history, clock, log, peers })
+  const historyView = new HistoryView({
+    note: (id) => texts.note(id),
+    documents,
+    history,
+    fetcher,
+    offload,
+  })
   const attachments = createAttachments(parts)
   const steady = new Steady({
     clock,
@@ -46,13 +52,13 @@ export function createFeatureParts(parts: EditingParts): FeatureParts {
   const firstRows = new FirstRows({ disk, dir: notesDir, clock, log, rows })
   const links: Links = createLinks({
     ...parts,
-    ...{ disk, log, random: parts.options.random, past, attachments },
+    ...{ disk, log, random: parts.options.random, historyView, attachments },
     retagged: (id) => {
       view.searchIndex.changed(id)
       events.notes([id])
     },
   })
-  return { ...parts, fetcher, past, attachments, steady, view, firstRows, links }
+  return { ...parts, fetcher, historyView, attachments, steady, view, firstRows, links }
 }
 
 function createAttachments(parts: EditingParts): Attachments {

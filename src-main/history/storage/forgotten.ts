@@ -11,7 +11,7 @@ import {
   type StepFrame,
   versionIn,
 } from './frames.ts'
-import { pastOf, textAt } from './note-history.ts'
+import { historyOf, textAt } from './note-history.ts'
 import { after, beginning, type Walk } from './walk.ts'
 
 /** Enough bytes to hold a file's first frame, if that is a `kept` or `gap` frame. */
@@ -77,7 +77,7 @@ function beginningAt(
 ): readonly HistoryFrame[] {
   const [first, ...rest] = frames
   if (first?.kind !== 'step' || !raisesRev(first.command)) return frames
-  const text = textAt(pastOf(note, [{ kind: 'gap', ...markOf(before) }, ...frames]), kept.rev)
+  const text = textAt(historyOf(note, [{ kind: 'gap', ...markOf(before) }, ...frames]), kept.rev)
   if (text === null || textHash(text) !== kept.text)
     return [{ kind: 'gap', ...markOf(next) }, ...rest]
   const isThere = (frame: HistoryFrame): boolean => frame.kind === 'text' && frame.rev === kept.rev

@@ -17,7 +17,7 @@ import { without } from './forgotten.ts'
 import { encodeFrames, type HistoryFrame, type HistoryMark, type StepFrame } from './frames.ts'
 import { NewerHistory } from './history-file.ts'
 import { HistoryFiles } from './history-files.ts'
-import { type NotePast, pastOf } from './note-history.ts'
+import { historyOf, type NoteHistory } from './note-history.ts'
 import { verified } from './verified.ts'
 import { countWithin, following, lengthOf, type WaitingStep } from './waiting-steps.ts'
 import { beginning } from './walk.ts'
@@ -159,8 +159,8 @@ export class History {
   }
 
   /** The note's history, as far as this device has it. */
-  async read(note: Note): Promise<NotePast> {
-    return pastOf(note, await this.frames(note.id))
+  async read(note: Note): Promise<NoteHistory> {
+    return historyOf(note, await this.frames(note.id))
   }
 
   /** The commands that changed the note, oldest first, as far as this device has them. */

@@ -14,7 +14,7 @@ import {
 import { type Author, Authors } from './authors.ts'
 import type { HistoryFrame, StepFrame } from './frames.ts'
 
-export interface PastVersion extends Author {
+export interface HistoryVersion extends Author {
   readonly rev: number
   readonly index: number
   readonly term: number
@@ -26,13 +26,13 @@ export interface PastVersion extends Author {
 
 /** The change that made a revision. `changes` is null for the note's creation. */
 interface Known {
-  readonly version: PastVersion
+  readonly version: HistoryVersion
   readonly changes: Changes | null
   readonly removed: string
 }
 
 /** Everything that is known of one note's revisions, from its file and from the ring in its record. */
-export interface NotePast {
+export interface NoteHistory {
   readonly note: Note
   readonly known: ReadonlyMap<number, Known>
   /** Full texts, by revision. */
@@ -42,7 +42,7 @@ export interface NotePast {
 }
 
 /** `frames` are in file order. Revisions newer than `note` are left out. */
-export function pastOf(note: Note, frames: readonly HistoryFrame[]): NotePast {
+export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHistory {
   const known = new Map<number, Known>()
   const texts = new Map<number, string>([[note.rev, note.body]])
   const authors = new Authors()
@@ -59,18 +59,18 @@ export function pastOf(note: Note, frames: readonly HistoryFrame[]): NotePast {
       if (frame.command.kind === 'note.create') texts.set(rev, frame.command.body)
     }
   }
-  return pastWith({ note, known, texts, isComplete: false }, note)
+  return historyWith({ note, known, texts, isComplete: false }, note)
 }
 
-/** Adds the recent changes from the note's record, which may be newer than `past`. */
-export function pastWith(past: NotePast, note: Note): NotePast {
-  const known = new Map(past.known)
+/** Adds the recent changes from the note's record, which may be newer than `history`. */
+export function historyWith(history: NoteHistory, note: Note): NoteHistory {
+  const known = new Map(history.known)
   for (const { rev, index, term, client, at, changes, removed } of note.recent) {
     if (known.get(rev)?.version.index === index && rev > keptFrom(note)) continue // the file also knows a replayed version's author
     const version = { rev, index, term, deviceId: client, at, shrank: shrinkOf(changes) }
     known.set(rev, { version, changes, removed })
   }
-  const texts = new Map(past.texts).set(note.rev, note.body)
+  const texts = new Map(history.texts).set(note.rev, note.body)
   const from = keptFrom(note)
   for (const rev of known.keys()) if (rev < from) known.delete(rev)
   for (const rev of texts.keys()) if (rev < from) texts.delete(rev)
@@ -93,57 +93,57 @@ function shrinkOf(changes: Changes): number {
 }
 
 /** Newest first. */
-export function versionsOf({ known }: NotePast): readonly PastVersion[] {
+export function versionsOf({ known }: NoteHistory): readonly HistoryVersion[] {
   return [...known.values()].map(({ version }) => version).sort((a, b) => b.rev - a.rev)
 }
 
 /** Null: not known here, or forgotten. */
-export function textAt(past: NotePast, rev: number): string | null {
-  const way = wayBackTo(past, rev)
+export function textAt(history: NoteHistory, rev: number): string | null {
+  const way = wayBackTo(history, rev)
   return way && spliceAll(way.text, way.undoing)
 }
 
-export function hasTextAt(past: NotePast, rev: number): boolean {
-  return wayBackTo(past, rev) !== null
+export function hasTextAt(history: NoteHistory, rev: number): boolean {
+  return wayBackTo(history, rev) !== null
 }
 
 /** The nearest later text that is known in full, and the changes that lead from it to `rev`. */
-function wayBackTo(past: NotePast, rev: number): { text: string; undoing: Changes[] } | null {
+function wayBackTo(history: NoteHistory, rev: number): { text: string; undoing: Changes[] } | null {
   if (rev === 0) return { text: '', undoing: [] }
-  if (rev < keptFrom(past.note)) return null
+  if (rev < keptFrom(history.note)) return null
   const undoing: Changes[] = []
   for (let at = rev; ; at++) {
-    const text = past.texts.get(at)
+    const text = history.texts.get(at)
     if (text !== undefined) return { text, undoing: undoing.reverse() }
-    const step = past.known.get(at + 1)
-    if (at >= past.note.rev || step === undefined || step.changes === null) return null
+    const step = history.known.get(at + 1)
+    if (at >= history.note.rev || step === undefined || step.changes === null) return null
     undoing.push(invert(step.changes, step.removed))
   }
 }
 
 /** Every older text that is known, newest first: each undone from the one after it. */
-export function* textsBefore(past: NotePast): Iterable<string> {
-  let text: string | null = past.note.body
-  for (let rev = past.note.rev; rev > keptFrom(past.note); rev--) {
-    const { changes = null, removed = '' }: Partial<Known> = past.known.get(rev) ?? {}
+export function* textsBefore(history: NoteHistory): Iterable<string> {
+  let text: string | null = history.note.body
+  for (let rev = history.note.rev; rev > keptFrom(history.note); rev--) {
+    const { changes = null, removed = '' }: Partial<Known> = history.known.get(rev) ?? {}
     const undone: string | null =
       text === null || changes === null ? null : splice(text, invert(changes, removed))
-    text = past.texts.get(rev - 1) ?? undone
+    text = history.texts.get(rev - 1) ?? undone
     if (text !== null) yield text
   }
 }
 
 /** The changes that lead from one revision to a later one; null where one of them is not known here. */
 export function changesBetween(
-  past: NotePast,
+  history: NoteHistory,
   from: number,
   to: number,
 ): readonly Changes[] | null {
   const found: Changes[] = []
   for (let rev = from + 1; rev <= to; rev++) {
-    const step = past.known.get(rev)
+    const step = history.known.get(rev)
     if (step === undefined) return null
-    const first = past.texts.get(1)
+    const first = history.texts.get(1)
     // A review treats the creation as a change that inserts the whole text.
     if (step.changes === null && first === undefined) return null
     found.push(step.changes ?? creationOf(first as string))

@@ -7,7 +7,7 @@ import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import type { Attachments } from '../../attachments/attachments.ts'
 import type { LocalMember } from '../../cluster/local-member.ts'
 import { exportPaths } from '../../export/export-paths.ts'
-import type { PastView } from '../../history/history-view.ts'
+import type { HistoryView } from '../../history/history-view.ts'
 import type { Documents } from '../../notes/editing/documents.ts'
 import type { NotesView } from '../../notes/reading/notes-view.ts'
 import type { Writes } from '../../notes/writes/writes.ts'
@@ -24,7 +24,7 @@ export interface ImportParts {
   readonly documents: Pick<Documents, 'get' | 'isGiven'>
   readonly texts: Pick<RestingTexts, 'note'>
   readonly view: Pick<NotesView, 'all'>
-  readonly past: Pick<PastView, 'version'>
+  readonly historyView: Pick<HistoryView, 'version'>
   readonly attachments: Attachments
   writes(by?: WindowId): Writes
 }

@@ -215,7 +215,7 @@ export class Importing {
   }
 
   #ports(member: ImportParts, language: string, by?: WindowId): IntakePorts {
-    const { documents, past, attachments, offload } = member
+    const { documents, historyView, attachments, offload } = member
     return {
       clock: member.clock,
       offload,
@@ -226,7 +226,7 @@ export class Importing {
       isGiven: (id) => documents.isGiven(id),
       text: (id) => textOf(member, id),
       version: async (id, rev) => {
-        const version = await past.version(id, rev)
+        const version = await historyView.version(id, rev)
         return version.ok ? version.value.text : null
       },
     }

@@ -9,7 +9,7 @@ import type { Note, Receipt } from '../../../src-shared/notes/replicated/note.ts
 import { type Changes, replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { type Author, Authors } from '../../history/storage/authors.ts'
 import type { HistoryFrame, StepFrame } from '../../history/storage/frames.ts'
-import { type NotePast, pastOf, textAt } from '../../history/storage/note-history.ts'
+import { historyOf, type NoteHistory, textAt } from '../../history/storage/note-history.ts'
 
 export interface OwnVersion {
   /** Its number in the old group. */
@@ -49,8 +49,8 @@ export function ownNote({ note, frames, pending, draft, named }: OwnSources): Ow
   const unsent = pending?.commands ?? []
   const resolved = new Set(unsent.map(resolvedBy))
   const receipts = (note?.receipts ?? []).filter(({ index }) => !resolved.has(index))
-  const past = note === null ? null : pastOf(note, frames)
-  const versions = past === null ? [] : appliedVersions(past, receipts, named)
+  const history = note === null ? null : historyOf(note, frames)
+  const versions = history === null ? [] : appliedVersions(history, receipts, named)
   let rev = note?.rev ?? 0
   let text = textOfVersions(versions)
   const reach = (requested: string, at: string): void => {
@@ -93,15 +93,15 @@ export function textOfVersions(versions: readonly OwnVersion[]): string {
 
 /** Where versions are missing or forgotten, the next known one follows as a difference. */
 function appliedVersions(
-  past: NotePast,
+  history: NoteHistory,
   receipts: readonly Receipt[],
   named: OwnSources['named'],
 ): OwnVersion[] {
   const versions: OwnVersion[] = []
-  for (const [rev, { version, changes: own }] of [...past.known].sort(([a], [b]) => a - b)) {
+  for (const [rev, { version, changes: own }] of [...history.known].sort(([a], [b]) => a - b)) {
     let changes = versions.at(-1)?.rev === rev - 1 ? own : null
     if (changes === null) {
-      const text = textAt(past, rev)
+      const text = textAt(history, rev)
       if (text === null) continue
       changes = between(textOfVersions(versions), text)
     }

@@ -6,7 +6,7 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import { type Author, authorField } from '../../history/storage/authors.ts'
-import { pastWith } from '../../history/storage/note-history.ts'
+import { historyWith } from '../../history/storage/note-history.ts'
 import type { KnownToGroup } from './known-to-group.ts'
 import type { LastState } from './last-state.ts'
 import { type OwnNote, ownNote } from './local-versions.ts'
@@ -46,15 +46,15 @@ export async function bringDiverged(
 ): Promise<'all' | 'text' | 'nothing'> {
   const { id } = draft
   const own = await readOwn(from, draft)
-  const past = await known.past(id)
+  const history = await known.history(id)
   const theirs = new Set((await known.commands(id)).map(withoutSender))
   await to.texts.wake(id)
   const note = awakeNote(to.machine.state, id)
-  if (past === null || note === undefined) return 'nothing'
-  const common = commonVersion(own.versions, pastWith(past, note))
+  if (history === null || note === undefined) return 'nothing'
+  const common = commonVersion(own.versions, historyWith(history, note))
   if (common === null) return 'nothing'
   // A whole history is the better witness: a note's share of a rename has no seq of its own.
-  const isWhole = past.isComplete && note.kept === undefined
+  const isWhole = history.isComplete && note.kept === undefined
   const isMissing = (command: NoteCommand, index: number): boolean => {
     const isCounted = command.seq <= (note.seqs[command.client]?.seq ?? 0)
     return (

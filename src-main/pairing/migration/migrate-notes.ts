@@ -47,11 +47,12 @@ export async function bringAlong(before: OldGroup, to: NewGroup, parents: Parent
   const isBackup = isSameGroup || parents.to?.clusterId === from.clusterId
   const mayBeForked = before.isAlone() && (isBackup || shared > 0)
   const forked = mayBeForked ? await forkedNotes({ from, to }, known, isBackup) : new Set()
-  const isPast = (id: NoteId): boolean => !forked.has(id) && isPastOf({ from, to }, id, shared)
-  const isShared = (id: NoteId): boolean => isSameGroup && isPast(id)
+  const isContained = (id: NoteId): boolean =>
+    !forked.has(id) && isContainedInGroup({ from, to }, id, shared)
+  const isShared = (id: NoteId): boolean => isSameGroup && isContained(id)
   // An index in the shared part of the log proves nothing alone: a restored directory may have gone on by itself.
   const isNewer = (id: NoteId): boolean =>
-    (awakeNote(from.state, id)?.index ?? 0) > shared || !isPast(id)
+    (awakeNote(from.state, id)?.index ?? 0) > shared || !isContained(id)
   const written = [...draftsOf(from)].filter(({ id }) => isNewer(id) || from.pending.has(id))
   const notes = written.map(({ text, origin }) => ({ body: text, origin }))
   const relink = await bringFiles(from, to, { index: shared, notes })
@@ -124,7 +125,7 @@ async function historiesFor({ from, to }: Sides, known: KnownToGroup) {
   return histories
 }
 
-/** The notes that `isPastOf` cannot judge, because the group has changed them too often since, and whose text the group never had. */
+/** The notes that `isContainedInGroup` cannot judge, because the group has changed them too often since, and whose text the group never had. */
 async function forkedNotes(
   { from, to }: Sides,
   known: KnownToGroup,
@@ -164,7 +165,7 @@ function changesOnlyFacts(pending: PendingNote | undefined): boolean {
  * True if the group has every committed change of this note that the old membership has, or has purged the note. May be false
  * for a cloned directory: both clones commit on their own under the same group id.
  */
-function isPastOf({ from, to }: Sides, id: NoteId, shared: number): boolean {
+function isContainedInGroup({ from, to }: Sides, id: NoteId, shared: number): boolean {
   const mine = awakeNote(from.state, id)
   if (mine === undefined || to.machine.state.purged.has(id)) return true
   const theirs = awakeNote(to.machine.state, id)

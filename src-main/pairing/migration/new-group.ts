@@ -1,7 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Attachments } from '../../attachments/attachments.ts'
-import type { PastFetcher } from '../../history/history-fetcher.ts'
+import type { HistoryFetcher } from '../../history/history-fetcher.ts'
 import type { History } from '../../history/storage/history.ts'
 import type { Identity } from '../../identity/identity.ts'
 import type { Documents } from '../../notes/editing/documents.ts'
@@ -18,5 +18,5 @@ export interface NewGroup {
   readonly texts: Pick<RestingTexts, 'note' | 'wake' | 'wakeAll'>
   readonly attachments: Pick<Attachments, 'naming'>
   readonly history: Pick<History, 'read' | 'commands'>
-  readonly fetcher: Pick<PastFetcher, 'fetch'>
+  readonly fetcher: Pick<HistoryFetcher, 'fetch'>
 }

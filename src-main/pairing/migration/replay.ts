@@ -17,7 +17,7 @@ import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { isIdle } from '../../../src-shared/notes/replicated/splice.ts'
 import { authorField, authorValue } from '../../history/storage/authors.ts'
-import { type NotePast, textAt } from '../../history/storage/note-history.ts'
+import { type NoteHistory, textAt } from '../../history/storage/note-history.ts'
 import { type OwnNote, type OwnVersion, textOfVersions } from './local-versions.ts'
 
 /** The note, and this device's id in the new group. */
@@ -39,7 +39,10 @@ export interface CommonVersion {
 export const comparisonsMax = 32
 
 /** Compares times and texts, because the numbers and authors of replayed versions differ between groups. */
-export function commonVersion(own: readonly OwnVersion[], theirs: NotePast): CommonVersion | null {
+export function commonVersion(
+  own: readonly OwnVersion[],
+  theirs: NoteHistory,
+): CommonVersion | null {
   const revsAt = new Map<string, number[]>()
   for (const [rev, { version }] of theirs.known) {
     revsAt.set(version.at, [rev, ...(revsAt.get(version.at) ?? [])])

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
-import type { KeptPast, NoteVersion } from '../../../src-shared/ipc/contract.ts'
+import type { NoteVersion, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
 import {
   choiceSchema,
   conflictChoicesSchema,
@@ -25,7 +25,7 @@ import { noNote } from './notes.ts'
 
 const resolveSchema = z.strictObject({ resolve: choiceSchema, places: conflictChoicesSchema })
 
-function retentionOf({ from, policy }: KeptPast): string {
+function retentionOf({ from, policy }: RetainedHistory): string {
   return policy === 'everything'
     ? 'every version is kept'
     : `every version since revision ${from} is kept`

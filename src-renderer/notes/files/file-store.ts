@@ -26,7 +26,7 @@ export interface FilesView extends Readable<number> {
   /** A string is an error message. */
   list(): Promise<readonly ListedFile[] | string>
   /** For each file that no note uses now, by path: how many older versions use it. Null if unknown. */
-  past(): Promise<Readonly<Record<string, number>> | null>
+  historyUses(): Promise<Readonly<Record<string, number>> | null>
   /** Restores, trashes or permanently deletes the file. Returns an error message or null. */
   mark(file: FileFacts, as: 'kept' | 'trashed' | 'purged'): Promise<string | null>
   /** Saves a copy outside the app. Returns an error message or null. */
@@ -111,7 +111,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
     },
     add: (note, file) => send(bridge, note, file),
     list: () => bridge.call('files/list', null).catch(errorMessage),
-    past: () => bridge.call('files/past', null).catch(() => null),
+    historyUses: () => bridge.call('files/past', null).catch(() => null),
     mark: async ({ path }, as) => {
       try {
         const marked = await bridge.call('files/mark', { path, as })

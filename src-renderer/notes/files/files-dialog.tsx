@@ -37,9 +37,9 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
   useEffect(() => {
     void store.list().then(setFiles)
   }, [store, changes])
-  const [past, setPast] = useState<Readonly<Record<string, number>> | null>(null)
+  const [historyUses, setHistoryUses] = useState<Readonly<Record<string, number>> | null>(null)
   useEffect(() => {
-    if (choice === 'unused') void store.past().then(setPast)
+    if (choice === 'unused') void store.historyUses().then(setHistoryUses)
   }, [store, choice])
   const matches = (name = '') =>
     folded(name.normalize()).includes(folded(sought.trim().normalize()))
@@ -81,7 +81,7 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
             <FileRow
               key={file.path}
               file={file}
-              versions={past?.[file.path] ?? 0}
+              versions={historyUses?.[file.path] ?? 0}
               onClose={onClose}
             />
           ))}

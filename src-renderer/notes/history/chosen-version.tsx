@@ -141,7 +141,7 @@ function useText(notes: Notes, note: string, rev: number): Known | null {
   useEffect(() => {
     if (rev === 0) return setKnown({ ok: true, text: '' })
     let isCurrent = true
-    void notes.past.version(note, rev).then((found) => {
+    void notes.history.version(note, rev).then((found) => {
       if (!isCurrent) return
       setKnown(
         found.ok

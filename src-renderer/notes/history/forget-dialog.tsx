@@ -1,16 +1,16 @@
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { KeptPast, NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { NoteSummary, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
 import { Confirm } from '../../ui/confirm.tsx'
 import { useNotes } from '../notes.ts'
-import { forgottenSentence, lossSentence } from './kept-past.ts'
+import { forgottenSentence, lossSentence } from './retained-history.ts'
 import type { Sitting } from './sittings.ts'
 
 interface ForgetDialogProps {
   readonly note: NoteSummary
   /** The oldest sitting to keep. */
   readonly sitting: Sitting
-  readonly kept: KeptPast
+  readonly kept: RetainedHistory
   readonly onClose: () => void
   readonly onForgotten: () => void
 }
@@ -19,7 +19,7 @@ interface ForgetDialogProps {
 export function ForgetDialog({ note, sitting, kept, onClose, onForgotten }: ForgetDialogProps) {
   const notes = useNotes()
   const forget = async (): Promise<void> => {
-    const forgotten = await notes.past.forget(note.id, sitting.oldest.rev)
+    const forgotten = await notes.history.forget(note.id, sitting.oldest.rev)
     notes.notices.notify(forgotten.ok ? forgottenSentence(sitting) : errorText(forgotten.error))
   }
   return (

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { KeptPast, NoteSummary, NoteVersion } from '../../../src-shared/ipc/contract.ts'
+import type { NoteSummary, NoteVersion, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { createStore, type Readable, useSelected, useStore } from '../../ui/store.ts'
@@ -12,7 +12,7 @@ import { difference, textOf } from '../session/difference.ts'
 import type { NoteSession } from '../session/session.ts'
 import { ChosenVersion } from './chosen-version.tsx'
 import { ForgetDialog } from './forget-dialog.tsx'
-import { forgettingBlocked, keptSentence } from './kept-past.ts'
+import { forgettingBlocked, keptSentence } from './retained-history.ts'
 import { sittingsOf } from './sittings.ts'
 import { SittingsList } from './sittings-list.tsx'
 import './history.css'
@@ -131,11 +131,11 @@ const nothingOpen: Readable<{ phase: string } | null> = createStore(null)
 
 /** Restores the version as one undo step of this window. */
 async function bringBack(
-  { past, notices }: Notes,
+  { history, notices }: Notes,
   session: NoteSession,
   { note, version }: { readonly note: string; readonly version: NoteVersion },
 ): Promise<void> {
-  const found = await past.version(note, version.rev)
+  const found = await history.version(note, version.rev)
   if (!found.ok) return notices.notify(errorText(found.error))
   const text = textOf(found.value.text)
   session.change((state) => actOf(state, difference(state.doc, text)))
@@ -148,14 +148,14 @@ interface Loaded {
   readonly versions: readonly NoteVersion[] | null
   readonly cursor: string | null
   readonly isComplete: boolean
-  readonly kept: KeptPast | null
+  readonly kept: RetainedHistory | null
   readonly problem: string | null
 }
 
 function useVersions(notes: Notes, id: string): Loaded & { more(): void } {
   const [loaded, setLoaded] = useState<Loaded>(nothingYet)
   const load = async (before: Loaded): Promise<void> => {
-    const page = await notes.past.history(id, before.cursor)
+    const page = await notes.history.history(id, before.cursor)
     if (!page.ok) return setLoaded({ ...before, problem: errorText(page.error) })
     const { versions, cursor, isComplete, kept } = page.value
     setLoaded({

@@ -7,7 +7,7 @@ import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
 import { listed, plainly } from '../../ui/number-format.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
-import type { ResolvedAs } from './past.ts'
+import type { ResolvedAs } from './history-calls.ts'
 import './review.css'
 
 interface ReviewDialogProps {

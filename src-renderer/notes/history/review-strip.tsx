@@ -6,7 +6,7 @@ import type { NoteSummary, PlaceChoice } from '../../../src-shared/ipc/contract.
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
-import type { ResolvedAs } from './past.ts'
+import type { ResolvedAs } from './history-calls.ts'
 import { ReviewDialog } from './review-dialog.tsx'
 import { reviewSentence, useReviews } from './reviews.ts'
 
@@ -28,7 +28,7 @@ export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
   if (review === undefined || reviews === null) return null
   const isByHand = edited === review.id
   const resolve = async (as: ResolvedAs, places?: readonly PlaceChoice[]): Promise<void> => {
-    const resolved = await notes.past.resolve(note.id, review.id, as, places)
+    const resolved = await notes.history.resolve(note.id, review.id, as, places)
     if (!resolved.ok) notes.notices.notify(errorText(resolved.error))
     setEdited(null)
   }

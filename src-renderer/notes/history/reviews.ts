@@ -12,7 +12,7 @@ export function useReviews(notes: Notes, note: NoteSummary): readonly Review[] |
     let isCurrent = true
     if (reviews === 0) setKnown([])
     else {
-      void notes.past.reviews(id).then((found) => {
+      void notes.history.reviews(id).then((found) => {
         if (isCurrent && found.ok) setKnown(found.value)
       })
     }

@@ -1,6 +1,6 @@
 /** Validation that does not depend on the state. It runs before a device queues a command, and again when members apply it. */
 import { fitsInBytes, isWellFormed } from '../../base/utf8.ts'
-import type { ChangeNote, ForgetPast, NoteCommand } from './command.ts'
+import type { ChangeNote, ForgetHistory, NoteCommand } from './command.ts'
 import type { FieldValue } from './field-map.ts'
 import {
   bodyBytesMax,
@@ -46,7 +46,7 @@ export function validateCommand(command: NoteCommand): string | null {
   }
 }
 
-function validateForget({ before, text }: ForgetPast): string | null {
+function validateForget({ before, text }: ForgetHistory): string | null {
   if (before === 0) return 'the first version is 1'
   return /^[0-9a-f]{64}$/.test(text) ? null : 'the hash of the first kept text is none'
 }

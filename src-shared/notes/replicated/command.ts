@@ -112,7 +112,7 @@ export interface PurgeNote extends CommandHeader {
 }
 
 /** Every device deletes the revisions before `before`. `text` is the hash of the text at that revision, from the proposer. */
-export interface ForgetPast extends CommandHeader {
+export interface ForgetHistory extends CommandHeader {
   readonly kind: 'note.forget'
   readonly before: number
   readonly text: string
@@ -127,7 +127,7 @@ export type NoteCommand =
   | DateNote
   | EditTags
   | ResolveReceipt
-  | ForgetPast
+  | ForgetHistory
   | TrashNote
   | RestoreNote
   | PurgeNote

@@ -72,8 +72,8 @@ export function noteImprint(note: HeldNote): string {
     .map(([client, last]) => [client, last.seq, last.at, last.rev, last.index])
   const facts = [title, tags, fields, trashed, createdAt, updatedAt, origin, note.body.length]
   const reviews = note.receipts.map((receipt) => [receipt.kind, receipt.index])
-  const past = [note.recent.length, chain, seqs, reviews, kept ? [kept.rev, kept.text] : null]
-  return JSON.stringify(['note', id, rev, index, ...facts, ...past])
+  const history = [note.recent.length, chain, seqs, reviews, kept ? [kept.rev, kept.text] : null]
+  return JSON.stringify(['note', id, rev, index, ...facts, ...history])
 }
 
 export function purgedImprint(purged: Purged): string {

@@ -1,5 +1,5 @@
 /** A note's history is kept in full until the user asks to forget older revisions. */
-import type { ForgetPast } from './command.ts'
+import type { ForgetHistory } from './command.ts'
 import type { Note } from './note.ts'
 import { sha256Hex } from './sha256.ts'
 
@@ -18,7 +18,7 @@ export function isNeededByReview(note: Note, before: number): boolean {
 }
 
 /** Returns the patch for the note (empty if these revisions are forgotten already), or the reason for a refusal. */
-export function forgetting(note: Note, { before, text }: ForgetPast): Partial<Note> | string {
+export function forgetting(note: Note, { before, text }: ForgetHistory): Partial<Note> | string {
   if (before > note.rev) return 'the note has no such version yet'
   if (before <= keptFrom(note)) return {}
   if (isNeededByReview(note, before))

@@ -144,8 +144,8 @@ export function encodeNote(note: Note): KeyedRecord {
   const facts = { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt, origin }
   const clients = Object.entries(note.seqs).sort(([a], [b]) => Number(a) - Number(b))
   const seqs = Object.fromEntries(clients)
-  const past = { seqs, recent: note.recent, receipts, ...(kept && { kept }), chain: note.chain }
-  return keyed('note', noteKey(id), { ...facts, ...past }, toUtf8(note.body))
+  const history = { seqs, recent: note.recent, receipts, ...(kept && { kept }), chain: note.chain }
+  return keyed('note', noteKey(id), { ...facts, ...history }, toUtf8(note.body))
 }
 
 /**

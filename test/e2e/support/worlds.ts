@@ -1,6 +1,6 @@
 import type { MemberStatus, Review, Status } from '../../../src-shared/ipc/contract.ts'
+import type { FakeVersion } from './fake-history.ts'
 import type { NewFakeNote } from './fake-notes.ts'
-import type { FakeVersion } from './fake-past.ts'
 
 /** Groups and notes to look at. */
 
@@ -319,7 +319,7 @@ export function manyNotes(number: number): readonly NewFakeNote[] {
 }
 
 /** A note's past on two devices, oldest first. */
-export const shoppingPast: readonly FakeVersion[] = [
+export const shoppingHistory: readonly FakeVersion[] = [
   { age: 60 * 26, deviceId: '11', text: '# Saturday\n\n- eggs\n- milk\n' },
   {
     age: 60 * 26 - 2,

@@ -39,13 +39,13 @@ function writeUpTo(author: Author, rev: number, ...listening: readonly History[]
 
 /** What of the past is there, as it must be: nothing before the kept version, and all since. */
 async function expectKept(history: History, author: Author, from: number): Promise<void> {
-  const past = await history.read(author.note)
-  expect(past.isComplete).toBe(true)
-  expect(versionsOf(past).map(({ rev }) => rev)).toEqual(
+  const noteHistory = await history.read(author.note)
+  expect(noteHistory.isComplete).toBe(true)
+  expect(versionsOf(noteHistory).map(({ rev }) => rev)).toEqual(
     author.texts.slice(from).map((_, at) => author.note.rev - at),
   )
   for (const [rev, text] of author.texts.entries()) {
-    if (rev > 0) expect(textAt(past, rev), `revision ${rev}`).toBe(rev < from ? null : text)
+    if (rev > 0) expect(textAt(noteHistory, rev), `revision ${rev}`).toBe(rev < from ? null : text)
   }
 }
 
@@ -109,9 +109,9 @@ test('a power cut at any moment leaves the old file or the new one, and the next
       if (name.endsWith('.tmp')) continue
       expect(await bytesOf(healed, `history/${name}`), `cut at ${cut}`).not.toContain('<14>')
     }
-    const past = await after.history.read(author.note)
-    for (let rev = 15; rev <= 20; rev++) expect(textAt(past, rev)).toBe(author.texts[rev])
-    expect(textAt(past, 14)).toBeNull()
+    const noteHistory = await after.history.read(author.note)
+    for (let rev = 15; rev <= 20; rev++) expect(textAt(noteHistory, rev)).toBe(author.texts[rev])
+    expect(textAt(noteHistory, 14)).toBeNull()
   }
 })
 
@@ -259,10 +259,10 @@ test('a retained text that differs from the committed one is not shown as intact
   const recent = note.recent.filter(({ rev }) => rev > 6)
   const rotten = { ...note, recent, kept: { rev: 6, text: 'f'.repeat(64) } }
   const again = openHistory(disk, [rotten])
-  const past = await again.history.read(rotten)
+  const noteHistory = await again.history.read(rotten)
   expect((await disk.list('history')).map(({ name }) => name)).toEqual([`${noteId}.part`])
   expect(await bytesOf(disk, part)).not.toContain('<5>')
-  expect(versionsOf(past).map(({ rev }) => rev)).toEqual([9, 8, 7])
+  expect(versionsOf(noteHistory).map(({ rev }) => rev)).toEqual([9, 8, 7])
   expect(await again.history.lacking(10)).toEqual([noteId])
 })
 

@@ -24,8 +24,8 @@ import { Author, completeName, createAll, noteId, openHistory, readHistory } fro
 
 /** The texts of all revisions as the history gives them. */
 async function textsOf(history: History, author: Author): Promise<(string | null)[]> {
-  const past = await history.read(author.note)
-  return author.texts.map((_, rev) => textAt(past, rev))
+  const noteHistory = await history.read(author.note)
+  return author.texts.map((_, rev) => textAt(noteHistory, rev))
 }
 
 async function fileOf(history: History): Promise<Uint8Array> {
@@ -47,9 +47,9 @@ test('every revision is there with its text, its author and its place in the log
   const author = new Author(7).begin('one', history)
   author.edit(3, 3, ' two', history).title('T', history).edit(0, 3, 'ONE', history)
   expect(await textsOf(history, author)).toEqual(['', 'one', 'one two', 'ONE two'])
-  const past = await history.read(author.note)
-  expect(past.isComplete).toBe(true)
-  expect(versionsOf(past)).toMatchObject([
+  const noteHistory = await history.read(author.note)
+  expect(noteHistory.isComplete).toBe(true)
+  expect(versionsOf(noteHistory)).toMatchObject([
     { rev: 3, index: 4, term: 7, deviceId: '1001', at: '2026-11-20T10:00:00.000Z' },
     { rev: 2, index: 2 },
     { rev: 1, index: 1 },
@@ -212,10 +212,10 @@ test('missing versions are reported as missing, and later ones are available', a
   author.edit(0, 0, 'y', history)
   await history.flush()
   expect(await disk.list('history')).toMatchObject([{ name: `${noteId}.part` }])
-  const past = await history.read(author.note)
-  expect(past.isComplete).toBe(false)
-  expect(textAt(past, author.note.rev - 1)).toBe(author.texts[author.note.rev - 1])
-  expect(textAt(past, 2)).toBeNull()
+  const noteHistory = await history.read(author.note)
+  expect(noteHistory.isComplete).toBe(false)
+  expect(textAt(noteHistory, author.note.rev - 1)).toBe(author.texts[author.note.rev - 1])
+  expect(textAt(noteHistory, 2)).toBeNull()
   expect(await history.lacking(10)).toEqual([noteId])
   expect(await history.readChunk(noteId, 0, 100)).toBeNull()
 })
@@ -226,11 +226,11 @@ test('versions right after a gap stay available after the note drops them from m
   author.edit(0, 0, 'y', history)
   const { rev } = author.note
   for (let n = 0; n < recentChangesMax + 5; n++) author.edit(0, 0, 'z', history)
-  const past = await history.read(author.note)
-  expect(textAt(past, rev)).toBe('yxone')
-  expect(textAt(past, rev - 1)).toBe('xone')
-  expect(textAt(past, rev - 2)).toBeNull()
-  expect(versionsOf(past).at(-1)?.rev).toBe(rev)
+  const noteHistory = await history.read(author.note)
+  expect(textAt(noteHistory, rev)).toBe('yxone')
+  expect(textAt(noteHistory, rev - 1)).toBe('xone')
+  expect(textAt(noteHistory, rev - 2)).toBeNull()
+  expect(versionsOf(noteHistory).at(-1)?.rev).toBe(rev)
 })
 
 test('a device with a snapshot receives history from a peer and appends its own', async () => {

@@ -16,7 +16,7 @@ interface Written {
 }
 
 /** One after the other, each so many ms after the one before; newest first. */
-function past(...written: readonly Written[]): readonly NoteVersion[] {
+function history(...written: readonly Written[]): readonly NoteVersion[] {
   let at = start
   return written
     .map(({ after, by = '1', shrank = 0 }, n): NoteVersion => {
@@ -32,46 +32,48 @@ const revs = (versions: readonly NoteVersion[]) =>
 
 test('an hour of writing with short breaks is one version group, and a long pause ends it', () => {
   const hour = Array.from({ length: 60 }, () => ({ after: 60_000 }))
-  expect(revs(past(...hour))).toEqual([[1, 60]])
-  expect(revs(past({ after: 0 }, { after: pauseMs }, { after: pauseMs + 1 }))).toEqual([
+  expect(revs(history(...hour))).toEqual([[1, 60]])
+  expect(revs(history({ after: 0 }, { after: pauseMs }, { after: pauseMs + 1 }))).toEqual([
     [3, 3],
     [1, 2],
   ])
 })
 
 test('another device starts a new group, and simultaneous writers share one', () => {
-  expect(revs(past({ after: 0 }, { after: 1_000 }, { after: 1_000, by: '2' }))).toEqual([
+  expect(revs(history({ after: 0 }, { after: 1_000 }, { after: 1_000, by: '2' }))).toEqual([
     [3, 3],
     [1, 2],
   ])
   const typing = Array.from({ length: 25 }, (_, n) => ({ after: 700, by: String(1 + (n % 2)) }))
-  const versions = past(...typing)
+  const versions = history(...typing)
   // The very first words were one device's alone.
   expect(sittingsOf(versions).length).toBeLessThanOrEqual(2)
   expect(sittingsOf(versions)[0]?.devices).toEqual(['1', '2'])
-  const turns = past({ after: 0 }, { after: togetherMs, by: '2' }, { after: togetherMs })
+  const turns = history({ after: 0 }, { after: togetherMs, by: '2' }, { after: togetherMs })
   expect(revs(turns)).toHaveLength(3)
 })
 
 test('a large deletion starts a new group, whether made at once or key by key', () => {
   const typed = [{ after: 0 }, { after: 500 }]
-  expect(revs(past(...typed, { after: 500, shrank: largeDeletionMin }, { after: 500 }))).toEqual([
-    [3, 4],
-    [1, 2],
-  ])
+  expect(revs(history(...typed, { after: 500, shrank: largeDeletionMin }, { after: 500 }))).toEqual(
+    [
+      [3, 4],
+      [1, 2],
+    ],
+  )
   const keys = Array.from({ length: largeDeletionMin }, () => ({ after: 30, shrank: 1 }))
-  expect(revs(past(...typed, ...keys))).toEqual([
+  expect(revs(history(...typed, ...keys))).toEqual([
     [3, 2 + largeDeletionMin],
     [1, 2],
   ])
-  expect(revs(past(...typed, ...keys.slice(1)))).toHaveLength(1)
+  expect(revs(history(...typed, ...keys.slice(1)))).toHaveLength(1)
 })
 
 test('a missing version ends a group', () => {
-  const [newest, , oldest] = past({ after: 0 }, { after: 1 }, { after: 1 })
+  const [newest, , oldest] = history({ after: 0 }, { after: 1 }, { after: 1 })
   expect(sittingsOf([newest, oldest] as NoteVersion[])).toHaveLength(2)
 })
 
 test('a clock set back does not join distant versions', () => {
-  expect(revs(past({ after: 0 }, { after: -pauseMs - 1 }))).toHaveLength(2)
+  expect(revs(history({ after: 0 }, { after: -pauseMs - 1 }))).toHaveLength(2)
 })

@@ -3,12 +3,16 @@ import {
   forgettingBlocked,
   keptSentence,
   lossSentence,
-} from '../../../../src-renderer/notes/history/kept-past.ts'
+} from '../../../../src-renderer/notes/history/retained-history.ts'
 import type { Sitting } from '../../../../src-renderer/notes/history/sittings.ts'
-import type { KeptPast } from '../../../../src-shared/ipc/contract.ts'
+import type { RetainedHistory } from '../../../../src-shared/ipc/contract.ts'
 
-const everything: KeptPast = { from: 1, at: '2026-03-03T12:00:00.000Z', policy: 'everything' }
-const since: KeptPast = { from: 4, at: '2026-03-03T12:00:00.000Z', policy: 'since' }
+const everything: RetainedHistory = {
+  from: 1,
+  at: '2026-03-03T12:00:00.000Z',
+  policy: 'everything',
+}
+const since: RetainedHistory = { from: 4, at: '2026-03-03T12:00:00.000Z', policy: 'since' }
 
 function sittingAt(rev: number): Sitting {
   const facts = { index: rev, term: 1, deviceId: '1', at: '2026-11-20T11:55:00.000Z', shrank: 0 }

@@ -5,18 +5,18 @@ import type { CallName, Calls } from '../../../src-shared/ipc/calls.ts'
 import type {
   CallError,
   HistoryPage,
-  PastText,
   PlaceChoice,
   Review,
+  VersionWithText,
 } from '../../../src-shared/ipc/contract.ts'
 import type { WindowBridge } from '../../bridge.ts'
 
 export type ResolvedAs = Calls['notes/resolve']['params']['as']
 
 /** Calls for a note's history and pending reviews. A lost connection is returned as a refusal. */
-export interface PastCalls {
+export interface HistoryCalls {
   history(id: NoteId, cursor: string | null): Promise<Outcome<HistoryPage, CallError>>
-  version(id: NoteId, rev: number): Promise<Outcome<PastText, CallError>>
+  version(id: NoteId, rev: number): Promise<Outcome<VersionWithText, CallError>>
   forget(id: NoteId, before: number): Promise<Outcome<null, CallError>>
   reviews(id: NoteId): Promise<Outcome<readonly Review[], CallError>>
   /** `places`: one choice per merged place. If absent, `as` applies to all places. */
@@ -28,8 +28,8 @@ export interface PastCalls {
   ): Promise<Outcome<null, CallError>>
 }
 
-export function createPast(bridge: WindowBridge): PastCalls {
-  const call = async <N extends PastCall>(name: N, request: Calls[N]['params']) => {
+export function createHistoryCalls(bridge: WindowBridge): HistoryCalls {
+  const call = async <N extends HistoryCall>(name: N, request: Calls[N]['params']) => {
     try {
       return await bridge.call(name, request)
     } catch {
@@ -46,7 +46,7 @@ export function createPast(bridge: WindowBridge): PastCalls {
   }
 }
 
-type PastCall = Extract<
+type HistoryCall = Extract<
   CallName,
   'notes/history' | 'notes/version' | 'notes/forget' | 'notes/reviews' | 'notes/resolve'
 >

@@ -10,14 +10,17 @@ export interface FakeVersion {
 }
 
 /** Gives every note this past, the newest last, and what merges one may review. */
-export function givePast(
+export function giveHistory(
   main: FakeMain,
-  past: readonly FakeVersion[],
+  history: readonly FakeVersion[],
   reviews: readonly Review[],
 ): void {
-  const versions = past.map(({ age, deviceId }, at): NoteVersion => {
+  const versions = history.map(({ age, deviceId }, at): NoteVersion => {
     const wall = new Date(Date.now() - age * 60_000).toISOString()
-    const shrank = Math.max(0, (past[at - 1]?.text.length ?? 0) - (past[at]?.text.length ?? 0))
+    const shrank = Math.max(
+      0,
+      (history[at - 1]?.text.length ?? 0) - (history[at]?.text.length ?? 0),
+    )
     return { rev: at + 1, index: at + 40, term: 3, deviceId, at: wall, shrank }
   })
   let open = reviews
@@ -42,7 +45,7 @@ export function givePast(
     return ok(null)
   }
   main.answers['notes/version'] = async ({ rev }) => {
-    const [version, text] = [versions[rev - 1], past[rev - 1]?.text]
+    const [version, text] = [versions[rev - 1], history[rev - 1]?.text]
     return version === undefined || text === undefined ? noVersion : ok({ ...version, text })
   }
   main.answers['notes/reviews'] = async () => ok(open)

@@ -1,13 +1,13 @@
 /** Messages about which versions of a note are kept, and which would be lost. */
 
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { KeptPast, NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { NoteSummary, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { calendarDate, clockTime } from '../../ui/time.ts'
 import type { Sitting } from './sittings.ts'
 
 /** Says which versions are kept; empty while that is unknown. */
-export function keptSentence(kept: KeptPast | null): string {
+export function keptSentence(kept: RetainedHistory | null): string {
   if (kept === null) return ''
   if (kept.policy === 'everything') return t('All versions are kept on all your devices.')
   if (kept.at === null) return t('Older versions were deleted from all your devices.')
@@ -19,7 +19,7 @@ export function keptSentence(kept: KeptPast | null): string {
 /** Why the versions before the chosen ones cannot be forgotten now; null: they can. */
 export function forgettingBlocked(
   sitting: Sitting | undefined,
-  kept: KeptPast | null,
+  kept: RetainedHistory | null,
   closed: string | null,
 ): string | null {
   if (closed !== null) return closed
@@ -30,7 +30,7 @@ export function forgettingBlocked(
 /** The confirmation text: which versions will be deleted. */
 export function lossSentence(
   note: Pick<NoteSummary, 'title'>,
-  { sitting, kept }: { readonly sitting: Sitting; readonly kept: KeptPast },
+  { sitting, kept }: { readonly sitting: Sitting; readonly kept: RetainedHistory },
 ): string {
   const count = sitting.oldest.rev - kept.from
   const title = note.title === '' ? t('Empty note') : plainly(note.title)
