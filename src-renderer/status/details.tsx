@@ -97,12 +97,12 @@ function sectionsOf(status: Status): readonly Section[] {
       title: member.name,
       rows: memberRows(member),
     })),
-    { key: 'inside', title: t('Diagnostics'), rows: insideRows(status) },
+    { key: 'inside', title: t('Diagnostics'), rows: detailRows(status) },
   ]
   return sections.filter((section) => section.rows.length > 0)
 }
 
-function insideRows(status: Status): readonly Row[] {
+function detailRows(status: Status): readonly Row[] {
   return status.details.map(({ label, value }): Row => [t(label), value])
 }
 

@@ -131,7 +131,7 @@ export async function addFiles(
         : t('Adding {count, plural, one {# file} other {# files}}…', { count: left.length })
     return left.length === 0 ? [] : [begin.of({ id, at, label })]
   }
-  session.change((state) => state.update({ effects: waitFor(files, inside(state, at)) }))
+  session.change((state) => state.update({ effects: waitFor(files, clamp(state, at)) }))
   /** The names of the refused files by reason: a full disk is said once. */
   const errors = new Map<string, readonly string[]>()
   let separator = ''
@@ -172,7 +172,7 @@ export async function addFiles(
   return messages.join(' ') || null
 }
 
-function inside(state: EditorState, at: number): number {
+function clamp(state: EditorState, at: number): number {
   return Math.min(at, state.doc.length)
 }
 
