@@ -110,7 +110,7 @@ export class HistoryView {
   async forReview(note: Note): Promise<ReviewedHistory> {
     const history = await this.#ports.history.read(note)
     const isKnown = note.receipts.every(
-      (receipt) => receipt.kind === 'title' || hasTextAt(history, receipt.base),
+      (record) => record.kind === 'title' || hasTextAt(history, record.base),
     )
     const whole = isKnown ? null : await this.#whole(note.id)
     return withMerges(whole ?? history, this.#ports.offload)

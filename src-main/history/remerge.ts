@@ -2,7 +2,7 @@
 import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import { merge } from '../../src-shared/notes/editing/merging/merge.ts'
 import type { Span } from '../../src-shared/notes/editing/merging/merged-text.ts'
-import type { TextReceipt } from '../../src-shared/notes/replicated/note.ts'
+import type { TextConflictRecord } from '../../src-shared/notes/replicated/note.ts'
 import { type Changes, misfit, splice } from '../../src-shared/notes/replicated/splice.ts'
 import { type NoteHistory, textAt } from './storage/note-history.ts'
 
@@ -25,24 +25,24 @@ export interface ReviewedHistory extends NoteHistory {
 
 export async function withMerges(history: NoteHistory, offload: Offload): Promise<ReviewedHistory> {
   const merges = new Map<number, Remerged>()
-  for (const receipt of history.note.receipts) {
-    const merged = receipt.kind === 'text' ? await mergeOf(receipt, history, offload) : null
-    if (merged !== null) merges.set(receipt.index, merged)
+  for (const record of history.note.receipts) {
+    const merged = record.kind === 'text' ? await mergeOf(record, history, offload) : null
+    if (merged !== null) merges.set(record.index, merged)
   }
   return { ...history, merges }
 }
 
 /** A window asks again after each keystroke, and a long text takes seconds to merge. Edits keep a note's receipts the same objects. */
-const known = new WeakMap<TextReceipt, Promise<Remerged>>()
+const known = new WeakMap<TextConflictRecord, Promise<Remerged>>()
 
 function mergeOf(
-  receipt: TextReceipt,
+  record: TextConflictRecord,
   history: NoteHistory,
   offload: Offload,
 ): Promise<Remerged> | null {
-  const before = known.get(receipt)
+  const before = known.get(record)
   if (before !== undefined) return before
-  const { base, over, rev, changes } = receipt
+  const { base, over, rev, changes } = record
   const [text, theirs] = [textAt(history, base), textAt(history, over[1])]
   if (text === null || theirs === null || changes === null) return null
   // Apply does not check a receipt's changes, because it lacks the base text.
@@ -50,7 +50,7 @@ function mergeOf(
   const result = textAt(history, rev)
   const thread = offloadFor(offload, Math.max(text.length, theirs.length))
   const merging = thread.run(remerged, text, theirs, changes, result)
-  if (result !== null) known.set(receipt, merging)
+  if (result !== null) known.set(record, merging)
   return merging
 }
 

@@ -9,7 +9,7 @@ import type { Span } from '../../src-shared/notes/editing/merging/merged-text.ts
 import { placeAfter } from '../../src-shared/notes/editing/places.ts'
 import { resolve } from '../../src-shared/notes/editing/resolving.ts'
 import type { ReviewChoice } from '../../src-shared/notes/replicated/command.ts'
-import type { Receipt, TextReceipt } from '../../src-shared/notes/replicated/note.ts'
+import type { ConflictRecord, TextConflictRecord } from '../../src-shared/notes/replicated/note.ts'
 import {
   type Changes,
   normalise,
@@ -36,29 +36,32 @@ export interface ResolveReview {
 export const contextLengthMax = 60
 
 /** The revision that the merge made, or 'title': a note has at most one title receipt. */
-export function reviewId(receipt: Receipt): string {
-  return receipt.kind === 'title' ? 'title' : String(receipt.rev)
+export function reviewId(record: ConflictRecord): string {
+  return record.kind === 'title' ? 'title' : String(record.rev)
 }
 
 /** Unresolved reviews, oldest first. `document` is the note as this device shows it. */
 export function reviewsOf(history: ReviewedHistory, document: Document): readonly Review[] {
   const { note } = history
-  return note.receipts.map((receipt) => {
-    const { rev, client: deviceId, at } = receipt
-    const common = { id: reviewId(receipt), rev, deviceId, at }
-    if (receipt.kind === 'title') {
-      return { kind: 'title', ...common, lost: receipt.lost, title: note.title }
+  return note.receipts.map((record) => {
+    const { rev, client: deviceId, at } = record
+    const common = { id: reviewId(record), rev, deviceId, at }
+    if (record.kind === 'title') {
+      return { kind: 'title', ...common, lost: record.lost, title: note.title }
     }
-    const met = metPlaces(history, document, receipt)
+    const met = metPlaces(history, document, record)
     const { text } = document
-    const { base, over } = receipt
-    const others = authorsOf(history, receipt)
+    const { base, over } = record
+    const others = authorsOf(history, record)
     const places = met === null ? null : met.map((place) => toReviewConflict(place, text))
     return { kind: 'text', ...common, base, over, others, places }
   })
 }
 
-function authorsOf({ known }: NoteHistory, { over, client }: TextReceipt): readonly DeviceId[] {
+function authorsOf(
+  { known }: NoteHistory,
+  { over, client }: TextConflictRecord,
+): readonly DeviceId[] {
   const authors = new Set<DeviceId>()
   for (let rev = over[0]; rev <= over[1]; rev++) {
     const author = known.get(rev)?.version.deviceId
@@ -85,7 +88,7 @@ function toReviewConflict({ from, to, mine, theirs }: Conflict, text: string): R
 function metPlaces(
   history: ReviewedHistory,
   document: Document,
-  { index, over, rev }: TextReceipt,
+  { index, over, rev }: TextConflictRecord,
 ): readonly Conflict[] | null {
   const merged = history.merges.get(index)
   if (merged === undefined) return null
@@ -140,13 +143,13 @@ export function withChoice(
   { id, as, places }: ReviewRequest,
   at: string,
 ): Outcome<Document, ApiError> {
-  const receipt = document.note?.receipts.find((each) => reviewId(each) === id)
-  if (receipt === undefined) return fail(reviewedElsewhere)
+  const record = document.note?.receipts.find((each) => reviewId(each) === id)
+  if (record === undefined) return fail(reviewedElsewhere)
   const isChosen = places !== undefined || as === 'mine' || as === 'theirs'
-  const isText = receipt.kind === 'text' && isChosen
-  const changes = isText ? chosen(history, document, receipt, places ?? as) : null
+  const isText = record.kind === 'text' && isChosen
+  const changes = isText ? chosen(history, document, record, places ?? as) : null
   if (isText && changes === null) return fail(notKnown)
-  const resolved = resolve(document, { receipt: receipt.index, as, changes }, at)
+  const resolved = resolve(document, { receipt: record.index, as, changes }, at)
   return resolved.ok ? ok(resolved.value) : fail(reviewedElsewhere)
 }
 
@@ -154,10 +157,10 @@ export function withChoice(
 function chosen(
   history: ReviewedHistory,
   document: Document,
-  receipt: TextReceipt,
+  record: TextConflictRecord,
   as: ReviewChoice | readonly PlaceChoice[],
 ): Changes | null {
-  const met = metPlaces(history, document, receipt)
+  const met = metPlaces(history, document, record)
   if (met === null || (typeof as !== 'string' && as.length !== met.length)) return null
   const { text } = document
   const sections: Section[] = []

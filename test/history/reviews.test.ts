@@ -8,7 +8,7 @@ import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
 import type { PlaceChoice, Review } from '../../src-shared/ipc/contract.ts'
 import { advance } from '../../src-shared/notes/editing/advance.ts'
 import type { ReviewChoice } from '../../src-shared/notes/replicated/command.ts'
-import { receiptLengthMax } from '../../src-shared/notes/replicated/limits.ts'
+import { conflictRecordLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { Log, one, two } from '../shared/notes/commands.ts'
 import { Desk } from '../shared/notes/desk.ts'
@@ -144,7 +144,7 @@ test('a conflict that cannot be shown side by side can still be resolved', async
   Desk.create(log, '1009', body).settle()
   const [mine, theirs] = [Desk.open(log, one), Desk.open(log, two)]
   theirs.type('milk', ' x2').settle()
-  mine.type('eggs\n', 'x'.repeat(receiptLengthMax))
+  mine.type('eggs\n', 'x'.repeat(conflictRecordLengthMax))
   mine.document = advance(mine.document, log.note, [], 1)
   mine.settle()
   expect(await reviewsAt(mine)).toMatchObject([{ kind: 'text', places: null }])

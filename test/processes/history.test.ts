@@ -21,7 +21,7 @@ interface NoteBody {
   readonly title: string
 }
 
-interface TextReceipt {
+interface TextConflictRecord {
   readonly id: string
   readonly kind: string
   readonly rev: number
@@ -74,9 +74,12 @@ async function everywhere(id: string, body: string): Promise<void> {
   })
 }
 
-async function receiptsOf(device: HeadlessDevice, id: string): Promise<readonly TextReceipt[]> {
+async function conflictRecordsOf(
+  device: HeadlessDevice,
+  id: string,
+): Promise<readonly TextConflictRecord[]> {
   const path = `/v1/notes/${id}/receipts`
-  return (await device.call<{ receipts: TextReceipt[] }>('GET', path)).body.receipts
+  return (await device.call<{ receipts: TextConflictRecord[] }>('GET', path)).body.receipts
 }
 
 /** Who is to be stopped, and the others. */
@@ -123,7 +126,7 @@ async function mergeApart(
 test('editing one line on both sides of a partition keeps both edits and records a conflict on every device', async () => {
   const { note, away } = await mergeApart('milk\n')
   for (const device of group.devices) {
-    const [receipt, ...others] = await receiptsOf(device, note.id)
+    const [receipt, ...others] = await conflictRecordsOf(device, note.id)
     expect(others).toEqual([])
     expect(receipt).toMatchObject({ kind: 'text', rev: 3, base: 1, over: [2, 2] })
     expect(receipt?.deviceId).toBe(away.deviceId)
@@ -141,7 +144,9 @@ test('the conflict is also recorded when the stopped device was the leader, or s
   ] as const) {
     const { note } = await mergeApart('milk\n', who, ms)
     await until('a receipt everywhere', async () => {
-      const found = await Promise.all(group.devices.map((device) => receiptsOf(device, note.id)))
+      const found = await Promise.all(
+        group.devices.map((device) => conflictRecordsOf(device, note.id)),
+      )
       return found.every((receipts) => receipts.length === 1)
     })
   }
@@ -158,7 +163,7 @@ test('a conflict resolved on one device is resolved on all, and a later choice i
   })
   await everywhere(note.id, 'oat milk\n')
   for (const device of [second, third]) {
-    expect(await receiptsOf(device, note.id)).toEqual([])
+    expect(await conflictRecordsOf(device, note.id)).toEqual([])
     expect(await device.call('POST', path, { resolve: 'theirs' })).toMatchObject({ status: 409 })
   }
   expect((await read(third, note.id)).body).toBe('oat milk\n')
@@ -174,7 +179,7 @@ test('live concurrent typing records no conflict', async () => {
     second.call('PATCH', path, { baseRev: 1, changes: [[0, '¡'], 12] }),
   ])
   await everywhere(note.id, '¡side by side!')
-  expect(await receiptsOf(first, note.id)).toEqual([])
+  expect(await conflictRecordsOf(first, note.id)).toEqual([])
 })
 
 test('a text put on an old revision merges and never overwrites', async () => {
@@ -298,7 +303,9 @@ test('versions needed by an unreviewed conflict are kept until it is reviewed', 
   const [first] = group.devices as readonly [HeadlessDevice]
   const path = `/v1/notes/${note.id}`
   expect(await first.call('DELETE', `${path}/history?before=2`)).toMatchObject({ status: 409 })
-  expect(await receiptsOf(first, note.id)).toMatchObject([{ places: [{ mine: 'oat milk' }] }])
+  expect(await conflictRecordsOf(first, note.id)).toMatchObject([
+    { places: [{ mine: 'oat milk' }] },
+  ])
   await first.call('POST', `${path}/receipts/3`, { resolve: 'both' })
   expect(await first.call('DELETE', `${path}/history?before=2`)).toMatchObject({ status: 200 })
 })

@@ -5,7 +5,7 @@ import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { resolvedBy } from '../../../src-shared/notes/editing/resolving.ts'
 import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
-import type { Note, Receipt } from '../../../src-shared/notes/replicated/note.ts'
+import type { ConflictRecord, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { type Author, Authors } from '../../history/storage/authors.ts'
 import type { HistoryFrame, StepFrame } from '../../history/storage/frames.ts'
@@ -94,7 +94,7 @@ export function textOfVersions(versions: readonly OwnVersion[]): string {
 /** Where versions are missing or forgotten, the next known one follows as a difference. */
 function appliedVersions(
   history: NoteHistory,
-  receipts: readonly Receipt[],
+  receipts: readonly ConflictRecord[],
   named: OwnSources['named'],
 ): OwnVersion[] {
   const versions: OwnVersion[] = []

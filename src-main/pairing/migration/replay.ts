@@ -193,7 +193,9 @@ function changeCommands(
     if (!isIdle(changes)) {
       nameAuthor(version.author, at)
       const change = { kind: 'note.change', ...target, seq: 0, at, base: rev++, changes } as const
-      commands.push(version.receipt ? withReceipt(change, version.receipt, start.revs) : change)
+      commands.push(
+        version.receipt ? withConflictRecord(change, version.receipt, start.revs) : change,
+      )
     }
     start.revs.set(version.rev, rev)
   }
@@ -202,7 +204,7 @@ function changeCommands(
 }
 
 /** Without the versions that it names a review is not possible; the text has both edits all the same. */
-function withReceipt(change: ChangeNote, old: MergedFrom, revs: Start['revs']): ChangeNote {
+function withConflictRecord(change: ChangeNote, old: MergedFrom, revs: Start['revs']): ChangeNote {
   const [base, first, last] = [old.base, ...old.over].map((rev) => (rev === 0 ? 0 : revs.get(rev)))
   if (base === undefined || first === undefined || last === undefined) return change
   const command: ChangeNote = { ...change, receipt: { ...old, base, over: [first, last] } }

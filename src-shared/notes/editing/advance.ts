@@ -9,7 +9,7 @@ import type { AppliedChange, Note } from '../replicated/note.ts'
 import { areEqual, type Changes, isIdle, splice, weightOf } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
 import { type Document, type TextStep, unknownAuthor, withSteps } from './document.ts'
-import { type EarlierMerge, type Meeting, meet, receiptFor } from './merge-apart.ts'
+import { type EarlierMerge, type Meeting, meet, trimConflictRecord } from './merge-apart.ts'
 import { mapOver, pendingTextLength, textAfter, withCommands } from './queue.ts'
 import { isBareTemplate } from './template-creation.ts'
 import { composeAll } from './text.ts'
@@ -159,12 +159,12 @@ function dropTemplate(walk: Walk, { body }: CreateNote, rest: readonly NoteComma
   walk.text = body
   takeForeign(walk, unknownAuthor, meetingOf(walk, diff(body, note.body), [2, note.rev]))
   // Nobody else has written yet, so there is nothing to review.
-  if (note.rev === 1) walk.commands = walk.commands.map(withoutReceipt)
+  if (note.rev === 1) walk.commands = walk.commands.map(withoutConflictRecord)
   walk.base = note.rev
   walk.text = note.body
 }
 
-function withoutReceipt(command: NoteCommand): NoteCommand {
+function withoutConflictRecord(command: NoteCommand): NoteCommand {
   if (command.kind !== 'note.change') return command
   const { receipt: _dropped, ...plain } = command
   return plain
@@ -209,7 +209,7 @@ function becomeEdits(walk: Walk, create: CreateNote, rest: readonly NoteCommand[
 function unrelated({ body }: CreateNote, note: Note): { readonly receipt?: MergedFrom } {
   if (body === '' || note.body === '') return {}
   const changes: Changes = [[0, ...body.split('\n')]]
-  return { receipt: receiptFor({ base: 0, changes, over: [1, note.rev] }) }
+  return { receipt: trimConflictRecord({ base: 0, changes, over: [1, note.rev] }) }
 }
 
 type Run = readonly [AppliedChange, ...AppliedChange[]]

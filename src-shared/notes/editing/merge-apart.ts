@@ -1,6 +1,6 @@
 /** Merges this device's offline edits, as one edit, with remote changes: by words and whole units (see merging/). */
 import type { ChangeNote, MergedFrom, NoteCommand } from '../replicated/command.ts'
-import { receiptLengthMax } from '../replicated/limits.ts'
+import { conflictRecordLengthMax } from '../replicated/limits.ts'
 import {
   type Changes,
   isIdle,
@@ -137,7 +137,7 @@ function mergedSpell(
   }
   const receipt =
     (before === null ? extended(edits, over) : null) ??
-    (merged.places.length > 0 ? receiptOf(parts.at(-1), over) : null)
+    (merged.places.length > 0 ? conflictRecordOf(parts.at(-1), over) : null)
   // An unsent command that became empty will be dropped, so it cannot carry the receipt.
   const carrier = [...results.values()].findLast(
     ({ command, result }) => sent.has(command) || !isIdle(result),
@@ -225,9 +225,9 @@ function extended(edits: readonly ChangeNote[], over: Meeting['over']): MergedFr
   return receipt === undefined ? null : { ...receipt, over: [receipt.over[0], over[1]] }
 }
 
-function receiptOf(part: Part | undefined, over: Meeting['over']): MergedFrom | null {
+function conflictRecordOf(part: Part | undefined, over: Meeting['over']): MergedFrom | null {
   if (part === undefined) return null
-  return receiptFor({ base: part.base, changes: part.edit, over: [part.from, over[1]] })
+  return trimConflictRecord({ base: part.base, changes: part.edit, over: [part.from, over[1]] })
 }
 
 /** A diff. Above `splitSectionsMax` sections it becomes one replacement from the first difference to the last. */
@@ -246,9 +246,9 @@ function between(before: string, after: string): Changes {
 }
 
 /** Drops the changes from a receipt if they are too long; the revisions stay. */
-export function receiptFor(merged: MergedFrom): MergedFrom {
+export function trimConflictRecord(merged: MergedFrom): MergedFrom {
   const { changes } = merged
-  return changes === null || weightOf(changes) <= receiptLengthMax
+  return changes === null || weightOf(changes) <= conflictRecordLengthMax
     ? merged
     : { ...merged, changes: null }
 }

@@ -4,7 +4,7 @@ import { takenLengthMax } from '../replicated/limits.ts'
 import { type Changes, splice, weightOf } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
 import { mapBoth } from './mapping.ts'
-import { receiptFor } from './merge-apart.ts'
+import { trimConflictRecord } from './merge-apart.ts'
 import { merge } from './merging/merge.ts'
 import { composeAll } from './text.ts'
 
@@ -46,7 +46,7 @@ export function rebased(screen: string, edit: string | Changes, since: SinceBase
   if (kind !== 'apart')
     return { changes: mapBoth(base, composeAll(since.changes), changes).foreign }
   const { text, places } = merge(base, screen, splice(base, changes))
-  const merged = places.length > 0 ? receiptFor({ ...revs, changes }) : undefined
+  const merged = places.length > 0 ? trimConflictRecord({ ...revs, changes }) : undefined
   return { changes: diff(screen, text), merged }
 }
 

@@ -18,7 +18,7 @@ import type {
   EditTags,
   NoteCommand,
   Resolution,
-  ResolveReceipt,
+  ResolveConflict,
   Result,
   SetTitle,
 } from './command.ts'
@@ -26,14 +26,14 @@ import { validateCommand } from './command-check.ts'
 import { withField } from './field-map.ts'
 import { forgetting } from './forgetting.ts'
 import {
+  conflictRecordsLengthMax,
+  conflictRecordsMax,
   mergedBodyBytesMax,
   mergedTagsMax,
-  receiptsLengthMax,
-  receiptsMax,
   recentChangesMax,
   recentLengthMax,
 } from './limits.ts'
-import type { AppliedChange, LastSeq, Note, Receipt } from './note.ts'
+import type { AppliedChange, ConflictRecord, LastSeq, Note } from './note.ts'
 import { changedSinceSeen, isChangedByOthers } from './purging.ts'
 import { misfit, removedBy, splice, weightOf } from './splice.ts'
 import { awakeNote, type NotesState, putNote, putPurged } from './state.ts'
@@ -163,7 +163,7 @@ function created(command: CreateNote, at: LogPlace): Note {
 export const reviewedAlready = 'it was reviewed already'
 
 function changeText(note: Note, command: ChangeNote, at: LogPlace): Effect {
-  if (command.resolves !== undefined && receiptOf(note, command.resolves) === undefined) {
+  if (command.resolves !== undefined && conflictRecordOf(note, command.resolves) === undefined) {
     return invalid(reviewedAlready)
   }
   if (command.base !== note.rev) return { kind: 'stale', rev: note.rev }
@@ -190,7 +190,7 @@ function changeText(note: Note, command: ChangeNote, at: LogPlace): Effect {
     updatedAt: command.at,
     seqs: { ...note.seqs, [command.client]: lastOf(command, change.rev, at) },
     recent: withRecent(note.recent, change),
-    receipts: receiptsAfter(note, command, at),
+    receipts: conflictRecordsAfter(note, command, at),
     chain: chainAfter(note.chain, command, at),
   }
   return { kind: 'done', note: changed, change }
@@ -218,8 +218,8 @@ function retitled(note: Note, command: SetTitle, at: LogPlace): Note {
   return counted(note, command, at, { ...patch, receipts: bounded([...others, receipt]) })
 }
 
-function resolve(note: Note, command: ResolveReceipt, at: LogPlace): Effect {
-  const receipt = receiptOf(note, command)
+function resolve(note: Note, command: ResolveConflict, at: LogPlace): Effect {
+  const receipt = conflictRecordOf(note, command)
   if (receipt === undefined) return invalid(reviewedAlready)
   const receipts = note.receipts.filter((each) => each !== receipt)
   const isBack = receipt.kind === 'title' && command.as === 'theirs'
@@ -227,11 +227,15 @@ function resolve(note: Note, command: ResolveReceipt, at: LogPlace): Effect {
   return done(counted(note, command, at, { receipts, ...title }))
 }
 
-function receiptOf(note: Note, resolution: Resolution): Receipt | undefined {
+function conflictRecordOf(note: Note, resolution: Resolution): ConflictRecord | undefined {
   return note.receipts.find(({ index }) => index === resolution.receipt)
 }
 
-function receiptsAfter(note: Note, command: ChangeNote, at: LogPlace): readonly Receipt[] {
+function conflictRecordsAfter(
+  note: Note,
+  command: ChangeNote,
+  at: LogPlace,
+): readonly ConflictRecord[] {
   const { receipt, resolves, client } = command
   if (receipt === undefined && resolves === undefined) return note.receipts
   const open = note.receipts.filter(({ index }) => index !== resolves?.receipt)
@@ -241,13 +245,13 @@ function receiptsAfter(note: Note, command: ChangeNote, at: LogPlace): readonly 
 }
 
 /** Drops the oldest receipts until both limits hold. The merged edits stay in the text and the history. */
-function bounded(receipts: readonly Receipt[]): readonly Receipt[] {
+function bounded(receipts: readonly ConflictRecord[]): readonly ConflictRecord[] {
   let length = 0
   let from = receipts.length
-  while (from > 0 && receipts.length - from < receiptsMax) {
-    const receipt = receipts[from - 1] as Receipt
+  while (from > 0 && receipts.length - from < conflictRecordsMax) {
+    const receipt = receipts[from - 1] as ConflictRecord
     length += receipt.kind === 'text' && receipt.changes !== null ? weightOf(receipt.changes) : 0
-    if (length > receiptsLengthMax) break
+    if (length > conflictRecordsLengthMax) break
     from--
   }
   return receipts.slice(from)

@@ -5,9 +5,9 @@ import type { FieldValue } from './field-map.ts'
 import {
   bodyBytesMax,
   bodyMaxLabel,
+  conflictRecordLengthMax,
   fieldLengthMax,
   pathLengthMax,
-  receiptLengthMax,
   sectionsMax,
   tagLengthMax,
   tagsMax,
@@ -134,6 +134,6 @@ function validateConflictRecord({ base, receipt }: ChangeNote): string | null {
   const [first, last] = receipt.over
   const isOrdered = receipt.base < first && first <= last && last <= base
   if (!isOrdered) return 'the revisions of the merge are out of order'
-  const isLong = receipt.changes !== null && weightOf(receipt.changes) > receiptLengthMax
+  const isLong = receipt.changes !== null && weightOf(receipt.changes) > conflictRecordLengthMax
   return isLong ? 'the merge receipt is too long' : null
 }

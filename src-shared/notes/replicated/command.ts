@@ -39,7 +39,7 @@ export interface SetOrigin extends CommandHeader {
   readonly origin: Origin
 }
 
-/** The original form of a change that was merged with conflicting changes. See `TextReceipt` for the fields. */
+/** The original form of a change that was merged with conflicting changes. See `TextConflictRecord` for the fields. */
 export interface MergedFrom {
   readonly base: number
   readonly changes: Changes | null
@@ -73,7 +73,7 @@ export interface SetTitle extends CommandHeader {
 }
 
 /** Ends a review without a text change. For a title receipt, `theirs` restores the overwritten title. */
-export interface ResolveReceipt extends CommandHeader, Resolution {
+export interface ResolveConflict extends CommandHeader, Resolution {
   readonly kind: 'note.resolve'
 }
 
@@ -126,7 +126,7 @@ export type NoteCommand =
   | SetOrigin
   | DateNote
   | EditTags
-  | ResolveReceipt
+  | ResolveConflict
   | ForgetHistory
   | TrashNote
   | RestoreNote

@@ -32,10 +32,10 @@ export const sectionsMax = 100_000
 export const recentChangesMax = 64
 export const recentLengthMax = 65_536
 /** Limits on a note's open receipts: their number, and the total size of their changes. The oldest are dropped. */
-export const receiptsMax = 32
-export const receiptsLengthMax = 262_144
+export const conflictRecordsMax = 32
+export const conflictRecordsLengthMax = 262_144
 /** Limit on one receipt's changes. The receipt of a longer edit records only the revisions. */
-export const receiptLengthMax = 65_536
+export const conflictRecordLengthMax = 65_536
 /** Renames that the state remembers. A device that was offline for more of them keeps the oldest names. */
 export const renamesMax = 500
 /** An entry of the log carries at most this much of a command, in bytes; longer commands travel in parts. */

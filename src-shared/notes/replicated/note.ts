@@ -31,7 +31,7 @@ export interface LastSeq {
  * Records a merge for the user to review: an offline edit and a committed edit changed the same line. The text contains both, and
  * the open review blocks no editing.
  */
-export interface TextReceipt {
+export interface TextConflictRecord {
   readonly kind: 'text'
   /** The revision that the merged change made. */
   readonly rev: number
@@ -47,7 +47,7 @@ export interface TextReceipt {
 }
 
 /** Records a title that was overwritten by a device that had not seen it. A note keeps only the newest such receipt. */
-export interface TitleReceipt {
+export interface TitleConflictRecord {
   readonly kind: 'title'
   /** The note's revision at that time; a title does not raise it. */
   readonly rev: number
@@ -58,7 +58,7 @@ export interface TitleReceipt {
   readonly lost: string
 }
 
-export type Receipt = TextReceipt | TitleReceipt
+export type ConflictRecord = TextConflictRecord | TitleConflictRecord
 
 /**
  * A note as every member holds it after applying the same log. Immutable: apply returns a new one, which is what makes
@@ -87,8 +87,8 @@ export interface Note {
   readonly seqs: Readonly<Record<DeviceId, LastSeq>>
   /** The newest changes, oldest first, without a gap up to `rev`; at most `recentChangesMax` with `recentLengthMax` of text. */
   readonly recent: readonly AppliedChange[]
-  /** Merges that nobody has reviewed yet, oldest first; at most `receiptsMax` with `receiptsLengthMax` of changes. */
-  readonly receipts: readonly Receipt[]
+  /** Merges that nobody has reviewed yet, oldest first; at most `conflictRecordsMax` with `conflictRecordsLengthMax` of changes. */
+  readonly receipts: readonly ConflictRecord[]
   /** SHA-256 (hex) chained over every command that changed this note, so that history fetched from anyone can be verified. */
   readonly chain: string
 }

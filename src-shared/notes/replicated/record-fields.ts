@@ -7,7 +7,7 @@ import type { MemberEntry } from '../../members/member.ts'
 import { originFrom } from './command-tuple.ts'
 import { readFieldMap } from './field-map.ts'
 import { entryBytesMax, partsMax } from './limits.ts'
-import type { AppliedChange, Kept, LastSeq, Note, Purged, Receipt, Series } from './note.ts'
+import type { AppliedChange, ConflictRecord, Kept, LastSeq, Note, Purged, Series } from './note.ts'
 import { isDigestHex } from './sha256.ts'
 import { parseChanges } from './splice.ts'
 
@@ -23,7 +23,7 @@ export function readNote(fields: Fields, body: string): Note | null {
   const origin = originFrom(fields.origin)
   const seqs = readSeqs(fields.seqs)
   const recent = readRecent(fields.recent, rev)
-  const receipts = listOf(fields.receipts, readReceipt)
+  const receipts = listOf(fields.receipts, readConflictRecord)
   if (receipts === null) return null
   const noteFields = readFieldMap(fields.fields)
   const kept = fields.kept === undefined ? undefined : readKept(fields.kept, rev)
@@ -76,7 +76,7 @@ function readRecent(value: unknown, rev: number): readonly AppliedChange[] | nul
   return isRing ? (recent as AppliedChange[]) : null
 }
 
-function readReceipt(value: unknown): Receipt | null {
+function readConflictRecord(value: unknown): ConflictRecord | null {
   if (!isFields(value)) return null
   const { kind, rev, index, client, at, base, over, lost } = value
   if (!isCount(rev) || !isCount(index) || !isId(client, isDeviceId) || !isWallTime(at)) return null

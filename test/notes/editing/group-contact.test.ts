@@ -1,7 +1,7 @@
 /** Which merges get a receipt: those of edits that were made apart, and no others. */
 import { expect, test } from 'vitest'
 import { catchingUpMs, liveMs, sleptMs } from '../../../src-main/notes/editing/group-contact.ts'
-import type { Receipt } from '../../../src-shared/notes/replicated/note.ts'
+import type { ConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
 import { Desk, PaperLog, turns } from '../../app/support/desk.ts'
 import { value } from '../../app/support/devices.ts'
 
@@ -34,7 +34,7 @@ async function settle(desks: readonly Desk[], log: PaperLog): Promise<void> {
   }
 }
 
-function receiptsOf(desk: Desk, id: string): readonly Receipt[] {
+function conflictRecordsOf(desk: Desk, id: string): readonly ConflictRecord[] {
   return desk.machine.state.notes.get(id)?.receipts ?? []
 }
 
@@ -46,7 +46,7 @@ test('live typing on one line by two devices records no conflict', async () => {
   await mine.learn(log)
   await settle([mine, theirs], log)
   expect(mine.machine.state.notes.get(id)?.body).toBe('oat milk x2')
-  expect(receiptsOf(mine, id)).toEqual([])
+  expect(conflictRecordsOf(mine, id)).toEqual([])
 })
 
 test('a concurrent edit is recorded as a conflict only if it waited over five seconds', async () => {
@@ -64,8 +64,8 @@ test('a concurrent edit is recorded as a conflict only if it waited over five se
     await mine.learn(log)
     mine.proposer.led(true)
     await settle([mine, theirs], log)
-    expect(receiptsOf(theirs, id), `${waited} ms`).toHaveLength(receipts)
-    expect(receiptsOf(mine, id)).toEqual(receiptsOf(theirs, id))
+    expect(conflictRecordsOf(theirs, id), `${waited} ms`).toHaveLength(receipts)
+    expect(conflictRecordsOf(mine, id)).toEqual(conflictRecordsOf(theirs, id))
   }
 })
 
@@ -79,7 +79,7 @@ test('an edit made without a leader or during an unnoticed disconnection is reco
   mine.contact.led(true)
   await mine.learn(log)
   await settle([mine, theirs], log)
-  expect(receiptsOf(mine, id)).toMatchObject([{ kind: 'text', client: '1', over: [2, 2] }])
+  expect(conflictRecordsOf(mine, id)).toMatchObject([{ kind: 'text', client: '1', over: [2, 2] }])
 })
 
 test('a suspended process counts as having been offline', async () => {
@@ -93,7 +93,7 @@ test('a suspended process counts as having been offline', async () => {
   await type(mine, id, 'oat milk')
   await mine.learn(log)
   await settle([mine, theirs], log)
-  expect(receiptsOf(mine, id)).toHaveLength(1)
+  expect(conflictRecordsOf(mine, id)).toHaveLength(1)
 })
 
 test('a script’s edit of an outdated revision is recorded as a conflict, unless the revision is recent', async () => {
@@ -111,7 +111,7 @@ test('a script’s edit of an outdated revision is recorded as a conflict, unles
     await turns()
     await settle([mine, theirs], log)
     expect(mine.machine.state.notes.get(id)?.body).toBe('oat milk x2')
-    expect(receiptsOf(mine, id), `${later} ms`).toHaveLength(receipts)
+    expect(conflictRecordsOf(mine, id), `${later} ms`).toHaveLength(receipts)
   }
 })
 
@@ -124,7 +124,7 @@ test('a script that overtakes its own device’s edits records no conflict', asy
   await turns()
   await settle([mine], log)
   expect(mine.machine.state.notes.get(id)?.body).toBe('oat milk x2')
-  expect(receiptsOf(mine, id)).toEqual([])
+  expect(conflictRecordsOf(mine, id)).toEqual([])
 })
 
 test('edits found in the outbox at startup count as offline edits', async () => {
@@ -136,5 +136,5 @@ test('edits found in the outbox at startup count as offline edits', async () => 
   await again.learn(log)
   await settle([again, theirs], log)
   expect(again.machine.state.notes.get(id)?.body).toBe('oat milk x2')
-  expect(receiptsOf(again, id)).toHaveLength(1)
+  expect(conflictRecordsOf(again, id)).toHaveLength(1)
 })

@@ -13,9 +13,9 @@ import { inOrder } from '../../../src-shared/notes/replicated/field-map.ts'
 import {
   bodyBytesMax,
   commandBytesMax,
+  conflictRecordLengthMax,
   entryBytesMax,
   partsMax,
-  receiptLengthMax,
   sectionsMax,
 } from '../../../src-shared/notes/replicated/limits.ts'
 import type { Changes, Section } from '../../../src-shared/notes/replicated/splice.ts'
@@ -224,7 +224,7 @@ test('tuples that are not commands are refused', () => {
 
 test('the longest change and the longest conflict record fit into one command', () => {
   const changes: Section[] = []
-  while (changes.length < receiptLengthMax) changes.push([1], 1)
+  while (changes.length < conflictRecordLengthMax) changes.push([1], 1)
   const command = change({
     changes: [5, [0, '漢'.repeat(bodyBytesMax / 3)]],
     receipt: { base: 0, changes: changes as Changes, over: [1, 1] },

@@ -19,7 +19,7 @@ function meet(desk: Desk, seq = desk.pending.commands.at(-1)?.seq ?? 0): Desk {
   return desk
 }
 
-function receiptsIn({ pending }: Desk): readonly unknown[] {
+function conflictRecordsIn({ pending }: Desk): readonly unknown[] {
   return pending.commands.map((each) => (each.kind === 'note.change' ? each.receipt : null))
 }
 
@@ -35,7 +35,7 @@ test('the conflict record is on the offline edit, not on later typing', () => {
   theirs.type('milk', ' x2').settle()
   mine.type('eggs\n', 'oat ').send()
   mine.type('bread', '!')
-  expect(receiptsIn(meet(mine, 1))).toEqual([expect.anything(), undefined])
+  expect(conflictRecordsIn(meet(mine, 1))).toEqual([expect.anything(), undefined])
 })
 
 test('an earlier edit carries the record when the last one became empty', () => {
@@ -51,7 +51,7 @@ test('the record omits the edit when the intervening changes are unknown', () =>
   for (const each of mine.type('milk', ' FIRST').send()) log.apply(each)
   mine.type(' FIRST', ' SECOND')
   theirs.catchUp().type('milk', 'x'.repeat(recentLengthMax)).settle()
-  expect(receiptsIn(meet(mine))).toMatchObject([{ changes: null }])
+  expect(conflictRecordsIn(meet(mine))).toMatchObject([{ changes: null }])
 })
 
 test('a choice whose text another device already wrote still ends the review', () => {

@@ -10,11 +10,11 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { digestHex, noteImprint } from '../../../src-shared/notes/replicated/digest.ts'
 import {
-  receiptLengthMax,
-  receiptsLengthMax,
-  receiptsMax,
+  conflictRecordLengthMax,
+  conflictRecordsLengthMax,
+  conflictRecordsMax,
 } from '../../../src-shared/notes/replicated/limits.ts'
-import type { TextReceipt } from '../../../src-shared/notes/replicated/note.ts'
+import type { TextConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
 import {
   encodeNote,
   readRecord,
@@ -47,7 +47,7 @@ function choose(desk: Desk, resolving: Resolving): Desk {
 }
 
 /** Two devices edited the line of milk while apart; mine came second. */
-function merged(): { log: Log; mine: Desk; theirs: Desk; receipt: TextReceipt } {
+function merged(): { log: Log; mine: Desk; theirs: Desk; receipt: TextConflictRecord } {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   mine.type('eggs\n', 'oat ')
@@ -134,15 +134,15 @@ test('identical lines written offline on both sides are kept once, different one
 
 test('a conflict record over the size limit keeps only the position, and one at the limit keeps the edit', () => {
   for (const [length, isKept] of [
-    [receiptLengthMax - 3, true],
-    [receiptLengthMax - 2, false],
+    [conflictRecordLengthMax - 3, true],
+    [conflictRecordLengthMax - 2, false],
   ] as const) {
     const { log, mine, theirs } = begun()
     theirs.type('milk', ' x2').settle()
     meet(mine.type('eggs\n', 'x'.repeat(length))).settle()
     const [receipt] = log.note.receipts
     expect(receipt).toMatchObject({ kind: 'text', base: 1, over: [2, 2] })
-    expect((receipt as TextReceipt).changes !== null).toBe(isKept)
+    expect((receipt as TextConflictRecord).changes !== null).toBe(isKept)
   }
 })
 
@@ -154,20 +154,20 @@ function changeWith(log: Log, seq: number, length = 1): NoteCommand {
   return change({ seq, base: rev, changes: replacing(text.length, 0, 0, '.'), receipt: kept })
 }
 
-test(`a note keeps the newest ${receiptsMax} conflict records and ${receiptsLengthMax} units of their changes`, () => {
+test(`a note keeps the newest ${conflictRecordsMax} conflict records and ${conflictRecordsLengthMax} units of their changes`, () => {
   const log = new Log()
   log.apply(create())
-  for (let seq = 2; seq <= receiptsMax + 1; seq++) log.apply(changeWith(log, seq))
+  for (let seq = 2; seq <= conflictRecordsMax + 1; seq++) log.apply(changeWith(log, seq))
   expect(log.note.receipts.map(({ rev }) => rev)).toEqual(
-    Array.from({ length: receiptsMax }, (_, at) => at + 2),
+    Array.from({ length: conflictRecordsMax }, (_, at) => at + 2),
   )
-  log.apply(changeWith(log, receiptsMax + 2))
-  expect(log.note.receipts).toHaveLength(receiptsMax)
+  log.apply(changeWith(log, conflictRecordsMax + 2))
+  expect(log.note.receipts).toHaveLength(conflictRecordsMax)
   expect(log.note.receipts[0]?.rev).toBe(3)
 
   const long = new Log()
   long.apply(create())
-  const quarter = receiptsLengthMax / 4
+  const quarter = conflictRecordsLengthMax / 4
   for (let seq = 2; seq <= 5; seq++) long.apply(changeWith(long, seq, quarter - 1))
   expect(long.note.receipts).toHaveLength(4)
   long.apply(changeWith(long, 6))
@@ -181,8 +181,8 @@ test('a conflict record out of order or over its limit is rejected by every memb
     log.apply(change({ receipt: { base: 0, changes: null, over: [1, 1], ...receipt } })).result.kind
   expect(wrong({ over: [1, 2] })).toBe('invalid')
   expect(wrong({ base: 1 })).toBe('invalid')
-  expect(wrong({ changes: [[0, 'x'.repeat(receiptLengthMax)]] })).toBe('invalid')
-  expect(wrong({ changes: [[0, 'x'.repeat(receiptLengthMax - 1)]] })).toBe('applied')
+  expect(wrong({ changes: [[0, 'x'.repeat(conflictRecordLengthMax)]] })).toBe('invalid')
+  expect(wrong({ changes: [[0, 'x'.repeat(conflictRecordLengthMax - 1)]] })).toBe('applied')
 })
 
 test('both and done leave the text; the review is over on every device', () => {
@@ -415,7 +415,7 @@ test('any offline edits converge, with conflict records in order', () => {
       meet(mine).settle()
       expect(mine.text).toBe(log.note.body)
       expect(theirs.catchUp().text).toBe(log.note.body)
-      for (const { over, base } of log.note.receipts as readonly TextReceipt[]) {
+      for (const { over, base } of log.note.receipts as readonly TextConflictRecord[]) {
         expect(base).toBeLessThan(over[0])
         expect(over[1]).toBeLessThan(log.note.rev)
       }
