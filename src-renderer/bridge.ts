@@ -8,7 +8,7 @@ import { errorText } from '../src-shared/i18n/fields.ts'
 import { t } from '../src-shared/i18n/translate.ts'
 import type { Bridge } from '../src-shared/ipc/calls.ts'
 import type { CommandId } from '../src-shared/ipc/commands.ts'
-import type { CallError, FileFacts } from '../src-shared/ipc/contract.ts'
+import type { CallError, FileInfo } from '../src-shared/ipc/contract.ts'
 import type {
   DesktopBridge,
   DesktopPreferences,
@@ -47,7 +47,7 @@ export interface WindowBridge extends Bridge {
   /** Shows a folder dialog. Null in a browser, which cannot name a folder of the device. */
   readonly chooseFolder: (() => Promise<string | null>) | null
   /** Whether `openFile` supports the file: a browser opens PDFs, raster pictures, sound and film. */
-  opensFile(file: FileFacts): boolean
+  opensFile(file: FileInfo): boolean
   /** Opens the file in another program or a new tab. */
   openFile(file: OutsideFile): Promise<ErrorMessage>
   openLink(address: URL): void

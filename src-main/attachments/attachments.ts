@@ -16,7 +16,7 @@ import {
 import { FileNames, type LinkHome, linkTo } from '../../src-shared/files/links.ts'
 import { causeOf, TextError, userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
-import type { AddedFile, FileFacts } from '../../src-shared/ipc/contract.ts'
+import type { AddedFile, FileInfo } from '../../src-shared/ipc/contract.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
@@ -279,7 +279,7 @@ export class Attachments {
     return this.at(addressOf(file))
   }
 
-  facts(record: FileRecord): FileFacts {
+  info(record: FileRecord): FileInfo {
     const members = this.#ports.memberIds()
     const holders = members.filter((id) => this.#holders.has(id, record))
     const { hash, size, type, state } = record
@@ -297,13 +297,13 @@ export class Attachments {
   }
 
   /** Resolves a note's links, in order. Missing contents move to the front of the fetch queue. */
-  resolveLinks(home: LinkHome, links: readonly string[]): readonly (FileFacts | null)[] {
+  resolveLinks(home: LinkHome, links: readonly string[]): readonly (FileInfo | null)[] {
     const found = links.map((link) => this.names.find(link, home))
     const missing = found.flatMap((each) =>
       each === null || this.#here?.has(each.hash) !== false ? [] : [each.hash],
     )
     if (missing.length > 0) this.#fetcher.prioritize(missing)
-    return found.map((each) => each && this.facts(each))
+    return found.map((each) => each && this.info(each))
   }
 
   /** Names of the files that this member may hold and no other member is known to hold. */

@@ -6,7 +6,7 @@ import { addressOf, type FileRecord, validatePath } from '../../src-shared/files
 import { FileNames, type LinkHome, linksIn } from '../../src-shared/files/links.ts'
 import { listOf, userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
-import type { AddedFile, FileFacts, ListedFile, WindowId } from '../../src-shared/ipc/contract.ts'
+import type { AddedFile, FileInfo, ListedFile, WindowId } from '../../src-shared/ipc/contract.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import type { NoteDraft } from '../../src-shared/notes/editing/draft.ts'
 import { portablePath } from '../../src-shared/notes/file-names.ts'
@@ -49,13 +49,13 @@ export interface ListFiles {
 
 /** A file whose bytes are on this device and match their hash. */
 export interface OpenedFile {
-  readonly facts: FileFacts
+  readonly info: FileInfo
   stream(from: number, to: number): AsyncIterable<Uint8Array>
 }
 
 /** `applied`: the name is committed. `saved`: bytes and name are durable on this device, and will be replicated later. */
 export interface PutFile {
-  readonly facts: FileFacts
+  readonly info: FileInfo
   readonly state: 'applied' | 'saved' | 'unchanged'
 }
 
@@ -95,13 +95,13 @@ export class FileApi {
   async resolveLinks(
     note: NoteId,
     links: readonly string[],
-  ): Promise<readonly (FileFacts | null)[]> {
+  ): Promise<readonly (FileInfo | null)[]> {
     const member = await this.#parts()
     return member.attachments.resolveLinks(homeIn(member, note), links)
   }
 
   /** The distinct files that the text links to. */
-  async of(note: NoteId, text: string): Promise<readonly FileFacts[]> {
+  async of(note: NoteId, text: string): Promise<readonly FileInfo[]> {
     const { attachments } = await this.#parts()
     const found = await this.resolveLinks(
       note,
@@ -112,9 +112,9 @@ export class FileApi {
   }
 
   /** Like `of`, for the committed text, which it does not load. */
-  async linkedFrom(note: NoteId): Promise<readonly FileFacts[]> {
+  async linkedFrom(note: NoteId): Promise<readonly FileInfo[]> {
     const { attachments } = await this.#parts()
-    return [...new Set(attachments.links.filesOf(note))].map((file) => attachments.facts(file))
+    return [...new Set(attachments.links.filesOf(note))].map((file) => attachments.info(file))
   }
 
   async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {
@@ -126,7 +126,7 @@ export class FileApi {
       const matches = note === null || notes.includes(note)
       if (!matches) continue
       if (unused !== null && unused !== (notes.length === 0)) continue
-      listed.push({ ...attachments.facts(record), notes })
+      listed.push({ ...attachments.info(record), notes })
     }
     return listed.sort((a, b) => (a.path < b.path ? -1 : 1))
   }
@@ -156,10 +156,10 @@ export class FileApi {
     const { attachments } = await this.#parts()
     const record = attachments.at(address)
     if (record === null) return fail(noSuchFile)
-    const facts = attachments.facts(record)
+    const info = attachments.info(record)
     // The empty read verifies the hash before any byte is sent.
-    if ((await attachments.read(record.hash, 0, 0)) === null) return fail(notHere(facts))
-    return ok({ facts, stream: (from, to) => attachments.stream(record.hash, from, to) })
+    if ((await attachments.read(record.hash, 0, 0)) === null) return fail(notHere(info))
+    return ok({ info, stream: (from, to) => attachments.stream(record.hash, from, to) })
   }
 
   /** For a shell that knows the system's proxy settings. */
@@ -183,8 +183,8 @@ export class FileApi {
     const { attachments } = await this.#parts()
     const record = attachments.withHash(hash)
     if (record === null || (await attachments.read(hash, 0, 0)) === null) return null
-    const facts = attachments.facts(record)
-    return { facts, stream: (from, to) => attachments.stream(hash, from, to) }
+    const info = attachments.info(record)
+    return { info, stream: (from, to) => attachments.stream(hash, from, to) }
   }
 
   /** Stores under this name, or under a similar one if different content already has it. */
@@ -210,18 +210,18 @@ export class FileApi {
     const record = attachments.at(path)
     if (record === null) return fail(noSuchFile) // another device has deleted it already
     const state = isSame ? 'unchanged' : isAgreed ? 'applied' : 'saved'
-    return ok({ facts: attachments.facts(record), state })
+    return ok({ info: attachments.info(record), state })
   }
 
   /** Trashes, restores or purges a file. */
-  async mark(address: string, as: FileRecord['state']): Promise<Outcome<FileFacts, ApiError>> {
+  async mark(address: string, as: FileRecord['state']): Promise<Outcome<FileInfo, ApiError>> {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
     const record = member.attachments.at(address)
     if (record === null) return fail(noSuchFile)
     const marked = await member.attachments.mark(record, as)
-    return marked.ok ? ok(member.attachments.facts({ ...record, state: as })) : marked
+    return marked.ok ? ok(member.attachments.info({ ...record, state: as })) : marked
   }
 
   async #add(note: NoteId, name: string, bytes: ByteSource): Promise<Outcome<AddedFile, ApiError>> {
@@ -280,7 +280,7 @@ const noSuchFile: ApiError = userError(
   message('attachment.not-found', 'This file doesn’t exist.'),
 )
 
-function notHere({ path, on, addedOn }: FileFacts): ApiError {
+function notHere({ path, on, addedOn }: FileInfo): ApiError {
   return userError(
     'not-now',
     on.length === 0

@@ -220,8 +220,8 @@ export class Naming {
 
   #keep(file: string, command: AddFiles): Pending {
     const { client, at } = command
-    const facts = { state: 'kept', client, at, changedAt: Number.POSITIVE_INFINITY } as const
-    const records = command.files.map((named) => ({ ...named, ...facts }))
+    const metadata = { state: 'kept', client, at, changedAt: Number.POSITIVE_INFINITY } as const
+    const records = command.files.map((named) => ({ ...named, ...metadata }))
     const pending = { file, command, records, proposedAt: Number.NEGATIVE_INFINITY }
     this.#pending.set(file, pending)
     this.#ports.changed()

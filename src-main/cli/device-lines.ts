@@ -36,14 +36,14 @@ export function statusLines(status: Status): readonly string[] {
 }
 
 function memberLine(member: MemberStatus): string {
-  const facts = [
+  const metadata = [
     connectionText(member),
     member.role === 'voter' ? 'voter' : 'non-voter',
     ...(member.isLeader ? ['leader'] : []),
     ...(member.isSelf ? ['this device'] : []),
     ...(member.holds === null ? [] : [counted(member.holds, 'note')]),
   ]
-  return `${printableField(member.name)} (${member.id}): ${facts.join(', ')}`
+  return `${printableField(member.name)} (${member.id}): ${metadata.join(', ')}`
 }
 
 function connectionText({ online, isApart }: MemberStatus): string {

@@ -141,8 +141,8 @@ export class Roster {
       const isHere = recentActive && this.#ports.isLinked(id)
       const addedAt = table.get(id)?.addedAt ?? Number.POSITIVE_INFINITY
       const role: 'learner' | 'voter' = isLearner ? 'learner' : 'voter'
-      const facts = { id, role, match, active: isSelf || isHere, addedAt, joined: this.joined(id) }
-      return { ...facts, hours: this.hoursOf(id)?.on ?? 0, away: isSelf ? 0 : hours.away(id) }
+      const info = { id, role, match, active: isSelf || isHere, addedAt, joined: this.joined(id) }
+      return { ...info, hours: this.hoursOf(id)?.on ?? 0, away: isSelf ? 0 : hours.away(id) }
     })
     const { isSettled } = hours
     const wished = votersWish(table)?.most ?? null

@@ -47,10 +47,10 @@ export function chosenNote(
 ): (ExportedNote & { readonly trashed: boolean }) | null {
   const draft = draftOf(note, pending)
   if (draft === null || draft.purged) return null
-  const { text: body, purged: _purged, fields, ...facts } = draft
+  const { text: body, purged: _purged, fields, ...metadata } = draft
   // Only committed text has a revision.
   const rev = note !== null && note.body === body ? note.rev : 0
-  return { id, body, rev, ...facts, ...fieldsWithDefaults(fields), ...namesIn(fields) }
+  return { id, body, rev, ...metadata, ...fieldsWithDefaults(fields), ...namesIn(fields) }
 }
 
 function namesIn(fields: FieldMap): Pick<ExportedNote, 'names'> {

@@ -86,7 +86,7 @@ async function fill(zip: ZipFile, { notes, files, whole, isOver }: Filling): Pro
 
 function entryOf(path: string, note: ExportedNote): ManifestEntry {
   const { id, rev, body, title, tags, createdAt, updatedAt } = note
-  const facts = { title, tags: [...tags], ...fieldsIn(note), createdAt, updatedAt }
+  const metadata = { title, tags: [...tags], ...fieldsIn(note), createdAt, updatedAt }
   const origin =
     note.origin === null ? null : { source: note.origin.taken.source, path: note.origin.path }
   return {
@@ -94,7 +94,7 @@ function entryOf(path: string, note: ExportedNote): ManifestEntry {
     id,
     rev,
     text: textHash(body),
-    ...facts,
+    ...metadata,
     origin,
     ...(note.names && { names: note.names }),
   }

@@ -5,9 +5,9 @@ import type { PairingErrorKind } from './pairing.ts'
 import {
   type Host,
   type Invitation,
+  type JoinerInfo,
   type JoinRequest,
   messageBytesMax,
-  type NewcomerFacts,
 } from './pairing.ts'
 import {
   addressesSchema,
@@ -28,7 +28,7 @@ export type PairingMessage =
   | { readonly kind: 'try'; readonly share: Uint8Array }
   | { readonly kind: 'share'; readonly share: Uint8Array }
   | { readonly kind: 'proof'; readonly proof: Uint8Array }
-  | { readonly kind: 'welcome'; readonly proof: Uint8Array; readonly newcomer: NewcomerFacts }
+  | { readonly kind: 'welcome'; readonly proof: Uint8Array; readonly newcomer: JoinerInfo }
   | { readonly kind: 'abandon' }
   | { readonly kind: 'confirm'; readonly host: Host }
   | { readonly kind: 'linked'; readonly host: Host }

@@ -12,11 +12,11 @@ import {
   codeDigits,
   type Host,
   type Invitation,
+  type JoinerInfo,
   type JoinRequest,
   joiningMs,
   longCodeDigits,
   longTryMs,
-  type NewcomerFacts,
   type PairingErrorKind,
   type PairingLink,
   type PairingWindowState,
@@ -38,7 +38,7 @@ export interface OpenPairing {
   /** Why this device cannot be added now, shown to the other device's user; null if it can. The code stays valid. */
   readonly pairingBlocker: () => string | null
   /** Describes this device after a correct code. The id must stay the same while the window is open. */
-  readonly describe: () => NewcomerFacts
+  readonly describe: () => JoinerInfo
   /** Our addition is committed: start the new membership. The error is for the person at the member. */
   readonly join: (invitation: Invitation, host: Host) => Promise<Outcome<null, Text>>
   readonly changed: (state: PairingWindowState) => void
@@ -146,7 +146,7 @@ export class PairingWindow {
     await this.#confirmed(talk, newcomer)
   }
 
-  async #confirmed(talk: Conversation, newcomer: NewcomerFacts): Promise<void> {
+  async #confirmed(talk: Conversation, newcomer: JoinerInfo): Promise<void> {
     const response = await talk.next(provenMs)
     if (!response.ok || this.#rejectIfBlocked(talk)) return
     if (talk.link.isPeerOutdated()) {
@@ -194,7 +194,7 @@ export class PairingWindow {
 
   async #join(
     talk: Conversation,
-    met: { host: Host; newcomer: NewcomerFacts; invitation: Invitation },
+    met: { host: Host; newcomer: JoinerInfo; invitation: Invitation },
   ): Promise<void> {
     const { host, newcomer, invitation } = met
     if (invitation.id !== newcomer.id || invitation.bring !== host.bring) {

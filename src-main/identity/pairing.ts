@@ -103,7 +103,7 @@ export interface CodeResponder {
 }
 
 /** The device that wants to join. The id is new: no identity is used twice. */
-export interface NewcomerFacts {
+export interface JoinerInfo {
   readonly id: DeviceId
   readonly name: string
   /** "HOST:PORT" of its peer listener, best first. */
@@ -169,7 +169,7 @@ export interface PairingError extends Translatable<'message'> {
 
 /** The member's side once the code was right. Until `confirm` the code is unspent, and `abandon` leaves it so. */
 export interface PairedNewcomer {
-  readonly newcomer: NewcomerFacts
+  readonly newcomer: JoinerInfo
   confirm(host: Host): Promise<Outcome<null, PairingError>>
   /** Call after the addition is committed. Fails only if the newcomer refuses, not if it is silent. */
   complete(invitation: Invitation): Promise<Outcome<null, PairingError>>
@@ -184,7 +184,7 @@ export interface PairedNewcomer {
 
 /** A request to join, using a code that a member shows. */
 export interface JoinRequest {
-  readonly newcomer: NewcomerFacts
+  readonly newcomer: JoinerInfo
   /** Its own notes come along. */
   readonly bring: boolean
 }
@@ -215,7 +215,7 @@ export type PairingWindowState =
   | { readonly kind: 'joining'; readonly host: Host }
   | { readonly kind: 'joined'; readonly host: Host }
   /** A newcomer has proven this member's code and asks to join. */
-  | { readonly kind: 'asked'; readonly newcomer: NewcomerFacts }
+  | { readonly kind: 'asked'; readonly newcomer: JoinerInfo }
   /** The host is in the group that this device is in already. */
   | { readonly kind: 'linked'; readonly host: Host }
   /** `hosts`: where the wrong tries came from. */

@@ -64,6 +64,6 @@ function exported(notes: NoteReader, id: NoteId): ExportedNote[] {
   const note = notes.note(id)
   if (note === null) return []
   const { title, tags, origin, fields, createdAt, updatedAt } = note
-  const facts = { id, title, tags, origin, createdAt, updatedAt, names: nameFieldsIn(fields) }
-  return [{ ...facts, ...fieldsWithDefaults(fields), body: '', rev: 0 }]
+  const metadata = { id, title, tags, origin, createdAt, updatedAt, names: nameFieldsIn(fields) }
+  return [{ ...metadata, ...fieldsWithDefaults(fields), body: '', rev: 0 }]
 }

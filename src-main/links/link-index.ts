@@ -11,8 +11,8 @@ import { keysOf, linkKey, NameTable } from '../../src-shared/links/name-table.ts
 import {
   aliasesOf,
   detached,
-  type TextFacts,
-  textFactsOf,
+  type TextInfo,
+  textInfoOf,
 } from '../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf } from '../../src-shared/links/note-names.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
@@ -42,7 +42,7 @@ export interface IndexedNote {
   trashed: boolean
   updatedAt: string
   /** Null: not read yet. */
-  text: TextFacts | null
+  text: TextInfo | null
   /** Of the texts that the aliases and `text` come from. */
   aliasStamp: number | null
   textStamp: number | null
@@ -251,20 +251,20 @@ export class LinkIndex implements NoteObserver {
     if (stamp === undefined || this.#notes.get(id)?.textStamp === stamp) return null
     const text = notes.text(id) ?? ''
     if (typeof text === 'string' && text.length < offload.lengthMin) {
-      return this.#setText(id, textFactsOf(text), stamp)
+      return this.#setText(id, textInfoOf(text), stamp)
     }
     const resets = this.#resets
     return Promise.resolve(text)
-      .then((loaded) => offloadFor(offload, loaded.length).run(textFactsOf, loaded))
-      .then((facts) => void this.#setText(id, facts, resets === this.#resets ? stamp : null))
+      .then((loaded) => offloadFor(offload, loaded.length).run(textInfoOf, loaded))
+      .then((info) => void this.#setText(id, info, resets === this.#resets ? stamp : null))
   }
 
-  #setText(id: NoteId, facts: TextFacts | null, stamp: number | null): null {
+  #setText(id: NoteId, info: TextInfo | null, stamp: number | null): null {
     const note = this.#notes.get(id)
     if (note === undefined) return null
-    const keysIn = (text: TextFacts | null) =>
+    const keysIn = (text: TextInfo | null) =>
       new Set(text?.links.map((packed) => linkKey(packed.slice(1))))
-    const [before, after] = [keysIn(note.text), keysIn(facts)]
+    const [before, after] = [keysIn(note.text), keysIn(info)]
     for (const key of before) {
       const sources = after.has(key) ? undefined : this.#sources.get(key)
       sources?.splice(sources.indexOf(id), 1)
@@ -276,8 +276,8 @@ export class LinkIndex implements NoteObserver {
       if (sources === undefined) this.#sources.set(key, [id])
       else sources.push(id)
     }
-    const isRetagged = (note.text?.tags ?? none).join() !== (facts?.tags ?? none).join()
-    note.text = facts
+    const isRetagged = (note.text?.tags ?? none).join() !== (info?.tags ?? none).join()
+    note.text = info
     note.textStamp = stamp
     if (isRetagged) this.#ports.retagged(id)
     return null

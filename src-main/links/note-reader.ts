@@ -1,6 +1,6 @@
 /** The notes as this device shows them, for the link index. It loads no text into memory for good. */
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { NamedFacts } from '../../src-shared/links/note-names.ts'
+import type { NamingInfo } from '../../src-shared/links/note-names.ts'
 import { type Document, draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
@@ -8,7 +8,7 @@ import { isAwake, type RestingNote } from '../../src-shared/notes/resting.ts'
 import { derivedTitle } from '../../src-shared/notes/title.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 
-export interface ReadNote extends NamedFacts, Pick<Note, 'tags' | 'trashed' | 'updatedAt'> {
+export interface ReadNote extends NamingInfo, Pick<Note, 'tags' | 'trashed' | 'updatedAt'> {
   /** Null: the title is derived. */
   readonly ownTitle: string | null
   /** Null: not in memory. */
@@ -63,13 +63,13 @@ export function readDocument(document: Document): ReadNote | null {
   return readNote(document.noteId, draft, document.text, -1 - document.version)
 }
 
-type Facts = Pick<
+type NoteInfo = Pick<
   Note,
   'title' | 'origin' | 'fields' | 'tags' | 'trashed' | 'createdAt' | 'updatedAt'
 > & { readonly displayTitle?: string }
 
-function readNote(id: NoteId, facts: Facts, text: string | null, stamp: number): ReadNote {
-  const { title: ownTitle, origin, fields, tags, trashed, createdAt, updatedAt } = facts
-  const title = ownTitle ?? facts.displayTitle ?? derivedTitle(text ?? '', origin?.path ?? null)
+function readNote(id: NoteId, metadata: NoteInfo, text: string | null, stamp: number): ReadNote {
+  const { title: ownTitle, origin, fields, tags, trashed, createdAt, updatedAt } = metadata
+  const title = ownTitle ?? metadata.displayTitle ?? derivedTitle(text ?? '', origin?.path ?? null)
   return { id, title, ownTitle, origin, fields, tags, trashed, createdAt, updatedAt, text, stamp }
 }

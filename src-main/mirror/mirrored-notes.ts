@@ -15,7 +15,7 @@ import { decodedMarkdown } from '../export/markdown-file.ts'
 import { capture, type NoteSource } from '../export/note-outlines.ts'
 import { validMetadata } from '../import/apply/note-metadata.ts'
 import { decodeText, wideEncodingOf } from '../import/text/encoding.ts'
-import { datesOf, factsIn } from '../import/text/front-matter-facts.ts'
+import { datesOf, frontMatterMetadataOf } from '../import/text/front-matter-metadata.ts'
 import type { Renames } from '../links/renames.ts'
 import { pushed, textAt } from '../notes/writes/based-edit.ts'
 import { offloaded } from '../notes/writes/planned-edit.ts'
@@ -54,15 +54,15 @@ export function mirroredNotes(ports: NotesPorts): MirroredNotes {
       throw new MirrorError(utf8.error)
     },
     create: async (path, { text, bom }, modifiedAt) => {
-      const facts = factsIn(text)
-      const { tags = [] } = validMetadata({ path, title: null, text, tags: facts.tags })
+      const metadata = frontMatterMetadataOf(text)
+      const { tags = [] } = validMetadata({ path, title: null, text, tags: metadata.tags })
       const note = {
         title: null,
         body: text,
         tags,
         fields: keptFields({ notebook: notebookOfPath(path) }),
         origin: { path, bom, taken: { source, text: textHash(text), rev: 1 } },
-        ...datesOf(facts, { modifiedAt }, clock.wall()),
+        ...datesOf(metadata, { modifiedAt }, clock.wall()),
       }
       return accepted(await writes.create(note, saved)).id
     },

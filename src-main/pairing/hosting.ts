@@ -7,7 +7,7 @@ import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import { codeCheck } from '../identity/code-check.ts'
 import { updateFirst } from '../identity/error-messages.ts'
 import {
-  type NewcomerFacts,
+  type JoinerInfo,
   type PairingWindowState,
   type PendingJoin,
   windowMs,
@@ -141,7 +141,7 @@ export class Hosting {
   }
 
   /** Describes only this device, not the group, because the user has not approved the newcomer yet. */
-  #card(): NewcomerFacts {
+  #card(): JoinerInfo {
     const { name, places, member } = this.#ports
     const { selfId, identity } = member()
     const { pin } = identity.credential
@@ -207,7 +207,7 @@ export class Hosting {
   }
 
   /** Asks the user. A timeout counts as a refusal. */
-  #isWelcome(newcomer: NewcomerFacts): Promise<boolean> {
+  #isWelcome(newcomer: JoinerInfo): Promise<boolean> {
     return new Promise((settle) => {
       const stopClock = this.#ports.clock.after(windowMs, () => this.#resolveDecision(false))
       this.#resolveDecision = (isWelcome) => {

@@ -10,12 +10,7 @@ import { codeCheck } from '../identity/code-check.ts'
 import { type Credential, newCredential } from '../identity/credential.ts'
 import { updateFirst } from '../identity/error-messages.ts'
 import { pairWith } from '../identity/pair-with.ts'
-import type {
-  NewcomerFacts,
-  PairedNewcomer,
-  PendingJoin,
-  PresentGroup,
-} from '../identity/pairing.ts'
+import type { JoinerInfo, PairedNewcomer, PendingJoin, PresentGroup } from '../identity/pairing.ts'
 import type { ChannelOf } from '../net/channel.ts'
 import { dialFirstAvailable, pairingDialler } from '../net/pairing-link.ts'
 import type { Log } from '../replica/ports.ts'
@@ -168,7 +163,7 @@ export function isLost(member: PairingMember, { clusterId, id, others }: Present
 }
 
 /** Tells the user what the newcomer's notes would come without; null if they come whole. */
-export function leftBehind({ name, hasNotes, reads }: NewcomerFacts): Message | null {
+export function leftBehind({ name, hasNotes, reads }: JoinerInfo): Message | null {
   if (!hasNotes || reads !== undefined) return null
   return message(
     'pairing.history-left',
@@ -180,7 +175,7 @@ export function leftBehind({ name, hasNotes, reads }: NewcomerFacts): Message | 
 /** Why the newcomer must be updated before it can join; null if it reads the format that the group uses. */
 export function tooOld(
   { machine }: PairingMember,
-  { name, reads = 1 }: NewcomerFacts,
+  { name, reads = 1 }: JoinerInfo,
 ): ApiError | null {
   return reads >= machine.state.format ? null : userError('not-now', updateFirst(name))
 }

@@ -23,8 +23,8 @@ import { type Credential, newCredential } from '../identity/credential.ts'
 import { updateFirst, wrongCode } from '../identity/error-messages.ts'
 import {
   type Invitation,
+  type JoinerInfo,
   joiningMs,
-  type NewcomerFacts,
   type PairingWindowState,
   triesMax,
   windowMs,
@@ -318,7 +318,7 @@ export class Newcomer {
     )
   }
 
-  #card(id: DeviceId, pin: string): NewcomerFacts {
+  #card(id: DeviceId, pin: string): JoinerInfo {
     const { name, listener, hasNotes } = this.#ports
     const notes = { hasNotes: hasNotes(), reads: commandVersion }
     const card = { id, name: name(), addresses: listener.addresses, pin, ...notes }

@@ -35,11 +35,11 @@ export async function serveInlineFile(
  * for media embedded in a Quire page, 'saved' for a download.
  */
 export function fileResponse(
-  { facts, stream }: OpenedFile,
+  { info, stream }: OpenedFile,
   requestHeaders: Headers,
   use: 'saved' | 'shown',
 ): Response {
-  const { size, type, hash } = facts
+  const { size, type, hash } = info
   const tag = `"${hash}"`
   const headers: Record<string, string> = {
     etag: tag,

@@ -5,7 +5,7 @@ import type { Question } from './question.ts'
 /** `hide`: the window closes and Quire keeps running in the tray. `minimise`: used instead if there is no tray. */
 export type Closing = 'hide' | 'minimise' | 'quit' | 'stay'
 
-export interface ClosingFacts {
+export interface ClosingState {
   readonly keepsRunning: DesktopSettings['keepsRunning']
   readonly hasTray: boolean
   /** Other devices of the group. */
@@ -17,12 +17,12 @@ export interface ClosingFacts {
 }
 
 /** Whether to ask the user, once, if Quire should keep running. Asked only if it has work to do in the background. */
-export function shouldAskToKeepRunning({ keepsRunning, others, hasKeys }: ClosingFacts): boolean {
+export function shouldAskToKeepRunning({ keepsRunning, others, hasKeys }: ClosingState): boolean {
   return keepsRunning === 'ask' && (others > 0 || hasKeys)
 }
 
 /** What closing the last window does, or the question to ask the user while the window is still open. */
-export function closingOf(standing: ClosingFacts): Closing | Question<Closing> {
+export function closingOf(standing: ClosingState): Closing | Question<Closing> {
   const { keepsRunning, hasTray, others, unsent } = standing
   const away = hasTray ? 'hide' : 'minimise'
   if (keepsRunning === 'yes') return away

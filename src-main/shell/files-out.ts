@@ -79,8 +79,8 @@ export async function writeWhole(
   }
 }
 
-function bytesOf({ facts, stream }: OpenedFile): AsyncIterable<Uint8Array> {
-  return stream(0, facts.size)
+function bytesOf({ info, stream }: OpenedFile): AsyncIterable<Uint8Array> {
+  return stream(0, info.size)
 }
 
 /** Best effort: on Windows another program may still have the file open. */

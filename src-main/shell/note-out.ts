@@ -52,5 +52,5 @@ export function savePdf(contents: WebContents, title: unknown): Promise<Saved> {
 export async function readFile(files: FileApi, hash: unknown): Promise<Uint8Array | null> {
   const opened =
     typeof hash === 'string' && /^[0-9a-f]{64}$/.test(hash) ? await files.content(hash) : null
-  return opened === null ? null : new Uint8Array(await buffer(opened.stream(0, opened.facts.size)))
+  return opened === null ? null : new Uint8Array(await buffer(opened.stream(0, opened.info.size)))
 }

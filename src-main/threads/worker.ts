@@ -3,7 +3,7 @@
 import { isMainThread, parentPort, workerData } from 'node:worker_threads'
 import { writeJson } from '../../src-shared/base/json.ts'
 import { mentionsIn } from '../../src-shared/links/mentions.ts'
-import { textFactsOf } from '../../src-shared/links/note-links.ts'
+import { textInfoOf } from '../../src-shared/links/note-links.ts'
 import { linksOf } from '../../src-shared/markdown/links.ts'
 import { advance } from '../../src-shared/notes/editing/advance.ts'
 import { rebased, rebasedFile } from '../../src-shared/notes/editing/rebase.ts'
@@ -35,7 +35,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   rebased,
   rebasedFile,
   remerged,
-  textFactsOf,
+  textInfoOf,
   textHash,
   walked,
   writeJson,

@@ -30,8 +30,8 @@ export function pendingUnder(
     const head = { noteId, client, seq: 1, at: (commands.at(-1) as NoteCommand).at }
     const others = commands.filter((command) => !raisesRev(command))
     if (note === undefined) {
-      const facts = { title: null, tags: [], fields: {}, origin: null }
-      const creation = pendingCreation({ kind: 'note.create', ...head, ...facts, body })
+      const metadata = { title: null, tags: [], fields: {}, origin: null }
+      const creation = pendingCreation({ kind: 'note.create', ...head, ...metadata, body })
       return withCommands(creation, [...creation.commands, ...others], 1)
     }
     const change = { kind: 'note.change', ...head, base, changes: diff(note.body, body) } as const

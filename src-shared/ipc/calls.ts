@@ -26,7 +26,7 @@ import type {
   Drastic,
   EventName,
   Events,
-  FileFacts,
+  FileInfo,
   FirstRow,
   HistoryPage,
   ImportReport,
@@ -284,7 +284,7 @@ export const calls = {
       note: noteId,
       links: z.array(z.string().max(2 * filePathLengthMax)).max(linksPerRequestMax),
     }),
-  ).returns<readonly (FileFacts | null)[]>(),
+  ).returns<readonly (FileInfo | null)[]>(),
   /** Allows this web picture to be loaded through the device. */
   'files/want': call(
     z.strictObject({ address: z.string().max(2 * filePathLengthMax) }),

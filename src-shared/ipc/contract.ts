@@ -222,7 +222,7 @@ export interface ImportRun {
 // ---- files -------------------------------------------------------------------------------------------------------
 
 /** A picture or an attachment, and which devices hold it. */
-export interface FileFacts {
+export interface FileInfo {
   /** The import source, if any, and the path in it. This is the file's address in the local API. */
   readonly path: string
   /** SHA-256 of its bytes, hex. */
@@ -242,7 +242,7 @@ export interface FileFacts {
 }
 
 /** A file and the notes that link to it, including trashed notes. */
-export interface ListedFile extends FileFacts {
+export interface ListedFile extends FileInfo {
   readonly notes: readonly NoteId[]
 }
 

@@ -39,14 +39,14 @@ export function unpackLink(packed: string): LinkName {
   return { form: packed[0] === 'w' ? 'wiki' : 'markdown', name: packed.slice(1) }
 }
 
-export interface TextFacts {
+export interface TextInfo {
   /** Distinct and packed, without links to the note's own headings and blocks. */
   readonly links: readonly string[]
   readonly tags: readonly string[]
   readonly hasOpenTasks: boolean
 }
 
-export function textFactsOf(text: string): TextFacts {
+export function textInfoOf(text: string): TextInfo {
   const { links, tags, tasks } = scanMarkdown(text)
   const names = links.flatMap((link) => linkNameOf(link) ?? []).filter(({ name }) => name !== '')
   return detached({

@@ -48,14 +48,14 @@ const formerPrefix = 'former'
 /** The oldest are dropped. */
 export const formerNamesMax = 32
 
-export type NamedFacts = Pick<Note, 'id' | 'origin' | 'fields' | 'createdAt'> & {
+export type NamingInfo = Pick<Note, 'id' | 'origin' | 'fields' | 'createdAt'> & {
   /** As shown: explicit or derived. */
   readonly title: string
 }
 
 const none: readonly never[] = []
 
-export function namesOf(note: NamedFacts, aliases: readonly string[] = none): NoteNames {
+export function namesOf(note: NamingInfo, aliases: readonly string[] = none): NoteNames {
   const { id, origin, fields, title, createdAt } = note
   const file = origin === null ? null : splitEnding(fileNameOf(origin.path))
   const isFileNamed = file !== null && fields[renamedField] !== true

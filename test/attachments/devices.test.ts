@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
 import { scanDebounceMs } from '../../src-main/attachments/fetcher.ts'
-import type { FileFacts } from '../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../src-shared/ipc/contract.ts'
 import { applied, Household, until, value, wait } from '../app/support/devices.ts'
 
 const household = new Household()
@@ -25,20 +25,20 @@ async function bytesAt(device: Device, path: string): Promise<Buffer | null> {
   const opened = await device.files.open(path)
   if (!opened.ok) return null
   const chunks: Uint8Array[] = []
-  for await (const chunk of opened.value.stream(0, opened.value.facts.size)) chunks.push(chunk)
+  for await (const chunk of opened.value.stream(0, opened.value.info.size)) chunks.push(chunk)
   return Buffer.concat(chunks)
 }
 
 /** Bytes are freed on a later tick, several side by side. So one more deletion may overtake an earlier one, but two do not. */
 async function earlierBytesFreed(device: Device, dir: string): Promise<void> {
   for (const name of ['gone.png', 'gone too.png']) {
-    const { hash } = value(await device.files.put(name, [png(name)], wait)).facts
+    const { hash } = value(await device.files.put(name, [png(name)], wait)).info
     value(await device.files.mark(name, 'purged'))
     await until('its bytes are gone', () => !existsSync(join(dir, 'files', hash)))
   }
 }
 
-async function factsOf(device: Device, note: string): Promise<readonly FileFacts[]> {
+async function infoOf(device: Device, note: string): Promise<readonly FileInfo[]> {
   return value(await device.notes.read(note, { linearizable: false })).files
 }
 
@@ -52,11 +52,11 @@ test('a picture that is added on one device is on the other, and on one that is 
 
   await until('the bytes are there', () => bytesAt(laptop, 'Tomato soup.png'))
   expect((await bytesAt(laptop, 'Tomato soup.png'))?.equals(large)).toBe(true)
-  const facts = await until('both know that both have it', async () => {
-    const [file] = await factsOf(laptop, note)
+  const info = await until('both know that both have it', async () => {
+    const [file] = await infoOf(laptop, note)
     return file?.holders === 2 ? file : null
   })
-  expect(facts).toMatchObject({ type: 'image/png', size: large.length, isHere: true, members: 2 })
+  expect(info).toMatchObject({ type: 'image/png', size: large.length, isHere: true, members: 2 })
 
   const phone = await household.start('Phone')
   await household.pair(desktop, phone)
@@ -91,9 +91,9 @@ test('a device without a majority accepts an image under a local name and keeps 
   expect(link).toMatch(/^photo-[0-9a-f]{10}\.png$/)
   expect(await add(one, note, 'photo.png', png('too'))).not.toBe(link)
 
-  const [facts] = await one.files.resolveLinks(note, [link])
-  expect(facts).toMatchObject({ path: link, isHere: true, holders: 1 })
-  expect(await one.files.content(facts?.hash ?? '')).not.toBeNull()
+  const [info] = await one.files.resolveLinks(note, [link])
+  expect(info).toMatchObject({ path: link, isHere: true, holders: 1 })
+  expect(await one.files.content(info?.hash ?? '')).not.toBeNull()
   expect((await bytesAt(one, link))?.equals(png('alone'))).toBe(true)
   expect(await one.files.list({ note: null, unused: null })).toHaveLength(2)
 })
@@ -112,7 +112,7 @@ test('a joining device brings its images, and each note still shows the right on
     until(`the note with ${words}`, async () => {
       const found = (await group.notes.all()).find(({ title }) => title.startsWith(words))
       if (found === undefined) return null
-      const [file] = await factsOf(group, found.id)
+      const [file] = await infoOf(group, found.id)
       return file === undefined ? null : bytesAt(group, file.path)
     })
   // The note arrives version by version, and the last one links to the image's new name.
@@ -146,7 +146,7 @@ test('a file is deleted by command, comes back from the trash, and its bytes go 
   value(await device.files.mark('b.png', 'purged'))
   expect(await list(null)).toEqual([])
   const again = value(await device.files.put('b.png', [png('new')], wait))
-  expect(again).toMatchObject({ state: 'applied', facts: { path: 'b.png', isTrashed: false } })
+  expect(again).toMatchObject({ state: 'applied', info: { path: 'b.png', isTrashed: false } })
 })
 
 test('the remainder of an interrupted upload is not accepted as the whole file', async () => {
@@ -164,7 +164,7 @@ test('a damaged copy is fetched again, and the status sentence is updated', asyn
   const dir = await household.newDir()
   const [desktop, before] = [await household.start('Desk'), await household.start('Lap', dir)]
   await household.pair(desktop, before)
-  const { hash } = value(await desktop.files.put('a.png', [png('sound')], wait)).facts
+  const { hash } = value(await desktop.files.put('a.png', [png('sound')], wait)).info
   await until('the bytes are there', () => bytesAt(before, 'a.png'))
   await household.stop(before)
   await writeFile(join(dir, 'files', hash), png('rotten'))

@@ -45,12 +45,12 @@ async function built(count: number) {
     return process.memoryUsage().heapUsed / 2 ** 20
   }
   const at = systemClock.wall()
-  const facts = { ownTitle: null, origin: null, tags: [], trashed: false, stamp: 1 }
+  const metadata = { ownTitle: null, origin: null, tags: [], trashed: false, stamp: 1 }
   const all = new Map(
     Array.from({ length: count }, (_, n) => {
       const own = { id: noteIdAt(n), title: nameOf(n), fields: { notebook: folderOf(n) } }
       const text = Buffer.from(textOf(n, count)).toString()
-      return [own.id, { ...facts, ...own, text, createdAt: at, updatedAt: at }]
+      return [own.id, { ...metadata, ...own, text, createdAt: at, updatedAt: at }]
     }),
   )
   const notes = {

@@ -123,7 +123,7 @@ test('a plain text among dropped pictures is imported, and the pictures are link
     .toContain('list.txt')
 })
 
-const facts = {
+const info = {
   path: 'a.pdf',
   hash: 'a'.repeat(64),
   size: 5,
@@ -136,7 +136,7 @@ const facts = {
 }
 
 test('a deleted file says so in the note', async ({ page }) => {
-  main.answers['files/look'] = async () => [{ ...facts, isTrashed: true }]
+  main.answers['files/look'] = async () => [{ ...info, isTrashed: true }]
   await page.keyboard.insertText('![](a.pdf)\n')
   await expect(text(page)).toContainText('Deleted. You can restore it')
 })
@@ -145,8 +145,8 @@ test('the list reaches every file, filters by name, and saves only what is here'
   page,
 }) => {
   main.answers['files/list'] = async () => [
-    ...Array.from({ length: 500 }, (_, at) => ({ ...facts, path: `${at}.pdf`, notes: [] })),
-    { ...facts, isHere: false, notes: [...main.notes.all.keys()] },
+    ...Array.from({ length: 500 }, (_, at) => ({ ...info, path: `${at}.pdf`, notes: [] })),
+    { ...info, isHere: false, notes: [...main.notes.all.keys()] },
   ]
   await page.getByRole('navigation').getByRole('button', { name: 'Attachments' }).click()
   const rows = page.locator('.file-rows li')
@@ -186,7 +186,7 @@ test('bidi control characters in file names are shown as symbols', async ({ page
   }
   const body = '[Write](mailto:mira%E2%80%AEgpj.exe@example.org)\n'
   main.notes.add({ title: turned('title'), tags: [turned('tag')], body })
-  main.answers['files/list'] = async () => [{ ...facts, path: turned('file'), notes: [] }]
+  main.answers['files/list'] = async () => [{ ...info, path: turned('file'), notes: [] }]
   await page.reload()
   await page.getByRole('option', { name: 'title•' }).click()
   const title = page.getByRole('textbox', { name: 'Title' })

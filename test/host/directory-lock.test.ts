@@ -148,8 +148,8 @@ test.runIf(process.platform === 'linux').each([
   ['FUSE', 0x65735546],
 ])('on %s the lock of the system is not relied on', async (_, type) => {
   const path = fresh()
-  const facts = { ...(await promises.statfs(root)), type }
-  vi.spyOn(promises, 'statfs').mockResolvedValueOnce(facts)
+  const info = { ...(await promises.statfs(root)), type }
+  vi.spyOn(promises, 'statfs').mockResolvedValueOnce(info)
   const locked = await lockDirectory(path)
   expect(readOwnerRecord(join(path, 'lock'))).toMatchObject({ isLocked: false })
   if (locked.ok) await locked.value.release()

@@ -4,9 +4,9 @@ import { pairWith } from '../../src-main/identity/pair-with.ts'
 import {
   type Host,
   type Invitation,
+  type JoinerInfo,
   joiningMs,
   longTryMs,
-  type NewcomerFacts,
   type PairedNewcomer,
   type PairingWindowState,
   provenMs,
@@ -21,7 +21,7 @@ import { HandClock } from '../net/hand-clock.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { dialTo, linkPair, settle, shownPin, typedPin } from './link-pair.ts'
 
-const newcomer: NewcomerFacts = {
+const newcomer: JoinerInfo = {
   id: '77',
   name: 'ThinkPad',
   addresses: ['127.0.0.1:4711'],

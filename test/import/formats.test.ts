@@ -204,7 +204,7 @@ test('Keep: reads a translated tgz, finds a picture by its stem, and leaves out 
 })
 
 test('Bear: converts its dialect outside code, and names an encrypted note', async () => {
-  const info = (facts: object) => JSON.stringify({ 'net.shinyfrog.bear': facts })
+  const info = (metadata: object) => JSON.stringify({ 'net.shinyfrog.bear': metadata })
   const { notes, lines } = await read(
     'b.bear2bk',
     zipOf({

@@ -293,12 +293,12 @@ test('a device whose log lost its end keeps the name of a file that it had not s
   await until('B has it', () => textOf(later, id))
   await house.stop(a)
   await alone(later)
-  const { facts } = value(await later.files.put('picture.txt', [toUtf8('p')], now))
+  const { info } = value(await later.files.put('picture.txt', [toUtf8('p')], now))
   await house.stop(later)
   await cp(early, join(dirOfB, 'wal'), { recursive: true })
   const forgetful = await house.start('B', dirOfB)
   value(await forgetful.group.recover('B'))
-  expect(await filesOf(forgetful)).toEqual([facts.path])
+  expect(await filesOf(forgetful)).toEqual([info.path])
 })
 
 test('a file whose last bytes arrive after the move is refused, not called saved', async () => {

@@ -101,8 +101,8 @@ async function expectBothSides(laptop: HeadlessDevice, desktop: HeadlessDevice, 
     [Laptop, ['Only on the laptop', 'Old plan shared', 'Letter shared', 'Soup shared']],
   ] as const) {
     for (const title of titles) {
-      const { versions, ...facts } = byTitle(side.notes, title)
-      expect(byTitle(notes, title)).toMatchObject(facts)
+      const { versions, ...metadata } = byTitle(side.notes, title)
+      expect(byTitle(notes, title)).toMatchObject(metadata)
       expect(byTitle(notes, title).versions.slice(0, versions.length)).toEqual(versions)
     }
   }

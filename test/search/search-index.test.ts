@@ -21,12 +21,12 @@ afterAll(() => house.close())
 /** `reads`: the notes whose text was asked for. */
 function indexOf(texts: ReadonlyMap<string, string>) {
   const [clock, reads] = [new HandClock(), new Set<string>()]
-  const facts = { title: 'Tø', tags: ['œt'], notebook: 'Sé', trashed: false, updatedAt: '' }
+  const metadata = { title: 'Tø', tags: ['œt'], notebook: 'Sé', trashed: false, updatedAt: '' }
   const index = new SearchIndex({
     clock,
     ids: () => texts.keys(),
     prepare: async () => undefined,
-    summary: (id) => (texts.has(id) ? ({ id, ...facts } as unknown as NoteSummary) : null),
+    summary: (id) => (texts.has(id) ? ({ id, ...metadata } as unknown as NoteSummary) : null),
     text: (id) => (reads.add(id) && texts.get(id)) ?? null,
   })
   const find = (query: string) => search(index.candidates(), { query, limit: 9 }, clock)

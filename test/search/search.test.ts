@@ -40,7 +40,7 @@ const note = (
   text: string,
   part: Partial<SearchCandidate> = {},
 ): SearchCandidate => {
-  const facts = {
+  const metadata = {
     tags: [],
     notebook: null,
     pinned: false,
@@ -49,7 +49,7 @@ const note = (
     signature: null,
     titleSignature: null,
   }
-  return { id, title, text, ...facts, ...part }
+  return { id, title, text, ...metadata, ...part }
 }
 const searchIn = (notes: readonly SearchCandidate[], request: SearchRequest, clock: Clock) =>
   searchAmong(new Candidates(notes), request, clock)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { type ClosingFacts, closingOf } from '../../src-main/shell/closing.ts'
+import { type ClosingState, closingOf } from '../../src-main/shell/closing.ts'
 
-const usual: ClosingFacts = {
+const usual: ClosingState = {
   keepsRunning: 'ask',
   hasTray: true,
   hasKeys: false,
@@ -10,7 +10,7 @@ const usual: ClosingFacts = {
 }
 const unsent = 1
 
-function answers(standing: Partial<ClosingFacts>): string | readonly string[] {
+function answers(standing: Partial<ClosingState>): string | readonly string[] {
   const closing = closingOf({ ...usual, ...standing })
   return typeof closing === 'string' ? closing : closing.ways.map(([, answer]) => answer)
 }

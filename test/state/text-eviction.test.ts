@@ -19,8 +19,8 @@ const client = '7'
 const said = (number: number) => ({ noteId: noteId(number), client, at })
 
 function create(number: number, body: string): NoteCommand {
-  const facts = { title: null, body, tags: [], fields: {}, origin: null }
-  return { kind: 'note.create', seq: 1, ...said(number), ...facts }
+  const metadata = { title: null, body, tags: [], fields: {}, origin: null }
+  return { kind: 'note.create', seq: 1, ...said(number), ...metadata }
 }
 
 /** The next command on a note as the witness has it: a word at its end. */

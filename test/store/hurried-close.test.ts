@@ -7,11 +7,11 @@ import { LyingDisk } from '../support/lying-disk.ts'
 const at = '2030-01-01T00:00:00.000Z'
 
 function note(n: number): Note {
-  const facts = { title: null, body: `note ${n}`, tags: [], fields: {}, trashed: false }
+  const metadata = { title: null, body: `note ${n}`, tags: [], fields: {}, trashed: false }
   const times = { createdAt: at, updatedAt: at }
   const id = n.toString(16).padStart(32, '0')
   const rest = { origin: null, seqs: {}, recent: [], receipts: [], chain: '' }
-  return { id, rev: 1, index: n, ...facts, ...times, ...rest }
+  return { id, rev: 1, index: n, ...metadata, ...times, ...rest }
 }
 
 test('a close that times out stops after the current round, and the rest is rebuilt', async () => {

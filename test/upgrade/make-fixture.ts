@@ -25,8 +25,8 @@ async function start(name: string) {
   return device.start()
 }
 
-const patch = (device: HeadlessDevice, id: string, facts: object, query = '') =>
-  send(device, 'PATCH', `/v1/notes/${id}${query}`, facts)
+const patch = (device: HeadlessDevice, id: string, metadata: object, query = '') =>
+  send(device, 'PATCH', `/v1/notes/${id}${query}`, metadata)
 
 /** One note for each thing that a note can have. */
 async function writeVaried(device: HeadlessDevice, label: string) {

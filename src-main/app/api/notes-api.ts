@@ -118,7 +118,7 @@ export class NotesApi {
     // The default for `createdAt` must not be later than `updatedAt`.
     const isOlder = updatedAt !== undefined && updatedAt < this.#ports.clock.wall()
     const begun = createdAt ?? (isOlder ? updatedAt : undefined)
-    const facts = {
+    const metadata = {
       title,
       body,
       tags: sortedTags(tags),
@@ -127,7 +127,7 @@ export class NotesApi {
       ...(begun === undefined ? {} : { createdAt: begun }),
       ...(updatedAt === undefined ? {} : { updatedAt }),
     }
-    return id === undefined ? writes.create(facts, wait) : writes.createOnce(facts, wait, id)
+    return id === undefined ? writes.create(metadata, wait) : writes.createOnce(metadata, wait, id)
   }
 
   /** Creates a note from a text that was left for this device; idempotent by `id`. Resolves when it is durable. */

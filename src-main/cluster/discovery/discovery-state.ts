@@ -18,7 +18,7 @@ import type { Log } from '../../replica/ports.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import type { Roster } from '../roster.ts'
 import { DiscoverySwitch } from './discovery-switch.ts'
-import type { FirewallFacts } from './doctor.ts'
+import type { FirewallInfo } from './doctor.ts'
 import { firewallName, openingCommand } from './firewall-messages.ts'
 import type { Examining } from './network-diagnosis.ts'
 import { NetworkWatcher } from './network-watcher.ts'
@@ -172,7 +172,7 @@ export class Neighbourhood {
   }
 
   /** This machine's firewall; null if no active one was detected. */
-  firewall(): FirewallFacts | null {
+  firewall(): FirewallInfo | null {
     const own = ownFirewall()
     if (own === null) return null
     const { port } = this.#ports.listener

@@ -16,7 +16,7 @@ import type { Probed } from '../../net/probe.ts'
 /** A larger clock difference gets a warning. Correctness does not depend on clocks. */
 export const clockApartMsMax = 60_000
 
-export interface DoctorFacts {
+export interface DoctorInput {
   /** ISO 8601 UTC. */
   readonly at: string
   readonly platform: string
@@ -24,22 +24,22 @@ export interface DoctorFacts {
   /** Null: the peer port is closed. */
   readonly port: number | null
   /** This device's firewall; null if none was detected. */
-  readonly firewall: FirewallFacts | null
-  readonly multicast: MulticastFacts
-  readonly members: readonly MemberFacts[]
+  readonly firewall: FirewallInfo | null
+  readonly multicast: MulticastInfo
+  readonly members: readonly MemberInfo[]
   /** Why this device accepts no writes; null if it does. */
   readonly trouble: Text | null
   /** Repairs made at startup. */
   readonly notices: readonly string[]
 }
 
-export interface FirewallFacts {
+export interface FirewallInfo {
   readonly name: Text
   /** The shell command that opens the peer port. */
   readonly command: string
 }
 
-export interface MulticastFacts {
+export interface MulticastInfo {
   readonly isOn: boolean
   /** This device has received one of its own multicast packets. */
   readonly receivesOwnPackets: boolean
@@ -48,7 +48,7 @@ export interface MulticastFacts {
   readonly failures: readonly MulticastFailure[]
 }
 
-export interface MemberFacts {
+export interface MemberInfo {
   readonly name: string
   readonly isOnline: boolean
   /** Discovery currently sees this member. */
@@ -58,24 +58,24 @@ export interface MemberFacts {
   readonly clockAheadMs: number | null
 }
 
-export function doctorReport(facts: DoctorFacts): DoctorReport {
+export function doctorReport(info: DoctorInput): DoctorReport {
   const findings = [
-    addresses(facts),
-    port(facts),
-    multicast(facts),
-    ...facts.members.map((member) => way(member, facts)),
-    ...permission(facts),
-    ...facts.members.flatMap(clock),
-    disk(facts),
+    addresses(info),
+    port(info),
+    multicast(info),
+    ...info.members.map((member) => way(member, info)),
+    ...permission(info),
+    ...info.members.flatMap(clock),
+    disk(info),
   ]
-  return { at: facts.at, findings }
+  return { at: info.at, findings }
 }
 
 function finding(what: Message, state: Finding['state'], detail: Text): Finding {
   return { ...textField('what', what), state, ...textField('detail', detail) }
 }
 
-function addresses({ networks }: DoctorFacts): Finding {
+function addresses({ networks }: DoctorInput): Finding {
   const what = message('doctor.addresses', 'Addresses of this device')
   const formatted = networks
     .map(({ address, name, kind }) => `${address} (${name}${kind === 'tunnel' ? ', VPN' : ''})`)
@@ -91,7 +91,7 @@ function addresses({ networks }: DoctorFacts): Finding {
   )
 }
 
-function port({ port, members, firewall }: DoctorFacts): Finding {
+function port({ port, members, firewall }: DoctorInput): Finding {
   const what = message('doctor.port', 'Incoming connections')
   if (port !== null) {
     const open = message('doctor.port-open', 'Listening on port {port}.', { port })
@@ -110,7 +110,7 @@ function port({ port, members, firewall }: DoctorFacts): Finding {
       )
 }
 
-function multicast({ multicast, networks }: DoctorFacts): Finding {
+function multicast({ multicast, networks }: DoctorInput): Finding {
   const what = message('doctor.discovery', 'Device discovery')
   const { isOn, receivesOwnPackets, others, failures } = multicast
   if (!isOn) {
@@ -178,8 +178,8 @@ function multicast({ multicast, networks }: DoctorFacts): Finding {
 }
 
 function way(
-  { name, isOnline, isDiscovered, tried }: MemberFacts,
-  { networks, firewall }: DoctorFacts,
+  { name, isOnline, isDiscovered, tried }: MemberInfo,
+  { networks, firewall }: DoctorInput,
 ): Finding {
   const what = message('doctor.connection', 'Connection to {name}', { name })
   if (isOnline) return finding(what, 'good', message('doctor.connected', 'Connected.'))
@@ -204,7 +204,7 @@ function way(
 
 const walls: ReadonlySet<Probed> = new Set(['silent', 'refused', 'no-way'])
 
-function firewallAdvice({ name, command }: FirewallFacts): Message {
+function firewallAdvice({ name, command }: FirewallInfo): Message {
   return needsAdministrator(command)
     ? message(
         'doctor.port-firewall-administrator',
@@ -219,7 +219,7 @@ function firewallAdvice({ name, command }: FirewallFacts): Message {
 }
 
 /** Both devices dial each other, so both directions are blocked: by a firewall on each device, or by one between them. */
-function walled(name: string, firewall: FirewallFacts | null): Message {
+function walled(name: string, firewall: FirewallInfo | null): Message {
   if (firewall === null) {
     return message(
       'doctor.blocked-there',
@@ -271,7 +271,7 @@ function holds({ address, prefix }: OwnNetwork, host: string): boolean {
 }
 
 /** macOS asks the user once for Local Network permission. If it is denied, the app gets no error. */
-function permission({ platform, members, multicast }: DoctorFacts): readonly Finding[] {
+function permission({ platform, members, multicast }: DoctorInput): readonly Finding[] {
   const isCutOff = members.length > 0 && members.every(({ isOnline }) => !isOnline)
   if (platform !== 'darwin' || multicast.others > 0 || !(isCutOff || members.length === 0))
     return []
@@ -287,7 +287,7 @@ function permission({ platform, members, multicast }: DoctorFacts): readonly Fin
   ]
 }
 
-function clock({ name, clockAheadMs }: MemberFacts): readonly Finding[] {
+function clock({ name, clockAheadMs }: MemberInfo): readonly Finding[] {
   if (clockAheadMs === null) return []
   const what = message('doctor.clock', 'Clock on {name}', { name })
   const seconds = Math.round(Math.abs(clockAheadMs) / 1_000)
@@ -311,7 +311,7 @@ function clock({ name, clockAheadMs }: MemberFacts): readonly Finding[] {
   ]
 }
 
-function disk({ trouble, notices }: DoctorFacts): Finding {
+function disk({ trouble, notices }: DoctorInput): Finding {
   const what = message('doctor.storage', 'Storage on this device')
   if (trouble !== null) return finding(what, 'bad', trouble)
   if (notices.length > 0) return finding(what, 'warn', notices.join(' '))

@@ -9,12 +9,7 @@ import type { ClocksRead } from '../../net/network.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { LocalMember } from '../local-member.ts'
 import type { Roster } from '../roster.ts'
-import {
-  doctorReport,
-  type FirewallFacts,
-  type MemberFacts,
-  type MulticastFacts,
-} from './doctor.ts'
+import { doctorReport, type FirewallInfo, type MemberInfo, type MulticastInfo } from './doctor.ts'
 
 /** What the diagnosis needs of the membership. */
 export interface ExaminedMember {
@@ -30,8 +25,8 @@ export const triedMax = 8
 export interface Examining {
   readonly clock: Clock
   readonly port: number | null
-  readonly firewall: FirewallFacts | null
-  readonly multicast: MulticastFacts
+  readonly firewall: FirewallInfo | null
+  readonly multicast: MulticastInfo
   /** About pending edits that were unreadable at this start. */
   readonly loss: Message | null
   readonly notices: readonly string[]
@@ -45,7 +40,7 @@ export async function examined(member: ExaminedMember, of: Examining): Promise<D
     .filter(({ id, removedAt }) => removedAt === null && id !== member.selfId)
   const members = await Promise.all(
     others.map(async (record) => {
-      return { ...(await factsOf(member, record)), isDiscovered: of.isDiscovered(record) }
+      return { ...(await memberInfoOf(member, record)), isDiscovered: of.isDiscovered(record) }
     }),
   )
   return doctorReport({
@@ -61,10 +56,10 @@ export async function examined(member: ExaminedMember, of: Examining): Promise<D
   })
 }
 
-async function factsOf(
+async function memberInfoOf(
   { network }: ExaminedMember,
   record: MemberRecord,
-): Promise<Omit<MemberFacts, 'isDiscovered'>> {
+): Promise<Omit<MemberInfo, 'isDiscovered'>> {
   const { id, name, pin } = record
   const clockAheadMs = ahead(network.clocksRead(id))
   if (network.isOnline(id)) return { name, isOnline: true, tried: [], clockAheadMs }

@@ -112,7 +112,7 @@ export class ProgressReports {
     const rows = [...status.progress].map(([nodeId, { match }]) => {
       const id = String(nodeId)
       const boot = bootOf(id)
-      if (id !== selfId) return { id, match, online: isOnline(id), boot, ...this.#factsOf(id) }
+      if (id !== selfId) return { id, match, online: isOnline(id), boot, ...this.#infoOf(id) }
       // Raft counts a new leader's whole log as held. What its disk does not have yet may be gone after a crash.
       const held = Math.min(match, status.basic.durable)
       return { id, match: held, online: true, boot, hours: hours.own }
@@ -120,7 +120,7 @@ export class ProgressReports {
     return { term, commit, heartbeatMs: this.#ports.heartbeatMs(), rows }
   }
 
-  #factsOf(id: DeviceId): Pick<StatusRow, 'hours' | 'silence' | 'isJoining'> {
+  #infoOf(id: DeviceId): Pick<StatusRow, 'hours' | 'silence' | 'isJoining'> {
     const [hours, silence] = [this.#ports.hours.of(id), this.#ports.hours.silence(id)]
     return {
       ...(hours === null ? {} : { hours }),

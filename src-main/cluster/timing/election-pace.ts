@@ -6,7 +6,7 @@ export const electionTicksMax = 100
 const tripsWaited = 4
 const doublingsMax = 4
 
-export interface PaceFacts {
+export interface PaceInput {
   readonly leaderId: string | null
   /** Total number of elections that this member has started. */
   readonly campaigns: number
@@ -30,8 +30,8 @@ export class ElectionPace {
   }
 
   /** The election timeout from now on, in ticks. */
-  ticks(facts: PaceFacts): number {
-    const { leaderId, campaigns, trips, voters } = facts
+  ticks(info: PaceInput): number {
+    const { leaderId, campaigns, trips, voters } = info
     const sorted = trips.map(({ ms }) => ms ?? 0).sort((a, b) => a - b)
     // This many votes from others win an election, so slower voters do not matter.
     const answers = Math.floor(voters / 2)

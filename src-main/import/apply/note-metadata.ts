@@ -4,7 +4,7 @@ import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { ImportedNote } from '../importer.ts'
 import type { Reason } from '../rejected-file.ts'
-import { factsIn, validTags } from '../text/front-matter-facts.ts'
+import { frontMatterMetadataOf, validTags } from '../text/front-matter-metadata.ts'
 
 export interface ValidMetadata {
   readonly title: string | null
@@ -50,10 +50,13 @@ export type Converted = Omit<ImportedNote, 'path' | 'text'> & {
 
 /** What a Markdown file says about itself. */
 export function metadataIn({ text, path }: Pick<ImportedNote, 'path' | 'text'>): Converted {
-  const facts = factsIn(text)
+  const metadata = frontMatterMetadataOf(text)
   // Other devices derive the title from plain YAML themselves.
-  const title = facts.isPlainYaml ? null : facts.title
-  const { warnings, ...valid } = validMetadata({ path, title, text, tags: facts.tags })
-  const times = { createdAt: facts.createdAt ?? undefined, updatedAt: facts.updatedAt ?? undefined }
-  return { ...valid, ...times, warnings: [...facts.warnings, ...warnings] }
+  const title = metadata.isPlainYaml ? null : metadata.title
+  const { warnings, ...valid } = validMetadata({ path, title, text, tags: metadata.tags })
+  const times = {
+    createdAt: metadata.createdAt ?? undefined,
+    updatedAt: metadata.updatedAt ?? undefined,
+  }
+  return { ...valid, ...times, warnings: [...metadata.warnings, ...warnings] }
 }

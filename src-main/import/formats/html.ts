@@ -6,7 +6,7 @@ import { folderOf, stemOf } from '../../../src-shared/notes/file-path.ts'
 import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
 import { warning } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
-import { datesOf, factsIn } from '../text/front-matter-facts.ts'
+import { datesOf, frontMatterMetadataOf } from '../text/front-matter-metadata.ts'
 import { convertHtml, declaredEncoding } from '../text/html-note.ts'
 import { NotePaths, notebookPath, relativeLink } from '../text/note-paths.ts'
 import { isolated, readText, sniff } from '../text/reading.ts'
@@ -65,7 +65,7 @@ function* convert(
 ): Generator<ImportItem> {
   // Joplin writes front matter before the HTML.
   const end = frontMatterOf(page)?.end ?? 0
-  const facts = factsIn(page.slice(0, end))
+  const metadata = frontMatterMetadataOf(page.slice(0, end))
   const missing = new Missing()
   const meta = new Map<string, string>()
   let title = ''
@@ -93,16 +93,16 @@ function* convert(
     },
   })
   const times = {
-    createdAt: facts.createdAt ?? timeFrom(meta.get('created')) ?? null,
-    updatedAt: facts.updatedAt ?? timeFrom(meta.get('updated')) ?? null,
+    createdAt: metadata.createdAt ?? timeFrom(meta.get('created')) ?? null,
+    updatedAt: metadata.updatedAt ?? timeFrom(meta.get('updated')) ?? null,
   }
   yield {
     kind: 'note',
     note: {
       path,
-      title: facts.title ?? (title || stemOf(entry.path) || null),
+      title: metadata.title ?? (title || stemOf(entry.path) || null),
       text: `${page.slice(0, end)}${body}\n`,
-      tags: facts.tags,
+      tags: metadata.tags,
       ...datesOf(times, entry, new Date().toISOString()),
     },
   }

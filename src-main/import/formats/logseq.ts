@@ -4,7 +4,7 @@ import { joinPath, stemOf } from '../../../src-shared/notes/file-path.ts'
 import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
 import { rejectedFile } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
-import { datesOf, factsIn } from '../text/front-matter-facts.ts'
+import { datesOf, frontMatterMetadataOf } from '../text/front-matter-metadata.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
 import { headOf, isolated, quietly, type Reporting, readText } from '../text/reading.ts'
 import {
@@ -62,7 +62,7 @@ export const logseq: Importer = {
       } else {
         const page = await quietly(readPage(entry, source))
         const day = inner.startsWith('journals/') ? dayOf(stemOf(inner)) : null
-        const named = page?.properties.get('title') ?? factsIn(page?.body ?? '').title
+        const named = page?.properties.get('title') ?? frontMatterMetadataOf(page?.body ?? '').title
         const title = Buffer.from(
           day ?? named ?? titleOfFile(stemOf(inner), hasOldNames),
         ).toString()
@@ -171,11 +171,13 @@ function* convert(
   findFile: (address: string) => string | undefined,
 ): Generator<ImportItem> {
   const missing = new Missing()
-  const facts = factsIn(body)
+  const metadata = frontMatterMetadataOf(body)
   // Old pages have front matter, often with nothing but their title.
   const matter = frontMatterOf(body)
   const blocks = convertBlocks(
-    matter?.fields.length === 1 && facts.title !== null ? body.slice(matter.end).trimStart() : body,
+    matter?.fields.length === 1 && metadata.title !== null
+      ? body.slice(matter.end).trimStart()
+      : body,
   ).text
   const sized = outsideCode(blocks, (part) =>
     part
@@ -209,11 +211,11 @@ function* convert(
     aliases: listOf(properties.get('alias')),
     ...Object.fromEntries(values),
   })
-  const tags = [...listOf(properties.get('tags')), ...facts.tags, ...bracketedTags(body)]
+  const tags = [...listOf(properties.get('tags')), ...metadata.tags, ...bracketedTags(body)]
   const createdAt =
-    timeFrom(properties.get('created-at')) ?? facts.createdAt ?? timeFrom(dayOf(title)) ?? null
+    timeFrom(properties.get('created-at')) ?? metadata.createdAt ?? timeFrom(dayOf(title)) ?? null
   const dates = datesOf(
-    { createdAt, updatedAt: timeFrom(properties.get('updated-at')) ?? facts.updatedAt },
+    { createdAt, updatedAt: timeFrom(properties.get('updated-at')) ?? metadata.updatedAt },
     entry,
     new Date().toISOString(),
   )

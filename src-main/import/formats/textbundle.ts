@@ -4,7 +4,7 @@ import { folderOf, joinPath, nameOf, stemOf } from '../../../src-shared/notes/fi
 import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
 import { rejectedFile } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
-import { datesOf, factsIn } from '../text/front-matter-facts.ts'
+import { datesOf, frontMatterMetadataOf } from '../text/front-matter-metadata.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { entryPath, NotePaths, notebookPath, relativeLink } from '../text/note-paths.ts'
 import {
@@ -101,7 +101,7 @@ async function* readBundles(source: ImportSource, isBear: boolean): AsyncGenerat
     const info = asObject(bundle.info && (yield* readJson(bundle.info, source)))
     const bear = isBear ? asObject(info[bearKey]) : null
     const head = ((await quietly(readText(bundle.text, source))) ?? '').slice(0, 8192)
-    const { title: named, end } = factsIn(head)
+    const { title: named, end } = frontMatterMetadataOf(head)
     const heading = /^\s*#{1,6}\s/.test(head.slice(end))
       ? headingsOf(head.slice(end))[0]?.text
       : undefined
@@ -175,13 +175,13 @@ function* convert(
       )
     return target === undefined ? null : relativeLink(path, target)
   })
-  const facts = factsIn(text)
+  const metadata = frontMatterMetadataOf(text)
   const times = {
-    createdAt: timeFrom(bear?.creationDate) ?? facts.createdAt,
-    updatedAt: timeFrom(bear?.modificationDate) ?? facts.updatedAt,
+    createdAt: timeFrom(bear?.creationDate) ?? metadata.createdAt,
+    updatedAt: timeFrom(bear?.modificationDate) ?? metadata.updatedAt,
   }
   const dates = datesOf(times, bundle.text, new Date().toISOString())
-  const tags = [...facts.tags, ...converted.tags]
+  const tags = [...metadata.tags, ...converted.tags]
   yield {
     kind: 'note',
     note: {

@@ -1,6 +1,6 @@
 /** Requests for notes, and their responses. */
 
-import type { FileFacts, NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { FileInfo, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 
 export interface ListNotes {
   readonly query: string | null
@@ -34,5 +34,5 @@ export interface NoteDetail {
   readonly draft: string | null
   readonly pending: number
   /** The attachments that the text on the screen links to. */
-  readonly files: readonly FileFacts[]
+  readonly files: readonly FileInfo[]
 }

@@ -221,9 +221,9 @@ export class NotesView {
     const head = this.#head(note)
     const durability = this.#durability(id, { index, pending: 0 }, group)
     const places = { tags, trashed, ...fieldsWithDefaults(fields) }
-    const facts = { id, rev, index, ...places, createdAt, updatedAt, durability }
+    const metadata = { id, rev, index, ...places, createdAt, updatedAt, durability }
     return {
-      ...facts,
+      ...metadata,
       ...head,
       titleDerived: title === null,
       pending: 0,

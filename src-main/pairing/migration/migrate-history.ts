@@ -63,18 +63,21 @@ export async function bringDiverged(
   }
   const isOpenThere = (receipt: number) =>
     receipt <= since && note.receipts.some(({ index }) => index === receipt)
-  const facts = own.steps
+  const metadata = own.steps
     .filter(({ index, command }) => index > since && isMissing(command, index))
-    .flatMap(({ command }) => factsOf(command, isOpenThere))
+    .flatMap(({ command }) => metadataCommands(command, isOpenThere))
   const target = { noteId: id, client: to.selfId }
-  const pending = replaySince(target, own.versions, { note, common }, facts)
+  const pending = replaySince(target, own.versions, { note, common }, metadata)
   if (pending === null) return 'nothing'
   if (pending.commands.length > 0) await to.documents.enqueue(pending)
   return own.isComplete ? 'all' : 'text'
 }
 
 /** The part of a command that needs no revision of the text. */
-function factsOf(command: NoteCommand, isOpenThere: (receipt: number) => boolean): NoteCommand[] {
+function metadataCommands(
+  command: NoteCommand,
+  isOpenThere: (receipt: number) => boolean,
+): NoteCommand[] {
   switch (command.kind) {
     case 'note.title':
     case 'note.tags':

@@ -86,7 +86,7 @@ export async function bringAlong(before: OldGroup, to: NewGroup, parents: Parent
     const { id, text } = draft
     if (wasBrought(to, id)) return 'nothing'
     const isSameText = awakeNote(to.machine.state, id)?.body === text
-    if (isSameText && !changesOnlyFacts(from.pending.get(id))) return 'nothing'
+    if (isSameText && !changesOnlyMetadata(from.pending.get(id))) return 'nothing'
     const merged = bringSince(move, draft, !isNewer(id))
     return merged ?? (isSameText || older.has(id) ? 'nothing' : bringAsNew(move, relinked))
   }
@@ -157,7 +157,7 @@ function sharedIndex({ clusterId }: LastState, to: NewGroup, parents: Parents): 
 }
 
 /** Whether there are pending edits, and none of the text: a title, tags, the trash. */
-function changesOnlyFacts(pending: PendingNote | undefined): boolean {
+function changesOnlyMetadata(pending: PendingNote | undefined): boolean {
   return pending !== undefined && !pending.commands.some(raisesRev)
 }
 

@@ -98,12 +98,12 @@ export function replayWhole(target: Target, own: OwnNote, draft: NoteDraft): Pen
   return queueOf(target, null, commands.length === 1 ? commands : [...commands, ...dates])
 }
 
-/** Adds our versions after `common`, and then `facts`, to the group's note. Null if a version is too large for one command. */
+/** Adds our versions after `common`, and then `metadata`, to the group's note. Null if a version is too large for one command. */
 export function replaySince(
   target: Target,
   own: readonly OwnVersion[],
   group: { readonly note: Note; readonly common: CommonVersion },
-  facts: readonly NoteCommand[],
+  metadata: readonly NoteCommand[],
 ): PendingNote | null {
   const { note, common } = group
   const later = textOfVersions(own) === note.body ? [] : own.slice(common.count)
@@ -120,7 +120,7 @@ export function replaySince(
   })
   const last = changes.findLastIndex(({ kind }) => kind === 'note.change')
   if (receipt && last >= 0) changes[last] = { ...(changes[last] as ChangeNote), receipt }
-  const steps = [...changes, ...facts.map((command) => ({ ...command, ...target }))]
+  const steps = [...changes, ...metadata.map((command) => ({ ...command, ...target }))]
   const at = [note.updatedAt, ...steps.filter(setsUpdatedAt).map(({ at }) => at)].sort().at(-1)
   if (at !== undefined && at !== (steps.findLast(setsUpdatedAt)?.at ?? at)) {
     steps.push({ kind: 'note.dates', ...target, seq: 0, at, updatedAt: at })

@@ -1,6 +1,6 @@
 import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
-import type { FileFacts, ListedFile } from '../../../src-shared/ipc/contract.ts'
+import type { FileInfo, ListedFile } from '../../../src-shared/ipc/contract.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { Api } from '../api.ts'
 import { fileResponse } from '../file-response.ts'
@@ -39,9 +39,9 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     const bytes = c.env.incoming.iterator({ destroyOnReturn: false })
     const put = await files.put(address, bytes, wait)
     if (!put.ok) return errorResponse(put.error)
-    const { facts, state } = put.value
-    if (state === 'saved') return json({ ...toJson(facts), state }, 202)
-    return json(toJson(facts), state === 'applied' ? 201 : 200)
+    const { info, state } = put.value
+    if (state === 'saved') return json({ ...toJson(info), state }, 202)
+    return json(toJson(info), state === 'applied' ? 201 : 200)
   })
 
   app.delete('/v1/files/*', async (c) => {
@@ -80,11 +80,11 @@ function noAddress(): Response {
   return problemResponse('malformed', 'expected the percent-encoded path of a file')
 }
 
-export function toJson({ path, size, type, hash, ...rest }: FileFacts) {
+export function toJson({ path, size, type, hash, ...rest }: FileInfo) {
   const { holders, members, isHere, isTrashed } = rest
   return { path, size, type, hash, holders, members, here: isHere, trashed: isTrashed }
 }
 
-function listed({ notes, ...facts }: ListedFile) {
-  return { ...toJson(facts), notes }
+function listed({ notes, ...metadata }: ListedFile) {
+  return { ...toJson(metadata), notes }
 }

@@ -31,7 +31,7 @@ function retentionOf({ from, policy }: RetainedHistory): string {
     : `every version since revision ${from} is kept`
 }
 
-function factsOf({ rev, index, term, deviceId, deviceName, at }: NoteVersion) {
+function versionInfo({ rev, index, term, deviceId, deviceName, at }: NoteVersion) {
   return { rev, index, term, deviceId, ...(deviceName === undefined ? {} : { deviceName }), at }
 }
 
@@ -53,7 +53,7 @@ export function historyRoutes(app: Api, device: Device): void {
     if (!page.ok) return errorResponse(page.error)
     const { versions, cursor: next, isComplete: complete, kept } = page.value
     const retention = retentionOf(kept)
-    return json({ versions: versions.map(factsOf), cursor: next, complete, retention, kept })
+    return json({ versions: versions.map(versionInfo), cursor: next, complete, retention, kept })
   })
 
   app.delete('/v1/notes/:id/history', async (c) => {
@@ -72,7 +72,7 @@ export function historyRoutes(app: Api, device: Device): void {
     named(c.req, async (id, rev) => {
       const version = await device.versions.read(id, rev)
       if (!version.ok) return errorResponse(version.error)
-      return json({ id, ...factsOf(version.value), body: version.value.text })
+      return json({ id, ...versionInfo(version.value), body: version.value.text })
     }),
   )
 

@@ -7,7 +7,7 @@ import type { SyntaxNode } from '@lezer/common'
 import { fileLinkOf } from '../../../src-shared/files/links.ts'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../../src-shared/ipc/contract.ts'
 import { isExternalAddress } from '../../../src-shared/markdown/destination.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { linkOf } from '../editor/preview/link-targets.ts'
@@ -74,8 +74,8 @@ function lookUp(
   state: EditorState,
   link: string,
   note = noteOf(state),
-): FileFacts | null | undefined {
-  return note === null ? null : (state.facet(filePorts)?.store.facts ?? (() => null))(note, link)
+): FileInfo | null | undefined {
+  return note === null ? null : (state.facet(filePorts)?.store.info ?? (() => null))(note, link)
 }
 
 /** Null: there is no such file. Undefined: the lookup is pending. */
@@ -83,7 +83,7 @@ export function fileOf(
   state: EditorState,
   link: MarkdownLink,
   note = noteOf(state),
-): FileFacts | null | undefined {
+): FileInfo | null | undefined {
   const isPlainName = link.kind === 'wiki' && !link.isEmbed && !link.path.includes('.')
   if (isPlainName || link.isExternal || /^$|\.md$/i.test(link.path)) return null
   return lookUp(state, fileLinkOf(link), note)
@@ -109,7 +109,7 @@ export function followToFile(
   whenKnown(state, () => fileOf(state, link, note) !== undefined, follow)
 }
 
-function openFile(file: FileFacts, ports: EmbeddedFilesPorts | undefined): void {
+function openFile(file: FileInfo, ports: EmbeddedFilesPorts | undefined): void {
   const name = nameOf(file)
   if (file.isTrashed)
     ports?.notify(t('“{name}” was deleted. You can restore it in Attachments.', { name }))

@@ -1,7 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { AddedFile, FileFacts, ListedFile } from '../../../src-shared/ipc/contract.ts'
+import type { AddedFile, FileInfo, ListedFile } from '../../../src-shared/ipc/contract.ts'
 import { errorMessage, LostConnection, type WindowBridge } from '../../bridge.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
@@ -10,11 +10,11 @@ import { base64Of, importBatchBytes } from '../import/sending.ts'
 /** The window's cache of file metadata. The store's value is a counter that increases with every change. */
 export interface FilesView extends Readable<number> {
   /** The file that a link refers to. Null: there is none. Undefined: the lookup is pending. */
-  facts(note: NoteId, link: string): FileFacts | null | undefined
+  info(note: NoteId, link: string): FileInfo | null | undefined
   /** The URL of the file's content; null if loading it has failed. */
-  url(file: FileFacts): string | null
+  url(file: FileInfo): string | null
   /** Records that the file failed to load. The next `files` event or connection retries it. */
-  failed(file: FileFacts): void
+  failed(file: FileInfo): void
   /** The URL at which this device proxies a web picture. Use it only after the user has asked for the picture. */
   webUrl(address: string): Promise<string>
   /** URLs of the web pictures that the user asked to see in this window. */
@@ -28,13 +28,13 @@ export interface FilesView extends Readable<number> {
   /** For each file that no note uses now, by path: how many older versions use it. Null if unknown. */
   historyUses(): Promise<Readonly<Record<string, number>> | null>
   /** Restores, trashes or permanently deletes the file. Returns an error message or null. */
-  mark(file: FileFacts, as: 'kept' | 'trashed' | 'purged'): Promise<string | null>
+  mark(file: FileInfo, as: 'kept' | 'trashed' | 'purged'): Promise<string | null>
   /** Saves a copy outside the app. Returns an error message or null. */
-  save(file: FileFacts): Promise<string | null>
+  save(file: FileInfo): Promise<string | null>
   /** Whether `open` supports the file. */
-  opens(file: FileFacts): boolean
+  opens(file: FileInfo): boolean
   /** Opens the file in another program. Returns an error message or null. */
-  open(file: FileFacts): Promise<string | null>
+  open(file: FileInfo): Promise<string | null>
 }
 
 /** Maximum number of cached links. */
@@ -42,7 +42,7 @@ const linksMax = 20_000
 export function createFileStore(bridge: WindowBridge): FilesView {
   const changes = createStore(0)
   const changed = (): void => changes.set(changes.get() + 1)
-  const known = new Map<string, { facts: FileFacts | null | undefined; isFresh: boolean }>()
+  const known = new Map<string, { info: FileInfo | null | undefined; isFresh: boolean }>()
   const pendingLookups = new Map<NoteId, Set<string>>()
   /** Hashes of the files that failed to load. */
   const broken = new Set<string>()
@@ -53,7 +53,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
     try {
       const found = await bridge.call('files/look', { note, links })
       links.forEach((link, at) => {
-        known.set(keyOf(note, link), { facts: found[at] ?? null, isFresh: true })
+        known.set(keyOf(note, link), { info: found[at] ?? null, isFresh: true })
       })
       changed()
     } catch (error) {
@@ -80,15 +80,15 @@ export function createFileStore(bridge: WindowBridge): FilesView {
   return {
     get: changes.get,
     subscribe: changes.subscribe,
-    facts: (note, link) => {
+    info: (note, link) => {
       const key = keyOf(note, link)
       const there = known.get(key)
-      if (there?.isFresh === true) return there.facts
+      if (there?.isFresh === true) return there.info
       if (known.size >= linksMax) known.clear()
       // The stale value is shown until the reply arrives.
-      known.set(key, { facts: there?.facts, isFresh: true })
+      known.set(key, { info: there?.info, isFresh: true })
       requestLookup(note, link)
-      return there?.facts
+      return there?.info
     },
     url: ({ hash }) => (broken.has(hash) ? null : bridge.filesAt + hash),
     failed: ({ hash }) => {
@@ -130,11 +130,11 @@ export function createFileStore(bridge: WindowBridge): FilesView {
 }
 
 /** The name to show, or to offer for a saved copy. */
-export function nameOf({ path }: Pick<FileFacts, 'path'>): string {
+export function nameOf({ path }: Pick<FileInfo, 'path'>): string {
   return plainly(path.slice(path.lastIndexOf('/') + 1))
 }
 
-function outside(file: FileFacts) {
+function outside(file: FileInfo) {
   return { hash: file.hash, name: nameOf(file) }
 }
 

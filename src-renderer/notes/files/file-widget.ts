@@ -3,7 +3,7 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
-import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../../src-shared/ipc/contract.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import { icon } from '../editor/preview/icons.ts'
 import { mediaSourceAt } from '../editor/preview/inline-builder.ts'
@@ -16,19 +16,19 @@ import { limitHeight, rememberSize, sizeOf } from './picture-sizes.ts'
 
 export interface FilePorts {
   readonly store: FilesView
-  enlarge(file: FileFacts, alt: string): void
-  save(file: FileFacts): void
-  open(file: FileFacts): void
+  enlarge(file: FileInfo, alt: string): void
+  save(file: FileInfo): void
+  open(file: FileInfo): void
 }
 
 export class FileWidget extends WidgetType {
   readonly #found: FoundLink
   /** Undefined while the lookup is pending. */
-  readonly #file: FileFacts | null | undefined
+  readonly #file: FileInfo | null | undefined
   readonly #ports: FilePorts
   readonly #url: string | null
 
-  constructor(found: FoundLink, file: FileFacts | null | undefined, ports: FilePorts) {
+  constructor(found: FoundLink, file: FileInfo | null | undefined, ports: FilePorts) {
     super()
     this.#found = found
     this.#file = file
@@ -96,7 +96,7 @@ export class FileWidget extends WidgetType {
     return true
   }
 
-  #picture(file: FileFacts, url: string, view: EditorView): HTMLElement {
+  #picture(file: FileInfo, url: string, view: EditorView): HTMLElement {
     const { alt, width, from, to } = this.#found
     const picture = document.createElement('img')
     picture.alt = alt === '' ? nameOf(file) : alt
@@ -132,12 +132,12 @@ export class FileWidget extends WidgetType {
     return frame
   }
 
-  #attachment(file: FileFacts): HTMLElement {
+  #attachment(file: FileInfo): HTMLElement {
     const name = nameOf(file)
     const page = /#page=(\d{1,6})\b/.exec(this.#found.link)?.[1]
-    const facts =
+    const info =
       (page === undefined ? '' : `${t('Page {page}', { page })} · `) + formatSize(file.size)
-    const box = card(this.#found.isEmbedded ? name : '', facts)
+    const box = card(this.#found.isEmbedded ? name : '', info)
     if (this.#ports.store.opens(file)) {
       box.append(button(t('Open'), () => this.#ports.open(file), t('Open {name}', { name })))
     }
@@ -169,7 +169,7 @@ export function card(name: string, label: string): HTMLElement {
   return box
 }
 
-function player(kind: 'sound' | 'film', url: string, file: FileFacts): HTMLElement {
+function player(kind: 'sound' | 'film', url: string, file: FileInfo): HTMLElement {
   const media = document.createElement(kind === 'sound' ? 'audio' : 'video')
   media.controls = true
   media.preload = 'metadata'
@@ -179,7 +179,7 @@ function player(kind: 'sound' | 'film', url: string, file: FileFacts): HTMLEleme
   return element('span', '', media)
 }
 
-function locationLabel({ on, addedOn }: FileFacts): string {
+function locationLabel({ on, addedOn }: FileInfo): string {
   if (on.length === 0) {
     return addedOn === undefined
       ? t('Waiting to sync.')

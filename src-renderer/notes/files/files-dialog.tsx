@@ -122,18 +122,18 @@ function totalLabel(files: readonly ListedFile[]): string {
       })
 }
 
-function factsOf({ size, holders, members, isHere }: ListedFile, versions: number): string[] {
-  const facts = [formatSize(size)]
+function infoOf({ size, holders, members, isHere }: ListedFile, versions: number): string[] {
+  const metadata = [formatSize(size)]
   if (members > 1)
-    facts.push(t('On {synced} of {total} devices', { synced: holders, total: members }))
-  if (!isHere) facts.push(t('Not on this device yet'))
+    metadata.push(t('On {synced} of {total} devices', { synced: holders, total: members }))
+  if (!isHere) metadata.push(t('Not on this device yet'))
   if (versions > 0)
-    facts.push(
+    metadata.push(
       t('Used in {count, plural, one {# older version} other {# older versions}}', {
         count: versions,
       }),
     )
-  return facts
+  return metadata
 }
 
 interface FileRowProps {
@@ -152,7 +152,7 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
     <li>
       <div className="file-row-name">
         <b>{nameOf(file)}</b>
-        <span>{factsOf(file, versions).join(' · ')}</span>
+        <span>{infoOf(file, versions).join(' · ')}</span>
         {file.notes.slice(0, notesMax).map((id) => (
           <Button
             key={id}

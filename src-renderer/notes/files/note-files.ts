@@ -1,7 +1,7 @@
 import type { Extension } from '@codemirror/state'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { AddedFile, FileFacts } from '../../../src-shared/ipc/contract.ts'
+import type { AddedFile, FileInfo } from '../../../src-shared/ipc/contract.ts'
 import type { WindowBridge } from '../../bridge.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
 import { createStore, type Store } from '../../ui/store.ts'
@@ -15,16 +15,16 @@ import { createFileStore, type FilesView, nameOf } from './file-store.ts'
 export interface NoteFiles {
   readonly store: FilesView
   /** The picture shown in the picture dialog. */
-  readonly enlarged: Store<{ readonly file: FileFacts; readonly alt: string } | null>
+  readonly enlarged: Store<{ readonly file: FileInfo; readonly alt: string } | null>
   /** The running additions, each with its note. One resolves when its links are in the text. */
   readonly additions: ReadonlyMap<Promise<unknown>, NoteSession>
   /** For the editor. */
   readonly inText: Extension
-  save(file: FileFacts): void
-  open(file: FileFacts): void
+  save(file: FileInfo): void
+  open(file: FileInfo): void
   /** Replaces the file everywhere in the open note. */
-  replace(file: FileFacts, other: File): Promise<void>
-  mark(file: FileFacts, as: 'kept' | 'trashed' | 'purged'): Promise<void>
+  replace(file: FileInfo, other: File): Promise<void>
+  mark(file: FileInfo, as: 'kept' | 'trashed' | 'purged'): Promise<void>
   /** Adds files to the open note, at a place in its text; absent: at the cursor. */
   attach(files: readonly File[], at?: number): Promise<void>
 }
@@ -45,8 +45,8 @@ export function createNoteFiles(
   const notifyIfError = (error: string | null): void => {
     if (error !== null) notices.notify(error)
   }
-  const save = (file: FileFacts): void => void store.save(file).then(notifyIfError)
-  const openOutside = (file: FileFacts): void => void store.open(file).then(notifyIfError)
+  const save = (file: FileInfo): void => void store.save(file).then(notifyIfError)
+  const openOutside = (file: FileInfo): void => void store.open(file).then(notifyIfError)
   const additions = new Map<Promise<unknown>, NoteSession>()
   const track = <T>(session: NoteSession, addition: Promise<T>): Promise<T> => {
     additions.set(addition, session)
@@ -76,10 +76,10 @@ export function createNoteFiles(
       (note) => store.keep(note, address),
       (_note, link) => link === address,
     )
-  const replace = (file: FileFacts, other: File): Promise<void> =>
+  const replace = (file: FileInfo, other: File): Promise<void> =>
     relink(
       (note) => store.add(note, other),
-      (note, link) => store.facts(note, link)?.path === file.path,
+      (note, link) => store.info(note, link)?.path === file.path,
     )
   const mark: NoteFiles['mark'] = async (file, as) => {
     const error = await store.mark(file, as)

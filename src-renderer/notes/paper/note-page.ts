@@ -1,6 +1,6 @@
 /** A note as a page of its own, with its title, properties, pictures and embedded notes: what is printed and saved. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../../src-shared/ipc/contract.ts'
 import { linkInValue } from '../../../src-shared/markdown/front-matter-links.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { textsOf } from '../editor/properties/property-edits.ts'
@@ -16,11 +16,11 @@ export interface NoteText {
 
 export interface PagePorts {
   /** The file that a link in a note refers to. */
-  findFile(note: NoteId, destination: string): Promise<FileFacts | null>
+  findFile(note: NoteId, destination: string): Promise<FileInfo | null>
   /** The note, or the part of it, that a link refers to. */
   findNote(from: NoteId, link: MarkdownLink): Promise<NoteText | null>
   /** An address for an `img`; null if the picture cannot be read. */
-  pictureSource(file: FileFacts): Promise<string | null>
+  pictureSource(file: FileInfo): Promise<string | null>
 }
 
 export interface NotePage {
@@ -37,7 +37,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
   const missing: string[] = []
   let embedded = 0
 
-  const picture = async (file: FileFacts, { alt, width }: Embed): Promise<Node | null> => {
+  const picture = async (file: FileInfo, { alt, width }: Embed): Promise<Node | null> => {
     const image = element('img')
     image.alt = alt
     if (width !== null) image.width = width

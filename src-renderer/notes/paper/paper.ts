@@ -3,7 +3,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../../src-shared/ipc/contract.ts'
 import { anchoredText } from '../../../src-shared/links/anchors.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Exported, WindowBridge } from '../../bridge.ts'
@@ -28,7 +28,7 @@ const namedMax = 3
 
 function pagePorts({ bridge }: PaperPorts, format: PaperFormat): PagePorts {
   let inlined = 0
-  const inline = async (file: FileFacts): Promise<string | null> => {
+  const inline = async (file: FileInfo): Promise<string | null> => {
     if (inlined + file.size > inlinedBytesMax) return null
     inlined += file.size
     const bytes = await bridge.readFile(file.hash)

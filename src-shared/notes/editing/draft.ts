@@ -30,14 +30,14 @@ export function draftOf(
   shown: string | null = null,
 ): NoteDraft | null {
   const text = pending?.baseText ?? note?.body ?? ''
-  let draft: NoteDraft | null = note === null ? null : { ...facts(note), text, purged: false }
+  let draft: NoteDraft | null = note === null ? null : { ...metadataOf(note), text, purged: false }
   // The member lost its cache and has not replayed this note yet: show the text from the outbox.
   if (note === null && pending !== null && pending.base > 0) draft = bare(pending)
   for (const command of pending?.commands ?? []) draft = after(draft, command, shown)
   return draft
 }
 
-function facts(note: Note): Omit<NoteDraft, 'text' | 'purged'> {
+function metadataOf(note: Note): Omit<NoteDraft, 'text' | 'purged'> {
   const { title, tags, fields, trashed, origin, createdAt, updatedAt } = note
   return { title, tags, fields, trashed, origin, createdAt, updatedAt }
 }

@@ -70,10 +70,10 @@ export function noteImprint(note: HeldNote): string {
   const seqs = Object.entries(note.seqs)
     .sort(([a], [b]) => Number(a) - Number(b))
     .map(([client, last]) => [client, last.seq, last.at, last.rev, last.index])
-  const facts = [title, tags, fields, trashed, createdAt, updatedAt, origin, note.body.length]
+  const metadata = [title, tags, fields, trashed, createdAt, updatedAt, origin, note.body.length]
   const reviews = note.receipts.map((receipt) => [receipt.kind, receipt.index])
   const history = [note.recent.length, chain, seqs, reviews, kept ? [kept.rev, kept.text] : null]
-  return JSON.stringify(['note', id, rev, index, ...facts, ...history])
+  return JSON.stringify(['note', id, rev, index, ...metadata, ...history])
 }
 
 export function purgedImprint(purged: Purged): string {
@@ -87,11 +87,11 @@ export function seriesImprint(series: Series): string {
 
 export function memberImprint(member: MemberEntry): string {
   const { id, name, addresses, pin, addedAt, changedAt, removedAt, removedBy, reads, wish } = member
-  const facts = [id, name, addresses, pin, addedAt, changedAt, removedAt, removedBy]
+  const metadata = [id, name, addresses, pin, addedAt, changedAt, removedAt, removedBy]
   if (wish !== undefined) {
-    return JSON.stringify(['member', ...facts, reads ?? null, wish.most, wish.index])
+    return JSON.stringify(['member', ...metadata, reads ?? null, wish.most, wish.index])
   }
-  return JSON.stringify(['member', ...facts, ...(reads === undefined ? [] : [reads])])
+  return JSON.stringify(['member', ...metadata, ...(reads === undefined ? [] : [reads])])
 }
 
 /** In the digest only once the group has switched, so that format 1 keeps its hashes. */

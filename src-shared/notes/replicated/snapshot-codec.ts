@@ -88,9 +88,9 @@ export function* encodeHead({
 }
 
 /** Fixes the order of the optional keys, so that equal tables give equal bytes. */
-function inOneOrder({ reads, wish, ...facts }: MemberEntry): MemberEntry {
+function inOneOrder({ reads, wish, ...metadata }: MemberEntry): MemberEntry {
   return {
-    ...facts,
+    ...metadata,
     ...(reads === undefined ? {} : { reads }),
     ...(wish === undefined ? {} : { wish }),
   }
@@ -141,11 +141,11 @@ export function encodeNote(note: Note): KeyedRecord {
   const { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt, receipts, kept } =
     note
   const origin = note.origin === null ? null : originToTuple(note.origin)
-  const facts = { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt, origin }
+  const metadata = { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt, origin }
   const clients = Object.entries(note.seqs).sort(([a], [b]) => Number(a) - Number(b))
   const seqs = Object.fromEntries(clients)
   const history = { seqs, recent: note.recent, receipts, ...(kept && { kept }), chain: note.chain }
-  return keyed('note', noteKey(id), { ...facts, ...history }, toUtf8(note.body))
+  return keyed('note', noteKey(id), { ...metadata, ...history }, toUtf8(note.body))
 }
 
 /**

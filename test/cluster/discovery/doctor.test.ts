@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import {
   clockApartMsMax,
-  type DoctorFacts,
+  type DoctorInput,
   doctorReport,
-  type MemberFacts,
+  type MemberInfo,
 } from '../../../src-main/cluster/discovery/doctor.ts'
 import type { Probed } from '../../../src-main/net/probe.ts'
 
-const well: DoctorFacts = {
+const well: DoctorInput = {
   at: '2026-05-01T10:00:00.000Z',
   platform: 'linux',
   networks: [{ name: 'wlan0', address: '192.168.1.7', prefix: 24, kind: 'lan', zone: 'wlan0' }],
@@ -18,7 +18,7 @@ const well: DoctorFacts = {
   trouble: null,
   notices: [],
 }
-const nas: MemberFacts = {
+const nas: MemberInfo = {
   name: 'NAS',
   isOnline: true,
   isDiscovered: false,
@@ -26,14 +26,14 @@ const nas: MemberFacts = {
   clockAheadMs: 0,
 }
 
-function found(facts: Partial<DoctorFacts>, what: string) {
-  const { findings } = doctorReport({ ...well, ...facts })
+function found(info: Partial<DoctorInput>, what: string) {
+  const { findings } = doctorReport({ ...well, ...info })
   return findings.find((finding) => finding.what === what)
 }
 
-function way(result: Probed, address = '192.168.1.9:4711', facts: Partial<DoctorFacts> = {}) {
+function way(result: Probed, address = '192.168.1.9:4711', info: Partial<DoctorInput> = {}) {
   const away = { ...nas, isOnline: false, tried: [{ address, result }] }
-  return found({ ...facts, members: [away] }, 'Connection to NAS')
+  return found({ ...info, members: [away] }, 'Connection to NAS')
 }
 
 test('a healthy network gives only good findings, without jargon', () => {
@@ -72,9 +72,9 @@ test('the peer port is expected closed on a lone device and open on one with mem
 })
 
 test('multicast: switched off, not even our own call, only our own, and others', () => {
-  const state = (multicast: Partial<DoctorFacts['multicast']>) => {
-    const facts = { multicast: { ...well.multicast, others: 0, ...multicast } }
-    return found(facts, 'Device discovery')
+  const state = (multicast: Partial<DoctorInput['multicast']>) => {
+    const info = { multicast: { ...well.multicast, others: 0, ...multicast } }
+    return found(info, 'Device discovery')
   }
   expect(state({ isOn: false })?.detail).toContain('Turned off')
   expect(state({ receivesOwnPackets: false })?.detail).toContain('firewall')
@@ -87,24 +87,24 @@ test('multicast: switched off, not even our own call, only our own, and others',
 
 test('a discovered but unreachable member is reported as firewalled, with the command for the local firewall', () => {
   const away = { ...nas, isOnline: false, isDiscovered: true }
-  const facts = (result: Probed, firewall: DoctorFacts['firewall'] = null) => ({
+  const info = (result: Probed, firewall: DoctorInput['firewall'] = null) => ({
     firewall,
     members: [{ ...away, tried: [{ address: '192.168.1.9:4711', result }] }],
   })
   for (const result of ['silent', 'refused', 'no-way'] as const) {
-    expect(found(facts(result), 'Connection to NAS')?.detail).toContain(
+    expect(found(info(result), 'Connection to NAS')?.detail).toContain(
       'NAS is online, but its firewall',
     )
   }
   const ufw = { name: 'ufw', command: 'sudo ufw allow 4711/tcp' }
-  const both = found(facts('silent', ufw), 'Connection to NAS')?.detail
+  const both = found(info('silent', ufw), 'Connection to NAS')?.detail
   expect(both).toContain('To allow it in ufw here')
   expect(both).toMatch(/sudo ufw allow 4711\/tcp$/)
-  expect(found(facts('somebody-else'), 'Connection to NAS')?.detail).toContain('Another device')
+  expect(found(info('somebody-else'), 'Connection to NAS')?.detail).toContain('Another device')
   expect(found({ firewall: ufw }, 'Incoming connections')?.detail).toContain(ufw.command)
   const windows = { name: 'Windows Firewall', command: 'netsh advfirewall' }
   for (const what of ['Incoming connections', 'Connection to NAS']) {
-    expect(found(facts('silent', windows), what)?.detail).toMatch(
+    expect(found(info('silent', windows), what)?.detail).toMatch(
       /as administrator: netsh advfirewall$/,
     )
   }

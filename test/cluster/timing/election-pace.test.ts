@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import {
   ElectionPace,
   electionTicksMax,
-  type PaceFacts,
+  type PaceInput,
 } from '../../../src-main/cluster/timing/election-pace.ts'
 import { electionTicks } from '../../../src-main/cluster/timing/raft-settings.ts'
 
 const trips = (...ms: (number | null)[]) => ms.map((each, at) => ({ id: String(at + 2), ms: each }))
-const facts: PaceFacts = { leaderId: '2', campaigns: 0, trips: trips(1, 1), voters: 3 }
-const ticks = (more: Partial<PaceFacts>, pace = new ElectionPace(100)) =>
-  pace.ticks({ ...facts, ...more })
+const info: PaceInput = { leaderId: '2', campaigns: 0, trips: trips(1, 1), voters: 3 }
+const ticks = (more: Partial<PaceInput>, pace = new ElectionPace(100)) =>
+  pace.ticks({ ...info, ...more })
 
 test('a fast network keeps the default election timeout', () => {
   expect(ticks({})).toBe(electionTicks)

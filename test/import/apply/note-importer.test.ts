@@ -189,16 +189,16 @@ test('an export gives the same notes in an empty group, and nothing new where it
 
   const other = await Shelf.open()
   expect(await other.takeZip(shelf.zip(), 'Quire')).toMatchObject({ imported: 5, refused: [] })
-  const facts = (notes: readonly object[]) => notes.map((note) => ({ ...note, rev: 1 }))
-  expect(facts(other.notes()).sort(byId)).toEqual(facts(before).sort(byId))
+  const metadata = (notes: readonly object[]) => notes.map((note) => ({ ...note, rev: 1 }))
+  expect(metadata(other.notes()).sort(byId)).toEqual(metadata(before).sort(byId))
   expect(other.files()).toEqual(shelf.files())
   expect(await other.take({ 'a/one.md': '\ufeffone\r\n' }, 'vault')).toMatchObject({ unchanged: 1 })
 })
 
 test('a manifest field of an unexpected type is ignored without affecting the others', () => {
   const at = '2026-01-01T00:00:00.000Z'
-  const facts = { title: 'T', tags: ['t'], createdAt: at, updatedAt: at, origin: null }
-  const entry = { path: 'a.md', id: 'a'.repeat(32), rev: 1, text: 'f'.repeat(64), ...facts }
+  const metadata = { title: 'T', tags: ['t'], createdAt: at, updatedAt: at, origin: null }
+  const entry = { path: 'a.md', id: 'a'.repeat(32), rev: 1, text: 'f'.repeat(64), ...metadata }
   const notes = [{ ...entry, notebook: 'N', pinned: 'yes', more: 1 }]
   const read = readManifest(new TextEncoder().encode(JSON.stringify({ quire: 1, notes })))
   expect(read?.notes.get('a.md')).toMatchObject({ ...entry, notebook: 'N', pinned: false })

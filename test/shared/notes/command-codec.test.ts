@@ -57,7 +57,9 @@ const fields = fc.dictionary(fieldName, fieldValue, { noNullPrototype: true }).m
 const anyCommand: fc.Arbitrary<Command> = fc.oneof(
   fc
     .record({ title: fc.option(text(3)), body: text(), tags, fields })
-    .map((facts): NoteCommand => ({ kind: 'note.create', ...header, ...facts, origin: null })),
+    .map(
+      (metadata): NoteCommand => ({ kind: 'note.create', ...header, ...metadata, origin: null }),
+    ),
   text().map((path): NoteCommand => create({ origin: originAt(path, true) })),
   text()
     .chain(changesOf)

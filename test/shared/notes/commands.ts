@@ -20,8 +20,8 @@ export function originAt(path: string, bom = false): Origin {
 }
 
 export function create(overrides: Partial<CreateNote> = {}): CreateNote {
-  const facts = { title: null, body: 'hello', tags: [], fields: {}, origin: null }
-  return { kind: 'note.create', noteId, client: one, seq: 1, at, ...facts, ...overrides }
+  const metadata = { title: null, body: 'hello', tags: [], fields: {}, origin: null }
+  return { kind: 'note.create', noteId, client: one, seq: 1, at, ...metadata, ...overrides }
 }
 
 export function change(overrides: Partial<ChangeNote> = {}): ChangeNote {

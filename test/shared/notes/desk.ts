@@ -35,8 +35,8 @@ export class Desk {
     return new Desk(log, client, openDocument({ noteId, client, note, pending, version: 0 }))
   }
 
-  static create(log: Log, client: string, body: string, facts: Partial<Creation> = {}): Desk {
-    const note = { title: null, body, tags: [], fields: {}, origin: null, at, ...facts }
+  static create(log: Log, client: string, body: string, metadata: Partial<Creation> = {}): Desk {
+    const note = { title: null, body, tags: [], fields: {}, origin: null, at, ...metadata }
     const created = createDocument({ noteId, client, version: 0 }, note)
     if (!created.ok) throw new Error(created.error.reason)
     return new Desk(log, client, created.value)

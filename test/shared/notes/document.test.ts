@@ -123,9 +123,9 @@ test('edits over a limit are rejected at once', () => {
   expect(wish(desk.document, { kind: 'title', title: 'a\nb' }, at).ok).toBe(false)
   const body = 'x'.repeat(mergedBodyBytesMax)
   const opening = { noteId, client: one, version: 0 }
-  const facts = { title: null, tags: [], fields: {}, origin: null, at }
-  expect(createDocument(opening, { ...facts, body: `${body}x` }).ok).toBe(false)
-  const full = createDocument(opening, { ...facts, body })
+  const metadata = { title: null, tags: [], fields: {}, origin: null, at }
+  expect(createDocument(opening, { ...metadata, body: `${body}x` }).ok).toBe(false)
+  const full = createDocument(opening, { ...metadata, body })
   if (!full.ok) throw new Error('it fits')
   const type = (text: string) =>
     push(full.value, 0, [{ author: 'w', changes: replacing(body.length, 0, 1, text) }], at)
@@ -135,10 +135,10 @@ test('edits over a limit are rejected at once', () => {
 
 test('the size of one edit is limited, and a long note is created in several commands', () => {
   const opening = { noteId, client: one, version: 0 }
-  const facts = { title: null, tags: [], fields: {}, origin: null, at }
+  const metadata = { title: null, tags: [], fields: {}, origin: null, at }
   const body = 'é'.repeat(bodyBytesMax / 2)
   const [fits, longer] = [body, `${body}x`].map((text) => {
-    const made = createDocument(opening, { ...facts, body: text })
+    const made = createDocument(opening, { ...metadata, body: text })
     if (!made.ok) throw new Error('it fits')
     return made.value
   }) as [Document, Document]

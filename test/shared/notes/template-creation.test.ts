@@ -55,8 +55,8 @@ test('a template that ends with the time stays single when both add a line to it
   const log = new Log()
   const desk = (client: string, time: string, words: string) => {
     const body = `# Friday\nCreated ${time}`
-    const facts = { fields: templateMark(body), at: `2026-11-20T${time}:00.000Z` }
-    return Desk.create(log, client, body, facts).type(time, `\n${words}`)
+    const metadata = { fields: templateMark(body), at: `2026-11-20T${time}:00.000Z` }
+    return Desk.create(log, client, body, metadata).type(time, `\n${words}`)
   }
   desk('1', '08:15', 'Ran by the river.').settle()
   reconnect(desk('2', '19:40', 'Dinner with Mira.'))

@@ -15,12 +15,17 @@ const everything: RetainedHistory = {
 const since: RetainedHistory = { from: 4, at: '2026-03-03T12:00:00.000Z', policy: 'since' }
 
 function sittingAt(rev: number): Sitting {
-  const facts = { index: rev, term: 1, deviceId: '1', at: '2026-11-20T11:55:00.000Z', shrank: 0 }
+  const metadata = { index: rev, term: 1, deviceId: '1', at: '2026-11-20T11:55:00.000Z', shrank: 0 }
   const [newest, oldest] = [
-    { rev: rev + 2, ...facts },
-    { rev, ...facts },
+    { rev: rev + 2, ...metadata },
+    { rev, ...metadata },
   ]
-  return { newest, oldest, versions: [newest, { rev: rev + 1, ...facts }, oldest], devices: ['1'] }
+  return {
+    newest,
+    oldest,
+    versions: [newest, { rev: rev + 1, ...metadata }, oldest],
+    devices: ['1'],
+  }
 }
 
 test('retained history is summarised in one line, with the date since which it is kept', () => {

@@ -21,8 +21,8 @@ function history(...written: readonly Written[]): readonly NoteVersion[] {
   return written
     .map(({ after, by = '1', shrank = 0 }, n): NoteVersion => {
       at += after
-      const facts = { rev: n + 1, index: n + 1, term: 1 }
-      return { ...facts, deviceId: by, at: new Date(at).toISOString(), shrank }
+      const metadata = { rev: n + 1, index: n + 1, term: 1 }
+      return { ...metadata, deviceId: by, at: new Date(at).toISOString(), shrank }
     })
     .toReversed()
 }

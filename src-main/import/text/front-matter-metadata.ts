@@ -13,7 +13,7 @@ import { displayPath, listed, type Reason } from '../rejected-file.ts'
 import { readDate } from './dates.ts'
 
 /** Metadata from a file's front matter. Read only once, at import; the text stays as it is. */
-export interface FrontMatterFacts {
+export interface FrontMatterMetadata {
   readonly title: string | null
   /** The front matter is what `frontMatterOf` reads too. */
   readonly isPlainYaml: boolean
@@ -38,7 +38,7 @@ const updatedKeys = [
   'lastmod',
 ]
 
-const noFacts: FrontMatterFacts = {
+const noMetadata: FrontMatterMetadata = {
   title: null,
   isPlainYaml: true,
   tags: [],
@@ -55,14 +55,14 @@ interface Properties {
   text(key: string): string | null
 }
 
-export function factsIn(text: string): FrontMatterFacts {
+export function frontMatterMetadataOf(text: string): FrontMatterMetadata {
   const opening = /^\s{0,100}(---|\+\+\+)/.exec(text)
-  if (opening === null) return noFacts
+  if (opening === null) return noMetadata
   const start = opening[0].length - 3
   const head = text.slice(start, start + frontMatterLengthMax)
   const warnings: Reason[] = []
   const properties = opening[1] === '---' ? yamlIn(head) : tomlIn(head, warnings)
-  if (properties === null) return { ...noFacts, warnings }
+  if (properties === null) return { ...noMetadata, warnings }
   const timeUnder = (keys: readonly string[]): string | null => {
     for (const key of keys) {
       const written = properties.text(key)
@@ -168,7 +168,7 @@ const earliestTime = '1980-01-02'
  * after `now` is ignored.
  */
 export function datesOf(
-  { createdAt, updatedAt }: Pick<FrontMatterFacts, 'createdAt' | 'updatedAt'>,
+  { createdAt, updatedAt }: Pick<FrontMatterMetadata, 'createdAt' | 'updatedAt'>,
   { modifiedAt = '' }: { readonly modifiedAt?: string | undefined },
   now: string,
 ): { readonly createdAt?: string; readonly updatedAt?: string } {
