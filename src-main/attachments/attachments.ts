@@ -262,10 +262,10 @@ export class Attachments {
 
   at(address: string): FileRecord | null {
     const isIt = (record: FileRecord) => fileKey(record) === folded(address)
-    return this.agreedAt(address) ?? this.naming.records.find(isIt) ?? null
+    return this.committedAt(address) ?? this.naming.records.find(isIt) ?? null
   }
 
-  agreedAt(address: string): FileRecord | null {
+  committedAt(address: string): FileRecord | null {
     const record = this.#ports.state().files.get(folded(address))
     return record === undefined || record.state === 'purged' ? null : record
   }
@@ -395,7 +395,7 @@ export class Attachments {
     if (as === 'purged') this.#purging.add(fileKey(record))
     const isMarked = await this.naming.mark(record, as)
     this.#purging.delete(fileKey(record))
-    return isMarked ? ok(null) : fail(notAgreed)
+    return isMarked ? ok(null) : fail(notCommitted)
   }
 
   /**
@@ -425,7 +425,7 @@ const scanPauseMs = 30
 /** Ticks for which a verified content is trusted: an hour, or ten at rest. A device may run for months. */
 const verifiedTicks = 36_000
 
-const notAgreed: ApiError = userError(
+const notCommitted: ApiError = userError(
   'not-now',
   message(
     'attachment.not-changed',

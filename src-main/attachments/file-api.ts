@@ -196,7 +196,7 @@ export class FileApi {
     if (problem !== null)
       return fail(userError('malformed', `This file name can’t be used: ${problem}.`))
     const { attachments, conditions } = member
-    const before = attachments.agreedAt(address)
+    const before = attachments.committedAt(address)
     if (before === null && portablePath(address) !== address) {
       const message = `Some systems reserve or refuse this name. Use “${portablePath(address)}”, for example.`
       return fail({ kind: 'malformed', message })
@@ -206,10 +206,13 @@ export class FileApi {
     if (!added.ok) return added
     const path = addressOf(added.value)
     const isSame = before?.hash === added.value.hash && addressOf(before) === path
-    const isAgreed = await conditions.until(() => attachments.agreedAt(path) !== null, wait.ms)
+    const isCommitted = await conditions.until(
+      () => attachments.committedAt(path) !== null,
+      wait.ms,
+    )
     const record = attachments.at(path)
     if (record === null) return fail(noSuchFile) // another device has deleted it already
-    const state = isSame ? 'unchanged' : isAgreed ? 'applied' : 'saved'
+    const state = isSame ? 'unchanged' : isCommitted ? 'applied' : 'saved'
     return ok({ info: attachments.info(record), state })
   }
 

@@ -128,12 +128,12 @@ export class Naming {
       const file = this.#free(requested, (name) => name)
       if (this.#recordOf(file)?.hash === file.hash) return file
       const given = await this.#give([file])
-      const isAgreed = await this.#ports.conditions.until(
+      const isCommitted = await this.#ports.conditions.until(
         () => this.#isOver(given.command),
         agreeMs,
       )
       await this.#forget(given)
-      if (!isAgreed) break // The name may still commit later; the file then has two names.
+      if (!isCommitted) break // The name may still commit later; the file then has two names.
       if (this.#recordOf(file)?.hash === file.hash) return file // otherwise another device took the name first
     }
     const own = this.#free(requested, (name) => marked(name, requested.hash))

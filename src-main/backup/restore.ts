@@ -142,7 +142,7 @@ async function writeGroup(
     assert(note !== null, 'a note of the state has a record')
     return note
   }
-  const from = { state, clusterId, agreedIndex: index, logEnd: { index, term } }
+  const from = { state, clusterId, committedIndex: index, logEnd: { index, term } }
   await foundFrom(disk, ports, {
     from,
     identity,

@@ -7,9 +7,9 @@ import type { Replica } from '../replica/replica.ts'
 
 /** Request by which a member sends its commit index and term to a peer. */
 export const commitRequest = 'group/agreed'
-export const agreedMs = 5_000
+export const commitRequestTimeoutMs = 5_000
 /** Ticks between repeats while there is no leader, in case a message was lost. */
-export const agreedAgainTicks = 50
+export const commitRepeatTicks = 50
 
 const schema = z.strictObject({
   index: z.int().min(1).max(logIndexMax),
@@ -18,7 +18,7 @@ const schema = z.strictObject({
 })
 
 export interface CommitExchangePorts {
-  readonly replica: Pick<Replica, 'agreed' | 'learnAgreed' | 'term'>
+  readonly replica: Pick<Replica, 'lastCommitted' | 'learnCommitted' | 'term'>
   readonly peers: Peers
 }
 
@@ -32,23 +32,24 @@ export class CommitExchange {
 
   constructor(ports: CommitExchangePorts) {
     this.#ports = ports
-    ports.peers.on(commitRequest, schema, (agreed) => {
-      const isPossible = (agreed.reporterTerm ?? 0) <= ports.replica.term + termLeapMax
-      if (isPossible) ports.replica.learnAgreed(agreed)
+    ports.peers.on(commitRequest, schema, (committed) => {
+      const isPossible = (committed.reporterTerm ?? 0) <= ports.replica.term + termLeapMax
+      if (isPossible) ports.replica.learnCommitted(committed)
       return ok(null)
     })
   }
 
   met(id: DeviceId): void {
-    const agreed = this.#ports.replica.agreed()
+    const committed = this.#ports.replica.lastCommitted()
     // The reply is ignored: the message is repeated at every new connection.
-    if (agreed !== null) void this.#ports.peers.request(id, commitRequest, agreed, agreedMs)
+    if (committed !== null)
+      void this.#ports.peers.request(id, commitRequest, committed, commitRequestTimeoutMs)
   }
 
   /** Call once per tick. */
   tick(isLed: boolean, others: () => readonly DeviceId[]): void {
     this.#ticksAlone = isLed ? 0 : this.#ticksAlone + 1
-    if (isLed || this.#ticksAlone % agreedAgainTicks !== 0) return
+    if (isLed || this.#ticksAlone % commitRepeatTicks !== 0) return
     for (const id of others()) this.met(id)
   }
 }

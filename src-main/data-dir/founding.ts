@@ -22,7 +22,7 @@ export interface Founding {
     readonly clusterId: ClusterId
     readonly state: NotesState
     /** The last index known to be committed. */
-    readonly agreedIndex: number
+    readonly committedIndex: number
     readonly logEnd: LogPlace
   }
   /** The founder's identity in the new group. */
@@ -48,9 +48,9 @@ export async function foundFrom(
   if (!opened.ok) throw new Error(`${opened.error.file}: ${opened.error.message}`)
   const { journal } = opened.value
   try {
-    const { state, clusterId, agreedIndex, logEnd } = from
+    const { state, clusterId, committedIndex, logEnd } = from
     // A log that lost its tail may end before the applied index.
-    const index = Math.max(logEnd.index, agreedIndex, 1)
+    const index = Math.max(logEnd.index, committedIndex, 1)
     const term = Math.max(logEnd.term, 1)
     const founder = founderOf(founding, index)
     const confState: ConfState = { ...emptyConfState, voters: [BigInt(founder.id)] }
@@ -61,7 +61,7 @@ export async function foundFrom(
       0,
     )
     // After this index the old group may have committed different entries.
-    await writeParent(disk, { clusterId, index: agreedIndex, at })
+    await writeParent(disk, { clusterId, index: committedIndex, at })
   } finally {
     await journal.close()
   }

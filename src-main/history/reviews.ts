@@ -109,10 +109,10 @@ function changesSince(
   { pending, note }: Document,
   rev: number,
 ): readonly Changes[] | null {
-  const agreed = note === null ? null : changesBetween(historyWith(history, note), rev, note.rev)
-  if (agreed === null) return null
+  const committed = note === null ? null : changesBetween(historyWith(history, note), rev, note.rev)
+  if (committed === null) return null
   return [
-    ...agreed,
+    ...committed,
     ...pending.commands.flatMap((each) => (each.kind === 'note.change' ? [each.changes] : [])),
   ]
 }

@@ -1,7 +1,7 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { weightOf } from '../../src-shared/notes/replicated/splice.ts'
-import type { AgreedPlace } from './update.ts'
+import type { CommitPosition } from './update.ts'
 import { noneOf, type OutboxChange, pendingLength, updateFrom } from './update.ts'
 
 /** Notes with nothing pending whose text stays cached: when online, each burst of typing starts from such a note. */
@@ -48,7 +48,7 @@ export class KnownNotes {
   }
 
   /** Null if the log needs no update. */
-  updateTo(pending: PendingNote, agreed: AgreedPlace): OutboxChange | null {
+  updateTo(pending: PendingNote, committed: CommitPosition): OutboxChange | null {
     const { noteId, commands } = pending
     if (commands.length === 0 && !this.#pending.has(noteId)) return null
     const known = this.#get(noteId)
@@ -56,7 +56,7 @@ export class KnownNotes {
       known === undefined || known.updates >= updatesMax || pendingLength(pending) <= wholeLengthMax
     const before = isWhole ? noneOf(noteId) : known.pending
     const update = updateFrom(before, pending, this.#takeTrail(before, pending))
-    return { after: isWhole ? 0 : known.sequence, agreed, ...update }
+    return { after: isWhole ? 0 : known.sequence, agreed: committed, ...update }
   }
 
   /** Drops a base text that would not shorten the next update: a short one, or that of a note just created (an import). */

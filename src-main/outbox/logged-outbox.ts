@@ -8,7 +8,7 @@ import { isTransient } from '../disk/durable.ts'
 import { payloadBytesMax } from './frame.ts'
 import { KnownNotes } from './known-notes.ts'
 import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
-import type { AgreedPlace } from './update.ts'
+import type { CommitPosition } from './update.ts'
 import { noneOf, type OutboxChange, pendingLength, updateFrom, updateLength } from './update.ts'
 
 /** Garbage allowed before compaction, in a file with few pending notes. */
@@ -30,7 +30,7 @@ export interface OutboxSizes {
 export class LoggedOutbox {
   readonly #writer: OutboxWriter
   #known = new KnownNotes()
-  #agreed: AgreedPlace
+  #committed: CommitPosition
   /** At most one state per note. The note's document holds the same state, so this costs little memory. */
   #queue = new Map<NoteId, Waiting>()
   /** Removals of agreed commands, deferred to the next write. Safe, because a repeated command is recognized by its number. */
@@ -54,7 +54,7 @@ export class LoggedOutbox {
     this.#writer = new OutboxWriter(disk, place.dir, found)
     this.#garbageBytesMax = place.garbageBytesMax
     for (const pending of found.pending) this.#known.put(pending, 0)
-    this.#agreed = found.agreed
+    this.#committed = found.agreed
   }
 
   put(pending: PendingNote, change: BaseChange | null = null): Promise<void> {
@@ -81,8 +81,8 @@ export class LoggedOutbox {
     if (this.#owed.size > 0) this.#draining ??= this.#drain()
   }
 
-  applied(at: AgreedPlace): void {
-    if (at.index > this.#agreed.index) this.#agreed = at
+  applied(at: CommitPosition): void {
+    if (at.index > this.#committed.index) this.#committed = at
   }
 
   sizes(): OutboxSizes {
@@ -138,7 +138,7 @@ export class LoggedOutbox {
 
   async #write(batch: readonly PendingNote[]): Promise<void> {
     const updates = batch.flatMap((pending) => {
-      const update = this.#known.updateTo(pending, this.#agreed)
+      const update = this.#known.updateTo(pending, this.#committed)
       return update === null ? [] : [{ pending, update }]
     })
     if (updates.length === 0) return
@@ -163,8 +163,9 @@ export class LoggedOutbox {
     const next = new KnownNotes()
     for (const pending of [...this.#known.all, ...batch]) next.put(pending, 0)
     try {
-      await this.#writer.switchTo(this.#wholes(next.all, this.#agreed), ({ pending }, sequence) =>
-        next.put(pending, sequence),
+      await this.#writer.switchTo(
+        this.#wholes(next.all, this.#committed),
+        ({ pending }, sequence) => next.put(pending, sequence),
       )
     } catch (failure) {
       if (!isTransient(failure) || !this.#writer.isAppendable) throw failure
@@ -177,9 +178,9 @@ export class LoggedOutbox {
   }
 
   /** Encodes lazily, to limit memory use. */
-  async *#wholes(notes: readonly PendingNote[], agreed: AgreedPlace) {
+  async *#wholes(notes: readonly PendingNote[], committed: CommitPosition) {
     for (const pending of notes) {
-      const update = { ...updateFrom(noneOf(pending.noteId), pending), after: 0, agreed }
+      const update = { ...updateFrom(noneOf(pending.noteId), pending), after: 0, agreed: committed }
       yield { pending, bytes: await this.#encoded(update) }
     }
   }
@@ -193,7 +194,7 @@ export class LoggedOutbox {
 
 interface FoundPending extends FoundLogs {
   readonly pending: readonly PendingNote[]
-  readonly agreed: AgreedPlace
+  readonly agreed: CommitPosition
 }
 
 interface Waiting {

@@ -11,7 +11,7 @@ import {
   frameHeaderBytes,
   headerBytes,
 } from './frame.ts'
-import type { AgreedPlace } from './update.ts'
+import type { CommitPosition } from './update.ts'
 import { noneOf, type OutboxChange, updated } from './update.ts'
 
 export interface LogFile {
@@ -23,7 +23,7 @@ export interface LogFile {
 export interface OutboxRead {
   readonly pending: readonly PendingNote[]
   /** The raft log is known to be committed up to this entry. */
-  readonly agreed: AgreedPlace
+  readonly agreed: CommitPosition
   readonly state: Before
   /** Offset of the first unreadable byte; the file's size if it is intact. */
   readonly offset: number
@@ -83,11 +83,11 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
   }
 }
 
-export const nowhere: AgreedPlace = { index: 0, term: 0 }
+export const nowhere: CommitPosition = { index: 0, term: 0 }
 
 interface OutboxReplay {
   readonly notes: Map<NoteId, History>
-  agreed: AgreedPlace
+  agreed: CommitPosition
   readonly behind: Set<NoteId>
 }
 

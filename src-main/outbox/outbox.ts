@@ -8,7 +8,7 @@ import { garbageBytesMax, LoggedOutbox, type OutboxSizes } from './logged-outbox
 import { type LogFiles, listLogs } from './outbox-files.ts'
 import { nowhere, type OutboxRead, readLog } from './outbox-reader.ts'
 import type { Leftover } from './outbox-writer.ts'
-import type { AgreedPlace } from './update.ts'
+import type { CommitPosition } from './update.ts'
 
 /** This device's edits that the group has not agreed to yet. Survives a restart. One per data directory. */
 export interface Outbox {
@@ -24,7 +24,7 @@ export interface Outbox {
   /** Call when typing pauses: removes agreed commands from the log, unless another write has done so. */
   settle(): void
   /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */
-  applied(at: AgreedPlace): void
+  applied(at: CommitPosition): void
   sizes(): OutboxSizes
   /** Waits for earlier puts. A put after closing is a bug. */
   close(): Promise<void>
@@ -46,7 +46,7 @@ export interface OutboxOpened {
   /** In the order in which the notes became pending. */
   readonly pending: readonly PendingNote[]
   /** The raft log is committed up to this entry. The journal stores the commit index slightly later than the outbox. */
-  readonly agreed: AgreedPlace
+  readonly agreed: CommitPosition
   /** Problems to show to the user; empty after a clean stop and after most crashes. */
   readonly notices: readonly OutboxNotice[]
 }

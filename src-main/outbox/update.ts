@@ -7,7 +7,7 @@ import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { type Changes, weightOf } from '../../src-shared/notes/replicated/splice.ts'
 
 /** An entry that is known to be committed. */
-export interface AgreedPlace extends LogPlace {
+export interface CommitPosition extends LogPlace {
   /** This member's term when it applied the entry, which the journal may not have stored yet. */
   readonly reporterTerm?: number
 }
@@ -18,7 +18,7 @@ export interface OutboxChange {
   /** Sequence number of the frame with the base state; 0 for the empty state. */
   readonly after: number
   /** The raft log is known to be committed up to this entry. */
-  readonly agreed: AgreedPlace
+  readonly agreed: CommitPosition
   readonly base: number
   readonly sentCount: number
   /** Replaces base text; then the agreed `changes` are applied to it. */
@@ -89,8 +89,8 @@ export function pendingLength({ baseText, commands }: PendingNote): number {
 
 /** Roughly the length of its JSON. */
 export function updateLength({ text, changes = [], commands }: OutboxChange): number {
-  const agreed = changes.reduce((sum, each) => sum + weightOf(each), text[2].length)
-  return commands.reduce((sum, each) => sum + commandLength(each), agreed)
+  const committed = changes.reduce((sum, each) => sum + weightOf(each), text[2].length)
+  return commands.reduce((sum, each) => sum + commandLength(each), committed)
 }
 
 /** Estimated size of a command without its text. */

@@ -16,9 +16,9 @@ export function receiveAppend(raft: Raft, message: MessageOf<'MsgApp'>): void {
     send(raft, 'MsgAppResp', { to: from, index: log.committed })
     return
   }
-  const agreed = log.maybeAppend({ term: logTerm, index }, entries, commit)
-  if (agreed !== null) {
-    send(raft, 'MsgAppResp', { to: from, index: agreed })
+  const matched = log.maybeAppend({ term: logTerm, index }, entries, commit)
+  if (matched !== null) {
+    send(raft, 'MsgAppResp', { to: from, index: matched })
     return
   }
   raft.logger.debug(

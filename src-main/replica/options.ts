@@ -40,7 +40,7 @@ export interface ReplicaOptions {
 }
 
 /** Identifies a committed entry. */
-export interface Agreed {
+export interface CommittedEntryId {
   readonly index: number
   readonly term: number
   /** The term of the member that knew it to be committed [R2]. Absent: the entry's own. */

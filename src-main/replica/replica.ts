@@ -25,7 +25,7 @@ import { decodedConfChange } from './conf-change.ts'
 import type { Append } from './hard-state.ts'
 import { LogWriter } from './log-writer.ts'
 import { Node, type NodeError } from './node.ts'
-import type { Agreed, ReplicaEvents, ReplicaOptions, ReplicaPorts } from './options.ts'
+import type { CommittedEntryId, ReplicaEvents, ReplicaOptions, ReplicaPorts } from './options.ts'
 import type { StagedSnapshot } from './ports.ts'
 import { type ReadError, Reads } from './reads.ts'
 import { Snapshots } from './snapshots.ts'
@@ -105,7 +105,7 @@ export class Replica {
     // A torn write can keep entries and lose the commit index after them [R4].
     const changes = this.logAfter(this.#applied).filter(({ type }) => type !== 'EntryNormal')
     const committed = changes.at(-2)
-    if (committed !== undefined) this.learnAgreed(committed)
+    if (committed !== undefined) this.learnCommitted(committed)
     this.#running = this.#run()
   }
 
@@ -159,7 +159,7 @@ export class Replica {
   }
 
   /** The last applied entry, which is certainly committed. Null if there is none. */
-  agreed(): Agreed | null {
+  lastCommitted(): CommittedEntryId | null {
     const term = this.#storage.term(this.#applied)
     if (this.#applied === 0 || !term.ok) return null
     return { index: this.#applied, term: term.value, reporterTerm: this.#term }
@@ -171,7 +171,7 @@ export class Replica {
   }
 
   /** The last entry on disk, committed or not. */
-  get logEnd(): Agreed {
+  get logEnd(): CommittedEntryId {
     return logEndOf(this.#storage)
   }
 
@@ -181,7 +181,7 @@ export class Replica {
   }
 
   /** Tells raft that this entry is committed, as reported by any member or by a local file [R2]. */
-  learnAgreed({ index, term, reporterTerm = term }: Agreed): void {
+  learnCommitted({ index, term, reporterTerm = term }: CommittedEntryId): void {
     this.#node.learnCommitted(term, index, reporterTerm)
   }
 

@@ -1,9 +1,9 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import type { Entry } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
-import type { Agreed } from './options.ts'
+import type { CommittedEntryId } from './options.ts'
 
-export function logEndOf(storage: MemoryStorage): Agreed {
+export function logEndOf(storage: MemoryStorage): CommittedEntryId {
   const index = storage.lastIndex()
   const term = storage.term(index)
   assert(term.ok, 'the term of the last entry is known')

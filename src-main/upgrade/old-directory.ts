@@ -45,7 +45,7 @@ export interface OldDirectory extends OldNotes {
   readonly clusterId: ClusterId
   readonly selfId: DeviceId
   /** The last index known to be committed. */
-  readonly agreedIndex: number
+  readonly committedIndex: number
   readonly logEnd: LogPlace
   /** The log ends before entries that it once had. */
   readonly isLogCut: boolean
@@ -68,12 +68,12 @@ export async function readOldDirectory(
   if (!log.ok) return log
   const snapshot = await readOldSnapshot(log.value.records)
   if (snapshot === null) return damaged('snap: its records cannot be read.')
-  const { entries, index, term, agreedIndex, isLogCut } = log.value
+  const { entries, index, term, committedIndex, isLogCut } = log.value
   const notes = await notesFrom(disk, { snapshot, entries }, histories)
   const last = entries.at(-1) ?? { index, term }
   const logEnd = { index: last.index, term: last.term }
   const { clusterId, nodeId: selfId } = identity.value
-  return ok({ ...notes, clusterId, selfId, agreedIndex, logEnd, isLogCut })
+  return ok({ ...notes, clusterId, selfId, committedIndex, logEnd, isLogCut })
 }
 
 /** Reads what it can, without histories, also from a damaged directory. */
@@ -85,7 +85,8 @@ export async function salvageOldDirectory(disk: Disk): Promise<OldNotes> {
 
 const emptySnapshot: OldSnapshot = { notes: [], members: [], purged: [], series: [] }
 
-type OldLog = Salvage & Pick<OldDirectory, 'agreedIndex' | 'isLogCut'> & { readonly term: number }
+type OldLog = Salvage &
+  Pick<OldDirectory, 'committedIndex' | 'isLogCut'> & { readonly term: number }
 
 /** The journal's format has not changed since that release. */
 async function readLog(disk: Disk): Promise<Outcome<OldLog, Unreadable>> {
@@ -100,19 +101,19 @@ async function readLog(disk: Disk): Promise<Outcome<OldLog, Unreadable>> {
     }
     // The device gets a new id, so its lost votes do no harm.
     const salvaged = await salvage(disk)
-    return ok({ ...salvaged, term: 0, agreedIndex: salvaged.index, isLogCut: true })
+    return ok({ ...salvaged, term: 0, committedIndex: salvaged.index, isLogCut: true })
   }
   if (surveyed.value.kind === 'unborn') {
     const others = [...(await disk.names('notes')), ...(await disk.names('outbox'))]
     if (others.length > 0) return damaged('wal is missing. Restore the directory from a backup.')
     const records = chainRecords(disk, [])
-    return ok({ index: 0, term: 0, records, entries: [], agreedIndex: 0, isLogCut: false })
+    return ok({ index: 0, term: 0, records, entries: [], committedIndex: 0, isLogCut: false })
   }
   const { survey } = surveyed.value
   const { snapshot, entries, hardState } = recoveredFrom(survey)
   const { index, term } = snapshot ?? { index: 0, term: 0 }
   const records = chainRecords(disk, survey.chains[0] ?? [])
-  return ok({ index, term, records, entries, agreedIndex: hardState.commit, isLogCut: false })
+  return ok({ index, term, records, entries, committedIndex: hardState.commit, isLogCut: false })
 }
 
 async function notesFrom(

@@ -60,7 +60,10 @@ async function writeIn(device: Device, id: string, write: (window: DeskWindow) =
 }
 
 /** The text that both have once nothing is on its way. */
-async function agreed({ here, there }: Pick<Two, 'here' | 'there'>, id: string): Promise<string> {
+async function committed(
+  { here, there }: Pick<Two, 'here' | 'there'>,
+  id: string,
+): Promise<string> {
   return until('both agree', async () => {
     const [one, other] = [await textOf(here, id), await textOf(there, id)]
     return one !== null && one === other && one
@@ -74,9 +77,9 @@ test('two devices that were offline edited the same line: no letter vanishes, bo
     here: (window) => window.goBehind('Milk').type(' (2 l)').goBehind('eggs').type(', bread'),
     there: (window) => window.goBehind('and ').type('12 ').goBehind('eggs').type(' from Ben'),
   })
-  await until('both have both', async () => (await agreed(met, id)).length > 35)
+  await until('both have both', async () => (await committed(met, id)).length > 35)
   // Both went on at the end of the line, in other words: what each wrote stands whole.
-  const lines = (await agreed(met, id)).trimEnd().split('\n')
+  const lines = (await committed(met, id)).trimEnd().split('\n')
   expect(lines).toHaveLength(2)
   // The first words of either may have been on their way before the others were typed: then they are merged alone.
   const both = expect.arrayContaining([
@@ -103,7 +106,7 @@ test('what is typed while the other’s edits stream in is all there, in order (
   const typed = letters.join('')
   const expected = `mine: ${typed}\ntheirs: ${typed.toUpperCase()}`
   await until('both windows show both', () => mine.text === expected && theirs.text === expected)
-  expect(await agreed(two, id)).toBe(expected)
+  expect(await committed(two, id)).toBe(expected)
 })
 
 test('the cursor stays with its words while somebody types before and behind it (anytype-ts#1361)', async () => {
@@ -146,7 +149,7 @@ test('edits after days offline merge without dropping anybody’s additions (obs
   const window = await DeskWindow.open(two.here, id)
   window.goBehind(null).type('one more\n')
   const text = await until('both have all', async () => {
-    const both = await agreed({ here: two.here, there }, id)
+    const both = await committed({ here: two.here, there }, id)
     return both.includes('one more') && both.includes('sleeper') && both
   })
   for (let day = 1; day <= recentChangesMax + 6; day++) {
@@ -164,7 +167,7 @@ test('edits made before the first connection do not overwrite unseen changes (ob
     there: (window) => window.goBehind('list:\n').type('appended at once\n'),
   })
   const text = await until('both have both', async () => {
-    const both = await agreed(met, id)
+    const both = await committed(met, id)
     return both.includes('bread') && both.includes('appended') && both
   })
   expect([...text.split('\n')].sort()).toEqual(['', 'appended at once', 'bread', 'list:'])
@@ -181,7 +184,7 @@ test('checkboxes, lists, front matter and a table that both touched are neither 
   })
   const expected =
     '---\ntags: [a, here]\n---\n- [ ] one done\n- [ ] two too\n\n| a | b |\n|---|---|\n| 1 | 2 |\n| 3 | 4 |\n'
-  await until('both have both', async () => (await agreed(met, id)) === expected)
+  await until('both have both', async () => (await committed(met, id)) === expected)
 })
 
 test('a second install with a copied identity reports the problem and erases nothing (anytype-ts#2241)', async () => {
@@ -218,7 +221,7 @@ test('a storm of renames on both sides ends in one title, one note and no confli
     const [one, other] = [await title(two.here), await title(two.there)]
     return one.length === 1 && one[0] === other[0]
   })
-  expect(await agreed(two, id)).toBe('untouched')
+  expect(await committed(two, id)).toBe('untouched')
 })
 
 test('reading notes and writing unchanged content add no log entry (siyuan#15329, siyuan#8518)', async () => {
@@ -243,7 +246,10 @@ test('two edits within the same second are both kept: no window of time is a mer
     two.here.notes.putText(id, { body: 'one, here\n\ntwo\n', baseRev: 1 }, wait),
     two.there.notes.putText(id, { body: 'one\n\ntwo, there\n', baseRev: 1 }, wait),
   ])
-  await until('both are in it', async () => (await agreed(two, id)) === 'one, here\n\ntwo, there\n')
+  await until(
+    'both are in it',
+    async () => (await committed(two, id)) === 'one, here\n\ntwo, there\n',
+  )
 })
 
 test('uncommitted local edits stay visible, also after a restart (logseq#11362)', async () => {
@@ -297,5 +303,5 @@ test('one blocked note does not stop others from syncing (notesnook#3410)', asyn
   )
   applied(await two.there.notes.putText(free, { body: 'free and written', baseRev: null }, wait))
   await until('it arrives', async () => (await textOf(two.here, free)) === 'free and written')
-  await agreed(two, stuck)
+  await committed(two, stuck)
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import {
-  agreedAgainTicks,
   CommitExchange,
+  commitRepeatTicks,
   commitRequest,
 } from '../../src-main/cluster/commit-exchange.ts'
 import { termLeapMax } from '../../src-main/net/limits.ts'
@@ -20,8 +20,8 @@ function agreement() {
   const subject = new CommitExchange({
     replica: {
       term: 2,
-      agreed: () => ({ index: 7, term: 2 }),
-      learnAgreed: (agreed) => learned.push(agreed),
+      lastCommitted: () => ({ index: 7, term: 2 }),
+      learnCommitted: (committed) => learned.push(committed),
     },
     peers,
   })
@@ -31,10 +31,10 @@ function agreement() {
 test('[R2] without a leader the commit position is resent to all, and the timer restarts at a leader’s first tick', () => {
   const { subject, told } = agreement()
   const others = (): readonly string[] => ['2', '3']
-  for (let n = 1; n < agreedAgainTicks; n++) subject.tick(false, others)
+  for (let n = 1; n < commitRepeatTicks; n++) subject.tick(false, others)
   expect(told).toEqual([])
   subject.tick(true, others)
-  for (let n = 1; n < agreedAgainTicks; n++) subject.tick(false, others)
+  for (let n = 1; n < commitRepeatTicks; n++) subject.tick(false, others)
   expect(told).toEqual([])
   subject.tick(false, others)
   expect(told).toEqual(['2', '3'])

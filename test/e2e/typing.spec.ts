@@ -95,7 +95,7 @@ async function trouble(): Promise<void> {
   await nas.start()
 }
 
-async function agreedText(id: string, expected: string): Promise<void> {
+async function committedText(id: string, expected: string): Promise<void> {
   await until(
     'all devices to hold what was typed',
     async () => {
@@ -130,13 +130,13 @@ test('two people type in one paragraph through a leader crash and a partition: n
   await expect(here.locator('.cm-other-caret')).toHaveText('Desktop')
   await expect(there.locator('.cm-other-caret')).toHaveText('Laptop')
   const all = `Typing: left <${left}>, right <${right}>.`
-  await agreedText(id, all)
+  await committedText(id, all)
   for (const page of [here, there]) await expect.poll(() => linesOn(page)).toBe(all)
 
   // The cursors are where they were left, behind the last letter.
   await here.keyboard.type('!')
   await there.keyboard.type('?')
-  await agreedText(id, `Typing: left <${left}!>, right <${right}?>.`)
+  await committedText(id, `Typing: left <${left}!>, right <${right}?>.`)
 
   // Undo takes back all of one's own, and nothing of the other's, however often it is asked for.
   const without = `Typing: left <>, right <${right}?>.`
@@ -147,9 +147,9 @@ test('two people type in one paragraph through a leader crash and a partition: n
     if (shown === without) break
   }
   await here.keyboard.press('Control+z')
-  await agreedText(id, without)
+  await committedText(id, without)
   for (let n = 0; n < count + 10; n++) await here.keyboard.press('Control+Shift+Z')
-  await agreedText(id, `Typing: left <${left}!>, right <${right}?>.`)
+  await committedText(id, `Typing: left <${left}!>, right <${right}?>.`)
   for (const page of [here, there]) await page.context().close()
 })
 
@@ -183,10 +183,10 @@ test('concurrent typing of emoji and composed words at one position splits no ch
   await Promise.all([typeSigns(here), compose(there)])
   const all = [...families, '日本'].join('').length + 'Signs:'.length
   await expect.poll(async () => (await linesOn(here)).length).toBe(all)
-  const agreed = await linesOn(here)
-  expect(agreed).toContain('日本')
-  expect(agreed.replace('日本', '')).toBe(`Signs:${families.join('')}`)
-  await agreedText(id, agreed)
-  await expect.poll(() => linesOn(there)).toBe(agreed)
+  const committed = await linesOn(here)
+  expect(committed).toContain('日本')
+  expect(committed.replace('日本', '')).toBe(`Signs:${families.join('')}`)
+  await committedText(id, committed)
+  await expect.poll(() => linesOn(there)).toBe(committed)
   for (const page of [here, there]) await page.context().close()
 })

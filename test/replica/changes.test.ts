@@ -105,9 +105,9 @@ test.each([
     await world.run(60)
     expect(world.leader()).toBe(undefined)
 
-    const told = world.member(Number(gone[0])).replica.agreed()
+    const told = world.member(Number(gone[0])).replica.lastCommitted()
     if (told === null) throw new Error('something is agreed')
-    last.replica.learnAgreed(told)
+    last.replica.learnCommitted(told)
     await world.run(25)
     expect(last.replica.confState).toMatchObject({ voters: [1n], votersOutgoing: [] })
     expect(world.leader()?.id).toBe(1n)
@@ -126,12 +126,12 @@ test('[R2] a reported commit is accepted only for a matching entry, and never by
   await world.settle()
   const index = leader.journal.entries.at(-1)?.index ?? 0
   const { term } = leader.journal.hardState
-  leader.replica.learnAgreed({ index, term })
+  leader.replica.learnCommitted({ index, term })
   await world.settle()
   expect(leader.machine.applied).toEqual([])
   const { replica, machine } = world.member(2)
-  replica.learnAgreed({ index, term: term + 1 })
-  replica.learnAgreed({ index: index + 1, term })
+  replica.learnCommitted({ index, term: term + 1 })
+  replica.learnCommitted({ index: index + 1, term })
   await world.settle()
   expect(machine.applied).toEqual([])
   expect(replica.basicStatus()?.hardState.commit).toBeLessThan(index)
@@ -218,18 +218,18 @@ test('[R1] a snapshot that waits for such a change has its commit index written'
 
 test('[R2] a commit report carries the terms of its entry and of its sender', async () => {
   const world = new ReplicaWorld(3)
-  expect(world.member(1).replica.agreed()).toEqual({ index: 1, term: 1, reporterTerm: 1 })
+  expect(world.member(1).replica.lastCommitted()).toEqual({ index: 1, term: 1, reporterTerm: 1 })
   const leader = await world.elect(1)
   await world.run(1)
-  const agreed = leader.replica.agreed()
+  const committed = leader.replica.lastCommitted()
   const { index = 0, term = 0 } = leader.journal.entries.at(-1) ?? {}
-  expect(agreed).toEqual({ index, term, reporterTerm: term })
+  expect(committed).toEqual({ index, term, reporterTerm: term })
   world.isolate(2)
   const { replica } = world.member(2)
   replica.receive(newMessage('MsgAppResp', { to: 2n, from: 3n, term: term + 5 }))
   await world.settle()
   expect(replica.basicStatus()?.hardState.term).toBe(term + 5)
-  expect(replica.agreed()).toEqual({ index, term, reporterTerm: term + 5 })
+  expect(replica.lastCommitted()).toEqual({ index, term, reporterTerm: term + 5 })
 })
 
 test('[R1] a change waiting for its commit index does not overwrite a later one', async () => {

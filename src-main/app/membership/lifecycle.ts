@@ -42,10 +42,13 @@ export class Lifecycle {
     self.isSilent = removal !== null
     if (files.isForgetful) return this.#standStill()
     // The outbox may have dropped commands beyond the commit index that the log stored. Show them from the start [R2].
-    replica.learnAgreed(files.agreed)
-    const agreed = replica.basicStatus()?.hardState.commit ?? 0
+    replica.learnCommitted(files.agreed)
+    const committed = replica.basicStatus()?.hardState.commit ?? 0
     replica.start()
-    await parts.conditions.until(() => machine.index >= agreed || self.trouble !== null, replayMs)
+    await parts.conditions.until(
+      () => machine.index >= committed || self.trouble !== null,
+      replayMs,
+    )
     parts.documents.resume(files.pending)
     files.store.onFailureChange(() => options.events.status())
     files.store.reconcile(awakeNotes(machine), machine.index)

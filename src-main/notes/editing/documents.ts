@@ -69,7 +69,7 @@ export class Documents {
   /** Reopens the notes that the outbox held at startup. */
   resume(pending: readonly PendingNote[]): void {
     for (const each of pending) {
-      const note = this.#notes.agreed(each.noteId)
+      const note = this.#notes.committedNote(each.noteId)
       const { noteId } = each
       // An older app did not record what it had seen, and knew of no rename.
       const opening = { noteId, client: this.#ports.client, note, pending: withSeen(each, note, 0) }
@@ -195,7 +195,7 @@ export class Documents {
    */
   async bring(noteId: NoteId, note: Creation, isTrashed: boolean): Promise<void> {
     const { client, state, proposer } = this.#ports
-    const known = this.#notes.agreed(noteId)
+    const known = this.#notes.committedNote(noteId)
     const opening = { noteId, client, version: this.#notes.nextVersion() }
     // A merge can leave more tags than a new note may have.
     const created = createDocument(opening, { ...note, tags: note.tags.slice(0, tagsMax) })
@@ -221,7 +221,7 @@ export class Documents {
    * the group has no such note.
    */
   async adopt(left: PendingNote, former: Omit<Former, 'now'>): Promise<boolean> {
-    const note = this.#notes.agreed(left.noteId)
+    const note = this.#notes.committedNote(left.noteId)
     if (note === null) return false
     const pending = inOtherLog(inherited(left, note, { ...former, now: this.#ports.client }), note)
     if (pending.commands.length > 0) await this.enqueue(pending)
@@ -235,7 +235,7 @@ export class Documents {
     const opening = {
       noteId,
       client,
-      note: this.#notes.agreed(noteId),
+      note: this.#notes.committedNote(noteId),
       version: this.#notes.nextVersion(),
     }
     const open = this.#notes.add(openDocument({ ...opening, pending }), {

@@ -88,7 +88,7 @@ export class LogFollower {
 
   #catchUp(open: OpenNote, received: readonly AppliedChange[]): void {
     const { noteId } = open.document
-    const note = this.#notes.agreed(noteId)
+    const note = this.#notes.committedNote(noteId)
     if (note !== null && open.late !== null) open.late = [...open.late, ...received]
     else if (note !== null) {
       if (note !== open.document.note) {

@@ -69,7 +69,7 @@ export class OpenNotes {
   find(id: NoteId): OpenNote | null {
     const known = this.#open.get(id)
     if (known !== undefined) return known
-    const note = this.agreed(id)
+    const note = this.committedNote(id)
     if (note === null) return null
     const opening = { noteId: id, client: this.#ports.client, note, pending: null }
     return this.add(openDocument({ version: this.nextVersion(), ...opening }), null)
@@ -84,7 +84,7 @@ export class OpenNotes {
   }
 
   /** The note in the applied state. An open note's text is always in memory. */
-  agreed(id: NoteId): Note | null {
+  committedNote(id: NoteId): Note | null {
     return awakeNote(this.#ports.state(), id) ?? null
   }
 

@@ -5,9 +5,9 @@ import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/base/i
 import { ok } from '../../../src-shared/base/outcome.ts'
 import type { Present, WindowId } from '../../../src-shared/ipc/contract.ts'
 import {
-  type AgreedCursors,
+  type CommittedCursors,
   type Cursor,
-  toAgreed,
+  toCommitted,
   toScreen,
 } from '../../../src-shared/notes/editing/cursors.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
@@ -56,7 +56,7 @@ export interface WindowPlace {
   readonly cursors: readonly Cursor[]
 }
 
-interface Place extends AgreedCursors {
+interface Place extends CommittedCursors {
   readonly note: NoteId
 }
 
@@ -93,12 +93,13 @@ export class PresenceExchange {
   /** Sets a window's note and cursors; null: it has no note open. */
   report(window: WindowId, where: WindowPlace | null): void {
     const document = where === null ? undefined : this.#ports.document(where.id)
-    const agreed =
+    const committed =
       where === null || document === undefined
         ? null
-        : toAgreed(document, where.version, where.cursors.slice(0, cursorsMax))
+        : toCommitted(document, where.version, where.cursors.slice(0, cursorsMax))
     const wasThere = this.#own.delete(window)
-    if (where !== null && agreed !== null) this.#own.set(window, { note: where.id, ...agreed })
+    if (where !== null && committed !== null)
+      this.#own.set(window, { note: where.id, ...committed })
     else if (!wasThere) return
     this.#speakSoon()
   }
@@ -120,9 +121,9 @@ export class PresenceExchange {
   present(): readonly Omit<Present, 'name'>[] {
     const all: Omit<Present, 'name'>[] = []
     for (const [id, { places }] of this.#peerPresence) {
-      for (const { note, ...agreed } of places) {
+      for (const { note, ...committed } of places) {
         const document = this.#ports.document(note)
-        const cursors = document === undefined ? null : toScreen(document, id, agreed)
+        const cursors = document === undefined ? null : toScreen(document, id, committed)
         const version = cursors === null ? null : (document?.version ?? null)
         all.push({ id, note, cursors: cursors ?? [], version })
       }

@@ -73,8 +73,12 @@ export async function readOneText(
   return draft === null || draft.trashed || draft.purged ? null : document.text
 }
 
-/** A state in which this one note is right. `agreed`: the entry that the outbox knows to be committed [O3]. */
-async function stateWith(disk: Disk, id: NoteId, agreed: LogPlace): Promise<NotesState | null> {
+/** A state in which this one note is right. `commitPosition`: the entry that the outbox knows to be committed [O3]. */
+async function stateWith(
+  disk: Disk,
+  id: NoteId,
+  commitPosition: LogPlace,
+): Promise<NotesState | null> {
   let records: Uint8Array[] = []
   const take = ({ key, bytes }: StateRecord): void => {
     const isNeeded = key === noteKey(id) || !/^(note|files)\//.test(key)
@@ -88,10 +92,10 @@ async function stateWith(disk: Disk, id: NoteId, agreed: LogPlace): Promise<Note
   const { snapshot, hardState, entries } = recoveredFrom(surveyed.value.survey)
   const reading = snapshotReader(true)
   if (snapshot !== null && !records.every((bytes) => readRecord(reading, bytes).ok)) return null
-  const hasAgreed = entries.some(
-    ({ index, term }) => index === agreed.index && term === agreed.term,
+  const hasCommitted = entries.some(
+    ({ index, term }) => index === commitPosition.index && term === commitPosition.term,
   )
-  const commit = Math.max(hardState.commit, hasAgreed ? agreed.index : 0)
+  const commit = Math.max(hardState.commit, hasCommitted ? commitPosition.index : 0)
   const committed = entries.filter(({ index }) => index <= commit)
   // A snapshot was held back or cut short. The start is then slow enough without applying all this twice.
   if (committed.length > snapshotEntries || payloadSize(committed) > snapshotBytes) return null

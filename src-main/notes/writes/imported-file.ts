@@ -22,10 +22,10 @@ export function planFile(
   { text: screen, note }: Document,
   { source, path, bom, base, text, hash }: TakenFile,
 ): PlannedEdit<Parameters<typeof rebasedFile>, RebasedFile> {
-  const agreed = note?.body === screen ? undefined : note?.body
+  const committed = note?.body === screen ? undefined : note?.body
   return {
     work: rebasedFile,
-    args: [screen, { base: base ?? '', text }, agreed],
+    args: [screen, { base: base ?? '', text }, committed],
     length: Math.max(text.length, screen.length),
     finish(document, edit, at) {
       const after = pushed(document, edit, at)

@@ -46,12 +46,12 @@ export interface LastState {
   /** Files that had no name in the group yet. */
   readonly pendingFiles: readonly NamedFile[]
   /** The last index known to be committed. */
-  readonly agreedIndex: number
+  readonly committedIndex: number
   /** The end of the old log; all zeros if the log is lost. */
   readonly logEnd: LogPlace
   /** False if the log has an entry that only a newer version of the app can read. */
   readonly isWhole: boolean
-  /** The history of the entries after `agreedIndex`. */
+  /** The history of the entries after `committedIndex`. */
   readonly tail: LogTail
   /** A note's history, with that of the tail. */
   frames(id: NoteId): Promise<readonly HistoryFrame[]>
@@ -66,11 +66,11 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
   const { machine, replica, texts, identity, selfId, attachments, history } = member
   await texts.wakeAll()
   const state = copyOf(machine.state)
-  const { index: agreedIndex } = machine
+  const { index: committedIndex } = machine
   const { logEnd } = replica
   const tail = new LogTail(state.notes.values())
   const isWhole =
-    !machine.isWaiting && (!isToLogEnd || applyRest(state, tail, replica.logAfter(agreedIndex)))
+    !machine.isWaiting && (!isToLogEnd || applyRest(state, tail, replica.logAfter(committedIndex)))
   // Drop incomplete multi-entry commands: their remaining parts will never arrive.
   for (const client of [...state.series.keys()]) putSeries(state, client, null)
   return {
@@ -79,14 +79,14 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
     state,
     pending: pendingOn(state, member),
     pendingFiles: attachments.naming.pending,
-    agreedIndex,
+    committedIndex,
     logEnd,
     isWhole,
     tail,
     frames: async (id) => {
       // The membership may have applied more since.
       const applied = (await history.frames(id)).filter(
-        (frame) => frame.kind === 'text' || frame.index <= agreedIndex,
+        (frame) => frame.kind === 'text' || frame.index <= committedIndex,
       )
       return [...applied, ...tail.steps(id)]
     },
@@ -94,11 +94,11 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
 }
 
 /** True if the group cannot have committed anything since the state was taken. */
-export function isStillLast({ agreedIndex, logEnd }: LastState, member: OldGroup): boolean {
+export function isStillLast({ committedIndex, logEnd }: LastState, member: OldGroup): boolean {
   const { machine, replica } = member
   const { leaderId } = member.self
   const { index, term } = replica.logEnd
-  const isSame = machine.index === agreedIndex && index === logEnd.index && term === logEnd.term
+  const isSame = machine.index === committedIndex && index === logEnd.index && term === logEnd.term
   return (
     isSame && (leaderId === null || member.isAlone() || member.self.trouble?.kind === 'disputed')
   )

@@ -69,10 +69,10 @@ function filesOf(
     if (theirs?.hash !== file.hash || (theirs.state === 'purged' && linked.has(file))) return false
     return file.changedAt <= since.index || file.state === theirs.state
   }
-  const agreed = [...state.files.values()].filter(
+  const committed = [...state.files.values()].filter(
     (file) => file.state !== 'purged' && !isKnown(file),
   )
-  return [...agreed.map(nameIn), ...pendingFiles]
+  return [...committed.map(nameIn), ...pendingFiles]
 }
 
 function nameIn({ source, path, hash, size, type }: FileRecord): NamedFile {

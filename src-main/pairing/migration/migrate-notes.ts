@@ -25,8 +25,8 @@ export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'doc
   }
   for (const { id, title, body } of machine.state.notes.values()) {
     const document = documents.get(id)
-    const isAgreed = document === undefined && (title !== null || body.length > 0)
-    if (isAgreed || (document !== undefined && isWritten(document))) return true
+    const isCommitted = document === undefined && (title !== null || body.length > 0)
+    if (isCommitted || (document !== undefined && isWritten(document))) return true
   }
   return [...documents.uncreated()].some(isWritten)
 }

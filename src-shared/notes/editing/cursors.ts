@@ -14,17 +14,17 @@ export interface Cursor {
 }
 
 /** In the agreed text at `rev`. */
-export interface AgreedCursors {
+export interface CommittedCursors {
   readonly rev: number
   readonly cursors: readonly Cursor[]
 }
 
 /** Maps cursors from a window's `version` to the agreed text. Null if that version is no longer known. */
-export function toAgreed(
+export function toCommitted(
   document: Document,
   version: number,
   cursors: readonly Cursor[],
-): AgreedCursors | null {
+): CommittedCursors | null {
   const missed = missedSince(document, version)
   if (missed === null) return null
   const pending = changesOf(document.pending.commands).toReversed()
@@ -41,7 +41,7 @@ export function toAgreed(
 export function toScreen(
   document: Document,
   client: string,
-  { rev, cursors }: AgreedCursors,
+  { rev, cursors }: CommittedCursors,
 ): readonly Cursor[] | null {
   const { note, pending, text } = document
   if (note === null || rev > pending.base) return null

@@ -63,10 +63,10 @@ export interface RebasedFile extends Rebased {
 export function rebasedFile(
   screen: string,
   file: { readonly base: string; readonly text: string },
-  agreed = screen,
+  committed = screen,
 ): RebasedFile {
   const { text } = merge(file.base, screen, file.text)
-  const toFile = text === file.text ? null : diff(agreed, file.text)
+  const toFile = text === file.text ? null : diff(committed, file.text)
   const isKept = toFile !== null && weightOf(toFile) <= takenLengthMax
   return { changes: diff(screen, text), toFile: isKept ? toFile : null }
 }

@@ -32,7 +32,7 @@ export async function longMerge(bytesWanted: number): Promise<LongMerge> {
     await laptop.call('GET', '/v1/status') // The first call waits for the log, not for a merge.
 
     const started = performance.now()
-    const waits = (await Promise.all([laptop, desktop].map(waitsUntilAgreed))).flat()
+    const waits = (await Promise.all([laptop, desktop].map(waitsUntilCommitted))).flat()
     const mergedMs = Math.round(performance.now() - started)
     const merged = lines.map((each) => `Note: ${each} So Ann said.`).join('\n')
     for (const device of [laptop, desktop]) {
@@ -47,7 +47,7 @@ export async function longMerge(bytesWanted: number): Promise<LongMerge> {
   }
 }
 
-async function waitsUntilAgreed(device: HeadlessDevice): Promise<number[]> {
+async function waitsUntilCommitted(device: HeadlessDevice): Promise<number[]> {
   const waits: number[] = []
   for (;;) {
     const asked = performance.now()

@@ -51,8 +51,8 @@ function leader() {
   const held = { here: 0, elsewhere: 0 }
   const holds = (where: keyof typeof held, bytes: number): void => {
     held[where] = Math.max(held[where], bytes)
-    const agreed = Math.min(held.here, held.elsewhere)
-    while (asked[0] !== undefined && asked[0].end <= agreed) asked.shift()?.answer()
+    const committed = Math.min(held.here, held.elsewhere)
+    while (asked[0] !== undefined && asked[0].end <= committed) asked.shift()?.answer()
   }
   const sockets = followers.map((other) =>
     connect({ host, port: Number(other), rejectUnauthorized: false })

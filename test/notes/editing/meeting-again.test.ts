@@ -41,7 +41,7 @@ async function put(device: Device, id: string, body: string): Promise<void> {
 }
 
 /** The text of the note where both have it and nothing of it is pending. */
-async function agreed(devices: readonly Device[], id: string): Promise<string> {
+async function committed(devices: readonly Device[], id: string): Promise<string> {
   const found = await until(`the same text of ${id} on both`, async () => {
     const [one, other] = await Promise.all(devices.map((device) => textOf(device, id)))
     return typeof one === 'string' && one === other ? { text: one } : null
@@ -79,7 +79,7 @@ test(`${cases.length} everyday cases come out as a person would have merged them
 
   const wrong: unknown[] = []
   for (const [at, one] of cases.entries()) {
-    const text = await agreed([laptop, desktop], ids[at] as string)
+    const text = await committed([laptop, desktop], ids[at] as string)
     if (!isAsExpected(one, text)) wrong.push({ name: one.name, text })
   }
   expect(wrong).toEqual([])
@@ -97,6 +97,6 @@ test('identical simultaneous replacements on two devices appear once, in thirty 
     )
     const body = '- [x] call Ann\nTotal 135 €\n'
     await Promise.all(devices.map((device) => put(device, id, body)))
-    expect(await agreed(devices, id)).toBe(body)
+    expect(await committed(devices, id)).toBe(body)
   }
 })

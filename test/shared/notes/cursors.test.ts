@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { toAgreed, toScreen } from '../../../src-shared/notes/editing/cursors.ts'
+import { toCommitted, toScreen } from '../../../src-shared/notes/editing/cursors.ts'
 import { create, Log, one, two } from './commands.ts'
 import { Desk } from './desk.ts'
 
@@ -14,8 +14,8 @@ const caret = (at: number) => ({ anchor: at, head: at })
 /** Where a caret behind the words stands on the other's screen, as the text there with a bar in it. */
 function shownOn(desk: Desk, from: Desk, words: string): string | null {
   const at = from.text.indexOf(words) + words.length
-  const agreed = toAgreed(from.document, from.document.version, [caret(at)])
-  const shown = agreed === null ? null : toScreen(desk.document, from.client, agreed)
+  const committed = toCommitted(from.document, from.document.version, [caret(at)])
+  const shown = committed === null ? null : toScreen(desk.document, from.client, committed)
   const head = shown?.[0]?.head
   return head === undefined ? null : `${desk.text.slice(0, head)}|${desk.text.slice(head)}`
 }
@@ -45,12 +45,12 @@ test('a cursor inside unsent text maps to where that text will be inserted', () 
 
 test('once typed text is committed, its author’s cursor is after it', () => {
   const [here, there] = shared('one two')
-  const agreed = toAgreed(here.document, here.document.version, [caret(3)])
+  const committed = toCommitted(here.document, here.document.version, [caret(3)])
   here.type('one', ' more').settle()
   there.catchUp()
-  const shown = agreed === null ? null : toScreen(there.document, here.client, agreed)
+  const shown = committed === null ? null : toScreen(there.document, here.client, committed)
   expect(shown).toEqual([caret('one more'.length)])
-  const asAnother = agreed === null ? null : toScreen(there.document, '9', agreed)
+  const asAnother = committed === null ? null : toScreen(there.document, '9', committed)
   expect(asAnother).toEqual([caret('one'.length)])
 })
 
@@ -58,15 +58,15 @@ test('both ends of a selection are carried, and its direction with them', () => 
   const [here, there] = shared('one two three')
   there.type('', '> ')
   const selection = { anchor: 7, head: 4 }
-  const agreed = toAgreed(here.document, here.document.version, [selection])
-  if (agreed === null) throw new Error('a known version')
-  expect(toScreen(there.document, here.client, agreed)).toEqual([{ anchor: 9, head: 6 }])
+  const committed = toCommitted(here.document, here.document.version, [selection])
+  if (committed === null) throw new Error('a known version')
+  expect(toScreen(there.document, here.client, committed)).toEqual([{ anchor: 9, head: 6 }])
 })
 
 test('a cursor at a future or forgotten revision has no position', () => {
   const [here, there] = shared('one')
   here.type('one', ' two').settle()
-  const ahead = toAgreed(here.document, here.document.version, [caret(2)])
+  const ahead = toCommitted(here.document, here.document.version, [caret(2)])
   if (ahead === null) throw new Error('a known version')
   expect(toScreen(there.document, here.client, ahead)).toBe(null)
   there.catchUp()
@@ -77,8 +77,8 @@ test('a cursor at a future or forgotten revision has no position', () => {
 
 test('an unknown version gives no position, and a position past the end is clamped', () => {
   const [here] = shared('one')
-  expect(toAgreed(here.document, here.document.version + 1, [caret(1)])).toBe(null)
-  const past = toAgreed(here.document, here.document.version, [caret(99)])
+  expect(toCommitted(here.document, here.document.version + 1, [caret(1)])).toBe(null)
+  const past = toCommitted(here.document, here.document.version, [caret(99)])
   if (past === null) throw new Error('a known version')
   expect(toScreen(here.document, '9', { ...past, cursors: [caret(99)] })).toEqual([caret(3)])
 })

@@ -211,15 +211,15 @@ export class Device {
   /** Shows the merges that the document has on their way, as they were made. */
   #merged({ apart, pending }: Document): void {
     let [base, theirs, written] = ['', '', '']
-    let agreed: string | null = null
+    let committed: string | null = null
     let last = 0
     for (const { before, after: mine, result } of apart) {
       const at = pending.commands.findIndex(
         (each) => each.kind === 'note.change' && each.changes === result,
       )
       // The group has the beginning of the spell: what the others had before it is not known here any more.
-      const isPart = before === agreed
-      if (at < 0 || isPart) agreed = mine
+      const isPart = before === committed
+      if (at < 0 || isPart) committed = mine
       if (at < 0) continue
       const text = textAfter(pending.baseText, pending.commands.slice(0, at))
       if (isPart) {

@@ -70,8 +70,8 @@ test('42 (rabbitmq/ra#145, curvine#676): a device that lost power with commands 
     world.network.censor = (message) =>
       message.to === BigInt(writer.id) && message.type === 'MsgApp' ? null : message
     const word = writeAt(world, writer, 10_000)
-    const isAgreed = (): boolean => textsOf(world, leader).includes(word?.character ?? '?')
-    expect(await world.until(isAgreed, 1_000)).toBe(true)
+    const isCommitted = (): boolean => textsOf(world, leader).includes(word?.character ?? '?')
+    expect(await world.until(isCommitted, 1_000)).toBe(true)
     const { last } = leader.believed
     world.crash(writer, 50)
     expect(await world.until(() => leader.believed.last > last, 10_000), 'once more').toBe(true)
@@ -95,8 +95,8 @@ test('42 (fluree#1716): a device that was restored from a snapshot knows which o
     expect(await world.until(isThere, 10_000)).toBe(true)
     world.network.cut(leader.id, writer.id)
     const word = writeAt(world, writer, 20_000)
-    const isAgreed = (): boolean => textsOf(world, leader).includes(word?.character ?? '?')
-    expect(await world.until(isAgreed, 1_000)).toBe(true)
+    const isCommitted = (): boolean => textsOf(world, leader).includes(word?.character ?? '?')
+    expect(await world.until(isCommitted, 1_000)).toBe(true)
     isolate(world, writer)
     expect(world.process(writer.id).proposer.sizes.commands, 'it has not heard').toBe(1)
     for (let n = 0; n < 8; n++) await writeThrough(world, leader)

@@ -15,8 +15,8 @@ async function restarted(desk: Desk, log: PaperLog): Promise<Desk> {
 }
 
 function shown(desk: Desk, id: string): string | undefined {
-  const agreed = desk.machine.state.notes.get(id)
-  return desk.documents.get(id)?.text ?? (agreed && awake(agreed).body)
+  const committed = desk.machine.state.notes.get(id)
+  return desk.documents.get(id)?.text ?? (committed && awake(committed).body)
 }
 
 async function settled({ outbox }: Desk): Promise<void> {
