@@ -2,8 +2,8 @@ import type { Disk } from '../disk/disk.ts'
 import type { SnapshotMetadata } from '../raft/entry.ts'
 import type { StateRecord } from '../replica/ports.ts'
 import { FrameReader, SnapshotDamaged, type SnapshotFileFrame } from './frame-reader.ts'
-import { type Pointer, snapshotName } from './shelf.ts'
 import { decodeFootParent, decodeMetadata, frameTypes } from './snapshot-format.ts'
+import { type Pointer, snapshotName } from './snapshot-set.ts'
 
 /** One verified part of a snapshot file. */
 export interface SnapshotPart {

@@ -6,7 +6,7 @@ import { SnapshotDamaged } from './frame-reader.ts'
 import { isMarkSettled, noticesOf, setAsideDir } from './mend.ts'
 import { lastIndexOf } from './replay.ts'
 import { parseSegmentName } from './segment.ts'
-import { parseSnapshotName } from './shelf.ts'
+import { parseSnapshotName } from './snapshot-set.ts'
 import { type Survey, surveyDirectory } from './survey.ts'
 
 export type JournalVerdict = 'sound' | 'repairable' | 'damaged'

@@ -15,7 +15,7 @@ import type { LogEnd } from './log-end.ts'
 import { type RecordLink, recordTypes } from './record.ts'
 import { encodeSeal, encodeSnapshotRecord, encodeState } from './replay.ts'
 import { putSegmentHeader, segmentHeaderBytes, segmentName } from './segment.ts'
-import type { SnapshotPointers } from './shelf.ts'
+import type { SnapshotPointers } from './snapshot-set.ts'
 import { termAt, withEntry } from './term-runs.ts'
 
 export type LogAppend =
@@ -24,7 +24,11 @@ export type LogAppend =
       readonly hardState: HardState | null
       readonly entries: readonly Entry[]
     }
-  | { readonly kind: 'shelve'; readonly shelf: SnapshotPointers; readonly isInstalled: boolean }
+  | {
+      readonly kind: 'shelve'
+      readonly snapshotSet: SnapshotPointers
+      readonly isInstalled: boolean
+    }
 
 interface Waiting {
   readonly append: LogAppend
@@ -105,7 +109,7 @@ export class JournalWriter {
 
   #expect(append: LogAppend): void {
     if (append.kind === 'shelve') {
-      const index = append.shelf[0]?.index ?? 0
+      const index = append.snapshotSet[0]?.index ?? 0
       if (append.isInstalled || index > this.#expected) this.#expected = index
       return
     }
@@ -175,7 +179,7 @@ export class JournalWriter {
     batch.begin(this.#end.link)
     let end = this.#end
     for (const { append } of taken) {
-      if (append.kind === 'shelve') end = this.#encodeShelf(end, append)
+      if (append.kind === 'shelve') end = this.#encodeSnapshotSet(end, append)
       else end = this.#encodeSave(end, append)
     }
     if (end.hardState !== this.#end.hardState) {
@@ -192,7 +196,7 @@ export class JournalWriter {
    */
   #encodeSave(before: LogEnd, append: LogAppend & { kind: 'save' }): LogEnd {
     let { lastIndex, lastTerm, runs } = before
-    const covered = before.shelf[0]?.index ?? 0
+    const covered = before.snapshotSet[0]?.index ?? 0
     for (const entry of append.entries) {
       if (entry.index <= covered) continue
       if (entry.index <= lastIndex && termAt(runs, entry.index) === entry.term) continue
@@ -204,14 +208,14 @@ export class JournalWriter {
     return { ...before, lastIndex, lastTerm, runs, hardState: append.hardState ?? before.hardState }
   }
 
-  #encodeShelf(before: LogEnd, append: LogAppend & { kind: 'shelve' }): LogEnd {
-    const { shelf, isInstalled } = append
-    this.#batch.add(recordTypes.snapshot, encodeSnapshotRecord(shelf, isInstalled))
-    const [newest] = shelf
+  #encodeSnapshotSet(before: LogEnd, append: LogAppend & { kind: 'shelve' }): LogEnd {
+    const { snapshotSet, isInstalled } = append
+    this.#batch.add(recordTypes.snapshot, encodeSnapshotRecord(snapshotSet, isInstalled))
+    const [newest] = snapshotSet
     if (newest === undefined || (!isInstalled && newest.index <= before.lastIndex)) {
-      return { ...before, shelf }
+      return { ...before, snapshotSet }
     }
-    return { ...before, shelf, lastIndex: newest.index, lastTerm: newest.term, runs: [] }
+    return { ...before, snapshotSet, lastIndex: newest.index, lastTerm: newest.term, runs: [] }
   }
 
   /** The new file appears whole, with its first record, or not at all. */
@@ -260,7 +264,7 @@ export async function createSegment(
   batch.begin(end.link)
   const header = batch.skip(segmentHeaderBytes)
   putSegmentHeader(header, { journal, number, firstIndex, link: end.link })
-  batch.add(recordTypes.state, encodeState(end.hardState, end.shelf))
+  batch.add(recordTypes.state, encodeState(end.hardState, end.snapshotSet))
   const name = segmentName({ number, firstIndex })
   await replaceFile(disk, name, batch.bytes)
   return { segment: { name, number }, offset: batch.length, link: batch.link }

@@ -16,15 +16,15 @@ import { SnapshotDamaged } from './frame-reader.ts'
 import type { JournalWriter } from './journal-writer.ts'
 import { spareCheckMs } from './limits.ts'
 import type { MarkKeeper } from './mark-keeper.ts'
-import { snapshotName } from './shelf.ts'
 import { FileReceiver, StagedFile } from './snapshot-receiver.ts'
-import { type SnapshotShelf, shelfOf } from './snapshot-shelf.ts'
+import { snapshotName } from './snapshot-set.ts'
+import { type SnapshotStore, snapshotSetOf } from './snapshot-store.ts'
 
 export interface JournalParts {
   readonly disk: Disk
   readonly log: JournalWriter
   readonly mark: MarkKeeper
-  readonly shelf: SnapshotShelf
+  readonly snapshotStore: SnapshotStore
   /** Oldest first; the last one grows. */
   readonly segments: LiveSegment[]
   readonly clock: Clock
@@ -73,27 +73,27 @@ export class DiskJournal implements Journal {
   ): Promise<void> {
     this.#checkOpen()
     await this.#inTurn(async () => {
-      const { shelf, log } = this.#parts
-      if (metadata.index <= shelf.newestIndex) return // a newer one was installed first
+      const { snapshotStore, log } = this.#parts
+      if (metadata.index <= snapshotStore.newestIndex) return // a newer one was installed first
       const { chain, isAlone } = await this.#write(metadata, state)
-      const chains = shelf.with(chain, isAlone)
+      const chains = snapshotStore.with(chain, isAlone)
       try {
-        await log.append({ kind: 'shelve', shelf: shelfOf(chains), isInstalled: false })
+        await log.append({ kind: 'shelve', snapshotSet: snapshotSetOf(chains), isInstalled: false })
       } catch (cause) {
         this.#doubtful.push(chain)
         if (isTransient(cause)) await this.#clearUp().catch(ignorePassing)
         throw cause
       }
-      shelf.adopt(chains)
-      await this.#release(Math.min(releaseUpTo, shelf.releasableUpTo))
-      await shelf.sweep()
+      snapshotStore.adopt(chains)
+      await this.#release(Math.min(releaseUpTo, snapshotStore.releasableUpTo))
+      await snapshotStore.sweep()
     })
   }
 
   async openSnapshot(): Promise<SnapshotReader | null> {
     this.#checkOpen()
-    const { shelf } = this.#parts
-    return this.#read(shelf.newest)
+    const { snapshotStore } = this.#parts
+    return this.#read(snapshotStore.newest)
   }
 
   async receiveSnapshot(metadata: SnapshotMetadata): Promise<SnapshotReceiver> {
@@ -114,18 +114,18 @@ export class DiskJournal implements Journal {
     this.#checkOpen()
     assert(staged instanceof StagedFile, 'only what this journal received is installed')
     return this.#inTurn(async () => {
-      const { shelf, log } = this.#parts
+      const { snapshotStore, log } = this.#parts
       assert(
-        staged.metadata.index > shelf.newestIndex,
+        staged.metadata.index > snapshotStore.newestIndex,
         '[J4] an installed snapshot is newer than ours',
       )
-      await staged.nameOnce((file) => shelf.name(file, snapshotName(staged.metadata)))
-      const chains = shelf.with(staged.chain, true)
-      await log.append({ kind: 'shelve', shelf: shelfOf(chains), isInstalled: true })
+      await staged.nameOnce((file) => snapshotStore.name(file, snapshotName(staged.metadata)))
+      const chains = snapshotStore.with(staged.chain, true)
+      await log.append({ kind: 'shelve', snapshotSet: snapshotSetOf(chains), isInstalled: true })
       staged.installed()
-      shelf.adopt(chains)
+      snapshotStore.adopt(chains)
       await this.#release(staged.metadata.index)
-      await shelf.sweep()
+      await snapshotStore.sweep()
       const reader = this.#read(staged.chain)
       assert(reader !== null, 'an installed snapshot can be read')
       return reader
@@ -136,7 +136,7 @@ export class DiskJournal implements Journal {
   async #discard(chain: Chain): Promise<void> {
     this.#doubtful.push(chain)
     if (this.#parts.log.failed !== null || this.#isClosed) return
-    await this.#inTurn(async () => this.#parts.shelf.sweep()).catch(ignorePassing)
+    await this.#inTurn(async () => this.#parts.snapshotStore.sweep()).catch(ignorePassing)
   }
 
   /**
@@ -144,17 +144,17 @@ export class DiskJournal implements Journal {
    * snapshot's file be removed or its name reused.
    */
   async #clearUp(): Promise<void> {
-    const { log, shelf } = this.#parts
+    const { log, snapshotStore } = this.#parts
     await log.cutBack()
     if (this.#doubtful.length === 0) return
-    for (const chain of this.#doubtful.splice(0)) shelf.giveUp(chain)
-    await shelf.sweep()
+    for (const chain of this.#doubtful.splice(0)) snapshotStore.giveUp(chain)
+    await snapshotStore.sweep()
   }
 
   #read(chain: Chain): SnapshotReader | null {
-    const { shelf, log } = this.#parts
-    return shelf.read(chain, async () => {
-      if (log.failed === null) await shelf.sweep()
+    const { snapshotStore, log } = this.#parts
+    return snapshotStore.read(chain, async () => {
+      if (log.failed === null) await snapshotStore.sweep()
     })
   }
 
@@ -187,14 +187,17 @@ export class DiskJournal implements Journal {
     metadata: SnapshotMetadata,
     state: FrozenState,
   ): Promise<{ chain: Chain; isAlone: boolean }> {
-    const { shelf, notify } = this.#parts
+    const { snapshotStore, notify } = this.#parts
     try {
-      return { chain: await shelf.write(metadata, state, shelf.newest), isAlone: false }
+      return {
+        chain: await snapshotStore.write(metadata, state, snapshotStore.newest),
+        isAlone: false,
+      }
     } catch (cause) {
       if (!(cause instanceof SnapshotDamaged)) throw cause
       const message = `It is damaged (${cause.message}); a new whole snapshot replaces it.`
       notify({ kind: 'snapshot-set-aside', file: cause.file, message })
-      return { chain: await shelf.write(metadata, state, []), isAlone: true }
+      return { chain: await snapshotStore.write(metadata, state, []), isAlone: true }
     }
   }
 

@@ -2,8 +2,8 @@ import type { HardState } from '../raft/entry.ts'
 import type { JournalMark } from './mark-format.ts'
 import type { RecordLink } from './record.ts'
 import { lastIndexOf, lastTermOf } from './replay.ts'
-import type { SnapshotPointers } from './shelf.ts'
-import { shelfOf } from './snapshot-shelf.ts'
+import type { SnapshotPointers } from './snapshot-set.ts'
+import { snapshotSetOf } from './snapshot-store.ts'
 import type { Survey } from './survey.ts'
 import { runsOf, type TermRuns } from './term-runs.ts'
 
@@ -17,7 +17,7 @@ export interface LogEnd {
   readonly lastTerm: number
   readonly runs: TermRuns
   readonly hardState: HardState
-  readonly shelf: SnapshotPointers
+  readonly snapshotSet: SnapshotPointers
 }
 
 /** The end of a surveyed log. It is durable once `mendDirectory` has run. */
@@ -31,7 +31,7 @@ export function endOf({ log, chains, isSpareUnread }: Survey): LogEnd {
     lastTerm: lastTermOf(log.replay),
     runs: runsOf(log.replay.entries),
     hardState: log.replay.hardState,
-    shelf: isSpareUnread ? log.replay.shelf : shelfOf(chains),
+    snapshotSet: isSpareUnread ? log.replay.snapshotSet : snapshotSetOf(chains),
   }
 }
 

@@ -13,7 +13,7 @@ import { setAsideFilesMax } from './limits.ts'
 import { endOf, markOf } from './log-end.ts'
 import { JournalMarkFile, markName } from './mark-file.ts'
 import { createReserve, reserveName, withRoom } from './reserve.ts'
-import type { SnapshotPointers } from './shelf.ts'
+import type { SnapshotPointers } from './snapshot-set.ts'
 import type { Survey } from './survey.ts'
 
 /** Holds unreadable data that the journal does not need, for the user to inspect. */
@@ -35,15 +35,15 @@ export function noticesOf(survey: Survey): JournalNotice[] {
   }
   if (!survey.isReserveWhole) note('reserve-repaired', reserveName, 'It is missing or changed.')
   const cleaned = survey.leftovers.map(cleanedNotice)
-  return [...notices, ...noticesOfShelf(survey, log.replay.shelf), ...cleaned]
+  return [...notices, ...snapshotNotices(survey, log.replay.snapshotSet), ...cleaned]
 }
 
-/** Describes the repairs in snap/. `shelf` lists the snapshots that the log references. */
-export function noticesOfShelf(
+/** Describes the repairs in snap/. `snapshotSet` lists the snapshots that the log references. */
+export function snapshotNotices(
   { chains, spoiled, orphans }: Pick<Survey, 'chains' | 'spoiled' | 'orphans'>,
-  shelf: SnapshotPointers,
+  snapshotSet: SnapshotPointers,
 ): JournalNotice[] {
-  const isFallback = chains[0]?.[0]?.pointer.index !== shelf[0]?.index
+  const isFallback = chains[0]?.[0]?.pointer.index !== snapshotSet[0]?.index
   const kind = isFallback ? 'snapshot-fallback' : 'snapshot-set-aside'
   const unreadable = spoiled.map(({ file, message }): JournalNotice => {
     return { kind, file, message: `It is damaged: ${message}.` }

@@ -13,12 +13,12 @@ import { endOf, type LogEnd, markOf } from './log-end.ts'
 import { createMark, JournalMarkFile } from './mark-file.ts'
 import { MarkKeeper } from './mark-keeper.ts'
 import { clean, mendDirectory, mendReserve, noticesOf } from './mend.ts'
-import type { Restore } from './read-shelf.ts'
+import type { Restore } from './read-snapshot-set.ts'
 import { recoveredFrom } from './recovered.ts'
 import { emptyHardState, type Replay } from './replay.ts'
 import { readReserve } from './reserve.ts'
 import { journalIdBytes } from './segment.ts'
-import { SnapshotShelf, shelfOf } from './snapshot-shelf.ts'
+import { SnapshotStore, snapshotSetOf } from './snapshot-store.ts'
 import { checkSpare } from './spare.ts'
 import { type Survey, surveyDirectory, type Unborn } from './survey.ts'
 
@@ -80,7 +80,7 @@ async function begin(disk: Disk, options: JournalOptions, unborn: Unborn): Promi
     lastTerm: 0,
     runs: [],
     hardState: emptyHardState,
-    shelf: [],
+    snapshotSet: [],
   }
   const nothing: LogEnd = { segment: { name: '', number: 0 }, offset: 0, ...young }
   await createMark(disk, markOf(id, nothing))
@@ -92,7 +92,7 @@ async function begin(disk: Disk, options: JournalOptions, unborn: Unborn): Promi
     id,
     end,
     segments,
-    shelf: new SnapshotShelf(disk, []),
+    snapshotStore: new SnapshotStore(disk, []),
     unread: null,
     mend: null,
   }).journal
@@ -116,13 +116,13 @@ async function goOn(disk: Disk, options: JournalOptions, survey: Survey): Promis
   )
   if (!survey.isReserveWhole) await mendReserve(disk)
   const end = endOf(survey)
-  const { shelf, base } = survey.log.replay
+  const { snapshotSet, base } = survey.log.replay
   const { journal, writer } = assemble(disk, options, {
     id: survey.log.journal,
     end,
     segments: survey.segments.map(({ name, firstIndex }) => ({ name, firstIndex })),
-    shelf: new SnapshotShelf(disk, survey.chains),
-    unread: survey.isSpareUnread ? { shelf, base } : null,
+    snapshotStore: new SnapshotStore(disk, survey.chains),
+    unread: survey.isSpareUnread ? { snapshotSet, base } : null,
     mend: isMended ? null : mend,
   })
   for (const notice of notices) options.onNotice?.(notice)
@@ -133,16 +133,16 @@ async function goOn(disk: Disk, options: JournalOptions, survey: Survey): Promis
 }
 
 /**
- * Removes a damaged snapshot from the shelf, so that the next start does not look for it. That snapshot may be the only
+ * Removes a damaged snapshot from the snapshot set, so that the next start does not look for it. That snapshot may be the only
  * evidence of the commit index, so the hard state is written in the same batch.
  */
 async function reshelve(writer: JournalWriter, survey: Survey): Promise<void> {
   const { hardState } = recoveredFrom(survey)
-  const shelf = shelfOf(survey.chains)
+  const snapshotSet = snapshotSetOf(survey.chains)
   try {
     await Promise.all([
       writer.append({ kind: 'save', hardState, entries: [] }),
-      writer.append({ kind: 'shelve', shelf, isInstalled: false }),
+      writer.append({ kind: 'shelve', snapshotSet, isInstalled: false }),
     ])
   } catch (cause) {
     if (!isTransient(cause)) throw cause
@@ -156,9 +156,9 @@ function assemble(
     id: Buffer
     end: LogEnd
     segments: LiveSegment[]
-    shelf: SnapshotShelf
-    /** The shelf and base index from the log, if the spare snapshot is not verified yet. */
-    unread: Pick<Replay, 'shelf' | 'base'> | null
+    snapshotStore: SnapshotStore
+    /** The snapshot set and base index from the log, if the spare snapshot is not verified yet. */
+    unread: Pick<Replay, 'snapshotSet' | 'base'> | null
     mend: (() => Promise<void>) | null
   },
 ): { journal: DiskJournal; writer: JournalWriter } {
@@ -178,16 +178,18 @@ function assemble(
     failed: (cause) => writer.fail(cause instanceof Error ? cause : new Error(String(cause))),
   })
   const notify = (notice: JournalNotice) => options.onNotice?.(notice)
-  const { shelf, unread } = own
+  const { snapshotStore, unread } = own
   const journal = new DiskJournal({
     disk,
     clock: options.clock,
     log: writer,
     mark,
-    shelf,
+    snapshotStore,
     segments: own.segments,
     checkSpare:
-      unread === null ? null : () => checkSpare(disk, { unread, shelf, log: writer, notify }),
+      unread === null
+        ? null
+        : () => checkSpare(disk, { unread, snapshotStore, log: writer, notify }),
     notify,
     closing: async () => {
       if ((await readReserve(disk)) !== 'whole') await mendReserve(disk)

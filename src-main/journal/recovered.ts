@@ -22,7 +22,7 @@ export function recoveredFrom(survey: Survey): Recovered {
  * the last index.
  */
 function settledHardState({ log: { replay } }: Survey): HardState {
-  const newest = replay.shelf[0]
+  const newest = replay.snapshotSet[0]
   const { hardState } = replay
   const term = Math.max(hardState.term, lastTermOf(replay), newest?.term ?? 0)
   const commit = Math.max(hardState.commit, newest?.index ?? 0)

@@ -4,7 +4,7 @@ import { readEntry } from '../raft/wire/entry.ts'
 import { decodeHardState, encodeHardState } from '../raft/wire/hard-state.ts'
 import { Reader } from '../raft/wire/reader.ts'
 import { type RecordHead, recordTypes } from './record.ts'
-import { decodeShelf, encodeShelf, type SnapshotPointers } from './shelf.ts'
+import { decodeSnapshotSet, encodeSnapshotSet, type SnapshotPointers } from './snapshot-set.ts'
 import { bufferOf, getU64, putU64 } from './u64.ts'
 
 /**
@@ -18,13 +18,19 @@ export interface Replay {
   baseTerm: number
   entries: Entry[]
   hardState: HardState
-  shelf: SnapshotPointers
+  snapshotSet: SnapshotPointers
 }
 
 export const emptyHardState: HardState = { term: 0, vote: nobody, commit: 0 }
 
 export function beginReplay(firstIndex: number): Replay {
-  return { base: firstIndex - 1, baseTerm: 0, entries: [], hardState: emptyHardState, shelf: [] }
+  return {
+    base: firstIndex - 1,
+    baseTerm: 0,
+    entries: [],
+    hardState: emptyHardState,
+    snapshotSet: [],
+  }
 }
 
 export function lastIndexOf(replay: Replay): number {
@@ -74,35 +80,35 @@ function replayEntry(replay: Replay, payload: Uint8Array): string | null {
 
 /**
  * The first record of every segment repeats the current state, so that older segments can be deleted: u32 length of the hard
- * state, the hard state, the shelf.
+ * state, the hard state, the snapshot set.
  */
-export function encodeState(hardState: HardState, shelf: SnapshotPointers): Buffer {
+export function encodeState(hardState: HardState, snapshotSet: SnapshotPointers): Buffer {
   const state = encodeHardState(hardState)
   const length = Buffer.alloc(4)
   length.writeUInt32LE(state.length)
-  return Buffer.concat([length, state, encodeShelf(shelf)])
+  return Buffer.concat([length, state, encodeSnapshotSet(snapshotSet)])
 }
 
 function replayState(replay: Replay, payload: Buffer): string | null {
   const length = payload.length < 4 ? payload.length : payload.readUInt32LE(0)
   const decoded = decodeHardState(payload.subarray(4, 4 + length))
-  const shelf = decodeShelf(payload.subarray(4 + length))
-  if (!decoded.ok || shelf === null) return 'a state that cannot be read'
+  const snapshotSet = decodeSnapshotSet(payload.subarray(4 + length))
+  if (!decoded.ok || snapshotSet === null) return 'a state that cannot be read'
   replay.hardState = decoded.value
-  replay.shelf = shelf
+  replay.snapshotSet = snapshotSet
   return null
 }
 
-/** u8 installed, then the shelf. Installed: another member's snapshot took the place of the log. */
-export function encodeSnapshotRecord(shelf: SnapshotPointers, isInstalled: boolean): Buffer {
-  return Buffer.concat([Buffer.from([isInstalled ? 1 : 0]), encodeShelf(shelf)])
+/** u8 installed, then the snapshot set. Installed: another member's snapshot took the place of the log. */
+export function encodeSnapshotRecord(snapshotSet: SnapshotPointers, isInstalled: boolean): Buffer {
+  return Buffer.concat([Buffer.from([isInstalled ? 1 : 0]), encodeSnapshotSet(snapshotSet)])
 }
 
 function replaySnapshot(replay: Replay, payload: Buffer): string | null {
-  const shelf = decodeShelf(payload.subarray(1))
-  const newest = shelf?.[0]
-  if (shelf === null || newest === undefined) return 'a snapshot record that cannot be read'
-  replay.shelf = shelf
+  const snapshotSet = decodeSnapshotSet(payload.subarray(1))
+  const newest = snapshotSet?.[0]
+  if (snapshotSet === null || newest === undefined) return 'a snapshot record that cannot be read'
+  replay.snapshotSet = snapshotSet
   // A snapshot that came from elsewhere, or that reaches beyond the log, replaces the log.
   if (payload[0] !== 1 && newest.index <= lastIndexOf(replay)) return null
   replay.entries = []

@@ -4,7 +4,7 @@ import type { SnapshotMetadata } from '../raft/entry.ts'
 import { decodeSnapshotMetadata, encodeSnapshotMetadata } from '../raft/wire/snapshot.ts'
 import { headChecksum } from './head-checksum.ts'
 import { snapshotKeyBytesMax, snapshotRecordBytesMax } from './limits.ts'
-import type { Pointer } from './shelf.ts'
+import type { Pointer } from './snapshot-set.ts'
 import { bufferOf, getU64, putU64 } from './u64.ts'
 
 /**

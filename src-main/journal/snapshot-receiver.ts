@@ -4,8 +4,8 @@ import { isTransient, removeIfThere, syncOrFail, writeAll } from '../disk/durabl
 import type { SnapshotMetadata } from '../raft/entry.ts'
 import type { SnapshotReceiver, StagedSnapshot } from '../replica/ports.ts'
 import { type Chain, readSnapshotFile } from './chain.ts'
-import { snapshotName } from './shelf.ts'
 import { encodeMetadata } from './snapshot-format.ts'
+import { snapshotName } from './snapshot-set.ts'
 
 /** A snapshot from another member cannot be used. The local data is not affected. */
 export class SnapshotUnusable extends Error {

@@ -5,7 +5,6 @@ import type { FrozenState } from '../replica/ports.ts'
 import { type Chain, partRecords, type SnapshotFile } from './chain.ts'
 import { snapshotWriteBytes } from './limits.ts'
 import { preambleBytes, putPreamble } from './preamble.ts'
-import { type Pointer, snapshotName } from './shelf.ts'
 import {
   encodeFoot,
   encodeFrame,
@@ -13,6 +12,7 @@ import {
   type FrameType,
   frameTypes,
 } from './snapshot-format.ts'
+import { type Pointer, snapshotName } from './snapshot-set.ts'
 
 /** A chain never grows longer than this: each file in it costs a start one more open. */
 export const chainFilesMax = 16

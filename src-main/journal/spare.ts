@@ -2,15 +2,15 @@ import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
 import type { JournalNotice } from './errors.ts'
 import type { JournalWriter } from './journal-writer.ts'
-import { clean, noticesOfShelf, setAsideSnapshot } from './mend.ts'
-import { readShelf } from './read-shelf.ts'
+import { clean, setAsideSnapshot, snapshotNotices } from './mend.ts'
+import { readSnapshotSet } from './read-snapshot-set.ts'
 import type { Replay } from './replay.ts'
-import { type SnapshotShelf, shelfOf } from './snapshot-shelf.ts'
+import { type SnapshotStore, snapshotSetOf } from './snapshot-store.ts'
 
 export interface SpareCheck {
-  /** The shelf and base index that the log had at startup. */
-  readonly unread: Pick<Replay, 'shelf' | 'base'>
-  readonly shelf: SnapshotShelf
+  /** The snapshot set and base index that the log had at startup. */
+  readonly unread: Pick<Replay, 'snapshotSet' | 'base'>
+  readonly snapshotStore: SnapshotStore
   readonly log: JournalWriter
   notify(notice: JournalNotice): void
 }
@@ -20,18 +20,23 @@ export interface SpareCheck {
  * makes the same repairs as a start. It must run before any new snapshot is saved.
  */
 export async function checkSpare(disk: Disk, own: SpareCheck): Promise<void> {
-  const { unread, shelf, log, notify } = own
+  const { unread, snapshotStore, log, notify } = own
   const snap = await disk.list('snap')
-  const read = await readShelf(disk, { ...unread, snap, restore: null, known: shelf.newest })
+  const read = await readSnapshotSet(disk, {
+    ...unread,
+    snap,
+    restore: null,
+    known: snapshotStore.newest,
+  })
   if (!read.ok) throw new DiskFailed('broken', read.error.file, read.error.message)
   const { chains, spoiled, orphans } = read.value
-  shelf.adopt(chains)
-  for (const notice of noticesOfShelf(read.value, unread.shelf)) notify(notice)
+  snapshotStore.adopt(chains)
+  for (const notice of snapshotNotices(read.value, unread.snapshotSet)) notify(notice)
   try {
     await clean(disk, orphans)
     for (const { file } of spoiled) await setAsideSnapshot(disk, file)
     if (spoiled.length === 0) return
-    await log.append({ kind: 'shelve', shelf: shelfOf(chains), isInstalled: false })
+    await log.append({ kind: 'shelve', snapshotSet: snapshotSetOf(chains), isInstalled: false })
   } catch (cause) {
     if (!isTransient(cause)) throw cause // else the next start does it
   }

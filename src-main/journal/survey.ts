@@ -6,11 +6,11 @@ import type { Chain } from './chain.ts'
 import { type JournalError, journalError } from './errors.ts'
 import { type MarkRead, markName, readMark } from './mark-file.ts'
 import { type JournalRead, readLog, type SegmentFile } from './read-log.ts'
-import { type Restore, readShelf, type SpoiledSnapshot } from './read-shelf.ts'
+import { type Restore, readSnapshotSet, type SpoiledSnapshot } from './read-snapshot-set.ts'
 import { lastIndexOf } from './replay.ts'
 import { readReserve, reserveName } from './reserve.ts'
 import { parseSegmentName } from './segment.ts'
-import { parseSnapshotName } from './shelf.ts'
+import { parseSnapshotName } from './snapshot-set.ts'
 
 /** The result of reading a journal directory, before any repair. */
 export interface Survey {
@@ -76,9 +76,9 @@ async function survey(
   if (!log.ok) return log
   const short = judgeMark(log.value, mark.value)
   if (short !== null) return fail(short)
-  const shelved = await readShelf(disk, { ...log.value.replay, snap, restore })
-  if (!shelved.ok) return shelved
-  const flaw = judgeLog(log.value, shelved.value.chains[0]?.[0]?.metadata ?? null)
+  const snapshots = await readSnapshotSet(disk, { ...log.value.replay, snap, restore })
+  if (!snapshots.ok) return snapshots
+  const flaw = judgeLog(log.value, snapshots.value.chains[0]?.[0]?.metadata ?? null)
   if (flaw !== null) return fail(flaw)
   const reserve = await readReserve(disk)
   if (reserve === 'newer') {
@@ -92,7 +92,7 @@ async function survey(
       segments,
       mark: mark.value,
       tornBytes: log.value.last.size - log.value.end,
-      ...shelved.value,
+      ...snapshots.value,
       leftovers,
       isReserveWhole: reserve === 'whole',
     },

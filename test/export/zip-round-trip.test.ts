@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import type { SourceFile } from '../../src-main/export/markdown-file.ts'
 import { zipOfNotes } from '../../src-main/export/write-zip.ts'
 import { isLeftOut, isNoteFile } from '../../src-shared/notes/file-names.ts'
-import { Shelf } from '../app/support/shelf.ts'
+import { ImportBench } from '../app/support/import-bench.ts'
 import { exampleNote as note } from './example-notes.ts'
 import { rawZip } from './raw-zip.ts'
 
@@ -41,8 +41,8 @@ test('hundreds of real files come back byte for byte, through a zip in and a zip
     ...files.map(({ path, bytes }) => ({ name: path, data: bytes, isPacked: true })),
     undecodable,
   ])
-  const shelf = await Shelf.open()
-  expect(await shelf.takeZip(once(zip))).toMatchObject({
+  const bench = await ImportBench.open()
+  expect(await bench.takeZip(once(zip))).toMatchObject({
     imported: files.length,
     refused: [
       {
@@ -52,15 +52,15 @@ test('hundreds of real files come back byte for byte, through a zip in and a zip
       },
     ],
   })
-  const out = shelf.files()
+  const out = bench.files()
   for (const { path, bytes } of files) {
     expect(out[path] === Buffer.from(bytes).toString('latin1'), path).toBe(true)
   }
   const all = { imported: 0, unchanged: files.length, refused: [] }
-  expect(await shelf.takeZip(shelf.zip())).toMatchObject(all)
+  expect(await bench.takeZip(bench.zip())).toMatchObject(all)
   // A folder picked in the window takes the same way.
   const folder = Object.fromEntries(files.map(({ path, bytes }) => [path, bytes]))
-  expect(await shelf.take(folder)).toMatchObject(all)
+  expect(await bench.take(folder)).toMatchObject(all)
 })
 
 test('a zip is generated lazily, as it is read', async () => {
@@ -82,8 +82,8 @@ test('a zip is generated lazily, as it is read', async () => {
 })
 
 test('no notes give an empty zip, and dates too early for zip are handled', async () => {
-  const shelf = await Shelf.open()
-  expect(await shelf.takeZip(zipOfNotes([]))).toMatchObject({ imported: 0, refused: [] })
+  const bench = await ImportBench.open()
+  expect(await bench.takeZip(zipOfNotes([]))).toMatchObject({ imported: 0, refused: [] })
   const old = [note(1, { updatedAt: '1970-01-01T00:00:00.000Z' }), note(2, { updatedAt: 'never' })]
-  expect(await shelf.takeZip(zipOfNotes(old))).toMatchObject({ imported: 2, refused: [] })
+  expect(await bench.takeZip(zipOfNotes(old))).toMatchObject({ imported: 2, refused: [] })
 })

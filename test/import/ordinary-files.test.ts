@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { readDate } from '../../src-main/import/text/dates.ts'
 import { decodeText } from '../../src-main/import/text/encoding.ts'
 import { tagLengthMax, tagsMax } from '../../src-shared/notes/replicated/limits.ts'
-import { Shelf } from '../app/support/shelf.ts'
+import { ImportBench } from '../app/support/import-bench.ts'
 import { rawZip } from '../export/raw-zip.ts'
 import { read } from './items.ts'
 
@@ -92,8 +92,8 @@ test('keeps the accents of UTF-8 that has one stray byte, and refuses what is no
 const clean = '---\ntitle: Café\ntags: [a, b]\ncreated: 2020-03-04T05:06:00Z\n---\nText\n'
 
 test('files that are spelled differently give the title, tags and date of a clean one', async () => {
-  const shelf = await Shelf.open()
-  const report = await shelf.take({
+  const bench = await ImportBench.open()
+  const report = await bench.take({
     'clean.md': clean,
     'notepad.md': Buffer.from(`\ufeff${clean}`, 'utf16le'),
     'ansi.md': Buffer.from(clean, 'latin1'),
@@ -104,9 +104,9 @@ test('files that are spelled differently give the title, tags and date of a clea
     'semicolons.md': clean.replace('[a, b]', 'a; b'),
     'A: plan.md': clean,
   })
-  expect(shelf.titles).toEqual(Array(9).fill('Café'))
-  for (const note of shelf.notes()) expect(note).toMatchObject({ tags: ['a', 'b'], createdAt: utc })
-  expect(shelf.notes().filter(({ body }) => body === clean)).toHaveLength(4)
+  expect(bench.titles).toEqual(Array(9).fill('Café'))
+  for (const note of bench.notes()) expect(note).toMatchObject({ tags: ['a', 'b'], createdAt: utc })
+  expect(bench.notes().filter(({ body }) => body === clean)).toHaveLength(4)
   expect(report.warnings).toMatchObject([
     { path: 'notepad.md', reason: 'It was read as UTF-16LE and converted to UTF-8.' },
     { path: 'ansi.md', reason: 'It was read as Windows-1252 and converted to UTF-8.' },
@@ -114,10 +114,10 @@ test('files that are spelled differently give the title, tags and date of a clea
 })
 
 test('the report names an ambiguous date and the tags that were cut or left out', async () => {
-  const shelf = await Shelf.open()
+  const bench = await ImportBench.open()
   const tags = (count: number) =>
     `---\ntags: [${Array.from({ length: count }, (_, at) => `t${at}`).join(', ')}]\n---\n`
-  const report = await shelf.take({
+  const report = await bench.take({
     'null.md': '---\ntags: null\ncreated: "{{date}}"\n---\n',
     'commas.md': '---\ntags: a b, c\n---\n',
     'all.md': tags(tagsMax),
@@ -125,8 +125,8 @@ test('the report names an ambiguous date and the tags that were cut or left out'
     'more.md': tags(tagsMax + 1),
     'long.md': `---\ntags: ${'x'.repeat(tagLengthMax + 1)}\n---\n`,
   })
-  expect(['null', 'commas'].map((title) => shelf.note(title).tags)).toEqual([[], ['a b', 'c']])
-  expect(shelf.note('more').tags).toHaveLength(tagsMax)
+  expect(['null', 'commas'].map((title) => bench.note(title).tags)).toEqual([[], ['a b', 'c']])
+  expect(bench.note('more').tags).toHaveLength(tagsMax)
   expect(report.warnings).toMatchObject([
     { path: 'date.md', reason: expect.stringContaining('“created: 03/04/2020” is ambiguous') },
     {

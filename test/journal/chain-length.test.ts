@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readChain, type SnapshotFile } from '../../src-main/journal/chain.ts'
-import { snapshotName } from '../../src-main/journal/shelf.ts'
+import { snapshotName } from '../../src-main/journal/snapshot-set.ts'
 import { chainFilesMax, writeSnapshot } from '../../src-main/journal/snapshot-writer.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { metadata } from './support/opening.ts'

@@ -159,18 +159,18 @@ export interface NotebookRow {
 }
 
 /** The notebooks in tree order, including parents that have no notes of their own. */
-export function shelvesOf(places: Places, empty: readonly string[]): readonly NotebookRow[] {
-  const shelves = new Map<string, { notebook: string; notes: number }>()
+export function notebookRows(places: Places, empty: readonly string[]): readonly NotebookRow[] {
+  const notebooks = new Map<string, { notebook: string; notes: number }>()
   const named = [...places.notebooks, ...empty.map((name) => ({ name, notes: 0 }))]
   for (const { name, notes } of named) {
     const parts = name.split('/')
     for (let depth = 1; depth <= parts.length; depth++) {
       const notebook = parts.slice(0, depth).join('/')
-      const shelf = shelves.get(folded(notebook)) ?? { notebook, notes: 0 }
-      shelves.set(folded(notebook), { ...shelf, notes: shelf.notes + notes })
+      const row = notebooks.get(folded(notebook)) ?? { notebook, notes: 0 }
+      notebooks.set(folded(notebook), { ...row, notes: row.notes + notes })
     }
   }
-  return [...shelves.values()]
+  return [...notebooks.values()]
     .map(({ notebook, notes }) => {
       const parts = notebook.split('/')
       return { notebook, name: parts.at(-1) ?? '', depth: parts.length - 1, notes }

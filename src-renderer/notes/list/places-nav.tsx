@@ -19,7 +19,7 @@ import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored-list.ts'
 import { useNotes } from '../notes.ts'
-import { type Filter, placesOf, sameFilter, shelvesOf, tagRowsOf } from './browse.ts'
+import { type Filter, notebookRows, placesOf, sameFilter, tagRowsOf } from './browse.ts'
 import { draggedNotes, isNotes } from './drag-out.ts'
 import { type DropTarget, Place, type PlaceProps, useDrop } from './place.tsx'
 import { movedPath, type TreeRow, visibleRows } from './place-tree.ts'
@@ -42,7 +42,7 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
   const { filter } = useStore(notes.browse)
   const { phase, byId } = useStore(notes.store)
   const places = placesOf(byId)
-  const notebooks = shelvesOf(places, useStore(organise.empty)).map((row) => {
+  const notebooks = notebookRows(places, useStore(organise.empty)).map((row) => {
     return { ...row, path: row.notebook }
   })
   const saved = useStore(searches)

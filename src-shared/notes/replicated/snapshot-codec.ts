@@ -72,11 +72,11 @@ export function* encodeHead({
   digest,
 }: FrozenNotesState): Generator<KeyedRecord> {
   const counts = { notes: notes.length, purged: purged.length, series: series.length }
-  const shelvesOfFiles = new Set(files.map(shelfOf)).size
+  const fileBuckets = new Set(files.map(bucketOf)).size
   const added = format === 1 ? {} : { renames: renames.map(renameToTuple) }
   const head = keyed('head', 'head', {
     ...counts,
-    files: shelvesOfFiles,
+    files: fileBuckets,
     digest: digestHex(digest),
     ...added,
   })
@@ -102,13 +102,13 @@ export function encodeSeries({ parts, ...header }: Series): KeyedRecord {
 }
 
 /** Files are grouped into this many records (hash buckets), so that startup reads ten thousand in a few milliseconds. */
-const shelves = 256
+const buckets = 256
 
 /** A file's bucket depends only on its name, so it never changes. */
-function shelfOf(file: FileRecord): number {
-  let shelf = 0
-  for (const letter of fileKey(file)) shelf = (shelf * 31 + letter.charCodeAt(0)) % shelves
-  return shelf
+function bucketOf(file: FileRecord): number {
+  let bucket = 0
+  for (const letter of fileKey(file)) bucket = (bucket * 31 + letter.charCodeAt(0)) % buckets
+  return bucket
 }
 
 /** Yields only the buckets in which a file changed after log index `since`. */
@@ -116,19 +116,19 @@ export function* encodeFiles(files: readonly FileRecord[], since = 0): Generator
   const groups = new Map<number, FileRecord[]>()
   const changed = new Set<number>()
   for (const file of files) {
-    const shelf = shelfOf(file)
-    const group = groups.get(shelf)
-    if (group === undefined) groups.set(shelf, [file])
+    const bucket = bucketOf(file)
+    const group = groups.get(bucket)
+    if (group === undefined) groups.set(bucket, [file])
     else group.push(file)
-    if (file.changedAt > since) changed.add(shelf)
+    if (file.changedAt > since) changed.add(bucket)
   }
-  for (const shelf of changed) {
-    const group = groups.get(shelf) ?? []
+  for (const bucket of changed) {
+    const group = groups.get(bucket) ?? []
     // Sorted, so that every device writes the same bytes.
     const sorted = group.map((file) => ({ key: fileKey(file), file }))
     sorted.sort((a, b) => (a.key < b.key ? -1 : 1))
     const header = { files: sorted.map(({ file }) => recordToTuple(file)) }
-    yield keyed('files', `files/${shelf}`, header)
+    yield keyed('files', `files/${bucket}`, header)
   }
 }
 
@@ -268,7 +268,7 @@ function take(
         if (reading.isOwn) state.files.set(fileKey(file), file)
         else putFile(state, file)
       }
-      return `files/${shelfOf(first)}`
+      return `files/${bucketOf(first)}`
     }
   }
 }

@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
 import { filesLinkedFrom } from '../../../src-main/export/export-files.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
-import { type Files, Shelf } from '../../app/support/shelf.ts'
+import { type Files, ImportBench } from '../../app/support/import-bench.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { testIf } from '../../support/skipping.ts'
 import { withItems } from '../items.ts'
@@ -50,43 +50,43 @@ const vault = {
 }
 
 test('a vault with images round-trips byte for byte, and importing it again changes nothing', async () => {
-  const shelf = await Shelf.open()
-  const report = await shelf.take(vault, 'Vault')
+  const bench = await ImportBench.open()
+  const report = await bench.take(vault, 'Vault')
   expect(report).toMatchObject({ imported: 2, refused: [] })
   expect([...report.files.attached].sort()).toEqual(Object.keys(vault).slice(2).sort())
-  expect(await unpacked(shelf.zip())).toEqual(hashed(vault))
-  expect(await shelf.take(vault, 'Vault')).toMatchObject({ imported: 0, unchanged: 2, refused: [] })
-  const other = await Shelf.open()
-  expect(await other.takeZip(shelf.zip(), 'Quire')).toMatchObject({ imported: 2, refused: [] })
+  expect(await unpacked(bench.zip())).toEqual(hashed(vault))
+  expect(await bench.take(vault, 'Vault')).toMatchObject({ imported: 0, unchanged: 2, refused: [] })
+  const other = await ImportBench.open()
+  expect(await other.takeZip(bench.zip(), 'Quire')).toMatchObject({ imported: 2, refused: [] })
   expect([...other.desk.machine.state.files.keys()].sort()).toEqual(
-    [...shelf.desk.machine.state.files.keys()].sort(),
+    [...bench.desk.machine.state.files.keys()].sort(),
   )
   expect(await unpacked(other.zip())).toEqual(hashed(vault))
 })
 
 test('two vaults may use the same image name, and a changed image under the same name is rejected', async () => {
-  const shelf = await Shelf.open()
-  await shelf.take({ 'a.md': '![](image.png)', 'image.png': 'one' }, 'A')
-  await shelf.take({ 'b.md': '![](image.png)', 'image.png': 'two' }, 'B')
-  expect([...shelf.desk.machine.state.files.keys()].sort()).toEqual(['a/image.png', 'b/image.png'])
-  const changed = await shelf.take({ 'image.png': 'three' }, 'A')
+  const bench = await ImportBench.open()
+  await bench.take({ 'a.md': '![](image.png)', 'image.png': 'one' }, 'A')
+  await bench.take({ 'b.md': '![](image.png)', 'image.png': 'two' }, 'B')
+  expect([...bench.desk.machine.state.files.keys()].sort()).toEqual(['a/image.png', 'b/image.png'])
+  const changed = await bench.take({ 'image.png': 'three' }, 'A')
   expect(changed.refused).toMatchObject([
     { path: 'image.png', reason: expect.stringContaining('Another file already has this name') },
   ])
-  const cases = await shelf.take({ 'x.png': 'x', 'X.png': 'X' }, 'C')
+  const cases = await bench.take({ 'x.png': 'x', 'X.png': 'X' }, 'C')
   expect(cases.files.attached).toEqual(['x.png'])
   expect(cases.refused.map(({ path }) => path)).toEqual(['X.png'])
 })
 
 test('an added image is exported beside its note', async () => {
-  const shelf = await Shelf.open()
+  const bench = await ImportBench.open()
   const note = { title: 'Soup', body: '![](photo.png)', tags: [], origin: null }
-  await shelf.desk.writes.create({ ...note, fields: { notebook: 'Food' } }, { ms: 0 })
+  await bench.desk.writes.create({ ...note, fields: { notebook: 'Food' } }, { ms: 0 })
   const file = { source: '', path: 'photo.png' }
-  const added = shelf.attachments.put(file, [Buffer.from('x')])
-  await shelf.settleUntil(added)
-  expect(shelf.desk.machine.state.files.has(fileKey(file))).toBe(true)
-  expect(Object.keys(await unpacked(shelf.zip())).sort()).toEqual([
+  const added = bench.attachments.put(file, [Buffer.from('x')])
+  await bench.settleUntil(added)
+  expect(bench.desk.machine.state.files.has(fileKey(file))).toBe(true)
+  expect(Object.keys(await unpacked(bench.zip())).sort()).toEqual([
     'Food/Soup.md',
     'Food/photo.png',
   ])
@@ -106,35 +106,35 @@ testIf(existsSync(joplin), `there is no ${joplin}`)(
         return [relative(joplin, path), readFileSync(path)]
       }),
     )
-    const shelf = await Shelf.open()
-    const { refused, files: told } = await shelf.take(files, 'md_frontmatter')
+    const bench = await ImportBench.open()
+    const { refused, files: told } = await bench.take(files, 'md_frontmatter')
     expect(refused.map(({ path }) => path)).toEqual(['Garden/HTML note.html'])
     expect(told.attached.length).toBeGreaterThan(0)
     const { 'Garden/HTML note.html': _page, ...rest } = files
-    expect(await unpacked(shelf.zip())).toEqual(hashed(rest))
+    expect(await unpacked(bench.zip())).toEqual(hashed(rest))
   },
 )
 
 /** The export has these files, changes nothing where it came from, and gives an empty group the same notes and files. */
-async function expectExport(shelf: Shelf, files: Files): Promise<void> {
-  expect(await unpacked(shelf.zip())).toEqual(hashed(files))
-  expect(await shelf.takeZip(shelf.zip(), 'Quire')).toMatchObject({ imported: 0, refused: [] })
-  const other = await Shelf.open()
-  expect(await other.takeZip(shelf.zip(), 'Quire')).toMatchObject({ refused: [] })
-  expect(other.files()).toEqual(shelf.files())
+async function expectExport(bench: ImportBench, files: Files): Promise<void> {
+  expect(await unpacked(bench.zip())).toEqual(hashed(files))
+  expect(await bench.takeZip(bench.zip(), 'Quire')).toMatchObject({ imported: 0, refused: [] })
+  const other = await ImportBench.open()
+  expect(await other.takeZip(bench.zip(), 'Quire')).toMatchObject({ refused: [] })
+  expect(other.files()).toEqual(bench.files())
   expect(await unpacked(other.zip())).toEqual(hashed(files))
 }
 
 test('where two vaults use one path, each exported note shows its own picture', async () => {
-  const shelf = await Shelf.open()
+  const bench = await ImportBench.open()
   const first = { 'a.md': '![](img/a.png)', 'img/a.png': 'one', 'x.png': 'x', 'logo.png': 'logo' }
-  await shelf.take(first, 'A')
+  await bench.take(first, 'A')
   const text = '![](img/a.png) ![](./img/a.png#top) ![[a.png|30]] ![[x.png]] ![](logo.png)'
-  await shelf.take(
+  await bench.take(
     { 'b.md': text, 'img/a.png': 'two', 'img/x.png': 'y', 'logo.png': 'logo' },
     'My B',
   )
-  await expectExport(shelf, {
+  await expectExport(bench, {
     ...first,
     'b.md':
       '![](My%20B/img/a.png) ![](My%20B/img/a.png#top) ![[My B/img/a.png|30]] ![[img/x.png]] ![](logo.png)',
@@ -145,13 +145,13 @@ test('where two vaults use one path, each exported note shows its own picture', 
 })
 
 test('a link that would point outside the export is rewritten to its image', async () => {
-  const shelf = await Shelf.open()
-  await shelf.take({ 'Trips/Rome.md': '', 'img/a.png': 'a', 'Trips/b.png': 'b' }, 'A')
-  const { origin } = shelf.note('Rome')
+  const bench = await ImportBench.open()
+  await bench.take({ 'Trips/Rome.md': '', 'img/a.png': 'a', 'Trips/b.png': 'b' }, 'A')
+  const { origin } = bench.note('Rome')
   const moved = { title: null, body: '![](../img/a.png) ![](b.png)', tags: [], origin, fields: {} }
-  await shelf.desk.writes.create(moved, { ms: 0 })
-  await shelf.settle()
-  await expectExport(shelf, {
+  await bench.desk.writes.create(moved, { ms: 0 })
+  await bench.settle()
+  await expectExport(bench, {
     'Trips/Rome.md': '',
     'Rome.md': '![](img/a.png) ![](b.png)',
     'img/a.png': 'a',
@@ -161,10 +161,10 @@ test('a link that would point outside the export is rewritten to its image', asy
 })
 
 test('names that Windows does not take are changed in the export, with their links', async () => {
-  const shelf = await Shelf.open()
+  const bench = await ImportBench.open()
   const pictures = { 'img/a:b?.png': 'a', 'img/a_b_.png': 'b', 'aux/CON.png': 'c' }
-  await shelf.take({ 'a.md': '![](img/a:b%3F.png) ![[CON.png]]', ...pictures }, 'A')
-  await expectExport(shelf, {
+  await bench.take({ 'a.md': '![](img/a:b%3F.png) ![[CON.png]]', ...pictures }, 'A')
+  await expectExport(bench, {
     'a.md': '![](A/img/a%5Fb%5F.png) ![[aux_/CON_.png]]',
     'A/img/a_b_.png': 'a',
     'img/a_b_.png': 'b',
@@ -189,26 +189,26 @@ test('links as other editors write them go out byte for byte, with their files',
       ].map((path) => [path, path]),
     ),
   }
-  const shelf = await Shelf.open()
-  await shelf.take(files, 'Vault')
-  expect(await unpacked(shelf.zip())).toEqual(hashed(files))
-  const shown = filesLinkedFrom(shelf.notes(), shelf.desk.machine.state.files.values())
+  const bench = await ImportBench.open()
+  await bench.take(files, 'Vault')
+  expect(await unpacked(bench.zip())).toEqual(hashed(files))
+  const shown = filesLinkedFrom(bench.notes(), bench.desk.machine.state.files.values())
   expect(shown.map(({ path }) => path)).toEqual(Object.keys(files).slice(1, -1))
 })
 
 test('a note address is exported as a path and imported as an address again', async () => {
-  const shelf = await Shelf.open()
-  await shelf.take({ 'Work/My plan.md': 'Plan.', 'Journal/Monday.md': 'Monday.' }, 'Vault')
-  const body = `See [the plan](quire-note:${shelf.note('My plan').id}).`
-  await shelf.write(shelf.note('Monday').id, body)
-  expect(await unpacked(shelf.zip())).toMatchObject(
+  const bench = await ImportBench.open()
+  await bench.take({ 'Work/My plan.md': 'Plan.', 'Journal/Monday.md': 'Monday.' }, 'Vault')
+  const body = `See [the plan](quire-note:${bench.note('My plan').id}).`
+  await bench.write(bench.note('Monday').id, body)
+  expect(await unpacked(bench.zip())).toMatchObject(
     hashed({ 'Journal/Monday.md': 'See [the plan](../Work/My%20plan.md).' }),
   )
-  expect(await shelf.takeZip(shelf.zip(), 'Quire')).toMatchObject({ imported: 0, unchanged: 2 })
-  const other = await Shelf.open()
-  await other.takeZip(shelf.zip(), 'Quire')
+  expect(await bench.takeZip(bench.zip(), 'Quire')).toMatchObject({ imported: 0, unchanged: 2 })
+  const other = await ImportBench.open()
+  await other.takeZip(bench.zip(), 'Quire')
   expect([other.note('Monday').body, other.note('My plan').id]).toEqual([
     body,
-    shelf.note('My plan').id,
+    bench.note('My plan').id,
   ])
 })

@@ -8,98 +8,98 @@ import { exportPaths } from '../../../src-main/export/export-paths.ts'
 import { readManifest } from '../../../src-main/export/manifest.ts'
 import { displayPathLengthMax, rejectedFile } from '../../../src-main/import/rejected-file.ts'
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
-import { bytesOf, Shelf } from '../../app/support/shelf.ts'
+import { bytesOf, ImportBench } from '../../app/support/import-bench.ts'
 import { testIf } from '../../support/skipping.ts'
 
 test('two folders with a file of the same name give two notes', async () => {
-  const shelf = await Shelf.open()
-  await shelf.take({ 'inbox.md': 'Call the dentist about Monday' }, 'vaultA')
-  const second = await shelf.take({ 'inbox.md': 'Call the dentist about Tuesday' }, 'vaultB')
+  const bench = await ImportBench.open()
+  await bench.take({ 'inbox.md': 'Call the dentist about Monday' }, 'vaultA')
+  const second = await bench.take({ 'inbox.md': 'Call the dentist about Tuesday' }, 'vaultB')
   expect(second.files.created).toEqual(['inbox.md'])
-  expect(shelf.notes().map(({ body }) => body)).toHaveLength(2)
+  expect(bench.notes().map(({ body }) => body)).toHaveLength(2)
 })
 
 test('reimporting a folder keeps later edits and applies only what changed in its files', async () => {
-  const shelf = await Shelf.open()
+  const bench = await ImportBench.open()
   const first = 'Shopping for Sunday\n\nmilk\n\nbread\n'
-  await shelf.take({ 'list.md': first, 'other.md': 'stays as it is' }, 'vault')
-  const { id } = shelf.note('list')
-  await shelf.write(id, `${first}\nwritten in Quire\n`)
+  await bench.take({ 'list.md': first, 'other.md': 'stays as it is' }, 'vault')
+  const { id } = bench.note('list')
+  await bench.write(id, `${first}\nwritten in Quire\n`)
   expect(
-    await shelf.take({ 'list.md': first, 'other.md': 'stays as it is' }, 'vault'),
+    await bench.take({ 'list.md': first, 'other.md': 'stays as it is' }, 'vault'),
   ).toMatchObject({ imported: 0, unchanged: 2 })
-  expect(shelf.note('list').body).toContain('written in Quire')
+  expect(bench.note('list').body).toContain('written in Quire')
 
   const changed = first.replace('milk', 'oat milk')
-  expect((await shelf.take({ 'list.md': changed }, 'vault')).files.changed).toEqual(['list.md'])
-  expect(shelf.note('list').body).toBe(`${changed}\nwritten in Quire\n`)
+  expect((await bench.take({ 'list.md': changed }, 'vault')).files.changed).toEqual(['list.md'])
+  expect(bench.note('list').body).toBe(`${changed}\nwritten in Quire\n`)
 
   // What was taken out here does not come back with the next change of the file.
-  await shelf.write(id, shelf.note('list').body.replace('oat milk', 'water'))
-  await shelf.take({ 'list.md': `${changed}\nfrom the file\n` }, 'vault')
-  expect(shelf.note('list').body).toContain('water')
-  expect(shelf.note('list').body).not.toContain('oat milk')
-  expect(shelf.note('list').body).toContain('from the file')
-  expect(shelf.notes()).toHaveLength(2)
+  await bench.write(id, bench.note('list').body.replace('oat milk', 'water'))
+  await bench.take({ 'list.md': `${changed}\nfrom the file\n` }, 'vault')
+  expect(bench.note('list').body).toContain('water')
+  expect(bench.note('list').body).not.toContain('oat milk')
+  expect(bench.note('list').body).toContain('from the file')
+  expect(bench.notes()).toHaveLength(2)
 })
 
 test('a file with a non-portable name is recognised under its exported name', async () => {
-  const shelf = await Shelf.open()
+  const bench = await ImportBench.open()
   const text = 'Minutes of the meeting about the garden'
-  await shelf.take({ 'Mon 12:30?.md': text }, 'vault')
-  expect(Object.keys(shelf.files())).toEqual(['Mon 12_30_.md'])
+  await bench.take({ 'Mon 12:30?.md': text }, 'vault')
+  expect(Object.keys(bench.files())).toEqual(['Mon 12_30_.md'])
   const edited = { 'Mon 12_30_.md': `${text}, and the fence` }
-  expect((await shelf.take(edited, 'export')).files.changed).toEqual(['Mon 12_30_.md'])
-  expect(shelf.notes()).toMatchObject([
+  expect((await bench.take(edited, 'export')).files.changed).toEqual(['Mon 12_30_.md'])
+  expect(bench.notes()).toMatchObject([
     { body: `${text}, and the fence`, origin: { path: 'Mon 12:30?.md' } },
   ])
 })
 
 test('another text under the same name is another note', async () => {
-  const shelf = await Shelf.open()
-  await shelf.take({ 'a.md': 'Recipe for plum cake with butter' })
-  await shelf.take({ 'a.md': 'Minutes of the meeting on Thursday' })
-  expect(shelf.notes()).toHaveLength(2)
-  const again = await shelf.take({ 'a.md': 'Minutes of the meeting on Friday' })
+  const bench = await ImportBench.open()
+  await bench.take({ 'a.md': 'Recipe for plum cake with butter' })
+  await bench.take({ 'a.md': 'Minutes of the meeting on Thursday' })
+  expect(bench.notes()).toHaveLength(2)
+  const again = await bench.take({ 'a.md': 'Minutes of the meeting on Friday' })
   expect(again.files.changed).toEqual(['a.md'])
-  expect(shelf.notes()).toHaveLength(2)
+  expect(bench.notes()).toHaveLength(2)
 })
 
 test('a vault is imported once, whether as a folder, a zip of the folder or a zip of its contents', async () => {
-  const shelf = await Shelf.open()
-  await shelf.take({ 'inbox.md': 'one two three', 'sub/b.md': 'four five six' }, 'vault')
+  const bench = await ImportBench.open()
+  await bench.take({ 'inbox.md': 'one two three', 'sub/b.md': 'four five six' }, 'vault')
   const inFolder = { 'vault/inbox.md': 'one two three', 'vault/sub/b.md': 'four five six' }
   for (const source of ['backup', '']) {
-    expect(await shelf.take(inFolder, source)).toMatchObject({ imported: 0, unchanged: 2 })
+    expect(await bench.take(inFolder, source)).toMatchObject({ imported: 0, unchanged: 2 })
   }
   const inside = { 'inbox.md': 'one two three', 'sub/b.md': 'four five six' }
-  expect(await shelf.take(inside)).toMatchObject({ imported: 0, unchanged: 2 })
-  expect((await shelf.take({ 'inbox.md': 'one two three four' })).files.changed).toHaveLength(1)
-  const again = await shelf.take({ 'inbox.md': 'one two three four five' }, 'vault')
+  expect(await bench.take(inside)).toMatchObject({ imported: 0, unchanged: 2 })
+  expect((await bench.take({ 'inbox.md': 'one two three four' })).files.changed).toHaveLength(1)
+  const again = await bench.take({ 'inbox.md': 'one two three four five' }, 'vault')
   expect(again.files.changed).toHaveLength(1)
-  expect(shelf.notes()).toHaveLength(2)
+  expect(bench.notes()).toHaveLength(2)
 
   // Of two folders nobody can tell which one is meant.
-  await shelf.take({ 'inbox.md': 'one two six' }, 'other')
-  expect(await shelf.take({ 'inbox.md': 'one two six' })).toMatchObject({ unchanged: 1 })
-  await shelf.take({ 'inbox.md': 'one two seven' })
-  expect(shelf.notes()).toHaveLength(4)
+  await bench.take({ 'inbox.md': 'one two six' }, 'other')
+  expect(await bench.take({ 'inbox.md': 'one two six' })).toMatchObject({ unchanged: 1 })
+  await bench.take({ 'inbox.md': 'one two seven' })
+  expect(bench.notes()).toHaveLength(4)
 })
 
 test('NFC and NFD spellings of a name identify the same file', async () => {
-  const shelf = await Shelf.open()
+  const bench = await ImportBench.open()
   const [composed, apart] = ['caf\u00e9/th\u00e9.md', 'cafe\u0301/the\u0301.md']
-  await shelf.take({ [composed]: 'green tea' }, 'vault')
-  expect(await shelf.take({ [apart]: 'green tea' }, 'vault')).toMatchObject({ unchanged: 1 })
-  expect((await shelf.take({ [apart]: 'green tea, hot' }, 'vault')).files.changed).toEqual([apart])
-  expect(shelf.notes()).toHaveLength(1)
+  await bench.take({ [composed]: 'green tea' }, 'vault')
+  expect(await bench.take({ [apart]: 'green tea' }, 'vault')).toMatchObject({ unchanged: 1 })
+  expect((await bench.take({ [apart]: 'green tea, hot' }, 'vault')).files.changed).toEqual([apart])
+  expect(bench.notes()).toHaveLength(1)
 
   const both = { 'o\u0308.md': 'one', '\u00f6.md': 'two' }
-  expect((await shelf.take(both, 'both')).files.created).toHaveLength(2)
+  expect((await bench.take(both, 'both')).files.created).toHaveLength(2)
   const changed = { '\u00f6.md': 'two three', 'o\u0308.md': 'one four' }
-  expect((await shelf.take(changed, 'both')).files.changed).toHaveLength(2)
+  expect((await bench.take(changed, 'both')).files.changed).toHaveLength(2)
   expect(
-    shelf
+    bench
       .notes()
       .map(({ body }) => body)
       .toSorted(),
@@ -107,7 +107,7 @@ test('NFC and NFD spellings of a name identify the same file', async () => {
 })
 
 test('folders are notebooks, and front matter says tags and dates, key by key', async () => {
-  const shelf = await Shelf.open()
+  const bench = await ImportBench.open()
   const text = [
     '---',
     'up: [[A]], [[B]]',
@@ -118,8 +118,8 @@ test('folders are notebooks, and front matter says tags and dates, key by key', 
     '---',
     'body',
   ].join('\n')
-  await shelf.take({ 'Garden/ Beds /x.md': text, 'Buy milk.md': '' })
-  expect(shelf.note('1.50')).toMatchObject({
+  await bench.take({ 'Garden/ Beds /x.md': text, 'Buy milk.md': '' })
+  expect(bench.note('1.50')).toMatchObject({
     title: null,
     notebook: 'Garden/Beds',
     tags: ['Big Plans', 'food'],
@@ -127,29 +127,29 @@ test('folders are notebooks, and front matter says tags and dates, key by key', 
     updatedAt: '2021-07-04T19:05:06.000Z',
     body: text,
   })
-  expect(shelf.note('Buy milk')).toMatchObject({ notebook: null, tags: [] })
+  expect(bench.note('Buy milk')).toMatchObject({ notebook: null, tags: [] })
 })
 
 test('dates come from front matter, or else from the file', async () => {
-  const shelf = await Shelf.open()
+  const bench = await ImportBench.open()
   const [old, older] = ['2019-03-01T08:30:15.000Z', '2015-01-01T00:00:00.000Z']
   const begun = '---\ncreated: 2018-01-01T00:00:00Z\n---\n'
   const take = (path: string, text: string, modifiedAt: string) =>
-    shelf.takeFiles([{ path, bytes: bytesOf(text), modifiedAt }])
+    bench.takeFiles([{ path, bytes: bytesOf(text), modifiedAt }])
   await take('plain.md', 'x', old)
   await take('begun.md', begun, old)
   await take('copied.md', begun, older)
   await take('no day.md', '---\ncreated: 2018-02-30\n---\n', old)
   await take('future.md', 'y', '2999-01-01T00:00:00.000Z')
   await take('no time.md', 'z', '1979-11-30T00:00:00.000Z')
-  const dates = (title: string) => [shelf.note(title).createdAt, shelf.note(title).updatedAt]
+  const dates = (title: string) => [bench.note(title).createdAt, bench.note(title).updatedAt]
   for (const title of ['plain', 'no day']) expect(dates(title)).toEqual([old, old])
   expect(dates('begun')).toEqual(['2018-01-01T00:00:00.000Z', old])
   expect(dates('copied')).toEqual(['2018-01-01T00:00:00.000Z', '2018-01-01T00:00:00.000Z'])
-  const now = shelf.desk.clock.wall().slice(0, 10)
+  const now = bench.desk.clock.wall().slice(0, 10)
   for (const title of ['future', 'no time']) expect(dates(title)[0]?.slice(0, 10)).toBe(now)
   // A zip says it of each file.
-  const other = await Shelf.open()
+  const other = await ImportBench.open()
   const zip = new ZipFile()
   zip.addBuffer(Buffer.from('x'), 'zipped.md', { mtime: new Date(old) })
   zip.end()
@@ -158,40 +158,40 @@ test('dates come from front matter, or else from the file', async () => {
 })
 
 test('a moved or trashed note is exported from its current location and reimported correctly', async () => {
-  const shelf = await Shelf.open()
-  await shelf.take({ 'Garden/x.md': 'about the beds' }, 'vault')
-  const { id } = shelf.note('x')
-  await shelf.desk.writes.edit(id, { notebook: 'Work/Old' }, { ms: 0 })
-  await shelf.settle()
-  expect(Object.keys(shelf.files())).toEqual(['Work/Old/x.md'])
-  expect(await shelf.take({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
+  const bench = await ImportBench.open()
+  await bench.take({ 'Garden/x.md': 'about the beds' }, 'vault')
+  const { id } = bench.note('x')
+  await bench.desk.writes.edit(id, { notebook: 'Work/Old' }, { ms: 0 })
+  await bench.settle()
+  expect(Object.keys(bench.files())).toEqual(['Work/Old/x.md'])
+  expect(await bench.take({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
     unchanged: 1,
   })
-  await shelf.desk.writes.wish(id, { kind: 'trash' }, { ms: 0 })
-  await shelf.settle()
-  expect(await shelf.take({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
+  await bench.desk.writes.wish(id, { kind: 'trash' }, { ms: 0 })
+  await bench.settle()
+  expect(await bench.take({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
     imported: 1,
   })
 })
 
 test('an export gives the same notes in an empty group, and nothing new where it was made', async () => {
-  const shelf = await Shelf.open()
-  await shelf.take({ 'a/one.md': '\ufeffone\r\n', 'two.txt': 'two' }, 'vault')
+  const bench = await ImportBench.open()
+  await bench.take({ 'a/one.md': '\ufeffone\r\n', 'two.txt': 'two' }, 'vault')
   const own = { title: 'Given', body: 'words', tags: ['t'], fields: { pinned: true }, origin: null }
-  await shelf.desk.writes.create({ ...own, fields: { notebook: 'Own' } }, { ms: 0 })
-  await shelf.desk.writes.create({ ...own, title: null, body: '# First line' }, { ms: 0 })
+  await bench.desk.writes.create({ ...own, fields: { notebook: 'Own' } }, { ms: 0 })
+  await bench.desk.writes.create({ ...own, title: null, body: '# First line' }, { ms: 0 })
   const odd = { ...own, body: '\ufeffmark', fields: { notebook: '__MACOSX/.git' } }
-  await shelf.desk.writes.create(odd, { ms: 0 })
-  await shelf.settle()
-  const before = shelf.notes()
-  expect(await shelf.takeZip(shelf.zip())).toMatchObject({ imported: 0, unchanged: 5, refused: [] })
-  expect(shelf.notes()).toEqual(before)
+  await bench.desk.writes.create(odd, { ms: 0 })
+  await bench.settle()
+  const before = bench.notes()
+  expect(await bench.takeZip(bench.zip())).toMatchObject({ imported: 0, unchanged: 5, refused: [] })
+  expect(bench.notes()).toEqual(before)
 
-  const other = await Shelf.open()
-  expect(await other.takeZip(shelf.zip(), 'Quire')).toMatchObject({ imported: 5, refused: [] })
+  const other = await ImportBench.open()
+  expect(await other.takeZip(bench.zip(), 'Quire')).toMatchObject({ imported: 5, refused: [] })
   const metadata = (notes: readonly object[]) => notes.map((note) => ({ ...note, rev: 1 }))
   expect(metadata(other.notes()).sort(byId)).toEqual(metadata(before).sort(byId))
-  expect(other.files()).toEqual(shelf.files())
+  expect(other.files()).toEqual(bench.files())
   expect(await other.take({ 'a/one.md': '\ufeffone\r\n' }, 'vault')).toMatchObject({ unchanged: 1 })
 })
 
@@ -205,26 +205,26 @@ test('a manifest field of an unexpected type is ignored without affecting the ot
 })
 
 test('reimporting an edited export merges its changes with local edits', async () => {
-  const shelf = await Shelf.open()
+  const bench = await ImportBench.open()
   const body = 'first line\n\nsecond line\n\nthird line\n'
   const own = { title: 'Plan', body, tags: [], fields: {}, origin: null }
-  await shelf.desk.writes.create(own, { ms: 0 })
-  await shelf.settle()
+  await bench.desk.writes.create(own, { ms: 0 })
+  await bench.settle()
   const files: Record<string, Uint8Array> = {}
-  const elsewhere = await Shelf.open()
-  await elsewhere.takeZip(shelf.zip())
-  const { id } = shelf.note('Plan')
+  const elsewhere = await ImportBench.open()
+  await elsewhere.takeZip(bench.zip())
+  const { id } = bench.note('Plan')
   await elsewhere.write(id, body.replace('third', 'last'))
-  await shelf.write(id, body.replace('first', 'very first'))
-  await shelf.takeZip(elsewhere.zip())
+  await bench.write(id, body.replace('first', 'very first'))
+  await bench.takeZip(elsewhere.zip())
   expect(files).toEqual({})
-  expect(shelf.note('Plan').body).toBe('very first line\n\nsecond line\n\nlast line\n')
-  expect(shelf.notes()).toHaveLength(1)
+  expect(bench.note('Plan').body).toBe('very first line\n\nsecond line\n\nlast line\n')
+  expect(bench.notes()).toHaveLength(1)
 })
 
 test('other apps’ trash and settings are skipped silently, and other unsupported files are reported', async () => {
-  const shelf = await Shelf.open()
-  const report = await shelf.take({
+  const bench = await ImportBench.open()
+  const report = await bench.take({
     '.obsidian/app.json': '{}',
     '.trash/old.md': 'gone',
     '__MACOSX/._a.md': 'x',
@@ -257,26 +257,26 @@ function folder(root: string): Record<string, Uint8Array> {
 testIf(existsSync(joplin), `there is no ${joplin}`)(
   'an export of Joplin: names, notebooks, tags and dates as in its files',
   async () => {
-    const shelf = await Shelf.open()
+    const bench = await ImportBench.open()
     const files = folder(joplin)
-    const report = await shelf.take(files, 'md_frontmatter')
+    const report = await bench.take(files, 'md_frontmatter')
     expect(report.imported).toBe(43)
     expect(report.refused.map(({ path }) => path)).toContain('Garden/HTML note.html')
-    expect(shelf.titles).not.toContain('---')
-    expect(shelf.titles).toEqual(
+    expect(bench.titles).not.toContain('---')
+    expect(bench.titles).toEqual(
       expect.arrayContaining(['1.0', 'null', '~', 'CON', 'line feed title']),
     )
-    expect(shelf.note('Tagged')).toMatchObject({
+    expect(bench.note('Tagged')).toMatchObject({
       notebook: 'Garden',
       tags: ['Big Plans', 'food', 'größe'],
       createdAt: '2019-03-01T08:30:15.000Z',
       updatedAt: '2021-07-04T21:05:06.000Z',
     })
-    const before = shelf.notes()
-    expect(await shelf.take(files, 'md_frontmatter')).toMatchObject({ imported: 0, unchanged: 43 })
-    expect(shelf.notes()).toEqual(before)
-    const other = await Shelf.open()
-    await other.takeZip(shelf.zip())
+    const before = bench.notes()
+    expect(await bench.take(files, 'md_frontmatter')).toMatchObject({ imported: 0, unchanged: 43 })
+    expect(bench.notes()).toEqual(before)
+    const other = await ImportBench.open()
+    await other.takeZip(bench.zip())
     expect(other.notes().sort(byId)).toEqual(before.sort(byId))
     for (const [path, text] of Object.entries(other.files())) {
       expect(text).toBe(Buffer.from(files[path] ?? []).toString('latin1'))
@@ -308,22 +308,22 @@ const anyFolder = fc.uniqueArray(
 test('any imported folder is exported byte for byte, and reimporting it changes nothing', async () => {
   await fc.assert(
     fc.asyncProperty(anyFolder, async (parts) => {
-      const shelf = await Shelf.open()
+      const bench = await ImportBench.open()
       const own = { title: 'One', body: 'own', tags: [], fields: {}, origin: null }
-      await shelf.desk.writes.create(own, { ms: 0 })
+      await bench.desk.writes.create(own, { ms: 0 })
       const files = Object.fromEntries(parts.map(({ path, text }) => [path, text]))
-      expect(await shelf.take(files, 'any')).toMatchObject({ imported: parts.length, refused: [] })
-      const out = shelf.files()
+      expect(await bench.take(files, 'any')).toMatchObject({ imported: parts.length, refused: [] })
+      const out = bench.files()
       // Some have another name, which every system takes.
-      const names = exportPaths(shelf.notes()).map(({ path, note }) => [note.origin?.path, path])
+      const names = exportPaths(bench.notes()).map(({ path, note }) => [note.origin?.path, path])
       const nameOf = new Map(names as [string, string][])
       for (const { path, text } of parts) {
         expect(out[nameOf.get(path) ?? '']).toBe(Buffer.from(text).toString('latin1'))
       }
-      expect(await shelf.take(files, 'any')).toMatchObject({ unchanged: parts.length })
-      const before = shelf.notes()
-      expect(await shelf.takeZip(shelf.zip())).toMatchObject({ unchanged: parts.length + 1 })
-      expect(shelf.notes()).toEqual(before)
+      expect(await bench.take(files, 'any')).toMatchObject({ unchanged: parts.length })
+      const before = bench.notes()
+      expect(await bench.takeZip(bench.zip())).toMatchObject({ unchanged: parts.length + 1 })
+      expect(bench.notes()).toEqual(before)
     }),
     { numRuns: 40 },
   )

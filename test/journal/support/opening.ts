@@ -1,7 +1,7 @@
 import type { Disk } from '../../../src-main/disk/disk.ts'
 import type { JournalError, JournalNotice } from '../../../src-main/journal/errors.ts'
 import { type OpenedJournal, openJournal } from '../../../src-main/journal/open.ts'
-import type { Restore } from '../../../src-main/journal/read-shelf.ts'
+import type { Restore } from '../../../src-main/journal/read-snapshot-set.ts'
 import type { Entry, HardState, SnapshotMetadata } from '../../../src-main/raft/entry.ts'
 import type { FrozenState, StateRecord } from '../../../src-main/replica/ports.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'

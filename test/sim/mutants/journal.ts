@@ -23,7 +23,7 @@ export const journalMutants: readonly Mutant[] = [
   },
   {
     name: 'the name of a snapshot is not synced',
-    file: 'src-main/journal/snapshot-shelf.ts',
+    file: 'src-main/journal/snapshot-store.ts',
     from: "    await syncDirOrFail(this.#disk, 'snap')\n    this.#files.add(name)",
     to: '    this.#files.add(name)',
   },
@@ -42,14 +42,14 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'the log goes before it names the snapshot that replaces it',
     file: 'src-main/journal/journal.ts',
-    from: '      const chains = shelf.with(chain, isAlone)\n      try {',
-    to: '      const chains = shelf.with(chain, isAlone)\n      await this.#release(releaseUpTo)\n      try {',
+    from: '      const chains = snapshotStore.with(chain, isAlone)\n      try {',
+    to: '      const chains = snapshotStore.with(chain, isAlone)\n      await this.#release(releaseUpTo)\n      try {',
     tests: ['test/torture/crash-images.test.ts'],
   },
   {
     name: 'the log goes that the snapshot before the newest needs',
     file: 'src-main/journal/journal.ts',
-    from: 'await this.#release(Math.min(releaseUpTo, shelf.releasableUpTo))',
+    from: 'await this.#release(Math.min(releaseUpTo, snapshotStore.releasableUpTo))',
     to: 'await this.#release(releaseUpTo)',
     tests: ['test/journal/snapshots.test.ts', 'test/journal/received-snapshots.test.ts'],
   },
@@ -112,8 +112,8 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'a snapshot from elsewhere is taken for one of our own',
     file: 'src-main/journal/journal.ts',
-    from: 'shelf: shelfOf(chains), isInstalled: true }',
-    to: 'shelf: shelfOf(chains), isInstalled: false }',
+    from: 'snapshotSet: snapshotSetOf(chains), isInstalled: true }',
+    to: 'snapshotSet: snapshotSetOf(chains), isInstalled: false }',
     tests: ['test/journal/snapshots.test.ts', 'test/journal/received-snapshots.test.ts'],
   },
   {
@@ -154,8 +154,8 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'a segment forgets the snapshot before the newest',
     file: log,
-    from: 'encodeState(end.hardState, end.shelf)',
-    to: 'encodeState(end.hardState, end.shelf.slice(0, 1))',
+    from: 'encodeState(end.hardState, end.snapshotSet)',
+    to: 'encodeState(end.hardState, end.snapshotSet.slice(0, 1))',
     tests: ['test/journal/segments.test.ts'],
   },
   {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import {
+  notebookRows,
   notesNamed,
   placesOf,
   rowsOf,
-  shelvesOf,
 } from '../../../../src-renderer/notes/list/browse.ts'
 import type { NoteSummary } from '../../../../src-shared/ipc/contract.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
@@ -106,8 +106,8 @@ test('spellings that differ only in case are one tag and one notebook, written a
 
 test('notebooks stand below the one that they lie in, with those that hold nothing yet', () => {
   const all = map(note('a', { notebook: 'Work/Plans/2026' }), note('b', { notebook: 'Garden' }))
-  const shelves = shelvesOf(placesOf(all), ['Work 2', 'work/Ideas'])
-  expect(shelves.map(({ name, depth, notes }) => [depth, name, notes])).toEqual([
+  const notebooks = notebookRows(placesOf(all), ['Work 2', 'work/Ideas'])
+  expect(notebooks.map(({ name, depth, notes }) => [depth, name, notes])).toEqual([
     [0, 'Garden', 1],
     [0, 'Work', 1],
     [1, 'Ideas', 0],

@@ -8,17 +8,17 @@ export interface Pointer {
   readonly checksum: number
 }
 
-/** The shelf: at most two current snapshots, newest first. The second is a spare in case the first is corrupted. */
+/** The snapshot set: at most two current snapshots, newest first. The second is a spare in case the first is corrupted. */
 export type SnapshotPointers = readonly Pointer[]
 
-export const shelfMax = 2
+export const snapshotSetMax = 2
 const pointerBytes = 20
 
 /** u8 count, then u64 index, u64 term, u32 checksum each */
-export function encodeShelf(shelf: SnapshotPointers): Buffer {
-  const into = Buffer.alloc(1 + pointerBytes * shelf.length)
-  into[0] = shelf.length
-  for (const [n, pointer] of shelf.entries()) {
+export function encodeSnapshotSet(snapshotSet: SnapshotPointers): Buffer {
+  const into = Buffer.alloc(1 + pointerBytes * snapshotSet.length)
+  into[0] = snapshotSet.length
+  for (const [n, pointer] of snapshotSet.entries()) {
     const start = 1 + pointerBytes * n
     putU64(into, start, pointer.index)
     putU64(into, start + 8, pointer.term)
@@ -27,10 +27,10 @@ export function encodeShelf(shelf: SnapshotPointers): Buffer {
   return into
 }
 
-/** Null when the bytes are no shelf. */
-export function decodeShelf(bytes: Buffer): SnapshotPointers | null {
-  const count = bytes[0] ?? shelfMax + 1
-  if (count > shelfMax || bytes.length !== 1 + pointerBytes * count) return null
+/** Null when the bytes are no snapshot set. */
+export function decodeSnapshotSet(bytes: Buffer): SnapshotPointers | null {
+  const count = bytes[0] ?? snapshotSetMax + 1
+  if (count > snapshotSetMax || bytes.length !== 1 + pointerBytes * count) return null
   return Array.from({ length: count }, (_, n) => {
     const start = 1 + pointerBytes * n
     return {

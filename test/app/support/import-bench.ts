@@ -35,7 +35,7 @@ const quiet = {
 export type Files = Readonly<Record<string, string | Uint8Array>>
 
 /** One device that takes in files and gives them out, alone in its group. */
-export class Shelf {
+export class ImportBench {
   readonly desk: Desk
   readonly #log = new PaperLog()
   readonly contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
@@ -63,8 +63,8 @@ export class Shelf {
     })
   }
 
-  static async open(): Promise<Shelf> {
-    return new Shelf(await Desk.open('7'))
+  static async open(): Promise<ImportBench> {
+    return new ImportBench(await Desk.open('7'))
   }
 
   async take(files: Files, source = ''): Promise<ImportReport> {

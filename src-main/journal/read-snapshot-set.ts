@@ -3,7 +3,12 @@ import type { Disk, DiskEntry } from '../disk/disk.ts'
 import { type Chain, readChain, type SnapshotFile, type Take } from './chain.ts'
 import { type JournalError, journalError } from './errors.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
-import { type Pointer, parseSnapshotName, type SnapshotPointers, snapshotName } from './shelf.ts'
+import {
+  type Pointer,
+  parseSnapshotName,
+  type SnapshotPointers,
+  snapshotName,
+} from './snapshot-set.ts'
 
 /** A snapshot file that does not read back, and why. */
 export interface SpoiledSnapshot {
@@ -15,16 +20,16 @@ export interface SpoiledSnapshot {
 /** Called once per snapshot tried, until one is intact. Each call must discard the records of the previous attempt. */
 export type Restore = () => Take
 
-export interface Shelved {
+export interface SnapshotsRead {
   readonly chains: readonly Chain[]
   readonly spoiled: readonly SpoiledSnapshot[]
   readonly orphans: readonly string[]
   readonly isSpareUnread: boolean
 }
 
-export interface ShelfToRead {
+export interface SnapshotSetToRead {
   /** The snapshots that the log references. */
-  readonly shelf: SnapshotPointers
+  readonly snapshotSet: SnapshotPointers
   /** The index before the first entry of the log. */
   readonly base: number
   /** The listing of snap/. */
@@ -35,15 +40,15 @@ export interface ShelfToRead {
 }
 
 /** Finds the newest snapshot that is whole. An older one serves as long as the log reaches back to it. */
-export async function readShelf(
+export async function readSnapshotSet(
   disk: Disk,
-  { shelf, base, snap, restore, known = [] }: ShelfToRead,
-): Promise<Outcome<Shelved, JournalError>> {
+  { snapshotSet, base, snap, restore, known = [] }: SnapshotSetToRead,
+): Promise<Outcome<SnapshotsRead, JournalError>> {
   const sizes = new Map(snap.map((entry) => [`snap/${entry.name}`, entry.size]))
   const files = new Map(known.map((file) => [file.name, file]))
   const chains: Chain[] = []
   const spoiled: SpoiledSnapshot[] = []
-  for (const pointer of shelf) {
+  for (const pointer of snapshotSet) {
     const isSpare = chains.length > 0 && !files.has(snapshotName(pointer))
     // Until the spare is read, its parent files cannot be distinguished from orphans.
     if (isSpare && restore !== null)

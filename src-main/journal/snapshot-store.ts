@@ -3,12 +3,12 @@ import { isTransient, removeIfThere, syncDirOrFail, temporarySuffix } from '../d
 import type { SnapshotMetadata } from '../raft/entry.ts'
 import type { FrozenState } from '../replica/ports.ts'
 import type { Chain } from './chain.ts'
-import { type SnapshotPointers, shelfMax, snapshotName } from './shelf.ts'
 import { ChainReader } from './snapshot-reader.ts'
+import { type SnapshotPointers, snapshotName, snapshotSetMax } from './snapshot-set.ts'
 import { writeSnapshot } from './snapshot-writer.ts'
 
 /** Tracks which snapshot files are current, which are being read, and which can be deleted. */
-export class SnapshotShelf {
+export class SnapshotStore {
   readonly #disk: Disk
   #chains: readonly Chain[]
   /** All snapshot files on disk, and the reader count of each open one. */
@@ -55,9 +55,9 @@ export class SnapshotShelf {
     this.#files.add(name)
   }
 
-  /** The shelf after adding `chain`. `isAlone`: no older snapshot can serve as its spare. */
+  /** The snapshot set after adding `chain`. `isAlone`: no older snapshot can serve as its spare. */
   with(chain: Chain, isAlone: boolean): readonly Chain[] {
-    return (isAlone ? [chain] : [chain, ...this.#chains]).slice(0, shelfMax)
+    return (isAlone ? [chain] : [chain, ...this.#chains]).slice(0, snapshotSetMax)
   }
 
   /** Call once the log references these snapshots. */
@@ -114,6 +114,6 @@ export class SnapshotShelf {
   }
 }
 
-export function shelfOf(chains: readonly Chain[]): SnapshotPointers {
+export function snapshotSetOf(chains: readonly Chain[]): SnapshotPointers {
   return chains.flatMap((chain) => (chain[0] === undefined ? [] : [chain[0].pointer]))
 }
