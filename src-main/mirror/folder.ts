@@ -166,11 +166,11 @@ export class MirrorFolder {
   }
 
   /** Looks and acts in one turn, which leaves another program only microseconds to come between. */
-  #ifStill(target: string, expected: string | null, act: () => void): Promise<boolean> {
+  #ifStill(target: string, expected: string | null, action: () => void): Promise<boolean> {
     return retryWhileBusy(async () => {
       const found = lstatSync(target, { throwIfNoEntry: false })
       if ((found === undefined ? null : stampOf(found)) !== expected) return false
-      act()
+      action()
       return true
     })
   }

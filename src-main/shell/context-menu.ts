@@ -2,7 +2,7 @@ import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { outsideAddress } from './navigation.ts'
 
-export interface ContextActs {
+export interface ContextActions {
   correct(word: string): void
   learn(word: string): void
   copy(text: string): void
@@ -24,8 +24,11 @@ type Params = Pick<
 type Items = readonly MenuItemConstructorOptions[]
 
 /** The items of the context menu. Empty: show no menu. */
-export function contextTemplate(params: Params, acts: ContextActs): MenuItemConstructorOptions[] {
-  const groups = [spelling(params, acts), link(params, acts), editing(params)]
+export function contextTemplate(
+  params: Params,
+  actions: ContextActions,
+): MenuItemConstructorOptions[] {
+  const groups = [spelling(params, actions), link(params, actions), editing(params)]
   return groups
     .filter((group) => group.length > 0)
     .flatMap((group, at) => (at === 0 ? group : [{ type: 'separator' as const }, ...group]))
@@ -33,29 +36,29 @@ export function contextTemplate(params: Params, acts: ContextActs): MenuItemCons
 
 function spelling(
   { misspelledWord, dictionarySuggestions, isEditable }: Params,
-  acts: ContextActs,
+  actions: ContextActions,
 ) {
   if (!isEditable) return []
-  const { checkSpelling } = acts
+  const { checkSpelling } = actions
   if (checkSpelling !== null) return [{ label: t('Check spelling…'), click: checkSpelling }]
   if (misspelledWord === '') return []
   const suggestions: Items = dictionarySuggestions.map((word) => ({
     label: word,
-    click: () => acts.correct(word),
+    click: () => actions.correct(word),
   }))
   const none: Items = [{ label: t('No suggestions'), enabled: false }]
   return [
     ...(suggestions.length === 0 ? none : suggestions),
-    { label: t('Add to dictionary'), click: () => acts.learn(misspelledWord) },
+    { label: t('Add to dictionary'), click: () => actions.learn(misspelledWord) },
   ]
 }
 
-function link({ linkURL }: Params, acts: ContextActs): Items {
+function link({ linkURL }: Params, actions: ContextActions): Items {
   const address = outsideAddress(linkURL)
   if (address === null) return []
   return [
-    { label: t('Open link'), click: () => acts.openLink(address) },
-    { label: t('Copy link'), click: () => acts.copy(address) },
+    { label: t('Open link'), click: () => actions.openLink(address) },
+    { label: t('Copy link'), click: () => actions.copy(address) },
   ]
 }
 

@@ -42,7 +42,7 @@ import type { Preferences } from './preferences.ts'
 type IpcHandler = (event: IpcMainInvokeEvent, ...args: unknown[]) => Promise<unknown>
 
 /** Shell actions that a window can trigger. */
-export interface ShellActs {
+export interface ShellActions {
   openNote(note: NoteId): void
   /** A page's reply to the request to flush its edits before closing. */
   left(contentsId: number, unconfirmed: Unconfirmed): void
@@ -51,11 +51,11 @@ export interface ShellActs {
 }
 
 /** Serves the window API over Electron's IPC. Every sender is checked here; the handlers validate the arguments. */
-export function serveIpc(device: Device, acts: ShellActs): void {
+export function serveIpc(device: Device, actions: ShellActions): void {
   const table = handlers(device)
   const erase: (typeof table)['devices/erase'] = async (request, window) => {
     const erased = await table['devices/erase'](request, window)
-    if (erased.ok) await acts.erased()
+    if (erased.ok) await actions.erased()
     return erased
   }
   const callHandlers = { ...table, 'devices/erase': erase }
@@ -77,10 +77,10 @@ export function serveIpc(device: Device, acts: ShellActs): void {
   guarded(openFileChannel, (_event, file) => openFile(device.files, file))
   guarded(openLinkChannel, (_event, text) => openOutside(text))
   guarded(openNoteChannel, async (_event, note) => {
-    if (typeof note === 'string' && isNoteId(note)) acts.openNote(note)
+    if (typeof note === 'string' && isNoteId(note)) actions.openNote(note)
   })
   guarded(leftChannel, async (event, unconfirmed) =>
-    acts.left(event.sender.id, parseUnconfirmed(unconfirmed)),
+    actions.left(event.sender.id, parseUnconfirmed(unconfirmed)),
   )
 }
 

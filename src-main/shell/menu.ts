@@ -12,7 +12,7 @@ export interface MenuState {
   readonly shortcuts: ChangedShortcuts
 }
 
-export interface MenuActs {
+export interface MenuActions {
   run(id: CommandId): void
   turn(name: DesktopOptionName, on: boolean): void
   quickNote(): void
@@ -34,11 +34,11 @@ const fieldCommands: readonly string[] = ['edit.undo', 'edit.redo']
  * Builds the native menu from the palette's command table, plus the desktop-only items. Roles get labels too, because Electron's
  * own are always English.
  */
-export function menuTemplate(platform: string, state: MenuState, acts: MenuActs): Item[] {
+export function menuTemplate(platform: string, state: MenuState, actions: MenuActions): Item[] {
   const isMac = platform === 'darwin'
-  const own = ownItems(isMac, state.options, acts)
+  const own = ownItems(isMac, state.options, actions)
   const itemsOf = (isWanted: (command: Command) => boolean): Item[] =>
-    commands.filter(isWanted).map((command) => item(command, isMac, state.shortcuts, acts))
+    commands.filter(isWanted).map((command) => item(command, isMac, state.shortcuts, actions))
   const isInAppMenu = ({ id }: Command): boolean => isMac && id === settingsCommand
   const titles: readonly (readonly [CommandEntry['menu'], string])[] = [
     ['file', tIn('menu', 'File')],
@@ -56,10 +56,15 @@ export function menuTemplate(platform: string, state: MenuState, acts: MenuActs)
     ],
   }))
   const mac = isMac ? [appMenu(itemsOf(isInAppMenu))] : []
-  return [...mac, ...menus, windowMenu(isMac), helpMenu(isMac, acts)]
+  return [...mac, ...menus, windowMenu(isMac), helpMenu(isMac, actions)]
 }
 
-function item(command: Command, isMac: boolean, changed: ChangedShortcuts, acts: MenuActs): Item {
+function item(
+  command: Command,
+  isMac: boolean,
+  changed: ChangedShortcuts,
+  actions: MenuActions,
+): Item {
   const accelerator = Object.hasOwn(changed, command.id) ? changed[command.id] : command.accelerator
   const isRegistered =
     command.keys === 'everywhere' || (isMac && fieldCommands.includes(command.id))
@@ -70,24 +75,24 @@ function item(command: Command, isMac: boolean, changed: ChangedShortcuts, acts:
     label: t(command.label),
     ...(accelerator && (isRegistered || !isMac) ? { accelerator } : {}),
     registerAccelerator: isRegistered,
-    click: () => acts.run(command.id),
+    click: () => actions.run(command.id),
   }
 }
 
 type OwnItems = Partial<Record<CommandEntry['menu'], readonly Item[]>>
 
-function ownItems(isMac: boolean, options: DesktopOptions, acts: MenuActs): OwnItems {
+function ownItems(isMac: boolean, options: DesktopOptions, actions: MenuActions): OwnItems {
   const toggle = (name: DesktopOptionName, label: string): Item[] => {
     const checked = options[name]
     if (checked === null) return []
-    const click: Item['click'] = (clicked) => acts.turn(name, clicked.checked)
+    const click: Item['click'] = (clicked) => actions.turn(name, clicked.checked)
     return [{ id: `switch.${name}`, type: 'checkbox', label, checked, click }]
   }
   const keys = options.quickNoteKeysLabel
   return {
     file: [
       separator,
-      { id: 'quick-note', label: t('Quick note'), click: () => acts.quickNote() },
+      { id: 'quick-note', label: t('Quick note'), click: () => actions.quickNote() },
       ...toggle('quickNoteKeys', t('Quick note shortcut ({keys})', { keys })),
       separator,
       ...toggle('keepsRunning', t('Keep running when the window is closed')),
@@ -154,14 +159,14 @@ function windowMenu(isMac: boolean): Item {
   }
 }
 
-function helpMenu(isMac: boolean, acts: MenuActs): Item {
+function helpMenu(isMac: boolean, actions: MenuActions): Item {
   return {
     role: 'help',
     label: tIn('menu', 'Help'),
     submenu: [
-      { label: t('Open data folder'), click: () => acts.notesFolder() },
-      { label: t('Licenses'), click: () => acts.licences() },
-      ...(isMac ? [] : [{ label: t('About Quire'), click: () => acts.about() }]),
+      { label: t('Open data folder'), click: () => actions.notesFolder() },
+      { label: t('Licenses'), click: () => actions.licences() },
+      ...(isMac ? [] : [{ label: t('About Quire'), click: () => actions.about() }]),
     ],
   }
 }

@@ -5,36 +5,36 @@ import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Status } from '../../src-shared/ipc/contract.ts'
 
-export interface TrayActs {
+export interface TrayActions {
   open(): void
   quickNote(): void
   quit(): void
 }
 
 /** The tray menu. Its first line is the status sentence. */
-export function trayTemplate(sentence: string, acts: TrayActs): MenuItemConstructorOptions[] {
+export function trayTemplate(sentence: string, actions: TrayActions): MenuItemConstructorOptions[] {
   return [
     { label: sentence, enabled: false },
     { type: 'separator' },
-    { label: t('Open Quire'), click: () => acts.open() },
-    { label: t('Quick note'), click: () => acts.quickNote() },
+    { label: t('Open Quire'), click: () => actions.open() },
+    { label: t('Quick note'), click: () => actions.quickNote() },
     { type: 'separator' },
-    { label: t('Quit Quire'), click: () => acts.quit() },
+    { label: t('Quit Quire'), click: () => actions.quit() },
   ]
 }
 
 export class TrayIcon {
   readonly #tray: Tray
-  readonly #acts: TrayActs
+  readonly #actions: TrayActions
   #status: Status | null = null
 
-  constructor(built: string, platform: string, acts: TrayActs) {
+  constructor(built: string, platform: string, actions: TrayActions) {
     const file = platform === 'darwin' ? 'trayTemplate.png' : 'tray.png'
     this.#tray = new Tray(join(built, 'icons', file))
     this.#tray.setToolTip('Quire')
-    this.#acts = acts
+    this.#actions = actions
     // Some Linux desktops never send 'click', so the menu has the same action.
-    if (platform !== 'darwin') this.#tray.on('click', () => acts.open())
+    if (platform !== 'darwin') this.#tray.on('click', () => actions.open())
   }
 
   setStatus(status: Status): void {
@@ -46,7 +46,7 @@ export class TrayIcon {
   /** Linux shows a changed menu only when it is set again. */
   redraw(): void {
     if (this.#status === null || this.#tray.isDestroyed()) return
-    const template = trayTemplate(fieldText(this.#status, 'sentence'), this.#acts)
+    const template = trayTemplate(fieldText(this.#status, 'sentence'), this.#actions)
     this.#tray.setContextMenu(Menu.buildFromTemplate(template))
   }
 

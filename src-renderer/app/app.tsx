@@ -24,7 +24,7 @@ import { deferred } from '../ui/deferred.tsx'
 import { keepFocus } from '../ui/keep-focus.ts'
 import { NoticeBar } from '../ui/notice.tsx'
 import { createStore, useSelected, useStore } from '../ui/store.ts'
-import { createActs, disabledReason, type Over } from './command-acts.ts'
+import { createActions, disabledReason, type Over } from './command-actions.ts'
 import { ContextMenu } from './context-menu.tsx'
 import { FirstRun } from './first-run.tsx'
 import { keysIn, listenForBackAndForward, listenForKeys } from './keys.ts'
@@ -73,10 +73,10 @@ function Shell({ bridge, notes, status, layout, appearanceStore }: Models) {
     [bridge, notes, layout, over],
   )
   const run = useMemo(() => {
-    const acts = createActs(parts)
+    const actions = createActions(parts)
     return (command: CommandId): void => {
       const reason = disabledReason(command, parts)
-      if (reason === null) acts[command]()
+      if (reason === null) actions[command]()
       else notes.notices.notify(reason)
     }
   }, [parts, notes])

@@ -51,7 +51,7 @@ export function RecoverDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <DrasticDialog
       title={t('Recover with this copy?')}
-      act={t('Recover')}
+      confirmLabel={t('Recover')}
       busy={t('Recovering…')}
       loadConsequences={devices.recovering}
       run={devices.recover}

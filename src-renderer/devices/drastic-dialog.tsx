@@ -14,7 +14,7 @@ export type Done =
 interface DrasticDialogProps {
   readonly title: string
   /** Label of the confirm button. */
-  readonly act: string
+  readonly confirmLabel: string
   /** Its label while the action runs. */
   readonly busy: string
   readonly loadConsequences: () => Promise<Drastic>
@@ -25,7 +25,7 @@ interface DrasticDialogProps {
 /** Confirms an irreversible action: lists the consequences and requires the user to type the device's name. */
 export function DrasticDialog({
   title,
-  act,
+  confirmLabel,
   busy,
   loadConsequences,
   run,
@@ -78,7 +78,7 @@ export function DrasticDialog({
           </Button>
           {isOver ? null : (
             <Button type="submit" variant="danger" blocked={disabledReason(would, typed, isBusy)}>
-              {isBusy ? busy : act}
+              {isBusy ? busy : confirmLabel}
             </Button>
           )}
         </DialogActions>

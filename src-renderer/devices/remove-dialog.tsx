@@ -44,7 +44,7 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
     else setProblem(error)
   }
   if (isRecovering) return <RecoverDialog onClose={onClose} />
-  const act = member.isSelf ? t('Leave group') : t('Remove device')
+  const confirmLabel = member.isSelf ? t('Leave group') : t('Remove device')
   const busy = member.isSelf ? t('Leaving…') : t('Removing…')
   return (
     <Dialog
@@ -88,7 +88,7 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
           blocked={blocked ?? disabledReason(consequences, isBusy)}
           onClick={() => void remove()}
         >
-          {isBusy ? busy : act}
+          {isBusy ? busy : confirmLabel}
         </Button>
       </DialogActions>
     </Dialog>

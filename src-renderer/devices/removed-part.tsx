@@ -53,7 +53,7 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
       {isErasing ? (
         <DrasticDialog
           title={t('Erase this device?')}
-          act={t('Erase')}
+          confirmLabel={t('Erase')}
           busy={t('Erasing…')}
           loadConsequences={devices.erasing}
           run={devices.erase}

@@ -55,7 +55,7 @@ function PurgeDialog({ notes }: { readonly notes: Notes }) {
         '{count, plural, one {Permanently delete this note?} other {Permanently delete # notes?}}',
         { count },
       )}
-      act={t('Delete permanently')}
+      confirmLabel={t('Delete permanently')}
       destroys
       onClose={close}
       onConfirm={() => {
@@ -120,7 +120,7 @@ function TrashListedDialog({ notes }: { readonly notes: Notes }) {
       title={t('Move {count, plural, one {# note} other {# notes}} to Trash?', {
         count: ids.length,
       })}
-      act={t('Move to Trash')}
+      confirmLabel={t('Move to Trash')}
       destroys
       onClose={close}
       onConfirm={() => {
@@ -150,7 +150,7 @@ function EmptyTrashDialog({ notes }: { readonly notes: Notes }) {
   return (
     <Confirm
       title={t('Empty Trash?')}
-      act={t('Delete {count, plural, one {# note} other {# notes}} permanently', {
+      confirmLabel={t('Delete {count, plural, one {# note} other {# notes}} permanently', {
         count: ids.length,
       })}
       destroys
@@ -179,7 +179,7 @@ function LinkDialog({ notes, address }: { readonly notes: Notes; readonly addres
     return (
       <Confirm
         title={t('Can’t open this link')}
-        act={t('Open')}
+        confirmLabel={t('Open')}
         blocked={t('Only web and email links can be opened.')}
         onClose={close}
         onConfirm={close}
@@ -194,7 +194,7 @@ function LinkDialog({ notes, address }: { readonly notes: Notes; readonly addres
       title={
         url.protocol === 'mailto:' ? t('Send an email to this address?') : t('Open this link?')
       }
-      act={t('Open')}
+      confirmLabel={t('Open')}
       onClose={close}
       onConfirm={() => {
         close()

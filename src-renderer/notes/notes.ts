@@ -164,7 +164,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
   /** Opens a neighbouring note before removing these, so that the keyboard focus is kept. */
   const takeAway = async (
     ids: readonly NoteId[],
-    act: (ids: readonly NoteId[]) => Promise<ErrorMessage>,
+    action: (ids: readonly NoteId[]) => Promise<ErrorMessage>,
   ): Promise<boolean> => {
     const { current } = browse.get()
     const isOpen = current !== null && ids.includes(current)
@@ -174,7 +174,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     const isInText = editor.get()?.hasFocus === true
     if (next !== null) notes.open(next, isInText ? 'text' : undefined)
     else if (isOpen) workspace.open(emptyPage, { focus: false })
-    const isDone = notifyError(await act(ids))
+    const isDone = notifyError(await action(ids))
     if (!isDone) for (const note of taken) leaving.delete(note)
     if (isOpen && !isDone) notes.open(current)
     return isDone

@@ -71,7 +71,7 @@ export function ShortcutsPage({ bridge }: { readonly bridge: WindowBridge }) {
       {isResetting ? (
         <Confirm
           title={t('Reset all shortcuts?')}
-          act={t('Reset all')}
+          confirmLabel={t('Reset all')}
           destroys
           onConfirm={() => {
             setChangedShortcuts({})

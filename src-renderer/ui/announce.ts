@@ -6,7 +6,7 @@ import { createStore, type Readable } from './store.ts'
 export interface Notice {
   readonly id: number
   readonly text: string
-  readonly act: NoticeAction | null
+  readonly action: NoticeAction | null
 }
 
 export interface NoticeAction {
@@ -21,7 +21,7 @@ export function undoAction(run: () => void): NoticeAction {
 }
 
 export interface Notices extends Readable<Notice | null> {
-  notify(text: string, act?: Notice['act']): void
+  notify(text: string, action?: Notice['action']): void
   clear(): void
 }
 
@@ -32,9 +32,9 @@ export function createNotices(): Notices {
     get: store.get,
     subscribe: store.subscribe,
     clear: () => store.set(null),
-    notify: (text, act = null) => {
+    notify: (text, action = null) => {
       last += 1
-      store.set({ id: last, text: plainly(text), act })
+      store.set({ id: last, text: plainly(text), action })
     },
   }
 }

@@ -8,7 +8,7 @@ interface ConfirmProps {
   readonly title: string
   readonly children: ReactNode
   /** Label of the confirm button: names the action, never "OK". */
-  readonly act: string
+  readonly confirmLabel: string
   readonly destroys?: boolean
   readonly blocked?: string | null
   readonly onConfirm: () => void
@@ -17,7 +17,15 @@ interface ConfirmProps {
 
 /** A confirmation dialog. For a destructive action, Cancel has the initial focus. */
 export function Confirm(props: ConfirmProps) {
-  const { title, children, act, destroys = false, blocked = null, onConfirm, onClose } = props
+  const {
+    title,
+    children,
+    confirmLabel,
+    destroys = false,
+    blocked = null,
+    onConfirm,
+    onClose,
+  } = props
   return (
     <Dialog title={title} onClose={onClose}>
       <div className="dialog-body">{children}</div>
@@ -31,7 +39,7 @@ export function Confirm(props: ConfirmProps) {
           blocked={blocked}
           onClick={onConfirm}
         >
-          {act}
+          {confirmLabel}
         </Button>
       </DialogActions>
     </Dialog>

@@ -20,15 +20,15 @@ export function NoticeBar({ notices }: { readonly notices: Notices }) {
       {notice === null ? null : (
         <div className="notice" key={notice.id}>
           <span className="notice-text">{notice.text}</span>
-          {notice.act === null ? null : (
+          {notice.action === null ? null : (
             <Button
               variant="quiet"
               onClick={() => {
-                notice.act?.run()
+                notice.action?.run()
                 notices.clear()
               }}
             >
-              {notice.act.label}
+              {notice.action.label}
             </Button>
           )}
           <IconButton label={t('Dismiss')} onClick={() => notices.clear()}>
@@ -53,8 +53,8 @@ function goInTime(notices: Notices): () => void {
 
 /** Ctrl/Cmd-Z runs the notice's Undo until the user types again; after that it applies to the text. */
 function listenForUndo(notices: Notices, notice: Notice | null): (() => void) | undefined {
-  const act = notice?.act
-  if (act?.isUndo !== true) return undefined
+  const action = notice?.action
+  if (action?.isUndo !== true) return undefined
   let isTyping = false
   const listener = (event: KeyboardEvent): void => {
     if (document.querySelector('dialog[open]') !== null) return
@@ -65,7 +65,7 @@ function listenForUndo(notices: Notices, notice: Notice | null): (() => void) | 
     } else if (!isTyping) {
       event.preventDefault()
       event.stopPropagation()
-      act.run()
+      action.run()
       notices.clear()
     }
   }

@@ -139,10 +139,10 @@ async function startMs(device: HeadlessDevice): Promise<number> {
   return ms
 }
 
-async function inParallel(count: number, act: (n: number) => Promise<void>): Promise<void> {
+async function inParallel(count: number, action: (n: number) => Promise<void>): Promise<void> {
   let next = 0
   const worker = async (): Promise<void> => {
-    while (next < count) await act(next++)
+    while (next < count) await action(next++)
   }
   await Promise.all(Array.from({ length: atOnce }, worker))
 }

@@ -36,9 +36,9 @@ export async function benchGraph(print: (line: object) => void): Promise<void> {
       const { metrics } = await devtools.send('Performance.getMetrics')
       return 1_000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0)
     }
-    const cost = async (act: () => Promise<unknown>): Promise<number> => {
+    const cost = async (action: () => Promise<unknown>): Promise<number> => {
       const before = await usedMs()
-      await act()
+      await action()
       return Math.round((await usedMs()) - before)
     }
     const perKey = async (what: string, keys: readonly string[]): Promise<void> => {

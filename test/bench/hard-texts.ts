@@ -46,14 +46,14 @@ async function longestTurns(browser: Browser, body: string): Promise<Record<stri
     await page.evaluate(`
       turns = []
       new PerformanceObserver((list) => turns.push(...list.getEntries())).observe({ type: 'longtask' })`)
-    const acts = {
+    const actions = {
       openMs: () => page.getByRole('option', { name: 'Hard' }).click(),
       jumpMs: () => page.locator('.cm-content').press('Control+End'),
       typeMs: () => page.keyboard.type('more', { delay: 100 }),
     }
     const longest: Record<string, number> = {}
-    for (const [name, act] of Object.entries(acts)) {
-      await act()
+    for (const [name, action] of Object.entries(actions)) {
+      await action()
       await page.waitForTimeout(name === 'jumpMs' ? 4_000 : 1_000)
       longest[name] = await page.evaluate('Math.max(0, ...turns.splice(0).map((t) => t.duration))')
     }

@@ -1,4 +1,4 @@
-import { devices, fill, type State } from './state-acts.ts'
+import { devices, fill, type State } from './state-actions.ts'
 import { groups } from './support/worlds.ts'
 
 /** The screen of devices, and what is done there. */

@@ -135,14 +135,14 @@ test('opening, typing, moving the cursor and scrolling each leave a mark until t
     }
   })
   const isCalm = () => !Object.keys(localStorage).some((key) => key.startsWith('quire.busy.'))
-  const acts = [
+  const actions = [
     () => page.goto(main.open),
     () => text(page).click({ position: { x: 60, y: 200 } }),
     () => page.keyboard.type('x'),
     () => page.mouse.wheel(0, 2_000),
   ]
-  for (const act of acts) {
-    await act()
+  for (const action of actions) {
+    await action()
     await expect.poll(() => page.evaluate(() => sessionStorage.getItem('marked'))).toContain(id)
     await page.waitForFunction(isCalm)
     await page.evaluate(() => sessionStorage.removeItem('marked'))

@@ -199,15 +199,15 @@ test('a device that is removed is out, and the others go on', async () => {
 })
 
 /** Types the name of the device, as what cannot be undone asks for. */
-async function confirm(page: Page, name: string, act: string): Promise<void> {
+async function confirm(page: Page, name: string, action: string): Promise<void> {
   const dialog = page.getByRole('dialog')
   await expect(dialog.locator('.consequences li').first()).toBeVisible()
-  await expect(dialog.getByRole('button', { name: act, exact: true })).toHaveAttribute(
+  await expect(dialog.getByRole('button', { name: action, exact: true })).toHaveAttribute(
     'aria-disabled',
     'true',
   )
   await dialog.getByLabel('To confirm, type the name of this device').fill(name)
-  await dialog.getByRole('button', { name: act, exact: true }).click()
+  await dialog.getByRole('button', { name: action, exact: true }).click()
 }
 
 test('the removed device says so, shows its notes still, is erased, and comes back by a code', async () => {

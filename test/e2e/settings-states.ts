@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { fill, reveal, type State } from './state-acts.ts'
+import { fill, reveal, type State } from './state-actions.ts'
 import { groups } from './support/worlds.ts'
 
 /** By position, so that it works in every language. */

@@ -1,7 +1,7 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
 import { openSettings } from './settings-states.ts'
-import { command } from './state-acts.ts'
+import { command } from './state-actions.ts'
 import { type FakeMain, responseOf, startFakeMain } from './support/fake-main.ts'
 import { Devices } from './support/real-members.ts'
 import { groups } from './support/worlds.ts'

@@ -1,7 +1,7 @@
 import { keyLiesOpen } from '../../src-main/shell/key-ring.ts'
 import { deviceStates } from './device-states.ts'
 import { settingsStates } from './settings-states.ts'
-import { command, fill, fillWith, openNote, reveal, type State } from './state-acts.ts'
+import { command, fill, fillWith, openNote, reveal, type State } from './state-actions.ts'
 import { giveHistory } from './support/fake-history.ts'
 import {
   groups,

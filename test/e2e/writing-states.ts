@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { reveal, type State } from './state-acts.ts'
+import { reveal, type State } from './state-actions.ts'
 import type { FakeMain } from './support/fake-main.ts'
 import { everyConstruct, showcase } from './support/sample-notes.ts'
 import { someNotes } from './support/worlds.ts'

@@ -92,11 +92,11 @@ export class Shell {
 
   /** Runs a function in the main process, with the module `electron` as the app has it. It must be whole in itself. */
   async run<T, A = undefined>(
-    act: (electron: StandIn, argument: A) => T | Promise<T>,
+    action: (electron: StandIn, argument: A) => T | Promise<T>,
     argument?: A,
   ): Promise<T> {
     const link = connect(this.#socket)
-    link.end(JSON.stringify({ act: act.toString(), argument }))
+    link.end(JSON.stringify({ act: action.toString(), argument }))
     const response = JSON.parse(await text(link))
     if (response.error !== undefined) throw new Error(response.error)
     return response.value
@@ -105,11 +105,11 @@ export class Shell {
   /** Looks until the function answers something, while the app runs. */
   async until<T, A = undefined>(
     what: string,
-    act: (electron: StandIn, argument: A) => T | Promise<T>,
+    action: (electron: StandIn, argument: A) => T | Promise<T>,
     argument?: A,
   ): Promise<NonNullable<T>> {
     for (;;) {
-      const seen = await this.run(act, argument).catch(() => null)
+      const seen = await this.run(action, argument).catch(() => null)
       if (seen !== null && seen !== undefined && seen !== false) return seen as NonNullable<T>
       if (this.child.exitCode !== null) throw new Error(`it ended before: ${what}\n${this.#errors}`)
       await new Promise((resume) => setTimeout(resume, pollMs))

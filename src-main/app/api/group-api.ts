@@ -148,11 +148,11 @@ export class GroupApi {
   }
 
   async #allowed<T>(
-    act: (member: Membership) => Promise<Outcome<T, ApiError>>,
+    action: (member: Membership) => Promise<Outcome<T, ApiError>>,
   ): Promise<Outcome<T, ApiError>> {
     const member = await this.#ports.member()
     const error = member.self.writeBlocker()
-    return error === null ? act(member) : fail(error)
+    return error === null ? action(member) : fail(error)
   }
 
   #view(member: Membership) {

@@ -5,7 +5,7 @@ import { errorMessage } from '../../bridge.ts'
 import { createStoredFlag } from '../../ui/stored-flag.ts'
 import type { Notes } from '../notes.ts'
 import { isPlainStart } from '../workspace/stored-tabs.ts'
-import { openToday } from './daily-acts.ts'
+import { openToday } from './daily-actions.ts'
 
 export const opensTodayAtStart = createStoredFlag('quire.today-at-start')
 

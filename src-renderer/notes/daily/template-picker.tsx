@@ -10,7 +10,7 @@ import { NameField } from '../list/name-dialog.tsx'
 import { rankNotes } from '../list/note-ranking.ts'
 import { useNotes } from '../notes.ts'
 import { displayTitle } from '../workspace/open-button.tsx'
-import { applyTemplate, createFromTemplate } from './daily-acts.ts'
+import { applyTemplate, createFromTemplate } from './daily-actions.ts'
 
 const visibleMax = 200
 
@@ -47,7 +47,7 @@ export function TemplateDialogs() {
   const words = {
     title: t('New note from a template'),
     label: t('Note title'),
-    act: 'create',
+    confirmLabel: 'create',
   } as const
   return (
     <NameField naming={{ ...words, name: '', clean: (typed) => typed.trim(), validate, done }} />

@@ -11,7 +11,6 @@ import {
   placeholder,
 } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { actHistory, inOneGo, redoAct, undoAct } from './acts.ts'
 import { boundedMarkdown } from './bounded-markdown.ts'
 import { findPanel } from './find-panel.tsx'
 import { foundMarks } from './found-marks.ts'
@@ -26,6 +25,7 @@ import { linkPorts } from './preview/link-ports.ts'
 import { livePreview } from './preview/live-preview.ts'
 import { isLocked, locked } from './preview/mode.ts'
 import { shortenedLines } from './shortened-lines.ts'
+import { inOneGo, redoWithGroups, undoGroupHistory, undoWithGroups } from './undo-groups.ts'
 
 /** A note is read-only while it is in the trash, and on a removed device. */
 const writable = new Compartment()
@@ -44,7 +44,7 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
     EditorState.allowMultipleSelections.of(true),
     EditorView.cspNonce.of(nonce),
     writable.of([]),
-    actHistory(),
+    undoGroupHistory(),
     drawSelection(),
     dropCursor(),
     EditorView.lineWrapping,
@@ -88,9 +88,9 @@ const specialCharacters =
 const claimed = new Set(['Mod-i', 'Shift-Mod-k', 'Mod-d', 'Mod-Shift-l', 'Mod-Alt-g'])
 
 const editorKeys = [
-  { key: 'Mod-z', run: undoAct, preventDefault: true },
-  { key: 'Mod-Shift-z', run: redoAct, preventDefault: true },
-  { key: 'Mod-y', run: redoAct, preventDefault: true },
+  { key: 'Mod-z', run: undoWithGroups, preventDefault: true },
+  { key: 'Mod-Shift-z', run: redoWithGroups, preventDefault: true },
+  { key: 'Mod-y', run: redoWithGroups, preventDefault: true },
   { key: 'Alt-ArrowUp', run: inOneGo(moveLineUp) },
   { key: 'Alt-ArrowDown', run: inOneGo(moveLineDown) },
   { key: 'Mod-Enter', run: inOneGo(toggleTask) },

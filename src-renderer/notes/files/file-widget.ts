@@ -146,12 +146,12 @@ export class FileWidget extends WidgetType {
   }
 }
 
-export function button(text: string, act: () => void, label = text): HTMLElement {
+export function button(text: string, action: () => void, label = text): HTMLElement {
   const made = document.createElement('button')
   made.type = 'button'
   made.textContent = text
   made.setAttribute('aria-label', label)
-  made.addEventListener('click', act)
+  made.addEventListener('click', action)
   return made
 }
 

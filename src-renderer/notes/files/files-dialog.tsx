@@ -183,7 +183,7 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
       {isAsked ? (
         <Confirm
           title={t('Permanently delete this file?')}
-          act={t('Delete permanently')}
+          confirmLabel={t('Delete permanently')}
           destroys
           onClose={() => ask(false)}
           onConfirm={() => {

@@ -201,7 +201,7 @@ export class GraphSurface {
   }
 
   #key(event: KeyboardEvent): void {
-    const act = {
+    const action = {
       ArrowLeft: () => this.#pan(keyStep, 0),
       ArrowRight: () => this.#pan(-keyStep, 0),
       ArrowUp: () => this.#pan(0, keyStep),
@@ -211,8 +211,8 @@ export class GraphSurface {
       '-': () => this.zoom(1 / zoomStep),
       '0': () => this.fit(),
     }[event.key]
-    if (act === undefined || event.ctrlKey || event.metaKey || event.altKey) return
+    if (action === undefined || event.ctrlKey || event.metaKey || event.altKey) return
     event.preventDefault()
-    act()
+    action()
   }
 }

@@ -6,7 +6,7 @@ import type { NoteVersion } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { exactTime } from '../../ui/time.ts'
-import { actOf } from '../editor/acts.ts'
+import { asUndoGroup } from '../editor/undo-groups.ts'
 import { type Notes, useNotes } from '../notes.ts'
 import { difference } from '../session/difference.ts'
 import type { NoteSession } from '../session/session.ts'
@@ -128,7 +128,7 @@ function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
 
 /** Others may have written since the text was shown. */
 function bringPart(session: NoteSession, shown: Text, part: ChangeSet): void {
-  session.change((state) => actOf(state, part.map(difference(shown, state.doc))))
+  session.change((state) => asUndoGroup(state, part.map(difference(shown, state.doc))))
 }
 
 type Known =

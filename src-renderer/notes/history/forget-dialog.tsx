@@ -25,7 +25,7 @@ export function ForgetDialog({ note, sitting, kept, onClose, onForgotten }: Forg
   return (
     <Confirm
       title={t('Delete older versions?')}
-      act={t('Delete permanently')}
+      confirmLabel={t('Delete permanently')}
       destroys
       onClose={onClose}
       onConfirm={() => {

@@ -6,7 +6,7 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { createStore, type Readable, useSelected, useStore } from '../../ui/store.ts'
 import { relativeTimePhrase, useNow } from '../../ui/time.ts'
-import { actOf } from '../editor/acts.ts'
+import { asUndoGroup } from '../editor/undo-groups.ts'
 import { type Notes, useNotes } from '../notes.ts'
 import { difference, textOf } from '../session/difference.ts'
 import type { NoteSession } from '../session/session.ts'
@@ -138,7 +138,7 @@ async function bringBack(
   const found = await history.version(note, version.rev)
   if (!found.ok) return notices.notify(errorText(found.error))
   const text = textOf(found.value.text)
-  session.change((state) => actOf(state, difference(state.doc, text)))
+  session.change((state) => asUndoGroup(state, difference(state.doc, text)))
   notices.notify(
     t('Restored the version saved {time}.', { time: relativeTimePhrase(version.at, Date.now()) }),
   )

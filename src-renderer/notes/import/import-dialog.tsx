@@ -25,7 +25,7 @@ export function ImportDialog() {
       return (
         <Confirm
           title={t('Import this large archive?')}
-          act={t('Continue')}
+          confirmLabel={t('Continue')}
           onConfirm={() => void imports.reread({ confirmed: true })}
           onClose={imports.cancel}
         >
@@ -41,7 +41,7 @@ export function ImportDialog() {
       return (
         <Confirm
           title={t('Undo the last import?')}
-          act={t('Undo import')}
+          confirmLabel={t('Undo import')}
           onConfirm={() => void imports.undo()}
           onClose={imports.cancel}
         >

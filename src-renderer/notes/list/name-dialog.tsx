@@ -12,7 +12,7 @@ interface Naming {
   readonly title: string
   readonly label: string
   readonly name: string
-  readonly act: 'save' | 'create' | 'rename'
+  readonly confirmLabel: 'save' | 'create' | 'rename'
   /** Makes the typed text a name. Absent: it is a path of a notebook or tag. */
   readonly clean?: (typed: string) => string
   readonly validate: (name: string) => string | null
@@ -35,7 +35,7 @@ function namingOf({ browse, organise, searches }: Notes, asked: string | null): 
       title: old === undefined ? t('Save this search') : t('Rename this saved search'),
       label: t('Name'),
       name: old?.name ?? query.trim().slice(0, searchNameLengthMax),
-      act: old === undefined ? 'save' : 'rename',
+      confirmLabel: old === undefined ? 'save' : 'rename',
       clean: (typed) => typed.trim(),
       validate: ({ length }) =>
         length > searchNameLengthMax
@@ -52,11 +52,17 @@ function namingOf({ browse, organise, searches }: Notes, asked: string | null): 
   if (asked === 'new-notebook') {
     const name = notebook === '' ? '' : `${notebook}/`
     const done = organise.addNotebook
-    return { title: t('New notebook'), ...ofNotebook, name, act: 'create', done }
+    return { title: t('New notebook'), ...ofNotebook, name, confirmLabel: 'create', done }
   }
   if (asked === 'rename-notebook' && notebook !== '') {
     const done = (name: string) => void organise.renameNotebook(notebook, name)
-    return { title: t('Rename this notebook'), ...ofNotebook, name: notebook, act: 'rename', done }
+    return {
+      title: t('Rename this notebook'),
+      ...ofNotebook,
+      name: notebook,
+      confirmLabel: 'rename',
+      done,
+    }
   }
   if (asked === 'rename-tag' && filter.kind === 'tag') {
     const { tag } = filter
@@ -65,7 +71,7 @@ function namingOf({ browse, organise, searches }: Notes, asked: string | null): 
       title: t('Rename this tag'),
       label: t('Name'),
       name: tag,
-      act: 'rename',
+      confirmLabel: 'rename',
     } as const
     return { ...named, validate: tagProblem, done }
   }
@@ -83,7 +89,7 @@ function cleanPath(typed: string): string {
 
 export function NameField({ naming }: { readonly naming: Naming }) {
   const notes = useNotes()
-  const { title, label, act, validate, done } = naming
+  const { title, label, confirmLabel, validate, done } = naming
   const [typed, setTyped] = useState(naming.name)
   const close = () => notes.openDialog.set(null)
   const name = (naming.clean ?? cleanPath)(typed)
@@ -95,7 +101,7 @@ export function NameField({ naming }: { readonly naming: Naming }) {
           event.preventDefault()
           if (wrong !== null) return
           close()
-          if (name !== naming.name || act !== 'rename') done(name)
+          if (name !== naming.name || confirmLabel !== 'rename') done(name)
         }}
       >
         <div className="dialog-body">
@@ -120,7 +126,7 @@ export function NameField({ naming }: { readonly naming: Naming }) {
         <DialogActions>
           <Button onClick={close}>{t('Cancel')}</Button>
           <Button variant="main" type="submit" blocked={wrong}>
-            {{ save: t('Save'), create: t('Create'), rename: t('Rename') }[act]}
+            {{ save: t('Save'), create: t('Create'), rename: t('Rename') }[confirmLabel]}
           </Button>
         </DialogActions>
       </form>

@@ -45,7 +45,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
   }
 
   /** `place`: the filter to show afterwards, if the edits remove the current notebook or tag. */
-  const act = async (edits: readonly NoteEdit[], done: string, place?: Scope): Promise<void> => {
+  const action = async (edits: readonly NoteEdit[], done: string, place?: Scope): Promise<void> => {
     const before = edits.map((edit) => undoing(edit, store.get().byId.get(edit.id)))
     const [was, names] = [browse.get().filter, empty.get()]
     const error = edits.length === 0 ? null : await store.editAll(edits)
@@ -90,7 +90,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     const inIt = every().filter(({ notebook }) => isInNotebook(notebook, from))
     const moved = (name: string) => `${to ?? ''}${name.slice(from.length)}`.replace(/^\//, '')
     const edits = inIt.map(({ id, notebook }) => ({ id, notebook: moved(notebook ?? '') || null }))
-    const acting = act(
+    const acting = action(
       edits,
       done,
       to === null ? { kind: 'all' } : { kind: 'notebook', notebook: to },
@@ -112,7 +112,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
       const notes = notesOf(ids)
       const pinned = !notes.every((note) => note.pinned)
       const message = pinned ? t('Pinned to the top.') : t('Unpinned.')
-      return act(
+      return action(
         notes.map(({ id }) => ({ id, pinned })),
         message,
       )
@@ -129,13 +129,13 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
               '{count, plural, =1 {Moved to “{notebook}”.} other {Moved # notes to “{notebook}”.}}',
               { count, notebook },
             )
-      return act(
+      return action(
         ids.map((id) => ({ id, notebook })),
         done,
       )
     },
     setIcon: (id, icon) =>
-      act(
+      action(
         [{ id, icon }],
         icon === null ? t('Removed the icon.') : t('Changed the icon to {icon}.', { icon }),
       ),
@@ -148,7 +148,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
         .map(({ id, tags }) => ({ id, tags: retagging(tags, tag, isOff ? null : tag) }))
       const count = edits.length
       if (count === 0) return Promise.resolve(notices.notify(t('Already tagged “{tag}”.', { tag })))
-      return act(
+      return action(
         edits,
         isOff
           ? t('Removed “{tag}” from {count, plural, one {# note} other {# notes}}.', { tag, count })
@@ -181,7 +181,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
               tag,
               count: inText.length,
             })
-      return act(untagged(every(), tag), done, { kind: 'all' })
+      return action(untagged(every(), tag), done, { kind: 'all' })
     },
   }
 }

@@ -199,8 +199,8 @@ function useNotebookDrag(notebooks: readonly TreeRow[]) {
   return { onDrag, into }
 }
 
-function forNotes(act: (ids: readonly NoteId[]) => Promise<void>): DropTarget {
-  return { accepts: isNotes, drop: (data) => void act(draggedNotes(data)) }
+function forNotes(action: (ids: readonly NoteId[]) => Promise<void>): DropTarget {
+  return { accepts: isNotes, drop: (data) => void action(draggedNotes(data)) }
 }
 
 function either(one: DropTarget, other: DropTarget): DropTarget {

@@ -13,7 +13,7 @@ import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import { LostConnection } from '../../bridge.ts'
 import { createStore } from '../../ui/store.ts'
-import { actDone } from '../editor/acts.ts'
+import { recordUndoGroup } from '../editor/undo-groups.ts'
 import { collab, getSyncedVersion, receiveUpdates, sendableUpdates } from './collab.ts'
 import { fromOldEnds, hasOldEnds, textOf, toOldEnds } from './difference.ts'
 import { firstState } from './first-state.ts'
@@ -359,7 +359,7 @@ export class NoteSession {
     this.#takeAll(steps.slice(0, own))
     const before = this.#state.doc
     this.#takeAll(steps.slice(own, own + 1))
-    this.change((state) => actDone(state, { before, after: state.doc }))
+    this.change((state) => recordUndoGroup(state, { before, after: state.doc }))
     this.#take(steps.slice(own + 1))
   }
 

@@ -20,8 +20,8 @@ export interface PaneEditors extends PaneEditor {
   follow(state: Tabs): void
   /** The pane's editor, if it shows the pane's session. The previous one may still be mounted. */
   viewOf(pane: number): EditorView | null
-  /** Runs `act` as soon as the pane's editor shows its current session; never, if the pane goes on to another page first. */
-  whenVisible(pane: number, act: (view: EditorView) => void): void
+  /** Runs `action` as soon as the pane's editor shows its current session; never, if the pane goes on to another page first. */
+  whenVisible(pane: number, action: (view: EditorView) => void): void
 }
 
 interface Slot extends PaneEditor {
@@ -48,7 +48,7 @@ export function createPaneEditors(
   }
   const runWaiting = (pane: number): void => {
     const view = viewOf(pane)
-    if (view !== null) for (const act of slotOf(pane).waiting.splice(0)) act(view)
+    if (view !== null) for (const action of slotOf(pane).waiting.splice(0)) action(view)
   }
   const slotOf = (pane: number): Slot => {
     const known = slots.get(pane)
@@ -111,8 +111,8 @@ export function createPaneEditors(
     of: slotOf,
     follow,
     viewOf,
-    whenVisible: (pane, act) => {
-      slotOf(pane).waiting.push(act)
+    whenVisible: (pane, action) => {
+      slotOf(pane).waiting.push(action)
       runWaiting(pane)
     },
   }

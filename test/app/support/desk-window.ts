@@ -1,7 +1,11 @@
 import { EditorSelection, type Transaction, type TransactionSpec } from '@codemirror/state'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { handlers } from '../../../src-main/app/device/window-handlers.ts'
-import { actHistory, redoAct, undoAct } from '../../../src-renderer/notes/editor/acts.ts'
+import {
+  redoWithGroups,
+  undoGroupHistory,
+  undoWithGroups,
+} from '../../../src-renderer/notes/editor/undo-groups.ts'
 import { NoteSession } from '../../../src-renderer/notes/session/session.ts'
 import type { Bridge } from '../../../src-shared/ipc/calls.ts'
 
@@ -28,7 +32,7 @@ export class DeskWindow {
         author: `${this.#name}-keys`,
         draftId: id,
         window: () => this.#name,
-        extensions: actHistory(),
+        extensions: undoGroupHistory(),
         after: later,
         created: () => undefined,
       },
@@ -76,11 +80,11 @@ export class DeskWindow {
   }
 
   undo(): boolean {
-    return undoAct(this.#target)
+    return undoWithGroups(this.#target)
   }
 
   redo(): boolean {
-    return redoAct(this.#target)
+    return redoWithGroups(this.#target)
   }
 
   /** The session's view: what comes from elsewhere. */

@@ -109,10 +109,10 @@ test('writes are delayed until due, and flush soon when awaited', async () => {
   expect(await disk.list('history')).toMatchObject([{ name: `${noteId}.hist` }])
 })
 
-/** When the disk is first asked to do this, in ms, if `act` is called every 100 ms. An earlier write still awaits its sync. */
+/** When the disk is first asked to do this, in ms, if `action` is called every 100 ms. An earlier write still awaits its sync. */
 async function firstCall(
   expected: string,
-  act: (author: Author, history: History, ms: number) => void,
+  action: (author: Author, history: History, ms: number) => void,
 ) {
   const disk = new LyingDisk()
   const { history, clock } = openHistory(disk)
@@ -125,7 +125,7 @@ async function firstCall(
   }
   let ms = 0
   for (; !isAsked; ms += 100) {
-    act(author, history, ms)
+    action(author, history, ms)
     clock.advance(100)
     await new Promise((done) => setImmediate(done))
   }

@@ -70,7 +70,7 @@ class Scene {
 
   async run(steps: number): Promise<void> {
     await this.#create()
-    const acts = [
+    const actions = [
       () => this.#write(),
       () => this.#type(),
       () => this.#type(),
@@ -84,7 +84,7 @@ class Scene {
       () => this.#kill(),
       () => this.#purgeElsewhere(),
     ]
-    for (let step = 0; step < steps; step++) await this.#dice.pick(acts)()
+    for (let step = 0; step < steps; step++) await this.#dice.pick(actions)()
     await this.#heal()
   }
 

@@ -171,9 +171,9 @@ export class Tray extends EventEmitter {
 }
 
 export const globalShortcut = {
-  register: (keys: string, act: () => void): boolean => {
+  register: (keys: string, action: () => void): boolean => {
     needsReady('globalShortcut')
-    if (!stand.areKeysTaken) stand.shortcuts.set(keys, act)
+    if (!stand.areKeysTaken) stand.shortcuts.set(keys, action)
     return !stand.areKeysTaken
   },
   unregister: (keys: string) => void stand.shortcuts.delete(keys),

@@ -18,8 +18,8 @@ export async function runJoining(seed: number, log?: (line: string) => void): Pr
   for (const machine of world.machines) world.write(machine)
   await world.run(1_000)
   if (dice.chance(40)) await beginTogether(world)
-  for (let acts = 1 + dice.below(4); acts > 0 && world.violations.length === 0; acts--) {
-    await act(world)
+  for (let actions = 1 + dice.below(4); actions > 0 && world.violations.length === 0; actions--) {
+    await action(world)
     await world.run(dice.below(dice.pick([200, 5_000, 40_000])))
   }
   await heal(world)
@@ -49,7 +49,7 @@ async function beginTogether(world: JoiningWorld): Promise<void> {
 }
 
 /** Somebody adds a device, or two add each other; then something may happen to those two. */
-async function act(world: JoiningWorld): Promise<void> {
+async function action(world: JoiningWorld): Promise<void> {
   const { dice, kept } = world
   const host = dice.pick(kept)
   const newcomer = dice.pick(kept.filter((each) => each !== host))

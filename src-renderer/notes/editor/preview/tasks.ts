@@ -2,7 +2,7 @@ import { syntaxTree } from '@codemirror/language'
 import { type EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { actOf } from '../acts.ts'
+import { asUndoGroup } from '../undo-groups.ts'
 import type { Construct } from './construct.ts'
 import { isLocked } from './mode.ts'
 import { element } from './widgets.ts'
@@ -88,6 +88,6 @@ function toggle(view: EditorView, at: number): boolean {
   if (box?.name !== 'TaskMarker' || isLocked(view.state)) return false
   const [from, to] = [box.from + 1, box.to - 1]
   const insert = view.state.sliceDoc(from, to) === ' ' ? 'x' : ' '
-  view.dispatch(actOf(view.state, { from, to, insert }, false))
+  view.dispatch(asUndoGroup(view.state, { from, to, insert }, false))
   return true
 }

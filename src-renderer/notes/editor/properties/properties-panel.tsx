@@ -4,7 +4,7 @@ import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { matches } from '../../../ui/keys.ts'
 import { tryToStore } from '../../../ui/storage.ts'
-import { redoAct, undoAct } from '../acts.ts'
+import { redoWithGroups, undoWithGroups } from '../undo-groups.ts'
 import { type EditError, editorOf, editProperties, focusRow, focusText } from './panel-actions.ts'
 import { foldedKey, type PropertiesState, propertiesField, setPanel } from './properties-state.ts'
 import { addProperty, removeProperty, renameProperty } from './property-edits.ts'
@@ -136,8 +136,8 @@ function panelKeys(view: EditorView, event: KeyboardEvent): void {
   // Names and list items have their own undo until they are written.
   const isDraft = target instanceof HTMLInputElement && target.type === 'text'
   const isWritten = !isDraft || target.value === target.defaultValue
-  if (matches('CmdOrCtrl+Z', event) && isWritten) undoAct(view)
-  else if (matches('CmdOrCtrl+Shift+Z', event) && isWritten) redoAct(view)
+  if (matches('CmdOrCtrl+Z', event) && isWritten) undoWithGroups(view)
+  else if (matches('CmdOrCtrl+Shift+Z', event) && isWritten) redoWithGroups(view)
   else if (key === 'Escape') focusText(view)
   else if (key === 'Enter' && !event.shiftKey && !(target instanceof HTMLButtonElement)) {
     focusRow(view, target, 1)

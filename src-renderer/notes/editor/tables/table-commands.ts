@@ -2,8 +2,8 @@
 
 import { EditorSelection, type StateCommand } from '@codemirror/state'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { inOneGo } from '../acts.ts'
 import { modeOf } from '../preview/mode.ts'
+import { inOneGo } from '../undo-groups.ts'
 import { tableAt } from './find-table.ts'
 import {
   addColumn,

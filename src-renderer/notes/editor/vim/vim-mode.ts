@@ -1,11 +1,11 @@
 import { type Extension, Prec } from '@codemirror/state'
 import { CodeMirror, Vim, vim } from '@replit/codemirror-vim'
-import { redoAct, undoAct } from '../acts.ts'
+import { redoWithGroups, undoWithGroups } from '../undo-groups.ts'
 import './vim.css'
 
 // The editor's own undo keeps what other devices have typed meanwhile.
-CodeMirror.commands.undo = ({ cm6 }) => void undoAct(cm6)
-CodeMirror.commands.redo = ({ cm6 }) => void redoAct(cm6)
+CodeMirror.commands.undo = ({ cm6 }) => void undoWithGroups(cm6)
+CodeMirror.commands.redo = ({ cm6 }) => void redoWithGroups(cm6)
 // Every key is saved already, but fingers type these anyway.
 for (const name of ['wq', 'xit']) Vim.defineEx(name, name === 'xit' ? 'x' : name, () => undefined)
 

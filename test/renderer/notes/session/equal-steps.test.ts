@@ -26,7 +26,7 @@ test('a tick inside a larger remote step is made once', async () => {
 })
 
 test('three windows that tick and type keep every letter, and tick each box once', async () => {
-  const act = fc.record({
+  const action = fc.record({
     who: fc.nat(2),
     line: fc.nat(2),
     ticks: fc.boolean(),
@@ -34,11 +34,11 @@ test('three windows that tick and type keep every letter, and tick each box once
     pause: fc.nat(6),
   })
   await fc.assert(
-    fc.asyncProperty(fc.array(act, { maxLength: 20, size: 'max' }), async (acts) => {
+    fc.asyncProperty(fc.array(action, { maxLength: 20, size: 'max' }), async (actions) => {
       const authority = new Authority('- [ ] \n- [ ] \n- [ ] ')
       const views = []
       for (const author of ['a', 'b', 'c']) views.push(await openView(authority, author))
-      for (const { who, line, ticks, types, pause } of acts) {
+      for (const { who, line, ticks, types, pause } of actions) {
         const view = views[who]
         if (view === undefined) continue
         const { from, to, text } = view.state.doc.line(line + 1)
@@ -51,7 +51,7 @@ test('three windows that tick and type keep every letter, and tick each box once
       }
       await authority.settle()
       const lines = [0, 1, 2].map((line) => {
-        const here = acts.filter((each) => each.line === line)
+        const here = actions.filter((each) => each.line === line)
         const typed = 'o'.repeat(here.filter(({ types }) => types).length)
         return `- [${here.some(({ ticks }) => ticks) ? 'x' : ' '}] ${typed}`
       })

@@ -1,7 +1,7 @@
 /** A main process as a session sees it, and a window on its text. */
 import { ChangeSet, type EditorState, Text, type Transaction } from '@codemirror/state'
 import { LostConnection } from '../../../../src-renderer/bridge.ts'
-import { actHistory } from '../../../../src-renderer/notes/editor/acts.ts'
+import { undoGroupHistory } from '../../../../src-renderer/notes/editor/undo-groups.ts'
 import { NoteSession } from '../../../../src-renderer/notes/session/session.ts'
 import type { SessionPorts } from '../../../../src-renderer/notes/session/session-ports.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
@@ -49,7 +49,7 @@ export class Authority {
       author,
       draftId: id,
       window: () => 'page-1',
-      extensions: actHistory(),
+      extensions: undoGroupHistory(),
       after: (ms, then) => {
         if (ms === 0) this.waiting.push(then)
         return () => {}

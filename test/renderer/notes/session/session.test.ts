@@ -1,8 +1,8 @@
 import { ChangeSet, Text } from '@codemirror/state'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { inOneGo, undoAct } from '../../../../src-renderer/notes/editor/acts.ts'
 import { toggleTask } from '../../../../src-renderer/notes/editor/markdown-keys.ts'
+import { inOneGo, undoWithGroups } from '../../../../src-renderer/notes/editor/undo-groups.ts'
 import { textOf } from '../../../../src-renderer/notes/session/difference.ts'
 import { pushStepsMax } from '../../../../src-renderer/notes/session/resynchronise.ts'
 import { NoteSession } from '../../../../src-renderer/notes/session/session.ts'
@@ -90,7 +90,7 @@ test('either device can undo a simultaneous tick, once, for both', async () => {
   await authority.settle()
   expect(views.map(({ text }) => text)).toEqual(['- [x] tea', '- [x] tea'])
   for (const view of views) {
-    undoAct({
+    undoWithGroups({
       state: view.state,
       dispatch: (transactions) => {
         for (const transaction of transactions) view.dispatch(transaction)
@@ -441,7 +441,7 @@ test('a carriage return counts as an ordinary character', async () => {
 })
 
 test('whatever the order of typing, cuts, lost answers and foreign changes, all end with the same text and no word lost', async () => {
-  const act = fc.oneof(
+  const action = fc.oneof(
     fc.record({ kind: fc.constant('type' as const), who: fc.nat(1), at: fc.nat() }),
     fc.record({ kind: fc.constant('foreign' as const), at: fc.nat() }),
     fc.record({ kind: fc.constant('settle' as const) }),
@@ -451,7 +451,7 @@ test('whatever the order of typing, cuts, lost answers and foreign changes, all 
     fc.record({ kind: fc.constant('compose' as const), who: fc.nat(1) }),
   )
   await fc.assert(
-    fc.asyncProperty(fc.array(act, { maxLength: 40 }), async (acts) => {
+    fc.asyncProperty(fc.array(action, { maxLength: 40 }), async (actions) => {
       const authority = new Authority('start')
       const views = [await openView(authority, 'w0'), await openView(authority, 'w1')]
       const heal = async () => {
@@ -466,7 +466,7 @@ test('whatever the order of typing, cuts, lost answers and foreign changes, all 
       }
       let word = 0
       const words: string[] = []
-      for (const step of acts) {
+      for (const step of actions) {
         word += 1
         const view = views['who' in step ? step.who : 0]!
         if (step.kind === 'type') {

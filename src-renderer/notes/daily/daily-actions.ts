@@ -73,9 +73,9 @@ async function filled({ device }: Notes, id: NoteId, title: string): Promise<str
   return fillTemplate(text, { ...localTimeOf(new Date()), title })
 }
 
-async function reporting({ notices }: Notes, act: () => Promise<void>): Promise<void> {
+async function reporting({ notices }: Notes, action: () => Promise<void>): Promise<void> {
   try {
-    await act()
+    await action()
   } catch (error) {
     notices.notify(errorMessage(error))
   }

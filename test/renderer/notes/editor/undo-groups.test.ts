@@ -1,22 +1,22 @@
 import { moveLineDown, moveLineUp } from '@codemirror/commands'
 import { EditorState, type StateCommand, Text, Transaction } from '@codemirror/state'
 import { expect, test } from 'vitest'
-import {
-  actDone,
-  actHistory,
-  actOf,
-  inOneGo,
-  redoAct,
-  undoAct,
-} from '../../../../src-renderer/notes/editor/acts.ts'
 import { toggleTask } from '../../../../src-renderer/notes/editor/markdown-keys.ts'
+import {
+  asUndoGroup,
+  inOneGo,
+  recordUndoGroup,
+  redoWithGroups,
+  undoGroupHistory,
+  undoWithGroups,
+} from '../../../../src-renderer/notes/editor/undo-groups.ts'
 import { difference } from '../../../../src-renderer/notes/session/difference.ts'
 
 /** An editor without a screen, and others who write in the same text. */
 class Desk {
   state: EditorState
   constructor(doc: string) {
-    this.state = EditorState.create({ doc, extensions: actHistory() })
+    this.state = EditorState.create({ doc, extensions: undoGroupHistory() })
   }
   get text(): string {
     return this.state.doc.toString()
@@ -47,15 +47,15 @@ class Desk {
   }
   become(text: string): this {
     const changes = difference(this.state.doc, Text.of(text.split('\n')))
-    this.dispatch(actOf(this.state, changes))
+    this.dispatch(asUndoGroup(this.state, changes))
     return this
   }
   undo(): string {
-    undoAct(this)
+    undoWithGroups(this)
     return this.text
   }
   redo(): string {
-    redoAct(this)
+    redoWithGroups(this)
     return this.text
   }
 }
@@ -112,7 +112,7 @@ test('a change that the device made for this window can be undone in it', () => 
   const desk = new Desk('before').type('hand', 'before')
   const before = desk.state.doc
   desk.elsewhere('beforehand', 'imported anew')
-  desk.dispatch(actDone(desk.state, { before, after: desk.state.doc }))
+  desk.dispatch(recordUndoGroup(desk.state, { before, after: desk.state.doc }))
   desk.elsewhere('anew', 'anew and read')
   expect(desk.undo()).toContain('beforehand')
   expect(desk.text).toContain('read')

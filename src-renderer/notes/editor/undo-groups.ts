@@ -18,26 +18,28 @@ import { difference, textOf } from '../session/difference.ts'
  * Other devices may edit inside it before the undo, and inverting it position by position would then split their words. So an act
  * stores the text before and after it, and undo is a three-way merge by words and lines.
  */
-interface Act {
+interface UndoGroup {
   readonly before: Text
   readonly after: Text
 }
 
-const act = StateEffect.define<Act>()
+const undoGroup = StateEffect.define<UndoGroup>()
 
 /** The undo history, extended to invert acts. */
-export function actHistory(): Extension {
+export function undoGroupHistory(): Extension {
   return [
     history(),
     invertedEffects.of((transaction) =>
       transaction.effects
-        .filter((effect) => effect.is(act))
-        .map(({ value: { before, after } }) => act.of({ before: after, after: before })),
+        .filter((effect) => effect.is(undoGroup))
+        .map(({ value: { before, after } }) => undoGroup.of({ before: after, after: before })),
     ),
     Prec.high(
       EditorView.domEventHandlers({
         beforeinput: (event, view) => {
-          const command = { historyUndo: undoAct, historyRedo: redoAct }[event.inputType]
+          const command = { historyUndo: undoWithGroups, historyRedo: redoWithGroups }[
+            event.inputType
+          ]
           if (command === undefined) return false
           event.preventDefault()
           return command(view)
@@ -48,20 +50,24 @@ export function actHistory(): Extension {
 }
 
 /** Makes the changes one act, with its own undo step. */
-export function actOf(state: EditorState, changes: ChangeSpec, scrollIntoView = true): Transaction {
+export function asUndoGroup(
+  state: EditorState,
+  changes: ChangeSpec,
+  scrollIntoView = true,
+): Transaction {
   const set = state.changes(changes)
   return state.update({
     changes: set,
-    effects: act.of({ before: state.doc, after: set.apply(state.doc) }),
+    effects: undoGroup.of({ before: state.doc, after: set.apply(state.doc) }),
     annotations: isolateHistory.of('full'),
     scrollIntoView,
   })
 }
 
 /** Records an already applied change, which the main process made at this window's request, as an act that can be undone. */
-export function actDone(state: EditorState, { before, after }: Act): Transaction {
+export function recordUndoGroup(state: EditorState, { before, after }: UndoGroup): Transaction {
   return state.update({
-    effects: act.of({ before, after }),
+    effects: undoGroup.of({ before, after }),
     annotations: isolateHistory.of('full'),
   })
 }
@@ -76,7 +82,7 @@ export function inOneGo(command: StateCommand): StateCommand {
           state.update({
             changes,
             selection: newSelection,
-            effects: act.of({ before: state.doc, after: newDoc }),
+            effects: undoGroup.of({ before: state.doc, after: newDoc }),
             annotations: isolateHistory.of('full'),
             scrollIntoView: true,
           }),
@@ -89,22 +95,22 @@ interface Target {
   dispatch(transactions: readonly Transaction[]): void
 }
 
-export const undoAct = stepping(undo)
-export const redoAct = stepping(redo)
+export const undoWithGroups = stepping(undo)
+export const redoWithGroups = stepping(redo)
 
 function stepping(step: StateCommand): (target: Target) => boolean {
   return (target) =>
     step({
       state: target.state,
-      dispatch: (transaction) => target.dispatch(withOthersKept(transaction)),
+      dispatch: (transaction) => target.dispatch(preservingRemoteEdits(transaction)),
     })
 }
 
 /** The undo or redo transaction, followed by a correction if others have edited the text since the act. */
-function withOthersKept(transaction: Transaction): readonly Transaction[] {
-  const known = transaction.effects.find((effect) => effect.is(act))
+function preservingRemoteEdits(transaction: Transaction): readonly Transaction[] {
+  const known = transaction.effects.find((effect) => effect.is(undoGroup))
   if (known === undefined) return [transaction]
-  const { before, after } = known.value as Act
+  const { before, after } = known.value as UndoGroup
   const now = transaction.startState.doc
   const target = now.eq(before) ? after : merged(before, now, after)
   if (transaction.newDoc.eq(target)) return [transaction]

@@ -7,10 +7,10 @@ import { type CommandId, neededBy } from '../../src-shared/ipc/commands.ts'
 import { bulkConfirmMin } from '../../src-shared/ipc/contract.ts'
 import { noteLink } from '../../src-shared/ipc/note-link.ts'
 import type { WindowBridge } from '../bridge.ts'
-import { inOneGo, redoAct, undoAct } from '../notes/editor/acts.ts'
 import { makeLink, toggleMark, toggleTask } from '../notes/editor/markdown-keys.ts'
 import { followAtCursor } from '../notes/editor/preview/following.ts'
 import { toggleReading, toggleSource } from '../notes/editor/preview/mode-switch.ts'
+import { inOneGo, redoWithGroups, undoWithGroups } from '../notes/editor/undo-groups.ts'
 import type { FilePickers } from '../notes/import/import-drop.tsx'
 import { placesOf } from '../notes/list/browse.ts'
 import type { NoteDialog, Notes } from '../notes/notes.ts'
@@ -20,8 +20,8 @@ import type { Store } from '../ui/store.ts'
 import { exportNotes } from './export-notes.ts'
 import type { Layout, Pane } from './layout-store.ts'
 import { visiblePanes } from './layout-store.ts'
-import { navigationActs, navigationDisabledReason } from './navigation-acts.ts'
-import { writingActs } from './writing-acts.ts'
+import { navigationActions, navigationDisabledReason } from './navigation-actions.ts'
+import { writingActions } from './writing-actions.ts'
 
 /** The overlay that is open above the panes. */
 export type Over =
@@ -41,20 +41,20 @@ export interface WindowParts {
   readonly searchField: { current: HTMLInputElement | null }
 }
 
-type Acts = Readonly<Record<CommandId, () => void>>
+type Actions = Readonly<Record<CommandId, () => void>>
 
 /** What each command does: one table, for the keys, the palette, the buttons and the native menu. */
-export function createActs(parts: WindowParts): Acts {
+export function createActions(parts: WindowParts): Actions {
   const { bridge, notes, layout, over, filePickers, searchField } = parts
-  const note = (act: (id: string) => void) => () => {
+  const note = (action: (id: string) => void) => () => {
     const id = notes.session.get()?.id ?? null
-    if (id !== null) act(id)
+    if (id !== null) action(id)
   }
-  const editor = (act: (view: EditorView) => unknown) => () => {
+  const editor = (action: (view: EditorView) => unknown) => () => {
     const view = notes.editor.get()
     if (view === null) return
     view.focus()
-    act(view)
+    action(view)
   }
   const show = (kind: 'all' | 'pinned' | 'trash') => () => {
     layout.show('notes')
@@ -67,9 +67,9 @@ export function createActs(parts: WindowParts): Acts {
       layout.reveal('main')
       notes.openDialog.set(what)
     })
-  const acts: Acts = {
-    ...writingActs(bridge, notes),
-    ...navigationActs(notes, layout),
+  const actions: Actions = {
+    ...writingActions(bridge, notes),
+    ...navigationActions(notes, layout),
     'note.new': () => {
       layout.show('notes')
       layout.reveal('main')
@@ -85,8 +85,8 @@ export function createActs(parts: WindowParts): Acts {
     'list.export': () => void exportList(parts),
     'note.export': () => void exportNotes(parts, notes.organise.chosen()),
     'files.list': () => notes.openDialog.set('files'),
-    'edit.undo': () => (isInField() ? document.execCommand('undo') : editor(undoAct)()),
-    'edit.redo': () => (isInField() ? document.execCommand('redo') : editor(redoAct)()),
+    'edit.undo': () => (isInField() ? document.execCommand('undo') : editor(undoWithGroups)()),
+    'edit.redo': () => (isInField() ? document.execCommand('redo') : editor(redoWithGroups)()),
     'find.here': editor(openSearchPanel),
     'find.all': () => {
       layout.show('notes')
@@ -121,7 +121,7 @@ export function createActs(parts: WindowParts): Acts {
     'note.pin': () => void notes.organise.pin(notes.organise.chosen()),
     'note.trash': () => {
       const [id, ...others] = notes.organise.chosen()
-      if (others.length > 0) acts['list.trash']()
+      if (others.length > 0) actions['list.trash']()
       else if (id !== undefined) void notes.trash(id)
     },
     'note.restore': () => void notes.restore(notes.organise.chosen()),
@@ -164,7 +164,7 @@ export function createActs(parts: WindowParts): Acts {
     },
     'status.details': () => over.set('details'),
   }
-  return acts
+  return actions
 }
 
 /** Why the command cannot run now; null if it can. */

@@ -1,7 +1,7 @@
 import { flushSync } from 'react-dom'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
-import { openToday } from '../notes/daily/daily-acts.ts'
+import { openToday } from '../notes/daily/daily-actions.ts'
 import type { Notes } from '../notes/notes.ts'
 import { activePane, activeTab, allTabs, type Tab } from '../notes/workspace/tabs.ts'
 import type { Layout } from './layout-store.ts'
@@ -12,7 +12,7 @@ type NavigationCommand = Extract<
 >
 
 /** The commands that change what the panes and the list show. */
-export function navigationActs(
+export function navigationActions(
   notes: Notes,
   layout: Layout,
 ): Record<NavigationCommand, () => void> {
@@ -21,9 +21,9 @@ export function navigationActs(
     layout.show('notes')
     layout.reveal('main')
   }
-  const inMain = (act: (tab: Tab) => void) => (): void => {
+  const inMain = (action: (tab: Tab) => void) => (): void => {
     showMain()
-    act(activeTab(activePane(workspace.get())))
+    action(activeTab(activePane(workspace.get())))
     workspace.focus()
   }
   const cycle = (step: number) =>

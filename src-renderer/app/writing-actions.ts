@@ -11,7 +11,7 @@ import type { Notes } from '../notes/notes.ts'
 import type { PaperFormat } from '../notes/paper/paper.ts'
 
 /** The commands that format, fold and print the open note. */
-export function writingActs(bridge: WindowBridge, notes: Notes) {
+export function writingActions(bridge: WindowBridge, notes: Notes) {
   const inEditor = (command: Command) => (): void => {
     const view = notes.editor.get()
     view?.focus()
