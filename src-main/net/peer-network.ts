@@ -32,7 +32,7 @@ import { PeerAddresses, type Search } from './peer-addresses.ts'
 import { type PipeIn, type PipeOut, Pipes } from './pipes.ts'
 import { type Probed, probe } from './probe.ts'
 import type { SendClass } from './send-queue.ts'
-import type { SnapshotProgress } from './snapshot-intake.ts'
+import type { SnapshotProgress } from './snapshot-downloader.ts'
 import { SnapshotTraffic } from './snapshot-traffic.ts'
 
 /**

@@ -5,7 +5,7 @@ import type { SnapshotReader } from '../replica/ports.ts'
 import type { SnapshotFrame } from './frame.ts'
 import type { NetworkEvents, PeerNetworkOptions } from './network.ts'
 import { requestNumbers } from './request-numbers.ts'
-import { SnapshotIntake, type SnapshotProgress } from './snapshot-intake.ts'
+import { SnapshotDownloader, type SnapshotProgress } from './snapshot-downloader.ts'
 import { SnapshotSender } from './snapshot-sender.ts'
 
 export interface SnapshotTrafficOptions extends Pick<PeerNetworkOptions, 'self' | 'clock' | 'log'> {
@@ -17,7 +17,7 @@ export class SnapshotTraffic {
   readonly #options: SnapshotTrafficOptions
   readonly #reply: (to: DeviceId, frame: SnapshotFrame) => void
   readonly #senders = new Map<DeviceId, SnapshotSender>()
-  readonly #intake: SnapshotIntake
+  readonly #downloader: SnapshotDownloader
   readonly #nextStream: () => number
 
   constructor(
@@ -28,7 +28,7 @@ export class SnapshotTraffic {
     this.#options = options
     this.#reply = reply
     this.#nextStream = requestNumbers(options.self.bootCounter)
-    this.#intake = new SnapshotIntake({
+    this.#downloader = new SnapshotDownloader({
       clock,
       log,
       receive: (from, message) => events.receiveSnapshot(from, message),
@@ -60,7 +60,7 @@ export class SnapshotTraffic {
 
   /** Progress of the incoming snapshot; null if there is none. */
   get incoming(): SnapshotProgress | null {
-    return this.#intake.progress
+    return this.#downloader.progress
   }
 
   /** Frames to this member go over another link now. */
@@ -74,22 +74,22 @@ export class SnapshotTraffic {
 
   /** The member has restarted: its transfer to us is dropped. Our transfer resumes at the offset that it asks for. */
   restarted(id: DeviceId): void {
-    this.#intake.forget(id)
+    this.#downloader.forget(id)
   }
 
   /** Cancels the transfers to and from a member that was cut off. */
   cut(id: DeviceId): void {
     this.#senders.get(id)?.cancel('its receiver was cut off')
-    this.#intake.forget(id)
+    this.#downloader.forget(id)
   }
 
   offered(from: DeviceId, offer: { stream: number; size: number; message: Message }): void {
-    this.#intake.offer({ from, ...offer })
+    this.#downloader.offer({ from, ...offer })
   }
 
   /** Returns the reason to close the link, or null. */
   received(from: DeviceId, frame: Exclude<SnapshotFrame, { kind: 'offer' }>): string | null {
-    if (frame.kind === 'chunk') return this.#intake.chunk(from, frame)
+    if (frame.kind === 'chunk') return this.#downloader.chunk(from, frame)
     const sender = this.#senders.get(from)
     // A late response to a transfer that we have cancelled.
     if (sender?.stream !== frame.stream) return null
@@ -100,6 +100,6 @@ export class SnapshotTraffic {
 
   close(): void {
     for (const sender of [...this.#senders.values()]) sender.cancel('closing')
-    this.#intake.close()
+    this.#downloader.close()
   }
 }

@@ -8,7 +8,7 @@ import {
   snapshotWindowMax,
   snapshotWindowMin,
 } from '../../src-main/net/limits.ts'
-import { SnapshotIntake } from '../../src-main/net/snapshot-intake.ts'
+import { SnapshotDownloader } from '../../src-main/net/snapshot-downloader.ts'
 import { SnapshotSender } from '../../src-main/net/snapshot-sender.ts'
 import type { StagedSnapshot } from '../../src-main/replica/ports.ts'
 import { ByteReceiver, byteReader, pattern, snapshotMessage } from './byte-snapshot.ts'
@@ -45,7 +45,7 @@ function scene(size: number) {
       else response(decoded.value as SnapshotFrame)
     })
   }
-  const intake = new SnapshotIntake({
+  const downloader = new SnapshotDownloader({
     clock,
     log,
     receive: async () => {
@@ -59,9 +59,9 @@ function scene(size: number) {
   })
   const hear = (frame: SnapshotFrame) => {
     if (frame.kind === 'offer') {
-      intake.offer({ from: '1', stream: frame.stream, size: frame.size, message })
+      downloader.offer({ from: '1', stream: frame.stream, size: frame.size, message })
     } else if (frame.kind === 'chunk') {
-      const fault = intake.chunk('1', frame)
+      const fault = downloader.chunk('1', frame)
       if (fault !== null) faults.push(fault)
     }
   }
@@ -90,7 +90,7 @@ function scene(size: number) {
     settled,
     sent,
     faults,
-    intake,
+    downloader,
     sender,
     hear,
     chunks: () => sent.filter((frame) => frame.kind === 'chunk'),
@@ -327,9 +327,9 @@ test('a lost final acknowledgement is repeated without a second transfer', async
 })
 
 test('a newer leader takes the place of an older one, never the other way round', async () => {
-  const { intake, receivers, hear, sent } = scene(0)
+  const { downloader, receivers, hear, sent } = scene(0)
   const offer = (from: string, term: number) =>
-    intake.offer({ from, stream: 1, size: 10, message: snapshotMessage(from, '2', term) })
+    downloader.offer({ from, stream: 1, size: 10, message: snapshotMessage(from, '2', term) })
   offer('1', 3)
   await turns()
   offer('3', 2)
@@ -346,11 +346,11 @@ test('a newer leader takes the place of an older one, never the other way round'
 })
 
 test('a sender that was cut off leaves nothing behind', async () => {
-  const { sender, onWire, intake, receivers, clock } = scene(6 * snapshotChunkBytes)
+  const { sender, onWire, downloader, receivers, clock } = scene(6 * snapshotChunkBytes)
   onWire((whole, frame) => (frame.kind === 'chunk' && frame.offset > 0 ? null : whole))
   sender.offer()
   await turns()
-  intake.forget('1')
+  downloader.forget('1')
   sender.cancel('closing')
   await turns()
   expect(receivers[0]?.isDiscarded).toBe(true)
@@ -358,11 +358,11 @@ test('a sender that was cut off leaves nothing behind', async () => {
 })
 
 test('a chunk beyond the end ends the link; one before anybody asked is dropped (seed 802220659)', async () => {
-  const { intake, sender, faults, hear, onWire } = scene(100)
+  const { downloader, sender, faults, hear, onWire } = scene(100)
   onWire((whole, frame) => (frame.kind === 'chunk' ? null : whole))
-  intake.offer({ from: '1', stream: 9, size: 5, message: snapshotMessage('1', '2') })
+  downloader.offer({ from: '1', stream: 9, size: 5, message: snapshotMessage('1', '2') })
   hear({ kind: 'chunk', stream: 9, offset: 0, bytes: pattern(5), isIntact: true })
-  expect([faults, intake.progress]).toEqual([[], { done: 0, total: 5 }])
+  expect([faults, downloader.progress]).toEqual([[], { done: 0, total: 5 }])
   await turns()
   sender.offer()
   await turns()

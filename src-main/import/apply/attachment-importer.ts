@@ -8,7 +8,7 @@ import type { SourceAttachment } from '../importer.ts'
 import type { Reason } from '../rejected-file.ts'
 
 /** Imports the attachments of one import. Keeps their exact names, because the notes link to them. */
-export class AttachmentIntake {
+export class AttachmentImporter {
   readonly #attachments: Attachments
   /** Files that are stored but not yet named, by `fileKey`. */
   readonly #waiting = new Map<string, NamedFile>()

@@ -15,12 +15,12 @@ import type { ApiError } from '../../requests/errors.ts'
 import { Scratch } from '../containers/scratch.ts'
 import type { ImportItem, SourceFile } from '../importer.ts'
 import { type OpenedImport, openImport, spool } from '../open-import.ts'
-import { AttachmentIntake } from './attachment-importer.ts'
+import { AttachmentImporter } from './attachment-importer.ts'
 import type { ImportParts } from './existing-notes.ts'
 import { knownNotes, textOf } from './existing-notes.ts'
 import { Report } from './import-report.ts'
 import { type ImportedChange, ImportUndo } from './import-undo.ts'
-import { type IntakePorts, NoteIntake } from './note-importer.ts'
+import { type ImporterPorts, NoteImporter } from './note-importer.ts'
 import { type ImportControl, StagedImports } from './staged-imports.ts'
 
 export interface ZipFrom {
@@ -55,7 +55,7 @@ export class Importing {
   #last: {
     readonly run: string
     readonly member: ImportParts
-    readonly intake: NoteIntake
+    readonly importer: NoteImporter
   } | null = null
 
   constructor(parts: () => Promise<ImportParts>, disk: Disk) {
@@ -118,9 +118,9 @@ export class Importing {
     files: readonly SourceFile[],
     by?: WindowId,
   ): Promise<Outcome<ImportReport, ApiError>> {
-    const intake = await this.#intakeOf(run, by)
-    if (!intake.ok) return intake
-    return ok(await intake.value.take(files.map((file) => ({ kind: 'file', file }))))
+    const importer = await this.#importerOf(run, by)
+    if (!importer.ok) return importer
+    return ok(await importer.value.take(files.map((file) => ({ kind: 'file', file }))))
   }
 
   /** Streams one attachment of a multi-part import that is too large for a single message. */
@@ -129,9 +129,9 @@ export class Importing {
     bytes: AsyncIterable<Uint8Array>,
     by?: WindowId,
   ): Promise<Outcome<ImportReport, ApiError>> {
-    const intake = await this.#intakeOf({ run, source }, by)
-    if (!intake.ok) return intake
-    return ok(await intake.value.take([{ kind: 'attachment', file: { path, bytes } }]))
+    const importer = await this.#importerOf({ run, source }, by)
+    if (!importer.ok) return importer
+    return ok(await importer.value.take([{ kind: 'attachment', file: { path, bytes } }]))
   }
 
   async #run(
@@ -166,7 +166,7 @@ export class Importing {
     const member = await this.#member()
     if (!member.ok) return member
     const written = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
-    const ports = (): IntakePorts => ({
+    const ports = (): ImporterPorts => ({
       ...this.#ports(member.value, language),
       writes: { create: written, takeFile: written, wish: written },
       files: { take: async () => ok(null), settle: async () => undefined },
@@ -186,10 +186,10 @@ export class Importing {
   }
 
   /** The intake shared by all parts of one import. */
-  async #intakeOf(
+  async #importerOf(
     { run, source }: ImportRun,
     by?: WindowId,
-  ): Promise<Outcome<NoteIntake, ApiError>> {
+  ): Promise<Outcome<NoteImporter, ApiError>> {
     const found = await this.#member()
     if (!found.ok) return found
     const member = found.value
@@ -197,10 +197,10 @@ export class Importing {
       this.#last = {
         run,
         member,
-        intake: new NoteIntake(this.#ports(member, systemLanguage(), by), source),
+        importer: new NoteImporter(this.#ports(member, systemLanguage(), by), source),
       }
     }
-    return ok(this.#last.intake)
+    return ok(this.#last.importer)
   }
 
   async #member(): Promise<Outcome<ImportParts, ApiError>> {
@@ -214,7 +214,7 @@ export class Importing {
     return new Scratch(this.#disk, `import-${++this.#scratches}.zip`)
   }
 
-  #ports(member: ImportParts, language: string, by?: WindowId): IntakePorts {
+  #ports(member: ImportParts, language: string, by?: WindowId): ImporterPorts {
     const { documents, historyView, attachments, offload } = member
     return {
       clock: member.clock,
@@ -222,7 +222,7 @@ export class Importing {
       language,
       writes: member.writes(by),
       known: knownNotes(member),
-      files: new AttachmentIntake(attachments),
+      files: new AttachmentImporter(attachments),
       isGiven: (id) => documents.isGiven(id),
       text: (id) => textOf(member, id),
       version: async (id, rev) => {
@@ -240,7 +240,7 @@ function systemLanguage(): string {
 /** `ports` is called for each export, so that it sees the notes of those before it. */
 async function takeAll(
   opened: readonly OpenedImport[],
-  ports: () => IntakePorts,
+  ports: () => ImporterPorts,
   control: ImportControl,
 ): Promise<{ report: ImportReport; changes: ImportedChange[] }> {
   async function* counted(items: AsyncIterable<ImportItem>): AsyncGenerator<ImportItem> {
@@ -253,9 +253,9 @@ async function takeAll(
   const report = new Report()
   const changes: ImportedChange[][] = []
   for (const { source, items } of opened) {
-    const intake = new NoteIntake(ports(), source)
-    report.add(await intake.take(counted(items())))
-    changes.push(intake.changes)
+    const importer = new NoteImporter(ports(), source)
+    report.add(await importer.take(counted(items())))
+    changes.push(importer.changes)
   }
   return { report: report.summary, changes: changes.flat() }
 }

@@ -34,7 +34,7 @@ import type { ImportedNote, ImportItem, SourceAttachment, SourceFile } from '../
 import { displayPath, rejectedFile } from '../rejected-file.ts'
 import { convertedFrom, decodeText, wideEncodingOf } from '../text/encoding.ts'
 import { datesOf } from '../text/front-matter-metadata.ts'
-import type { AttachmentIntake } from './attachment-importer.ts'
+import type { AttachmentImporter } from './attachment-importer.ts'
 import { Report } from './import-report.ts'
 import type { ImportedChange } from './import-undo.ts'
 import { KeyedIds } from './keyed-ids.ts'
@@ -47,7 +47,7 @@ import {
 } from './known-files.ts'
 import { type Converted, metadataIn, validMetadata } from './note-metadata.ts'
 
-export interface IntakePorts {
+export interface ImporterPorts {
   readonly clock: Clock
   /** Decodes and hashes long files. */
   readonly offload: Offload
@@ -58,7 +58,7 @@ export interface IntakePorts {
   text(id: NoteId): Promise<string | null>
   /** Whether any note has or had this id. */
   isGiven(id: NoteId): boolean
-  readonly files: Pick<AttachmentIntake, 'take' | 'settle'>
+  readonly files: Pick<AttachmentImporter, 'take' | 'settle'>
   /** The user's language, to guess encodings. */
   readonly language: string
   /** The text at a revision; null if no reachable device has it. */
@@ -66,15 +66,15 @@ export interface IntakePorts {
 }
 
 /** Files imported concurrently: enough to share fsyncs, few enough to fit in memory. */
-export const intakeAtOnceMax = 256
+export const importConcurrencyMax = 256
 /** Total time that an import waits for commits, in ms. Later writes are saved locally and replicated afterwards. */
-export const intakeWaitMs = 15_000
+export const importWaitMs = 15_000
 
 /** The state of one import, which may arrive in several parts. */
-export class NoteIntake {
+export class NoteImporter {
   /** What was written so far, for undo. */
   readonly changes: ImportedChange[] = []
-  readonly #ports: IntakePorts
+  readonly #ports: ImporterPorts
   /** Name of the folder or zip; "" if it has none. */
   readonly #source: string
   readonly #known: KnownFiles
@@ -83,12 +83,12 @@ export class NoteIntake {
   readonly #keyedIds: KeyedIds
   #manifest: Manifest = noManifest
 
-  constructor(ports: IntakePorts, source: string) {
+  constructor(ports: ImporterPorts, source: string) {
     this.#ports = ports
     this.#source = source
     this.#known = new KnownFiles(ports.known)
     this.#keyedIds = new KeyedIds((id) => this.#known.has(id), ports.isGiven)
-    this.#deadline = ports.clock.now() + intakeWaitMs
+    this.#deadline = ports.clock.now() + importWaitMs
   }
 
   /** Imports the files through ordinary create and edit commands. */
@@ -118,7 +118,7 @@ export class NoteIntake {
             failures.push(cause)
             ended()
           })
-          if (underWay.size >= intakeAtOnceMax)
+          if (underWay.size >= importConcurrencyMax)
             await new Promise<void>((resolve) => {
               freed = resolve
             })

@@ -9,8 +9,8 @@ import {
 } from '../../../src-main/export/export-paths.ts'
 import { encodedMarkdown } from '../../../src-main/export/markdown-file.ts'
 import { zipOfNotes } from '../../../src-main/export/write-zip.ts'
-import { AttachmentIntake } from '../../../src-main/import/apply/attachment-importer.ts'
-import { NoteIntake } from '../../../src-main/import/apply/note-importer.ts'
+import { AttachmentImporter } from '../../../src-main/import/apply/attachment-importer.ts'
+import { NoteImporter } from '../../../src-main/import/apply/note-importer.ts'
 import type { SourceFile } from '../../../src-main/import/importer.ts'
 import { Peers } from '../../../src-main/net/peer-requests.ts'
 import { textAt } from '../../../src-main/notes/writes/based-edit.ts'
@@ -75,7 +75,7 @@ export class ImportBench {
   }
 
   async takeFiles(files: readonly SourceFile[], source = ''): Promise<ImportReport> {
-    const taking = this.#intake(source).take(files.map((file) => ({ kind: 'file', file })))
+    const taking = this.#importer(source).take(files.map((file) => ({ kind: 'file', file })))
     return this.#agreeingTo(taking)
   }
 
@@ -84,7 +84,7 @@ export class ImportBench {
     const whole = await buffer(bytes)
     const zip = { name: 'import.zip', bytes: Readable.from([whole]), source }
     const taking = withItems(new WatchedDisk(), zip, (members) =>
-      this.#intake(source).take(members),
+      this.#importer(source).take(members),
     )
     const taken = await this.#agreeingTo(taking)
     if (!taken.ok) throw new Error(taken.error.message)
@@ -119,12 +119,12 @@ export class ImportBench {
     this.attachments.renamed()
   }
 
-  #intake(source: string): NoteIntake {
+  #importer(source: string): NoteImporter {
     const { clock, writes } = this.desk
     const known = exportPaths(this.notes()).map(({ path, note: { id, origin } }) => {
       return { id, origin, path }
     })
-    return new NoteIntake(
+    return new NoteImporter(
       {
         clock,
         offload: noOffload,
@@ -132,7 +132,7 @@ export class ImportBench {
         known,
         language: 'en',
         isGiven: (id) => this.desk.documents.isGiven(id),
-        files: new AttachmentIntake(this.attachments),
+        files: new AttachmentImporter(this.attachments),
         text: async (id) => this.#text(id),
         version: async (id, rev) => {
           const note = awakeNote(this.desk.machine.state, id) ?? null

@@ -5,7 +5,7 @@ import type { Log, SnapshotReceiver, StagedSnapshot } from '../replica/ports.ts'
 import type { SnapshotFrame } from './frame.ts'
 import { snapshotCorruptionsMax, snapshotIdleMs } from './limits.ts'
 
-export interface SnapshotIntakeOptions {
+export interface SnapshotDownloaderOptions {
   readonly clock: Clock
   readonly log: Log
   readonly receive: (from: DeviceId, message: Message) => Promise<SnapshotReceiver | null>
@@ -27,7 +27,7 @@ export interface SnapshotProgress {
   readonly total: number
 }
 
-interface Intake extends Offer {
+interface SnapshotDownload extends Offer {
   receiver: SnapshotReceiver | null
   /** The next offset to take in; everything before is written or in the queue of writes. */
   expected: number
@@ -40,31 +40,31 @@ interface Intake extends Offer {
 }
 
 /** Receives one snapshot at a time. Only leaders send snapshots, so the offer with the highest term wins. */
-export class SnapshotIntake {
-  readonly #options: SnapshotIntakeOptions
-  #intake: Intake | null = null
+export class SnapshotDownloader {
+  readonly #options: SnapshotDownloaderOptions
+  #download: SnapshotDownload | null = null
   /** The last completed transfer, in case its sender missed our `done` frame and offers again. */
   #arrived: Offer | null = null
 
-  constructor(options: SnapshotIntakeOptions) {
+  constructor(options: SnapshotDownloaderOptions) {
     this.#options = options
   }
 
   /** Progress of the incoming snapshot; null if there is none. */
   get progress(): SnapshotProgress | null {
-    return this.#intake && { done: this.#intake.expected, total: this.#intake.size }
+    return this.#download && { done: this.#download.expected, total: this.#download.size }
   }
 
   /** A snapshot is offered, for the first time or again over another link. */
   offer(offer: Offer): void {
-    const before = this.#intake
+    const before = this.#download
     if (this.#arrived !== null && isSame(this.#arrived, offer)) return this.#done(offer, true, '')
     if (before !== null && isSame(before, offer)) return this.#rewind(before)
     if (before !== null && before.message.term > offer.message.term) {
       return this.#done(offer, false, 'a newer leader sends one')
     }
     if (before !== null) this.#drop(before, 'another is offered')
-    const intake: Intake = {
+    const download: SnapshotDownload = {
       ...offer,
       receiver: null,
       expected: 0,
@@ -73,100 +73,100 @@ export class SnapshotIntake {
       writes: Promise.resolve(),
       stopClock: () => undefined,
     }
-    this.#intake = intake
-    this.#progress(intake)
-    intake.writes = this.#open(intake)
+    this.#download = download
+    this.#progress(download)
+    download.writes = this.#open(download)
   }
 
   /** Returns the reason to close the link, or null. */
   chunk(from: DeviceId, frame: Extract<SnapshotFrame, { kind: 'chunk' }>): string | null {
-    const intake = this.#intake
+    const download = this.#download
     // The chunk was in flight when we ended its transfer.
-    if (intake === null || intake.from !== from || intake.stream !== frame.stream) return null
+    if (download === null || download.from !== from || download.stream !== frame.stream) return null
     // Or it is late, and its offer was repeated. We ask for it again once the file is open.
-    if (intake.receiver === null) return null
-    if (frame.offset !== intake.expected) {
-      if (!intake.isRewinding) this.#rewind(intake)
+    if (download.receiver === null) return null
+    if (frame.offset !== download.expected) {
+      if (!download.isRewinding) this.#rewind(download)
       return null
     }
-    if (!frame.isIntact) return this.#corrupted(intake)
+    if (!frame.isIntact) return this.#corrupted(download)
     const end = frame.offset + frame.bytes.length
-    if (end > intake.size) return 'a chunk beyond the end of the snapshot'
-    intake.isRewinding = false
-    intake.expected = end
-    this.#progress(intake)
-    const { receiver } = intake
-    this.#then(intake, async () => {
+    if (end > download.size) return 'a chunk beyond the end of the snapshot'
+    download.isRewinding = false
+    download.expected = end
+    this.#progress(download)
+    const { receiver } = download
+    this.#then(download, async () => {
       await receiver.write(frame.offset, frame.bytes)
-      if (this.#intake !== intake) return
+      if (this.#download !== download) return
       this.#options.reply(from, {
         kind: 'ack',
-        stream: intake.stream,
+        stream: download.stream,
         offset: end,
         isRewind: false,
       })
-      if (end === intake.size) await this.#finish(intake, receiver)
+      if (end === download.size) await this.#finish(download, receiver)
     })
     return null
   }
 
   /** Call when the sender was removed or has restarted: its transfer will not continue. */
   forget(from: DeviceId): void {
-    if (this.#intake?.from === from) this.#drop(this.#intake, 'its sender is gone')
+    if (this.#download?.from === from) this.#drop(this.#download, 'its sender is gone')
     if (this.#arrived?.from === from) this.#arrived = null
   }
 
   close(): void {
-    if (this.#intake !== null) this.#drop(this.#intake, 'closing')
+    if (this.#download !== null) this.#drop(this.#download, 'closing')
   }
 
-  async #open(intake: Intake): Promise<void> {
+  async #open(download: SnapshotDownload): Promise<void> {
     try {
-      const receiver = await this.#options.receive(intake.from, intake.message)
-      if (this.#intake !== intake) return await receiver?.discard()
-      if (receiver === null) return this.#reject(intake, 'not wanted')
-      intake.receiver = receiver
-      if (intake.size === 0) await this.#finish(intake, receiver)
-      else this.#rewind(intake)
+      const receiver = await this.#options.receive(download.from, download.message)
+      if (this.#download !== download) return await receiver?.discard()
+      if (receiver === null) return this.#reject(download, 'not wanted')
+      download.receiver = receiver
+      if (download.size === 0) await this.#finish(download, receiver)
+      else this.#rewind(download)
     } catch (error) {
-      this.#reject(intake, `it cannot be taken in: ${String(error)}`)
+      this.#reject(download, `it cannot be taken in: ${String(error)}`)
     }
   }
 
-  #then(intake: Intake, step: () => Promise<void>): void {
-    intake.writes = intake.writes
-      .then(() => (this.#intake === intake ? step() : undefined))
-      .catch((error: unknown) => this.#reject(intake, `it cannot be taken in: ${String(error)}`))
+  #then(download: SnapshotDownload, step: () => Promise<void>): void {
+    download.writes = download.writes
+      .then(() => (this.#download === download ? step() : undefined))
+      .catch((error: unknown) => this.#reject(download, `it cannot be taken in: ${String(error)}`))
   }
 
-  async #finish(intake: Intake, receiver: SnapshotReceiver): Promise<void> {
+  async #finish(download: SnapshotDownload, receiver: SnapshotReceiver): Promise<void> {
     const staged = await receiver.finish()
-    if (this.#intake !== intake) return await staged.discard()
-    intake.stopClock()
-    this.#intake = null
-    this.#arrived = intake
-    this.#done(intake, true, '')
-    this.#options.arrived(intake.message, staged)
+    if (this.#download !== download) return await staged.discard()
+    download.stopClock()
+    this.#download = null
+    this.#arrived = download
+    this.#done(download, true, '')
+    this.#options.arrived(download.message, staged)
   }
 
-  #rewind(intake: Intake): void {
-    if (intake.receiver === null) return // `#open` replies later.
-    intake.isRewinding = true
-    const { stream, expected, from } = intake
+  #rewind(download: SnapshotDownload): void {
+    if (download.receiver === null) return // `#open` replies later.
+    download.isRewinding = true
+    const { stream, expected, from } = download
     this.#options.reply(from, { kind: 'ack', stream, offset: expected, isRewind: true })
   }
 
-  #corrupted(intake: Intake): null {
-    intake.corruptions += 1
-    if (intake.corruptions >= snapshotCorruptionsMax) this.#reject(intake, 'damaged on the way')
-    else this.#rewind(intake)
+  #corrupted(download: SnapshotDownload): null {
+    download.corruptions += 1
+    if (download.corruptions >= snapshotCorruptionsMax) this.#reject(download, 'damaged on the way')
+    else this.#rewind(download)
     return null
   }
 
-  #reject(intake: Intake, reason: string): void {
-    if (this.#intake !== intake) return
-    this.#done(intake, false, reason)
-    this.#drop(intake, reason)
+  #reject(download: SnapshotDownload, reason: string): void {
+    if (this.#download !== download) return
+    this.#done(download, false, reason)
+    this.#drop(download, reason)
   }
 
   #done(offer: Offer, arrived: boolean, reason: string): void {
@@ -174,22 +174,22 @@ export class SnapshotIntake {
   }
 
   /** Discards the partial snapshot once the current write has finished. */
-  #drop(intake: Intake, reason: string): void {
+  #drop(download: SnapshotDownload, reason: string): void {
     const { log } = this.#options
-    log.info(`net: dropped a snapshot from ${intake.from} at ${intake.expected}: ${reason}`)
-    intake.stopClock()
-    this.#intake = null
-    const { receiver } = intake
+    log.info(`net: dropped a snapshot from ${download.from} at ${download.expected}: ${reason}`)
+    download.stopClock()
+    this.#download = null
+    const { receiver } = download
     if (receiver === null) return
-    intake.writes
+    download.writes
       .then(() => receiver.discard())
       .catch((error: unknown) => log.warn(`net: discarding a snapshot: ${String(error)}`))
   }
 
-  #progress(intake: Intake): void {
-    intake.stopClock()
-    intake.stopClock = this.#options.clock.after(snapshotIdleMs, () =>
-      this.#reject(intake, 'no progress'),
+  #progress(download: SnapshotDownload): void {
+    download.stopClock()
+    download.stopClock = this.#options.clock.after(snapshotIdleMs, () =>
+      this.#reject(download, 'no progress'),
     )
   }
 }
