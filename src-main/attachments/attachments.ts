@@ -150,7 +150,7 @@ export class Attachments {
   }
 
   /** Some device is known to lack the bytes of a file. */
-  get isOnTheWay(): boolean {
+  get isReplicating(): boolean {
     return this.#holders.isAnyLacking
   }
 
@@ -169,7 +169,7 @@ export class Attachments {
   /** Call after a command has been applied to a note. */
   wrote(note: Note): void {
     this.links.applied(note)
-    this.#fetcher.giveWay()
+    this.#fetcher.throttle()
   }
 
   /** Call after a file command has been applied. */

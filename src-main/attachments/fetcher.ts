@@ -38,7 +38,7 @@ const rangeBytesMin = 16 * 1024
 export const rangeBytesMax = 4 * 1024 * 1024
 
 /** For this long after an edit, the fetcher requests one piece at a time, pauses `restMs` before each and syncs each. */
-export const givingWayMs = 1_000
+export const throttleMs = 1_000
 export const restMs = 160
 /** Debounce delay, so that a snapshot or a burst of new names causes only one scan for missing contents. */
 export const scanDebounceMs = 200
@@ -104,7 +104,7 @@ export class Fetcher {
   }
 
   /** Throttles fetching for a moment, so that file transfers do not delay edits. */
-  giveWay(): void {
+  throttle(): void {
     this.#writtenAt = this.#ports.clock.now()
   }
 
@@ -200,18 +200,18 @@ export class Fetcher {
       )
       return response.ok && response.value instanceof Uint8Array ? response.value : null
     }
-    const underWay: Promise<Uint8Array | null>[] = []
+    const inFlight: Promise<Uint8Array | null>[] = []
     let offset = arriving.at
     while (!arriving.isWhole && !this.#isInterrupted) {
-      const isGivingWay = await this.#givesWay()
-      while (underWay.length < (isGivingWay ? 1 : chunksAhead) && offset < size) {
-        underWay.push(requestChunk(offset))
+      const isThrottled = await this.#pauseIfThrottled()
+      while (inFlight.length < (isThrottled ? 1 : chunksAhead) && offset < size) {
+        inFlight.push(requestChunk(offset))
         offset += chunkBytes
       }
-      const chunk = await underWay.shift()
+      const chunk = await inFlight.shift()
       const isNext = chunk?.length === Math.min(chunkBytes, size - arriving.at)
       if (!isNext || chunk === undefined) return
-      await arriving.take(chunk, isGivingWay)
+      await arriving.take(chunk, isThrottled)
     }
   }
 
@@ -228,7 +228,9 @@ export class Fetcher {
     let rangeBytes = rangeBytesStart
     const next = async (): Promise<Uint8Array | null> => {
       if (offset === size || this.#isInterrupted) return null
-      const bytesMax = (await this.#givesWay()) ? Math.min(rangeBytes, chunkBytes) : rangeBytes
+      const bytesMax = (await this.#pauseIfThrottled())
+        ? Math.min(rangeBytes, chunkBytes)
+        : rangeBytes
       const bytes = buffer.subarray(0, Math.min(bytesMax, size - offset))
       const range = { hash, from: offset, to: offset + bytes.length }
       const requestedAt = clock.now()
@@ -245,7 +247,7 @@ export class Fetcher {
     }
     try {
       for (let bytes = await next(); bytes !== null; ) {
-        const [following] = await Promise.all([next(), arriving.take(bytes, this.#isGivingWay)])
+        const [following] = await Promise.all([next(), arriving.take(bytes, this.#isThrottled)])
         bytes = following
       }
     } finally {
@@ -253,16 +255,16 @@ export class Fetcher {
     }
   }
 
-  get #isGivingWay(): boolean {
-    return this.#ports.clock.now() - this.#writtenAt < givingWayMs
+  get #isThrottled(): boolean {
+    return this.#ports.clock.now() - this.#writtenAt < throttleMs
   }
 
   /** If a note was edited recently, pauses and returns true. */
-  async #givesWay(): Promise<boolean> {
+  async #pauseIfThrottled(): Promise<boolean> {
     const { clock } = this.#ports
-    const isGivingWay = this.#isGivingWay
-    if (isGivingWay) await new Promise<void>((resume) => void clock.after(restMs, resume))
-    return isGivingWay
+    const isThrottled = this.#isThrottled
+    if (isThrottled) await new Promise<void>((resume) => void clock.after(restMs, resume))
+    return isThrottled
   }
 }
 

@@ -27,7 +27,7 @@ export interface GroupView {
   /** Reports pending edits without their count, which would flicker while the user types. */
   readonly isWaiting?: boolean
   /** Some device lacks the bytes of a picture or another file. */
-  readonly isFileOnItsWay?: boolean
+  readonly isFileReplicating?: boolean
   /** It is not known of some device which files it has. */
   readonly isFileInDoubt?: boolean
   readonly trouble: Text | null
@@ -48,7 +48,9 @@ export function sentence(group: GroupView): Text {
   const offline = away.filter(({ isApart }) => !isApart)
   return sentences(
     safetySentence(group),
-    group.isFileOnItsWay ? message('status.files-syncing', 'Attachments are still syncing.') : null,
+    group.isFileReplicating
+      ? message('status.files-syncing', 'Attachments are still syncing.')
+      : null,
     offline.length === 0
       ? null
       : message(
@@ -74,7 +76,7 @@ function firewallSentence(members: readonly MemberView[]): Message | null {
 }
 
 function safetySentence(group: GroupView): Message {
-  const { members, pending, isWaiting, isFileOnItsWay, isFileInDoubt } = group
+  const { members, pending, isWaiting, isFileReplicating, isFileInDoubt } = group
   if (isWaiting)
     return message('status.syncing', 'Your latest edits are saved on this device and are syncing.')
   if (pending > 0) {
@@ -86,7 +88,7 @@ function safetySentence(group: GroupView): Message {
   }
   const total = members.length
   const holding = members.filter((member) => member.holdsAll === true).length
-  const isTextOnly = isFileOnItsWay || isFileInDoubt
+  const isTextOnly = isFileReplicating || isFileInDoubt
   if (holding === total) {
     return isTextOnly
       ? message('status.text-on-all', 'The text of all notes is on all {total} devices.', { total })

@@ -228,7 +228,7 @@ export class Renames {
     if (!isSaved) await this.#onDisk(journal.saved(number))
     const finish = async () => {
       if (!(await committed(plan.changes.map(({ id }) => id)))) return
-      await this.#inTurn(() => this.#giveWay(plan))
+      await this.#inTurn(() => this.#yieldTakenPaths(plan))
       for (const { id } of plan.repairs) {
         if (!(await committed([id]))) return
         await dropDoubledLinks(this.#ports, id)
@@ -242,7 +242,7 @@ export class Renames {
    * While this device was offline, another note may have taken the same path. That one keeps it, with its links, and the links
    * that were rewritten here are told apart.
    */
-  async #giveWay({ changes, repairs }: RenamePlan): Promise<void> {
+  async #yieldTakenPaths({ changes, repairs }: RenamePlan): Promise<void> {
     const { index, indexOf, now } = this.#ports
     await index.named()
     const requests = changes.flatMap(({ id, to, rivals }) => {

@@ -37,7 +37,7 @@ export class SnapshotSender {
   #acknowledged = 0
   #window = snapshotChunkBytes
   /** Chunks in flight: end offset and send time. */
-  #onTheWay: { readonly end: number; readonly at: number }[] = []
+  #inFlight: { readonly end: number; readonly at: number }[] = []
   #isReading = false
   /** Counts rewinds: a chunk that was read before one is not sent after it. */
   #run = 0
@@ -92,13 +92,13 @@ export class SnapshotSender {
     this.#next = null
     this.#run += 1
     this.#isReading = false
-    this.#onTheWay = []
+    this.#inFlight = []
   }
 
   #adjust(offset: number): void {
-    const sent = this.#onTheWay.findLast(({ end }) => end <= offset)
+    const sent = this.#inFlight.findLast(({ end }) => end <= offset)
     if (sent === undefined) return
-    this.#onTheWay = this.#onTheWay.filter(({ end }) => end > offset)
+    this.#inFlight = this.#inFlight.filter(({ end }) => end > offset)
     const tookMs = this.#options.clock.now() - sent.at
     const window = this.#window * widening(tookMs, snapshotChunkMs)
     this.#window = Math.max(snapshotWindowMin, Math.min(snapshotWindowMax, window))
@@ -119,7 +119,7 @@ export class SnapshotSender {
         if (bytes.length !== length) return this.#end(false, 'the snapshot is shorter than it says')
         this.#next = offset + length
         this.#furthest = Math.max(this.#furthest, this.#next)
-        this.#onTheWay.push({ end: this.#next, at: this.#options.clock.now() })
+        this.#inFlight.push({ end: this.#next, at: this.#options.clock.now() })
         this.#options.send({
           kind: 'chunk',
           stream: this.#options.stream,

@@ -98,7 +98,7 @@ function given(request: IncomingMessage, prefix: string): string | undefined {
 
 function serveWindow(page: WebSocket, window: string, options: Options): void {
   const { device, handlers, log } = options
-  let underWay = 0
+  let inFlight = 0
   let alive = true
   const send = (frame: unknown): void => {
     if (page.readyState !== page.OPEN) return
@@ -120,7 +120,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
     options.beforeResponse()
     const frame = isBinary ? null : parseFrame(data.toString())
     if (frame === null) return page.close(1003, 'invalid request')
-    if (underWay >= windowRequestsMax) {
+    if (inFlight >= windowRequestsMax) {
       return send({
         id: frame.id,
         problem: userError(
@@ -129,12 +129,12 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
         ),
       })
     }
-    underWay++
+    inFlight++
     handlers[frame.call](frame.ask, window)
       .then((response) => send({ id: frame.id, answer: response }))
       .catch((error: unknown) => send({ id: frame.id, problem: problemOf(error, log) }))
       .finally(() => {
-        underWay--
+        inFlight--
       })
   })
   page.on('error', (error) => log.warn(`serve: ${window}: ${error.message}`))

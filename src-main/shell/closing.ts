@@ -36,7 +36,7 @@ export function closingOf(standing: ClosingState): Closing | Question<Closing> {
   return {
     message: unsent === 0 ? t('Keep Quire running when its window is closed?') : unsentText(unsent),
     detail: unsent === 0 ? reason : `${unsentDetail()}\n\n${reason}`,
-    ways: [
+    choices: [
       [t('Quit'), 'quit'],
       [t('Cancel'), 'stay'],
       [hasTray ? t('Keep running') : t('Minimize and keep running'), away],
@@ -51,7 +51,7 @@ export function quitQuestion(unsent: number): Question<'quit' | 'stay'> {
   return {
     message: unsentText(unsent),
     detail: unsentDetail(),
-    ways: [
+    choices: [
       [t('Quit'), 'quit'],
       [t('Cancel'), 'stay'],
     ],

@@ -64,7 +64,7 @@ export function lossQuestion({
       count: notes,
     }),
     detail: `${why}\n\n${t('If you close now, your latest changes will be lost. Wait until they are saved, or cancel and copy them somewhere else.')}`,
-    ways: [
+    choices: [
       [t('Wait'), 'wait'],
       [t('Discard changes'), 'lose'],
       [t('Cancel'), 'stay'],

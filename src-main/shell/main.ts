@@ -17,7 +17,7 @@ import { ownProgram } from './own-program.ts'
 import { registerScheme } from './pages.ts'
 import { preparePlatform } from './platform-setup.ts'
 import { failureQuestion } from './problem.ts'
-import { askChoice, openWithWays } from './starting.ts'
+import { askChoice, openWithRetry } from './starting.ts'
 
 const args = process.argv.slice(process.defaultApp ? 2 : 1)
 const text = textToAdd(args)
@@ -81,8 +81,8 @@ interface Stopped {
 async function stop(error: unknown, { notes, isStarting }: Stopped): Promise<void> {
   const details = error instanceof Error ? (error.stack ?? error.message) : String(error)
   await app.whenReady()
-  const way = await askChoice(failureQuestion(error, isStarting), { notes, details })
-  if (way === 'again') startAgain(process.argv.slice(1))
+  const choice = await askChoice(failureQuestion(error, isStarting), { notes, details })
+  if (choice === 'again') startAgain(process.argv.slice(1))
   app.exit(1)
 }
 
@@ -117,7 +117,7 @@ function run(options: ServeOptions, settings: SettingsFile): void {
         beginning ??= desktop.begin(parseStartRequest(args))
         return beginning
       }
-      const opened = await openWithWays(options, settings, (early) => void begin(early))
+      const opened = await openWithRetry(options, settings, (early) => void begin(early))
       if (opened === null || opened === 'again') {
         if (opened === 'again') startAgain(process.argv.slice(1))
         // With open windows, quit() would wait for a device that never opens.

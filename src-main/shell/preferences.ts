@@ -172,7 +172,7 @@ function dictionariesQuestion(): Question<'download' | 'no'> {
     detail: t(
       'Quire downloads one dictionary for each of your languages from Google (redirector.gvt1.com). Your notes are not sent anywhere.',
     ),
-    ways: [
+    choices: [
       [t('Download'), 'download'],
       [t('Not now'), 'no'],
     ],

@@ -4,9 +4,9 @@ import type { DeviceOpenError } from '../app/device/open-errors.ts'
 import type { Question } from './question.ts'
 
 /** The user's options when Quire could not start or had to stop. */
-export type Way = 'again' | 'new-key' | 'in-file' | 'folder' | 'copy' | 'quit'
+export type Choice = 'again' | 'new-key' | 'in-file' | 'folder' | 'copy' | 'quit'
 
-function otherWays(): Question<Way>['ways'] {
+function commonChoices(): Question<Choice>['choices'] {
   return [
     [t('Open data folder'), 'folder'],
     [t('Copy details'), 'copy'],
@@ -15,13 +15,13 @@ function otherWays(): Question<Way>['ways'] {
 }
 
 /** Every such dialog offers a next step and says that the notes are kept. */
-export function openErrorQuestion(error: DeviceOpenError, platform: string): Question<Way> {
+export function openErrorQuestion(error: DeviceOpenError, platform: string): Question<Choice> {
   if (error.kind === 'locked') return lockedQuestion(platform)
   return {
     type: 'error',
     message: t('Quire couldn’t start'),
     detail: `${errorText(error)}\n\n${t('Your notes were not changed.')}`,
-    ways: [[t('Try again'), 'again'], ...otherWays()],
+    choices: [[t('Try again'), 'again'], ...commonChoices()],
     usual: 'again',
     cancel: 'quit',
   }
@@ -31,7 +31,7 @@ export function openErrorQuestion(error: DeviceOpenError, platform: string): Que
  * The key only identifies this device to the others; the notes are readable without it. So if the key is lost, the user can
  * create a new one and pair the device again.
  */
-function lockedQuestion(platform: string): Question<Way> {
+function lockedQuestion(platform: string): Question<Choice> {
   const lastResort = t(
     'Create a new key only if the old one is lost. Your notes stay on this device, but you will need to add it to your group again.',
   )
@@ -39,7 +39,7 @@ function lockedQuestion(platform: string): Question<Way> {
     type: 'warning',
     message: t('This device’s key is locked'),
     detail: `${unlockAdvice(platform)}\n\n${lastResort}`,
-    ways: [
+    choices: [
       [t('Try again'), 'again'],
       [t('Create a new key'), 'new-key'],
       [t('Quit'), 'quit'],
@@ -58,7 +58,7 @@ function unlockAdvice(platform: string): string {
 }
 
 /** Asked once, before the key is stored unencrypted. */
-export function openKeyQuestion(platform: string): Question<Way> {
+export function openKeyQuestion(platform: string): Question<Choice> {
   const risk = t(
     'Quire can’t use the system’s keyring for the key that identifies this device. Only your account can read the file, but anyone with a copy could pose as this device.',
   )
@@ -66,7 +66,7 @@ export function openKeyQuestion(platform: string): Question<Way> {
     type: 'warning',
     message: t('Store this device’s key in a file?'),
     detail: platform === 'win32' ? risk : `${risk}\n\n${unlockAdvice(platform)}`,
-    ways: [
+    choices: [
       [t('Store in a file'), 'in-file'],
       [t('Try again'), 'again'],
       [t('Quit'), 'quit'],
@@ -77,12 +77,12 @@ export function openKeyQuestion(platform: string): Question<Way> {
 }
 
 /** For an unexpected error, during startup or later. */
-export function failureQuestion(error: unknown, isStarting: boolean): Question<Way> {
+export function failureQuestion(error: unknown, isStarting: boolean): Question<Choice> {
   return {
     type: 'error',
     message: isStarting ? t('Quire couldn’t start') : t('Something went wrong'),
     detail: `${errorText(error)}\n\n${t('Your saved notes are safe on this device. Restart Quire to continue.')}`,
-    ways: [[t('Restart Quire'), 'again'], ...otherWays()],
+    choices: [[t('Restart Quire'), 'again'], ...commonChoices()],
     usual: 'again',
     cancel: 'quit',
   }

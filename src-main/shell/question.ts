@@ -13,7 +13,7 @@ export interface Question<IpcHandler extends string> {
   readonly message: string
   readonly detail: string
   /** The buttons, in order. */
-  readonly ways: readonly (readonly [label: string, answer: IpcHandler])[]
+  readonly choices: readonly (readonly [label: string, answer: IpcHandler])[]
   /** For the Enter key. */
   readonly usual: IpcHandler
   /** For the Escape key and a dialog that is closed. */
@@ -22,7 +22,7 @@ export interface Question<IpcHandler extends string> {
 
 /** A message with only an OK button. */
 export function notice(message: string, detail: string): Question<'ok'> {
-  return { type: 'info', message, detail, ways: [[t('OK'), 'ok']], usual: 'ok', cancel: 'ok' }
+  return { type: 'info', message, detail, choices: [[t('OK'), 'ok']], usual: 'ok', cancel: 'ok' }
 }
 
 export async function showQuestion<IpcHandler extends string>(
@@ -31,20 +31,20 @@ export async function showQuestion<IpcHandler extends string>(
   /** Aborting closes the dialog with the `cancel` answer. */
   signal?: AbortSignal,
 ): Promise<IpcHandler> {
-  const { type = 'question', message, detail, ways, usual, cancel } = question
-  const at = (choice: IpcHandler) => ways.findIndex(([, meant]) => meant === choice)
+  const { type = 'question', message, detail, choices, usual, cancel } = question
+  const at = (choice: IpcHandler) => choices.findIndex(([, meant]) => meant === choice)
   const options: MessageBoxOptions = {
     type,
     message,
     detail,
-    buttons: ways.map(([label]) => label),
+    buttons: choices.map(([label]) => label),
     defaultId: at(usual),
     cancelId: at(cancel),
     noLink: true,
     ...(signal === undefined ? {} : { signal }),
   }
   const { response } = await showMessageBox(options, window ?? null)
-  return ways[response]?.[1] ?? cancel
+  return choices[response]?.[1] ?? cancel
 }
 
 async function showMessageBox(

@@ -6,14 +6,14 @@ import type { ServeOptions } from '../serve/options.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { keyRing } from './key-ring.ts'
 import { openPath } from './outside.ts'
-import { openErrorQuestion, openKeyQuestion, type Way } from './problem.ts'
+import { type Choice, openErrorQuestion, openKeyQuestion } from './problem.ts'
 import { type Question, showQuestion } from './question.ts'
 
 /**
  * Opens the device. Shows each failure and retries until it succeeds or the user quits (null). 'again': the retry needs a new
  * process, because Electron asks the key ring only once, or because a window is already bound to the failed device (`early`).
  */
-export async function openWithWays(
+export async function openWithRetry(
   options: ServeOptions,
   settings: SettingsFile,
   early: (device: Device) => void,
@@ -23,12 +23,12 @@ export async function openWithWays(
     const { vault, caution } = await keyRing(safeStorage, process.platform)
     const liesOpen = caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault)))
     if (liesOpen && !settings.get().isOpenKeyAgreed) {
-      const way = await askChoice(openKeyQuestion(process.platform), {
+      const choice = await askChoice(openKeyQuestion(process.platform), {
         notes: dataDir,
         details: caution.text,
       })
-      if (way === 'quit') return null
-      if (way === 'again') return 'again'
+      if (choice === 'quit') return null
+      if (choice === 'again') return 'again'
       settings.change({ isOpenKeyAgreed: true })
     }
     let isShown = false
@@ -50,26 +50,26 @@ export async function openWithWays(
     })
     if (opened.ok) return opened.value
     const { kind, message } = opened.error
-    const way = await askChoice(openErrorQuestion(opened.error, process.platform), {
+    const choice = await askChoice(openErrorQuestion(opened.error, process.platform), {
       notes: dataDir,
       details: `${kind}: ${message}`,
     })
-    if (way === 'quit') return null
-    if (isShown || (kind === 'locked' && way === 'again')) return 'again'
-    isKeyLost = way === 'new-key'
+    if (choice === 'quit') return null
+    if (isShown || (kind === 'locked' && choice === 'again')) return 'again'
+    isKeyLost = choice === 'new-key'
   }
 }
 
 /** Asks again after "Open the folder" and "Copy details", until the user continues or quits. */
 export async function askChoice(
-  question: Question<Way>,
+  question: Question<Choice>,
   { notes, details }: { readonly notes: string; readonly details: string },
-): Promise<Exclude<Way, 'folder' | 'copy'>> {
+): Promise<Exclude<Choice, 'folder' | 'copy'>> {
   for (;;) {
-    const way = await showQuestion(question)
-    if (way === 'folder') await openPath(notes)
-    else if (way === 'copy') clipboard.writeText(`${versions()}\n${details}`)
-    else return way
+    const choice = await showQuestion(question)
+    if (choice === 'folder') await openPath(notes)
+    else if (choice === 'copy') clipboard.writeText(`${versions()}\n${details}`)
+    else return choice
   }
 }
 

@@ -55,7 +55,7 @@ const responseSchema = z.strictObject({
 export class StateComparison {
   readonly #ports: StateComparisonPorts
   #ticksLeft = firstCompareTicks
-  #isUnderWay = false
+  #isRunning = false
   #isFirstDone = false
   #last: Compared | null = null
   #reportedVerdict: HashesVerdict['kind'] = 'agreed'
@@ -85,7 +85,7 @@ export class StateComparison {
   /** `ticks`: the time passed, in units of 100 ms. */
   tick(ticks = 1): void {
     this.#ticksLeft -= ticks
-    if (this.#ticksLeft > 0 || this.#isUnderWay) return
+    if (this.#ticksLeft > 0 || this.#isRunning) return
     void this.compare()
   }
 
@@ -100,9 +100,9 @@ export class StateComparison {
   }
 
   async compare(): Promise<void> {
-    if (this.#isUnderWay) return
+    if (this.#isRunning) return
     const { selfId, hashes, peers, judged, wall } = this.#ports
-    this.#isUnderWay = true
+    this.#isRunning = true
     const peerIds = peers.online()
     const responses = await Promise.all(peerIds.map((id) => this.#fetchHashes(id)))
     const received = responses.filter((response) => response !== null)
@@ -110,7 +110,7 @@ export class StateComparison {
     const isSettled = verdict.kind === 'agreed' || verdict.kind === 'confirmed'
     const isWhole = isSettled && received.length === peerIds.length
     this.#ticksLeft = isWhole ? compareEveryTicks : compareAgainTicks
-    this.#isUnderWay = false
+    this.#isRunning = false
     this.#isFirstDone = true
     if (verdict.kind === 'alone') return judged(verdict)
     const others = verdict.kind === 'agreed' ? verdict.with : verdict.others

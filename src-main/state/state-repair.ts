@@ -53,7 +53,7 @@ const requestSchema = z.strictObject({ above: z.int().nonnegative() })
 export class StateRepair {
   readonly #ports: StateRepairPorts
   #ticksLeft = 0
-  #isUnderWay = false
+  #isRunning = false
   #isAside = false
   #restoredTo = 0
 
@@ -65,15 +65,15 @@ export class StateRepair {
   tick(): void {
     if (this.#ticksLeft > 0) this.#ticksLeft -= 1
     const { isNeeded, leaderId, log } = this.#ports
-    if (!isNeeded() || this.#isUnderWay || this.#ticksLeft > 0) return
+    if (!isNeeded() || this.#isRunning || this.#ticksLeft > 0) return
     const leader = leaderId()
     if (leader === null) return
-    this.#isUnderWay = true
+    this.#isRunning = true
     if (leader === this.#ports.selfId) return this.#leadNoMore()
     this.#mend(leader)
       .catch((error: unknown) => log.warn(`app: not mended: ${String(error)}`))
       .finally(() => {
-        this.#isUnderWay = false
+        this.#isRunning = false
         this.#ticksLeft = mendAgainTicks
       })
   }
@@ -99,7 +99,7 @@ export class StateRepair {
     handOver()
       .catch((error: unknown) => log.warn(`app: not handed over: ${String(error)}`))
       .finally(() => {
-        this.#isUnderWay = false
+        this.#isRunning = false
       })
   }
 

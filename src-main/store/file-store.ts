@@ -47,7 +47,7 @@ export class NoteFileStore {
   readonly #onFailure: (failure: DiskFailed) => void
   readonly #waiting: WaitingNotes
   /** What is being written now. */
-  readonly #underWay = new Map<NoteId, WaitingNote>()
+  readonly #inFlight = new Map<NoteId, WaitingNote>()
   #scanning: Promise<StoreDirectory> | null = null
   /** Null before the scan. */
   #directory: StoreDirectory | null = null
@@ -83,7 +83,7 @@ export class NoteFileStore {
   }
 
   holds(note: HeldNote): boolean {
-    const isNews = this.#waiting.has(note.id) || this.#underWay.has(note.id)
+    const isNews = this.#waiting.has(note.id) || this.#inFlight.has(note.id)
     return !isNews && this.#directory?.holds(note.id, note) === true
   }
 
@@ -113,12 +113,12 @@ export class NoteFileStore {
     if (this.#failure !== null) return this.#durableAtFailure
     if (this.#directory === null) return 0
     let lowest = this.#waiting.lowestSince() ?? this.#index + 1
-    for (const { since } of this.#underWay.values()) lowest = Math.min(lowest, since)
+    for (const { since } of this.#inFlight.values()) lowest = Math.min(lowest, since)
     return Math.max(0, Math.min(lowest - 1, this.#index))
   }
 
   waiting(): number {
-    return this.#waiting.size + this.#underWay.size
+    return this.#waiting.size + this.#inFlight.size
   }
 
   lastFailure(): DiskFailed | null {
@@ -164,7 +164,7 @@ export class NoteFileStore {
   /** `since`: index of the first command that the note's file may lack. */
   #put(noteId: NoteId, note: Note | null, since: number): void {
     if (this.#failure !== null) return
-    const isNews = this.#waiting.has(noteId) || this.#underWay.has(noteId)
+    const isNews = this.#waiting.has(noteId) || this.#inFlight.has(noteId)
     if (!isNews && this.#directory?.holds(noteId, note)) return
     this.#arm(this.#waiting.put(noteId, note, { since, now: this.#clock.now() }))
   }
@@ -174,7 +174,7 @@ export class NoteFileStore {
     const present = this.#present
     this.#present = null
     if (present === null) return
-    const ids = [...directory.ids(), ...this.#waiting.ids(), ...this.#underWay.keys()]
+    const ids = [...directory.ids(), ...this.#waiting.ids(), ...this.#inFlight.keys()]
     for (const id of ids) if (!present.has(id)) this.#put(id, null, firstIndex)
   }
 
@@ -252,8 +252,8 @@ export class NoteFileStore {
   }
 
   #takeFailure(failure: DiskFailed): void {
-    for (const [id, each] of this.#underWay) this.#waiting.restore(id, each)
-    this.#underWay.clear()
+    for (const [id, each] of this.#inFlight) this.#waiting.restore(id, each)
+    this.#inFlight.clear()
     if (isTransient(failure)) return
     this.#durableAtFailure = this.durableIndex()
     this.#failure = failure
@@ -275,10 +275,10 @@ export class NoteFileStore {
     for (const id of ids) {
       const waiting = this.#waiting.take(id)
       if (waiting === undefined) continue
-      if (!directory.holds(id, waiting.note)) this.#underWay.set(id, waiting)
+      if (!directory.holds(id, waiting.note)) this.#inFlight.set(id, waiting)
       else if (waiting.note !== null) directory.shareStrings(waiting.note)
     }
-    if (this.#underWay.size > 0) await directory.write(this.#underWay)
-    this.#underWay.clear()
+    if (this.#inFlight.size > 0) await directory.write(this.#inFlight)
+    this.#inFlight.clear()
   }
 }

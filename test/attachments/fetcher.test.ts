@@ -3,11 +3,11 @@ import {
   chunkRequest,
   chunksAhead,
   Fetcher,
-  givingWayMs,
   rangeBytesMax,
   rangeRequest,
   restMs,
   scanDebounceMs,
+  throttleMs,
 } from '../../src-main/attachments/fetcher.ts'
 import { chunkBytes } from '../../src-main/attachments/storage/content-file.ts'
 import { Contents } from '../../src-main/attachments/storage/contents.ts'
@@ -54,7 +54,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   await turns()
   expect(open).toHaveLength(chunksAhead)
 
-  fetcher.giveWay()
+  fetcher.throttle()
   await answerAll()
   for (let n = 0; n < 5; n++) {
     clock.advance(restMs)
@@ -63,7 +63,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
     await answerAll()
     expect(open).toHaveLength(0)
   }
-  clock.advance(givingWayMs)
+  clock.advance(throttleMs)
   await turns()
   await answerAll()
   expect(open).toHaveLength(chunksAhead)
@@ -162,7 +162,7 @@ test('after a pipe breaks, the rest of the file is fetched over the peer link', 
 test('deleting a file during its fetch through a pipe rejects it without a failure', async () => {
   const { clock, fetcher, seen, forget } = await piped({ bytesMax: film.length })
   fetcher.start()
-  fetcher.giveWay()
+  fetcher.throttle()
   clock.advance(scanDebounceMs)
   for (let n = 0; n < 5; n++) {
     await turns()
@@ -177,12 +177,12 @@ test('deleting a file during its fetch through a pipe rejects it without a failu
 test('a pipe fetches one chunk at a time, with pauses, during typing', async () => {
   const { clock, fetcher, seen } = await piped({ bytesMax: film.length })
   fetcher.start()
-  fetcher.giveWay()
+  fetcher.throttle()
   clock.advance(scanDebounceMs)
   await turns()
   expect(seen.ranges).toHaveLength(0)
   for (let n = 1; n <= 10; n++) {
-    fetcher.giveWay()
+    fetcher.throttle()
     clock.advance(restMs)
     await turns()
     expect(seen.ranges).toHaveLength(n)
@@ -195,7 +195,7 @@ test('an image requested by a window is fetched ahead of a video, which then res
   const { clock, fetcher, seen, isHere, addPicture } = await piped({ bytesMax: film.length })
   const pass = async (rests: number): Promise<void> => {
     for (let n = 0; n < rests; n++) {
-      fetcher.giveWay()
+      fetcher.throttle()
       clock.advance(restMs)
       await turns()
     }

@@ -15,7 +15,7 @@ import { ByteReceiver, byteReader, pattern, snapshotMessage } from './byte-snaps
 import { HandClock } from './hand-clock.ts'
 import { keptLog } from './kept-log.ts'
 
-type Way = 'there' | 'back'
+type Direction = 'there' | 'back'
 
 /** A sender and an intake with a wire between them that the test may cut, or damage frame by frame. */
 function scene(size: number) {
@@ -34,14 +34,14 @@ function scene(size: number) {
   let change: (bytes: Uint8Array, frame: SnapshotFrame) => Uint8Array | null = (whole) => whole
   const message = snapshotMessage('1', '2')
 
-  const carry = (way: Way, frame: SnapshotFrame) => {
-    if (way === 'there') sent.push(frame)
+  const carry = (direction: Direction, frame: SnapshotFrame) => {
+    if (direction === 'there') sent.push(frame)
     const carried = isCut ? null : change(encodeFrame(frame), frame)
     if (carried === null) return
     queueMicrotask(() => {
       const decoded = decodeFrame(carried)
       if (!decoded.ok) throw new Error(decoded.error)
-      if (way === 'there') hear(decoded.value as SnapshotFrame)
+      if (direction === 'there') hear(decoded.value as SnapshotFrame)
       else response(decoded.value as SnapshotFrame)
     })
   }

@@ -12,7 +12,7 @@ const unsent = 1
 
 function answers(standing: Partial<ClosingState>): string | readonly string[] {
   const closing = closingOf({ ...usual, ...standing })
-  return typeof closing === 'string' ? closing : closing.ways.map(([, answer]) => answer)
+  return typeof closing === 'string' ? closing : closing.choices.map(([, answer]) => answer)
 }
 
 test('a lone device quits with its last window, and a group member asks once whether to keep running', () => {

@@ -163,10 +163,10 @@ test('every text of the dialogs comes from the catalogue', () => {
       openErrorQuestion({ kind: 'locked', message: '' }, each),
     ]),
   ]
-  const texts = questions.flatMap(({ message, detail, ways }) => [
+  const texts = questions.flatMap(({ message, detail, choices }) => [
     message,
     ...detail.split('\n\n'),
-    ...ways.map(([label]) => label),
+    ...choices.map(([label]) => label),
   ])
   expect(texts.filter((text) => !/^⟦.*⟧$/.test(text))).toEqual([])
 })

@@ -21,7 +21,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Life } from './agenda.ts'
 
 /** What carries bytes between the processes. */
-export interface Ways {
+export interface Transport {
   /** It takes part: it meets everybody that it can reach. */
   meetAll(links: Links): void
   /** A message of raft, which may be lost, doubled or late. */
@@ -43,7 +43,7 @@ export interface LinksOptions
     'self' | 'members' | 'lives' | 'lastIndex' | 'term' | 'clock' | 'log' | 'events'
   > {
   readonly life: Life
-  readonly ways: Ways
+  readonly transport: Transport
   /** Drawn anew at each start. */
   readonly session: string
   /** Of its key. */
@@ -84,7 +84,7 @@ export class Links implements MemberNetwork {
 
   start(): void {
     this.#isStarted = true
-    this.#options.ways.meetAll(this)
+    this.#options.transport.meetAll(this)
   }
 
   async close(): Promise<void> {
@@ -124,7 +124,7 @@ export class Links implements MemberNetwork {
   moved(): void {}
   wake(): void {}
   roundTripMs(id: DeviceId): number | null {
-    return this.#options.ways.roundTripMs(this.life.id, Number(id))
+    return this.#options.transport.roundTripMs(this.life.id, Number(id))
   }
   lastSeen(): null {
     return null
@@ -170,7 +170,7 @@ export class Links implements MemberNetwork {
   }
 
   send(message: Message): void {
-    this.#options.ways.send(this, message)
+    this.#options.transport.send(this, message)
   }
 
   sendSnapshot(
@@ -178,7 +178,7 @@ export class Links implements MemberNetwork {
     reader: SnapshotReader,
     settled: (arrived: boolean) => void,
   ): void {
-    this.#options.ways.sendSnapshot(this, message, { reader, settled })
+    this.#options.transport.sendSnapshot(this, message, { reader, settled })
   }
 
   /** Its chunks are frames like all others. */
@@ -243,7 +243,7 @@ export class Links implements MemberNetwork {
   }
 
   #putBytes(to: DeviceId, frame: Uint8Array): void {
-    this.#options.ways.put(this, Number(to), frame)
+    this.#options.transport.put(this, Number(to), frame)
   }
 
   #requestsOf(id: DeviceId): PendingRequests {

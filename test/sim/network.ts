@@ -1,7 +1,7 @@
 import type { Message } from '../../src-main/raft/message.ts'
 import type { SnapshotReader } from '../../src-main/replica/ports.ts'
 import type { Dice } from './editing/dice.ts'
-import type { Links, Ways } from './links.ts'
+import type { Links, Transport } from './links.ts'
 import type { Profile } from './profile.ts'
 import type { Schedule } from './schedule.ts'
 
@@ -21,7 +21,7 @@ export interface NetworkOptions {
 }
 
 /** Between every two members two ways, each of which loses, doubles, delays, reorders and is cut as it likes. Carries bytes. */
-export class Network implements Ways {
+export class Network implements Transport {
   readonly #options: NetworkOptions
   /** Ways that are cut, and whether nobody is told. */
   readonly #cut = new Map<string, boolean>()

@@ -99,8 +99,17 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
   if (!known.ok) return fail(`identity: ${known.error.message}`)
   const identity = known.value ?? (await createIdentity(disk, fileVault, identityFor(member.id)))
   const self = { ...identity, version: '1', isJoining: false }
-  const { session, network: ways, met } = options
-  const link = { life, ways, self, session, pin: identity.credential.pin, log: quiet, clock, met }
+  const { session, network: transport, met } = options
+  const link = {
+    life,
+    transport,
+    self,
+    session,
+    pin: identity.credential.pin,
+    log: quiet,
+    clock,
+    met,
+  }
   const made: { files?: Recovery; links?: Links } = {}
   let look = (): void => undefined
   const contents = new Contents({ disk, warn: () => undefined })

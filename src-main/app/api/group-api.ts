@@ -163,6 +163,7 @@ export class GroupApi {
 
 function recoveryBlocker(member: Membership): ApiError | null {
   const error = member.self.writeBlocker()
-  const isWayOut = isLeftBehind(member.self.trouble) || member.self.trouble?.kind === 'disputed'
-  return error?.kind === 'stopped' && isWayOut ? null : error
+  const needsRecovery =
+    isLeftBehind(member.self.trouble) || member.self.trouble?.kind === 'disputed'
+  return error?.kind === 'stopped' && needsRecovery ? null : error
 }

@@ -101,7 +101,7 @@ export function groupView({ member, isApart }: GroupAbout, pending: number): Gro
       awayHours: member.roster.awayHours(each.id),
     })),
     leaderId: member.self.leaderId,
-    isFileOnItsWay: member.attachments.isOnTheWay,
+    isFileReplicating: member.attachments.isReplicating,
     isFileInDoubt: member.attachments.isInDoubt,
     pending,
     trouble: troubleText(member.self.trouble),

@@ -63,7 +63,7 @@ export function doctorReport(info: DoctorInput): DoctorReport {
     addresses(info),
     port(info),
     multicast(info),
-    ...info.members.map((member) => way(member, info)),
+    ...info.members.map((member) => connectionFinding(member, info)),
     ...permission(info),
     ...info.members.flatMap(clock),
     disk(info),
@@ -177,7 +177,7 @@ function multicast({ multicast, networks }: DoctorInput): Finding {
   )
 }
 
-function way(
+function connectionFinding(
   { name, isOnline, isDiscovered, tried }: MemberInfo,
   { networks, firewall }: DoctorInput,
 ): Finding {

@@ -125,9 +125,9 @@ export function durabilityOf(
   if (note.pending > 0) return { state: 'saved', holders: 1, members }
   const withText = group.members.filter((id) => holdings.holds(id, note.index, group.applied))
   const holders = note.hasFiles ? withText.filter(note.hasFiles).length : withText.length
-  const onTheirWay = holders < withText.length ? { filesOn: holders } : {}
+  const pendingFiles = holders < withText.length ? { filesOn: holders } : {}
   const counted = holdings.isKnown || members <= 1 ? holders : null
-  const held = { holders: counted, members, ...onTheirWay }
+  const held = { holders: counted, members, ...pendingFiles }
   if (members <= 1 || holders < 2) return { state: 'saved', ...held }
   return { state: holders === members ? 'all' : 'safe', ...held }
 }

@@ -99,16 +99,19 @@ export function versionsOf({ known }: NoteHistory): readonly HistoryVersion[] {
 
 /** Null: not known here, or forgotten. */
 export function textAt(history: NoteHistory, rev: number): string | null {
-  const way = wayBackTo(history, rev)
-  return way && spliceAll(way.text, way.undoing)
+  const reverse = reverseChangesTo(history, rev)
+  return reverse && spliceAll(reverse.text, reverse.undoing)
 }
 
 export function hasTextAt(history: NoteHistory, rev: number): boolean {
-  return wayBackTo(history, rev) !== null
+  return reverseChangesTo(history, rev) !== null
 }
 
 /** The nearest later text that is known in full, and the changes that lead from it to `rev`. */
-function wayBackTo(history: NoteHistory, rev: number): { text: string; undoing: Changes[] } | null {
+function reverseChangesTo(
+  history: NoteHistory,
+  rev: number,
+): { text: string; undoing: Changes[] } | null {
   if (rev === 0) return { text: '', undoing: [] }
   if (rev < keptFrom(history.note)) return null
   const undoing: Changes[] = []

@@ -94,7 +94,7 @@ export class NoteImporter {
   /** Imports the files through ordinary create and edit commands. */
   async take(items: AsyncIterable<ImportItem> | Iterable<ImportItem>): Promise<ImportReport> {
     const report = new Report()
-    const underWay = new Set<Promise<void>>()
+    const inFlight = new Set<Promise<void>>()
     const failures: unknown[] = []
     let freed = (): void => undefined
     try {
@@ -109,16 +109,16 @@ export class NoteImporter {
             item.kind === 'file'
               ? this.#file(item.file, report)
               : this.#note(item.note, report, item.source)
-          underWay.add(taking)
+          inFlight.add(taking)
           const ended = (): void => {
-            underWay.delete(taking)
+            inFlight.delete(taking)
             freed()
           }
           taking.then(ended, (cause: unknown) => {
             failures.push(cause)
             ended()
           })
-          if (underWay.size >= importConcurrencyMax)
+          if (inFlight.size >= importConcurrencyMax)
             await new Promise<void>((resolve) => {
               freed = resolve
             })
@@ -126,7 +126,7 @@ export class NoteImporter {
         }
       }
     } finally {
-      await Promise.allSettled(underWay)
+      await Promise.allSettled(inFlight)
       await this.#ports.files.settle()
     }
     if (failures.length > 0) throw failures[0]

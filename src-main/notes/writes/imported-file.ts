@@ -32,11 +32,11 @@ export function planFile(
       if (!after.ok) return after
       // How to rebuild the file's text from the note's history. `note` is the one that `toFile` was computed for.
       const { pending } = after.value
-      const way =
+      const reverse =
         after.value.text === text
           ? { rev: Math.max(1, pending.base + pending.commands.filter(raisesRev).length) }
           : { rev: note?.rev ?? 1, changes: note === null ? null : edit.toFile }
-      const origin = { path, bom, taken: { source, text: hash, ...way } }
+      const origin = { path, bom, taken: { source, text: hash, ...reverse } }
       return withWishes(after.value, [{ kind: 'origin', origin }], at)
     },
   }

@@ -75,7 +75,7 @@ function giveUp(document: Document, first: NoteCommand, reason: string): Command
     if (command.kind !== 'note.change') return [command]
     return at < pending.sentCount ? [emptyCommand(command)] : []
   })
-  const back = wayBack(pending)
+  const back = reverseChanges(pending)
   const cleared: Document = {
     ...withSteps(document, [{ author: document.client, changes: back }]),
     pending: withCommands(pending, commands),
@@ -86,7 +86,7 @@ function giveUp(document: Document, first: NoteCommand, reason: string): Command
 }
 
 /** From the screen's text to the agreed one. Only for a queue that has changes. */
-function wayBack(pending: PendingNote): Changes {
+function reverseChanges(pending: PendingNote): Changes {
   const changes = pending.commands.flatMap((c) => (c.kind === 'note.change' ? [c.changes] : []))
   const all = composeAll(changes as [Changes, ...Changes[]])
   return invert(all, removedBy(pending.baseText, all))

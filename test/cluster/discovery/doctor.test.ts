@@ -31,7 +31,11 @@ function found(info: Partial<DoctorInput>, what: string) {
   return findings.find((finding) => finding.what === what)
 }
 
-function way(result: Probed, address = '192.168.1.9:4711', info: Partial<DoctorInput> = {}) {
+function connectionFinding(
+  result: Probed,
+  address = '192.168.1.9:4711',
+  info: Partial<DoctorInput> = {},
+) {
   const away = { ...nas, isOnline: false, tried: [{ address, result }] }
   return found({ ...info, members: [away] }, 'Connection to NAS')
 }
@@ -125,33 +129,33 @@ test('another program holding the multicast port is reported first', () => {
 })
 
 test('each probe result has its own message', () => {
-  expect(way('refused')?.detail).toContain('Quire isn’t running')
-  expect(way('silent')?.detail).toContain('offline')
-  expect(way('somebody-else')?.detail).toContain('Another device')
-  expect(way('turns-away')?.detail).toContain('removed')
-  expect(way('not-ours')?.detail).toContain('other than Quire')
-  expect(way('no-way')?.detail).toContain('unreachable')
-  expect(way('answers')?.state).toBe('warn')
-  expect(way('silent')?.state).toBe('bad')
+  expect(connectionFinding('refused')?.detail).toContain('Quire isn’t running')
+  expect(connectionFinding('silent')?.detail).toContain('offline')
+  expect(connectionFinding('somebody-else')?.detail).toContain('Another device')
+  expect(connectionFinding('turns-away')?.detail).toContain('removed')
+  expect(connectionFinding('not-ours')?.detail).toContain('other than Quire')
+  expect(connectionFinding('no-way')?.detail).toContain('unreachable')
+  expect(connectionFinding('answers')?.state).toBe('warn')
+  expect(connectionFinding('silent')?.state).toBe('bad')
 })
 
 test('an unresponsive address in another subnet is reported as being in another network', () => {
   const hint = 'a different network'
-  expect(way('silent')?.detail).not.toContain(hint)
-  expect(way('silent', '192.168.2.9:4711')?.detail).toContain(hint)
-  expect(way('refused', '192.168.2.9:4711')?.detail).not.toContain(hint)
+  expect(connectionFinding('silent')?.detail).not.toContain(hint)
+  expect(connectionFinding('silent', '192.168.2.9:4711')?.detail).toContain(hint)
+  expect(connectionFinding('refused', '192.168.2.9:4711')?.detail).not.toContain(hint)
   const wide = {
     networks: [
       { name: 'eth0', address: '192.168.1.7', prefix: 16, kind: 'lan' as const, zone: 'eth0' },
     ],
   }
-  expect(way('silent', '192.168.2.9:4711', wide)?.detail).not.toContain(hint)
+  expect(connectionFinding('silent', '192.168.2.9:4711', wide)?.detail).not.toContain(hint)
   const six = {
     networks: [
       { name: 'eth0', address: 'fe80::1', prefix: 64, kind: 'lan' as const, zone: 'eth0' },
     ],
   }
-  expect(way('silent', '[fe80::2%eth0]:4711', six)?.detail).not.toContain(hint)
+  expect(connectionFinding('silent', '[fe80::2%eth0]:4711', six)?.detail).not.toContain(hint)
 })
 
 test('for a member without a known address the advice is to open it first', () => {
