@@ -112,7 +112,8 @@ export class BackupApi {
     if (member.view.summary(id) === null) {
       return idOf(await writes.create({ title, body, tags, fields, origin, createdAt }, saved, id))
     }
-    if (member.view.summary(id)?.trashed) idOf(await writes.wish(id, { kind: 'restore' }, saved))
+    if (member.view.summary(id)?.trashed)
+      idOf(await writes.editMetadata(id, { kind: 'restore' }, saved))
     idOf(await writes.putText(id, { body, baseRev: null }, saved))
     return idOf(await writes.edit(id, { title, tags, ...fieldsWithDefaults(fields) }, saved))
   }

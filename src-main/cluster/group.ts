@@ -3,8 +3,8 @@ import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
-import type { RenameDevice, WishVoters } from '../../src-shared/members/command.ts'
-import type { MemberEntry, VotersMost, VotersWish } from '../../src-shared/members/member.ts'
+import type { RenameDevice, SetVoterLimit } from '../../src-shared/members/command.ts'
+import type { MemberEntry, VoterLimitSetting, VotersMost } from '../../src-shared/members/member.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
 import type { PeerError } from '../net/member-messages.ts'
 import type { PeerReply, Peers } from '../net/peer-requests.ts'
@@ -20,7 +20,7 @@ export interface GroupPorts {
   members(): readonly MemberView[]
   record(id: DeviceId): MemberEntry | undefined
   /** The user's limit on the number of voters; null if never set. */
-  wish(): VotersWish | null
+  voterLimit(): VoterLimitSetting | null
   readonly peers: Peers
   /** Sends an entry to the leader. Success is known only when the entry is applied. */
   proposeEntry(entry: Uint8Array): Outcome<unknown, unknown>
@@ -146,10 +146,10 @@ export class Group {
   }
 
   /** Sets the voter limit. The leader then adjusts the roles. */
-  wishVoters(most: VotersMost): Promise<Outcome<null, ApiError>> {
-    const { wish, selfId, wall } = this.#ports
+  setVoterLimit(most: VotersMost): Promise<Outcome<null, ApiError>> {
+    const { voterLimit, selfId, wall } = this.#ports
     return this.#agree(() => {
-      const known = wish()
+      const known = voterLimit()
       if ((known?.most ?? 3) === most) return ok(null)
       const base = known?.index ?? 0
       return { kind: 'device.voters', most, base, client: selfId, at: wall() }
@@ -158,7 +158,7 @@ export class Group {
 
   /** Proposes an ordinary command (any member may) and retries until its effect is visible. */
   async #agree(
-    missing: () => RenameDevice | WishVoters | Outcome<null, ApiError>,
+    missing: () => RenameDevice | SetVoterLimit | Outcome<null, ApiError>,
   ): Promise<Outcome<null, ApiError>> {
     const { conditions, proposeEntry } = this.#ports
     for (let tries = 0; tries < renameTries; tries++) {

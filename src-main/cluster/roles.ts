@@ -28,7 +28,7 @@ export interface GroupRoles {
   readonly commit: number
   readonly members: readonly RoleView[]
   /** The user's limit on the number of voters; null if never set. */
-  readonly wished: VotersMost | null
+  readonly voterLimit: VotersMost | null
   /** The voters have not changed for a day. */
   readonly isSettled: boolean
 }
@@ -55,7 +55,7 @@ export function targetVoterCount(members: number, most: VotersMost = 3): number 
 /** The next single change for the leader to propose (thesis §4.1); null if none is needed or possible now. */
 export function nextRoleChange(group: GroupRoles): RoleChange | null {
   const voters = votersOf(group)
-  const targetCount = targetVoterCount(group.members.length, group.wished ?? undefined)
+  const targetCount = targetVoterCount(group.members.length, group.voterLimit ?? undefined)
   if (voters.length < targetCount) return promotion(group, voters)
   if (voters.length > targetCount)
     return isKnownWhoIsOn(group, voters) ? demotion(group, voters) : null
@@ -67,7 +67,7 @@ export function changeToVote(group: GroupRoles, id: DeviceId): RoleChange | null
   const voters = votersOf(group)
   const copy = group.members.find((member) => member.id === id && member.role === 'learner')
   if (copy === undefined) return null
-  if (voters.length < targetVoterCount(group.members.length, group.wished ?? undefined)) {
+  if (voters.length < targetVoterCount(group.members.length, group.voterLimit ?? undefined)) {
     return mayVote(copy, voters, group.commit) ? { kind: 'promote', id } : null
   }
   const going = firstToGo(group, voters).find((voter) => inPlaceOf(group, voter.id, id) !== null)
@@ -107,7 +107,7 @@ export function stepsIn(
   chosen: DeviceId | null = null,
 ): DeviceId | null {
   const staying = votersOf(group).filter(({ id }) => id !== going)
-  const targetCount = targetVoterCount(group.members.length - 1, group.wished ?? undefined)
+  const targetCount = targetVoterCount(group.members.length - 1, group.voterLimit ?? undefined)
   return staying.length >= targetCount ? null : inPlaceOf(group, going, chosen)
 }
 
@@ -148,8 +148,8 @@ function demotion(group: GroupRoles, voters: readonly RoleView[]): RoleChange | 
  * Unless the user asked for it, a demotion waits for a day of uptime data, to choose the right voter. An even number of
  * voters does not wait, because it is worse than one voter fewer.
  */
-function isKnownWhoIsOn({ wished, members }: GroupRoles, voters: readonly RoleView[]): boolean {
-  if (wished !== null || voters.length % 2 === 0) return true
+function isKnownWhoIsOn({ voterLimit, members }: GroupRoles, voters: readonly RoleView[]): boolean {
+  if (voterLimit !== null || voters.length % 2 === 0) return true
   return members.some(({ hours }) => hours >= dayHours)
 }
 

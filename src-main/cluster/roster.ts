@@ -9,7 +9,7 @@ import {
   hasSpoken,
   mergeTables,
   sortedMembers,
-  votersWish,
+  voterLimitOf,
 } from '../../src-shared/members/table.ts'
 import type { HoursOn, StatusRow } from '../net/member-messages.ts'
 import type { ConfState, NodeId } from '../raft/entry.ts'
@@ -145,9 +145,9 @@ export class Roster {
       return { ...info, hours: this.hoursOf(id)?.on ?? 0, away: isSelf ? 0 : hours.away(id) }
     })
     const { isSettled } = hours
-    const wished = votersWish(table)?.most ?? null
+    const voterLimit = voterLimitOf(table)?.most ?? null
     const { commit } = basic.hardState
-    return { leaderId: this.#ports.selfId, commit, members, wished, isSettled }
+    return { leaderId: this.#ports.selfId, commit, members, voterLimit, isSettled }
   }
 
   /** Whole hours without contact; it survives a restart. */

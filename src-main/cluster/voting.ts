@@ -13,9 +13,9 @@ type Voter = Pick<MemberView, 'name' | 'role'> & {
 }
 
 /** Tells the user which devices vote and why. */
-export function votingOf(members: readonly Voter[], wished: VotersMost | null): Voting {
+export function votingOf(members: readonly Voter[], voterLimit: VotersMost | null): Voting {
   const text = members.length <= 3 ? null : votingSentence(members)
-  return { most: wished ?? 3, ...textField('sentence', text) }
+  return { most: voterLimit ?? 3, ...textField('sentence', text) }
 }
 
 function votingSentence(members: readonly Voter[]): Message {

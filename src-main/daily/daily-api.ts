@@ -51,7 +51,7 @@ export class DailyApi {
       isGiven: (id) => documents.isGiven(id),
       text: async (id) => links.notes.text(id),
       create: (id, note) => writes.createOnce(note, wait, id),
-      restore: (id) => writes.wish(id, { kind: 'restore' }, wait),
+      restore: (id) => writes.editMetadata(id, { kind: 'restore' }, wait),
     }
     const now = localTimeOf(new Date(clock.wall()))
     return openDailyNote(ports, { date: day.date ?? now.date, time: day.time ?? now.time })

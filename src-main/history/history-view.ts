@@ -9,7 +9,7 @@ import type {
   Review,
   VersionWithText,
 } from '../../src-shared/ipc/contract.ts'
-import type { Wish } from '../../src-shared/notes/editing/wishes.ts'
+import type { MetadataEdit } from '../../src-shared/notes/editing/metadata-edits.ts'
 import {
   isNeededByReview,
   keptFrom,
@@ -79,7 +79,7 @@ export class HistoryView {
   }
 
   /** The wish that forgets the versions before `before`. It carries the hash of the oldest text that is kept. */
-  async toForget(id: NoteId, before: number): Promise<Outcome<Wish, ApiError>> {
+  async toForget(id: NoteId, before: number): Promise<Outcome<MetadataEdit, ApiError>> {
     const note = await this.#ports.note(id)
     if (note === undefined) return fail(noSuchNote)
     if (before < 1 || before > note.rev) {

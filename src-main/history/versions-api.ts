@@ -54,7 +54,7 @@ export class VersionsApi {
   async forget(id: NoteId, before: number, wait: Wait): Promise<Outcome<Written, ApiError>> {
     const member = await this.#parts()
     const requested = await member.historyView.toForget(id, before)
-    return requested.ok ? member.writes().wish(id, requested.value, wait) : requested
+    return requested.ok ? member.writes().editMetadata(id, requested.value, wait) : requested
   }
 
   /** Merges that nobody has reviewed yet, oldest first. */

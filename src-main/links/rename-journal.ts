@@ -21,7 +21,7 @@ const version = 1
 const id = z.string().refine(isNoteId)
 const path = z.object({ folder: z.string(), name: z.string() })
 const written = z.tuple([z.enum(['wiki', 'markdown']), z.string(), z.string().nullable()])
-const wish = z.union([
+const metadataEditSchema = z.union([
   z.object({ kind: z.literal('title'), title: z.string().nullable() }),
   z.object({
     kind: z.literal('set'),
@@ -32,7 +32,13 @@ const wish = z.union([
 const schema = z.object({
   version: z.literal(version),
   changes: z.array(
-    z.object({ id, from: path, to: path, wishes: z.array(wish), rivals: z.array(id) }),
+    z.object({
+      id,
+      from: path,
+      to: path,
+      wishes: z.array(metadataEditSchema),
+      rivals: z.array(id),
+    }),
   ),
   repairs: z.array(
     z.object({

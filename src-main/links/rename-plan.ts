@@ -16,7 +16,7 @@ import {
 } from '../../src-shared/links/note-names.ts'
 import type { Edit } from '../../src-shared/markdown/edits.ts'
 import type { MarkdownLink } from '../../src-shared/markdown/links.ts'
-import type { Wish } from '../../src-shared/notes/editing/wishes.ts'
+import type { MetadataEdit } from '../../src-shared/notes/editing/metadata-edits.ts'
 import { type FieldSetting, withField } from '../../src-shared/notes/replicated/field-map.ts'
 import type { Origin } from '../../src-shared/notes/replicated/note.ts'
 import { isSameName } from '../../src-shared/notes/scope.ts'
@@ -41,7 +41,7 @@ export interface NameChange {
   readonly id: NoteId
   readonly from: NotePath
   readonly to: NotePath
-  readonly wishes: readonly Extract<Wish, { kind: 'title' | 'set' }>[]
+  readonly wishes: readonly Extract<MetadataEdit, { kind: 'title' | 'set' }>[]
   /** The other notes that are known to have the new path. */
   readonly rivals: readonly NoteId[]
 }
@@ -143,14 +143,14 @@ function changeOf(step: Step, names: NameTable, isFew: boolean): NameChange {
   const number = sharing.indexOf(note.id) + 1
   if (number > 1) records.push({ ...after, name: `${after.name} (${number})` })
   const sets = [...remembering(note.fields, records), ...settings]
-  const wishes: NameChange['wishes'] = [
+  const edits: NameChange['wishes'] = [
     ...sets.map((setting) => ({ kind: 'set' as const, ...setting })),
     ...(request.naming === undefined
       ? []
       : [{ kind: 'title' as const, title: request.naming.title }]),
   ]
   const path = ({ folder, name }: NotePath) => ({ folder, name })
-  return { id: note.id, from: path(before), to: path(after), wishes, rivals }
+  return { id: note.id, from: path(before), to: path(after), wishes: edits, rivals }
 }
 
 async function repairsOf(

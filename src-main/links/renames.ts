@@ -13,7 +13,7 @@ import { isSamePath, type NotePath, namesOf } from '../../src-shared/links/note-
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import { validateTitle } from '../../src-shared/notes/replicated/command-check.ts'
 import { DiskFailed } from '../disk/disk.ts'
-import { doesNotFit, withWishes } from '../notes/writes/metadata-edit.ts'
+import { doesNotFit, withMetadataEdits } from '../notes/writes/metadata-edit.ts'
 import type { Edit } from '../notes/writes/planned-edit.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { noSuchNote, notNow } from '../requests/errors.ts'
@@ -179,7 +179,7 @@ export class Renames {
       changes.map(({ id, wishes }) =>
         this.#ports.write(id, (document, at) => {
           const updatedAt = keepsDate ? draftOfDocument(document)?.updatedAt : undefined
-          return withWishes(
+          return withMetadataEdits(
             document,
             updatedAt === undefined ? wishes : [...wishes, { kind: 'dates', updatedAt }],
             at,
@@ -284,8 +284,8 @@ function movesOf(requests: readonly NameRequest[]): string {
 }
 
 function withoutNotebook(change: NameChange): NameChange {
-  const wishes = change.wishes.filter((wish) => wish.kind !== 'set' || wish.field !== 'notebook')
-  return { ...change, wishes }
+  const edits = change.wishes.filter((edit) => edit.kind !== 'set' || edit.field !== 'notebook')
+  return { ...change, wishes: edits }
 }
 
 function nameTaken({ folder, name }: NotePath): ApiError {

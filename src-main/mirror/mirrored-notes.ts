@@ -70,7 +70,7 @@ export function mirroredNotes(ports: NotesPorts): MirroredNotes {
       const isTrashed = ports.isTrashed(id)
       if (isTrashed === null) return false
       if (base.text === text) return true
-      if (isTrashed) accepted(await writes.wish(id, { kind: 'restore' }, saved))
+      if (isTrashed) accepted(await writes.editMetadata(id, { kind: 'restore' }, saved))
       accepted(
         await writes.change(
           id,

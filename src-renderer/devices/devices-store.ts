@@ -47,7 +47,7 @@ export interface Devices extends Readable<DevicesState> {
   lead(id: DeviceId): Promise<ErrorMessage>
   /** Promotes a learner to voter. At the voter limit, it replaces another voter. */
   letVote(id: DeviceId): Promise<ErrorMessage>
-  wishVoters(most: VotersMost): Promise<ErrorMessage>
+  setVoterLimit(most: VotersMost): Promise<ErrorMessage>
   recovering(): Promise<Drastic>
   recover(confirm: string): Promise<Done>
   erasing(): Promise<Drastic>
@@ -128,7 +128,7 @@ export function createDevices(bridge: WindowBridge): Devices {
     remove: (id, successor) => errorMessageOf(bridge.call('devices/remove', { id, successor })),
     lead: (id) => errorMessageOf(bridge.call('devices/lead', { id })),
     letVote: (id) => errorMessageOf(bridge.call('devices/vote', { id })),
-    wishVoters: (most) => errorMessageOf(bridge.call('devices/voters', { most })),
+    setVoterLimit: (most) => errorMessageOf(bridge.call('devices/voters', { most })),
     recovering: () => would(bridge.call('devices/recovering', null)),
     recover: async (confirm) => {
       try {

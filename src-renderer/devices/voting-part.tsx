@@ -22,13 +22,13 @@ interface VotingPartProps {
 /** Explains which devices vote, and lets the user set the number of voters. */
 export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
   const devices = useDevices()
-  const [wished, setWished] = useState<VotersMost | null>(null)
+  const [voterLimit, setVoterLimit] = useState<VotersMost | null>(null)
   const [problem, setProblem] = useState<string | null>(null)
   const choose = async (value: string): Promise<void> => {
     const most = choices.find(([choice]) => String(choice) === value)?.[0] ?? 3
-    setWished(most)
-    setProblem(await devices.wishVoters(most))
-    setWished(null)
+    setVoterLimit(most)
+    setProblem(await devices.setVoterLimit(most))
+    setVoterLimit(null)
   }
   return (
     <section className="devices-part">
@@ -43,8 +43,8 @@ export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
         <label className="successor">
           {t('Number of voting devices')}
           <select
-            value={String(wished ?? voting.most)}
-            disabled={blocked !== null || wished !== null}
+            value={String(voterLimit ?? voting.most)}
+            disabled={blocked !== null || voterLimit !== null}
             title={blocked ?? undefined}
             onChange={(event) => void choose(event.target.value)}
           >

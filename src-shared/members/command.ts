@@ -25,7 +25,7 @@ export interface DeviceReads {
 }
 
 /** Sets the maximum number of voters. Compare-and-set on the previous setting, so that a late duplicate changes nothing. */
-export interface WishVoters {
+export interface SetVoterLimit {
   readonly kind: 'device.voters'
   readonly most: VotersMost
   /** Log index of the previous setting as the proposer saw it; 0 if there was none. */
@@ -36,7 +36,7 @@ export interface WishVoters {
   readonly at: string
 }
 
-export type DeviceCommand = RenameDevice | DeviceReads | WishVoters
+export type DeviceCommand = RenameDevice | DeviceReads | SetVoterLimit
 
 export type DeviceResult =
   | { readonly kind: 'applied'; readonly index: number }

@@ -22,13 +22,13 @@ export interface MemberEntry extends MemberRecord {
   /** The newest command format version that the device has announced; absent means version 1. */
   readonly reads?: number
   /** The voter limit last set on this device. Among all members, the setting with the highest index applies. */
-  readonly wish?: VotersWish
+  readonly wish?: VoterLimitSetting
 }
 
 /** Maximum number of voters. */
 export type VotersMost = 3 | 5 | 'all'
 
-export interface VotersWish {
+export interface VoterLimitSetting {
   readonly most: VotersMost
   /** Log index of the command that set it. */
   readonly index: number

@@ -2,7 +2,7 @@ import { assert } from '../base/assert.ts'
 import type { DeviceId } from '../base/ids.ts'
 import type { DeviceCommand, DeviceResult } from './command.ts'
 import { isDeviceName, isFormat, type MemberContext } from './context.ts'
-import type { MemberEntry, MemberRecord, MemberTable, VotersWish } from './member.ts'
+import type { MemberEntry, MemberRecord, MemberTable, VoterLimitSetting } from './member.ts'
 
 /** An applied configuration change. A promotion or demotion neither adds nor removes a device. */
 export interface MemberChange {
@@ -75,9 +75,9 @@ export function applyDeviceCommand(
   }
   if (command.kind === 'device.voters') {
     const { most, base } = command
-    if ((votersWish(table)?.index ?? 0) !== base) return reject({ kind: 'stale' })
-    const wished = { ...known, wish: { most, index }, changedAt: index }
-    return { table: new Map(table).set(known.id, wished), result: { kind: 'applied', index } }
+    if ((voterLimitOf(table)?.index ?? 0) !== base) return reject({ kind: 'stale' })
+    const updated = { ...known, wish: { most, index }, changedAt: index }
+    return { table: new Map(table).set(known.id, updated), result: { kind: 'applied', index } }
   }
   if (known.changedAt !== command.base) return reject({ kind: 'stale' })
   if (!isDeviceName(command.name)) return reject({ kind: 'invalid', reason: 'the name' })
@@ -86,8 +86,8 @@ export function applyDeviceCommand(
 }
 
 /** The latest voter limit, or null if none was set. It stays valid when the device that set it is removed. */
-export function votersWish(table: MemberTable): VotersWish | null {
-  let last: VotersWish | null = null
+export function voterLimitOf(table: MemberTable): VoterLimitSetting | null {
+  let last: VoterLimitSetting | null = null
   for (const { wish } of table.values()) {
     if (wish !== undefined && wish.index > (last?.index ?? 0)) last = wish
   }

@@ -36,7 +36,7 @@ const view = {
   hours: 0,
   away: 0,
 } as const
-const steady = { leaderId: '1', commit: 5, wished: null, isSettled: true } as const
+const steady = { leaderId: '1', commit: 5, voterLimit: null, isSettled: true } as const
 
 /** A leader whose group agrees to everything at once, unless the test says otherwise. */
 class Leader {

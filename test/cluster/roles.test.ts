@@ -27,7 +27,7 @@ const group = (...members: RoleView[]): GroupRoles => ({
   leaderId: '1',
   commit: 1_000,
   members,
-  wished: null,
+  voterLimit: null,
   isSettled: false,
 })
 
@@ -81,13 +81,13 @@ test('no promotion is made that would leave the group without a majority', () =>
     id: '3',
   })
   const dead = group(voter('1'), voter('2', away), voter('3', away), copy('4'), copy('5'))
-  expect(nextRoleChange({ ...dead, wished: 'all' })).toBeNull()
+  expect(nextRoleChange({ ...dead, voterLimit: 'all' })).toBeNull()
 })
 
 test('a fourth and fifth device stay learners until the voter limit is five', () => {
   const five = group(voter('1'), voter('2'), voter('3'), copy('4'), copy('5', { hours: 9 }))
   expect(nextRoleChange(five)).toBeNull()
-  expect(nextRoleChange({ ...five, wished: 5 })).toEqual({ kind: 'promote', id: '5' })
+  expect(nextRoleChange({ ...five, voterLimit: 5 })).toEqual({ kind: 'promote', id: '5' })
 })
 
 test('of five voters those with the least uptime are demoted, once uptime is known', () => {
@@ -95,7 +95,7 @@ test('of five voters those with the least uptime are demoted, once uptime is kno
   const five = (known: boolean): GroupRoles =>
     group(...hours.map((on, at) => voter(String(at + 1), { hours: known ? on : 1 })))
   expect(nextRoleChange(five(false))).toBeNull()
-  expect(nextRoleChange({ ...five(false), wished: 3 })).toMatchObject({ kind: 'demote' })
+  expect(nextRoleChange({ ...five(false), voterLimit: 3 })).toMatchObject({ kind: 'demote' })
   expect(nextRoleChange(five(true))).toEqual({ kind: 'demote', id: '4' })
 })
 
@@ -125,9 +125,9 @@ test('only when majorities of the old and of the new voters are awake', () => {
   const away = { active: false }
   const five = [voter('3', gone), voter('4', away), voter('5', away), copy('6'), copy('7')]
   // Of 1, 2, 4, 5 and the copy three would be awake: a majority of the new ones alone.
-  expect(nextRoleChange({ ...household(...five), wished: 5 })).toBeNull()
+  expect(nextRoleChange({ ...household(...five), voterLimit: 5 })).toBeNull()
   const three = [voter('3', gone), voter('4'), voter('5', away), copy('6'), copy('7')]
-  expect(nextRoleChange({ ...household(...three), wished: 5 })).toMatchObject({ id: '3' })
+  expect(nextRoleChange({ ...household(...three), voterLimit: 5 })).toMatchObject({ id: '3' })
 })
 
 test('a learner that is offline, behind or unknown to a voter replaces no voter', () => {
@@ -143,7 +143,7 @@ test('a learner promoted on request replaces the offline or least available vote
   expect(changeToVote(awake, '4')).toEqual({ kind: 'exchange', id: '3', by: '4' })
   const asleep = group(voter('1'), voter('2', { active: false }), voter('3'), ...copies)
   expect(changeToVote(asleep, '4')).toEqual({ kind: 'exchange', id: '2', by: '4' })
-  expect(changeToVote({ ...awake, wished: 5 }, '4')).toEqual({ kind: 'promote', id: '4' })
+  expect(changeToVote({ ...awake, voterLimit: 5 }, '4')).toEqual({ kind: 'promote', id: '4' })
   expect(changeToVote(awake, '2')).toBeNull()
   expect(changeToVote(group(voter('1'), copy('2', { match: 1 })), '2')).toBeNull()
 })
@@ -162,7 +162,7 @@ test('a leaving voter is replaced by the chosen or the best caught-up learner', 
   const asleep = { active: false }
   expect(stepsIn(four(asleep, copy('4')), '3')).toBe('4')
   const some = four(asleep, copy('4', { match: 950 }), copy('5'), voter('6'), voter('7'))
-  const two = { ...some, wished: 'all' } as const
+  const two = { ...some, voterLimit: 'all' } as const
   expect(stepsIn(two, '3')).toBe('5')
   expect(stepsIn(two, '3', '4')).toBe('4')
 })

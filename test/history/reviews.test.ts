@@ -186,8 +186,8 @@ test('a conflict record that does not match its text is shown without conflicts'
 test('a title conflict shows the losing and the winning title', async () => {
   const { log, mine, theirs } = merged()
   await chooseAndSettle(mine, '3', 'both')
-  theirs.catchUp().wish({ kind: 'title', title: 'Theirs' })
-  mine.wish({ kind: 'title', title: 'Mine' }).settle()
+  theirs.catchUp().editMetadata({ kind: 'title', title: 'Theirs' })
+  mine.editMetadata({ kind: 'title', title: 'Mine' }).settle()
   theirs.settle()
   expect(await reviewsAt(mine)).toMatchObject([
     { kind: 'title', id: 'title', deviceId: two, lost: 'Mine', title: 'Theirs' },

@@ -26,7 +26,7 @@ export function requestChange(world: World): void {
     remove: () => group.remove(id, null),
     lead: () => group.lead(id),
     vote: () => group.letVote(id),
-    wish: () => group.wishVoters(dice.pick([3, 5, 'all'] as const)),
+    wish: () => group.setVoterLimit(dice.pick([3, 5, 'all'] as const)),
     rename: () => group.rename(id, `device ${id} of ${world.schedule.now}`),
   }[what]()
   asked

@@ -138,7 +138,7 @@ export function tidyAt(world: World, member: Member): void {
     : request
   const done =
     'kind' in requested
-      ? process.writes.wish(note.id, requested, wait)
+      ? process.writes.editMetadata(note.id, requested, wait)
       : process.writes.edit(note.id, requested, wait)
   done.catch((error: unknown) => world.accuse('an edit does not throw', String(error)))
   if (wait.ms >= renameBelowMs) return
@@ -157,7 +157,7 @@ export function purgeAt(world: World, member: Member): void {
   world.history.purge(note.id, note.body)
   world.log(`${member.id} purges ${note.id}`)
   process.writes
-    .wish(note.id, { kind: 'purge' }, { ms: 1_000 })
+    .editMetadata(note.id, { kind: 'purge' }, { ms: 1_000 })
     .catch((error: unknown) => world.accuse('a purge does not throw', String(error)))
 }
 

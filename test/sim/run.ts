@@ -1,7 +1,7 @@
 import { targetVoterCount } from '../../src-main/cluster/roles.ts'
 import type { StateRecord } from '../../src-main/replica/ports.ts'
 import type { NoteStore } from '../../src-main/store/note-store.ts'
-import { votersWish } from '../../src-shared/members/table.ts'
+import { voterLimitOf } from '../../src-shared/members/table.ts'
 import { awake } from '../../src-shared/notes/resting.ts'
 import { examineAdded } from './added-files.ts'
 import { boundsBroken, type Held } from './checkers/bounds.ts'
@@ -160,7 +160,7 @@ function isQuiet(world: World): boolean {
 function hasItsVoters({ profile }: World, { process }: Member): boolean {
   if (profile.awayEveryMs === 0 || profile.kind === 'anything' || process === null) return true
   const { voters, learners } = process.replica.confState
-  const wish = votersWish(process.machine.state.members)
+  const wish = voterLimitOf(process.machine.state.members)
   return voters.length === targetVoterCount(voters.length + learners.length, wish?.most)
 }
 

@@ -90,8 +90,8 @@ export class GroupApi {
   }
 
   /** Sets the maximum number of voters. */
-  wishVoters(most: VotersMost): ChangeResult {
-    return this.#allowed(({ group }) => group.wishVoters(most))
+  setVoterLimit(most: VotersMost): ChangeResult {
+    return this.#allowed(({ group }) => group.setVoterLimit(most))
   }
 
   /** Diagnoses the connections to the other members. Takes some seconds if one is unreachable. */

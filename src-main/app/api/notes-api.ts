@@ -9,7 +9,7 @@ import type {
   NoteSummary,
   SearchResult,
 } from '../../../src-shared/ipc/contract.ts'
-import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
+import type { MetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import { keptFields } from '../../../src-shared/notes/fields.ts'
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -184,15 +184,15 @@ export class NotesApi {
   }
 
   trash(id: NoteId, wait: Wait): Writing {
-    return this.#wish(id, { kind: 'trash' }, wait)
+    return this.#editMetadata(id, { kind: 'trash' }, wait)
   }
 
   restore(id: NoteId, wait: Wait): Writing {
-    return this.#wish(id, { kind: 'restore' }, wait)
+    return this.#editMetadata(id, { kind: 'restore' }, wait)
   }
 
   purge(id: NoteId, wait: Wait): Writing {
-    return this.#wish(id, { kind: 'purge' }, wait)
+    return this.#editMetadata(id, { kind: 'purge' }, wait)
   }
 
   /** Renames a notebook or a tag, and those nested in it. */
@@ -200,8 +200,8 @@ export class NotesApi {
     return renameAll(await this.#ports.member(), change, wait)
   }
 
-  async #wish(id: NoteId, edit: Wish, wait: Wait): Writing {
-    return (await this.#writes()).wish(id, edit, wait)
+  async #editMetadata(id: NoteId, edit: MetadataEdit, wait: Wait): Writing {
+    return (await this.#writes()).editMetadata(id, edit, wait)
   }
 
   /** A write that moves the note to another notebook repairs the links that this breaks. */

@@ -8,7 +8,7 @@ import type {
   Status,
   SteadyStatus,
 } from '../../../src-shared/ipc/contract.ts'
-import { currentMembers, sortedMembers, votersWish } from '../../../src-shared/members/table.ts'
+import { currentMembers, sortedMembers, voterLimitOf } from '../../../src-shared/members/table.ts'
 import { troubleText } from '../../cluster/failure.ts'
 import { type GroupView, sentence } from '../../cluster/status-sentence.ts'
 import { votingOf } from '../../cluster/voting.ts'
@@ -69,7 +69,7 @@ export function statusOf(about: StatusAbout): Status {
 
 function votingStatus({ roster, machine }: Membership): Status['voting'] {
   const members = roster.members().map((each) => ({ ...each, hours: roster.hoursOf(each.id) }))
-  return votingOf(members, votersWish(machine.state.members)?.most ?? null)
+  return votingOf(members, voterLimitOf(machine.state.members)?.most ?? null)
 }
 
 type GroupAbout = Pick<StatusAbout, 'member' | 'isApart'>

@@ -167,7 +167,7 @@ function createCallHandlers(device: Device): CallHandlers {
     'devices/doctor': () => device.group.doctor(),
     'devices/lead': ({ id }) => device.group.lead(id),
     'devices/vote': ({ id }) => device.group.letVote(id),
-    'devices/voters': ({ most }) => device.group.wishVoters(most),
+    'devices/voters': ({ most }) => device.group.setVoterLimit(most),
     'devices/recovering': () => device.group.recovering(),
     'devices/recover': ({ confirm }) => device.group.recover(confirm),
     'devices/erasing': () => device.group.erasing(),

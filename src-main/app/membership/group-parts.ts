@@ -1,5 +1,5 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { votersWish } from '../../../src-shared/members/table.ts'
+import { voterLimitOf } from '../../../src-shared/members/table.ts'
 import { CommitExchange } from '../../cluster/commit-exchange.ts'
 import { Reaching } from '../../cluster/discovery/member-addresses.ts'
 import { isDifference } from '../../cluster/failure.ts'
@@ -54,7 +54,7 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
   })
   const group = new Group({
     ...shared,
-    wish: () => votersWish(machine.state.members),
+    voterLimit: () => voterLimitOf(machine.state.members),
     proposeEntry: (entry) => replica.propose(entry),
     isRemoved: () => self.isRemoved,
     left: listeners.left,

@@ -23,7 +23,7 @@ export type ImportedChange =
     }
 
 export interface UndoPorts {
-  readonly writes: Pick<Writes, 'takeFile' | 'wish'>
+  readonly writes: Pick<Writes, 'takeFile' | 'editMetadata'>
   notes(): Iterable<NoteSummary>
   text(id: NoteId): Promise<string | null>
 }
@@ -82,7 +82,7 @@ export class ImportUndo {
     const text = await this.#ports.text(id)
     if (!hasSameMetadata || textHash(text ?? '') !== hash)
       return message('import.edited-since', 'It was edited after the import.')
-    const written = await this.#ports.writes.wish(id, { kind: 'trash' }, wait)
+    const written = await this.#ports.writes.editMetadata(id, { kind: 'trash' }, wait)
     return written.ok ? null : causeOf(written.error)
   }
 

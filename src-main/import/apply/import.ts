@@ -168,7 +168,7 @@ export class Importing {
     const written = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
     const ports = (): ImporterPorts => ({
       ...this.#ports(member.value, language),
-      writes: { create: written, takeFile: written, wish: written },
+      writes: { create: written, takeFile: written, editMetadata: written },
       files: { take: async () => ok(null), settle: async () => undefined },
     })
     const { files, refused, warnings = [] } = (await takeAll(opened, ports, control)).report

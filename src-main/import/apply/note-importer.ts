@@ -51,7 +51,7 @@ export interface ImporterPorts {
   readonly clock: Clock
   /** Decodes and hashes long files. */
   readonly offload: Offload
-  readonly writes: Pick<Writes, 'create' | 'takeFile' | 'wish'>
+  readonly writes: Pick<Writes, 'create' | 'takeFile' | 'editMetadata'>
   /** The existing notes, without the trash. */
   readonly known: Iterable<KnownNote>
   /** The text including pending edits; null if the note no longer exists. */
@@ -215,7 +215,8 @@ export class NoteImporter {
     if (!created.ok) return void report.refused.push(rejectedFile(path, causeOf(created.error)))
     const { id } = created.value
     const isTrashed =
-      converted?.trashed && (await this.#ports.writes.wish(id, { kind: 'trash' }, this.#wait())).ok
+      converted?.trashed &&
+      (await this.#ports.writes.editMetadata(id, { kind: 'trash' }, this.#wait())).ok
     ;(isTrashed ? report.trashed : report.created).push(displayPath(path))
     if (!isTrashed) this.changes.push({ kind: 'created', id, path, hash })
   }

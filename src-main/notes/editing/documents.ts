@@ -17,6 +17,7 @@ import {
   withSteps,
 } from '../../../src-shared/notes/editing/document.ts'
 import { type Former, inherited } from '../../../src-shared/notes/editing/inherit.ts'
+import { applyMetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import {
   type Creation,
   createDocument,
@@ -30,7 +31,6 @@ import {
   type PushError,
   push,
 } from '../../../src-shared/notes/editing/window-steps.ts'
-import { wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { LogFollower } from './log-follower.ts'
 import { lastSeqOf, type OpenNote } from './open-note.ts'
@@ -207,7 +207,9 @@ export class Documents {
       return
     }
     const trashed =
-      isTrashed && known === null ? wish(created.value, { kind: 'trash' }, note.at) : created
+      isTrashed && known === null
+        ? applyMetadataEdit(created.value, { kind: 'trash' }, note.at)
+        : created
     const { pending } = trashed.ok ? trashed.value : created.value
     const document = openDocument({ ...opening, note: known, pending })
     const open = this.#notes.add(document, { ...pending, commands: [] })

@@ -2,9 +2,9 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { currentMembers } from '../../../src-shared/members/table.ts'
+import { applyMetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import { namesOf, withMoves } from '../../../src-shared/notes/editing/moves.ts'
 import { isMove, usesNames } from '../../../src-shared/notes/editing/preconditions.ts'
-import { wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { validateTag } from '../../../src-shared/notes/replicated/command-check.ts'
@@ -203,7 +203,7 @@ export class LateArrivals {
       arrival.noteId,
       (document, at) => {
         const moved = withMoves(document, changes, at)
-        const untagged = wish(moved, { kind: 'tags', add: [], remove }, at)
+        const untagged = applyMetadataEdit(moved, { kind: 'tags', add: [], remove }, at)
         return untagged.ok ? untagged : ok(moved)
       },
       { ms: 0 },

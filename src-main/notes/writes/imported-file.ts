@@ -2,7 +2,7 @@ import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
 import { type RebasedFile, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import { pushed } from './based-edit.ts'
-import { withWishes } from './metadata-edit.ts'
+import { withMetadataEdits } from './metadata-edit.ts'
 import type { PlannedEdit } from './planned-edit.ts'
 
 /** The current content of a file that a note was imported from. */
@@ -37,7 +37,7 @@ export function planFile(
           ? { rev: Math.max(1, pending.base + pending.commands.filter(raisesRev).length) }
           : { rev: note?.rev ?? 1, changes: note === null ? null : edit.toFile }
       const origin = { path, bom, taken: { source, text: hash, ...reverse } }
-      return withWishes(after.value, [{ kind: 'origin', origin }], at)
+      return withMetadataEdits(after.value, [{ kind: 'origin', origin }], at)
     },
   }
 }

@@ -5,7 +5,10 @@ import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import type { TagsEdit } from '../../../src-shared/ipc/contract.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
-import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
+import {
+  applyMetadataEdit,
+  type MetadataEdit,
+} from '../../../src-shared/notes/editing/metadata-edits.ts'
 import { settingsOf } from '../../../src-shared/notes/fields.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import { noSuchNote } from '../../requests/errors.ts'
@@ -13,24 +16,28 @@ import type { Edited } from './planned-edit.ts'
 import type { EditNote } from './write-requests.ts'
 
 /** Atomic: if one wish is refused, none is applied. */
-export function withWishes(document: Document, wishes: readonly Wish[], at: string): Edited {
+export function withMetadataEdits(
+  document: Document,
+  edits: readonly MetadataEdit[],
+  at: string,
+): Edited {
   let next = document
-  for (const edit of wishes) {
-    const wished = wish(next, edit, at)
-    if (!wished.ok)
-      return fail(draftOfDocument(next) === null ? noSuchNote : doesNotFit(wished.error.reason))
-    next = wished.value
+  for (const edit of edits) {
+    const result = applyMetadataEdit(next, edit, at)
+    if (!result.ok)
+      return fail(draftOfDocument(next) === null ? noSuchNote : doesNotFit(result.error.reason))
+    next = result.value
   }
   return ok(next)
 }
 
-export function wishesOf(document: Document, request: EditNote): readonly Wish[] {
-  const wishes: Wish[] = []
-  if (request.title !== undefined) wishes.push({ kind: 'title', title: request.title })
-  for (const setting of settingsOf(request)) wishes.push({ kind: 'set', ...setting })
+export function metadataEditsOf(document: Document, request: EditNote): readonly MetadataEdit[] {
+  const edits: MetadataEdit[] = []
+  if (request.title !== undefined) edits.push({ kind: 'title', title: request.title })
+  for (const setting of settingsOf(request)) edits.push({ kind: 'set', ...setting })
   if (request.tags !== undefined) {
     const edit = 'add' in request.tags ? request.tags : retagged(document, request.tags)
-    wishes.push({ kind: 'tags', ...edit })
+    edits.push({ kind: 'tags', ...edit })
   }
   // Dates come last, because every other wish sets `updatedAt` to now.
   const { createdAt, updatedAt } = request
@@ -39,9 +46,9 @@ export function wishesOf(document: Document, request: EditNote): readonly Wish[]
       ...(createdAt === undefined ? {} : { createdAt }),
       ...(updatedAt === undefined ? {} : { updatedAt }),
     }
-    wishes.push({ kind: 'dates', ...dates })
+    edits.push({ kind: 'dates', ...dates })
   }
-  return wishes
+  return edits
 }
 
 function retagged(document: Document, after: readonly string[]): TagsEdit {

@@ -6,8 +6,8 @@ import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import type { MetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import type { Creation } from '../../../src-shared/notes/editing/opening.ts'
-import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
 import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
 import { DiskFailed } from '../../disk/disk.ts'
@@ -18,7 +18,7 @@ import type { Documents } from '../editing/documents.ts'
 import type { Fate, OpenNote, Waiter } from '../editing/open-note.ts'
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { planFile, type TakenFile } from './imported-file.ts'
-import { doesNotFit, wishesOf, withWishes } from './metadata-edit.ts'
+import { doesNotFit, metadataEditsOf, withMetadataEdits } from './metadata-edit.ts'
 import { type Edit, offloaded } from './planned-edit.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
 import { notPurged, notSaved, unreadable } from './write-errors.ts'
@@ -85,7 +85,7 @@ export class Writes {
     return this.#edit(id, wait, (document, at) => {
       const after = text(document, at)
       if (after instanceof Promise || !after.ok) return after
-      return withWishes(after.value, wishesOf(document, request), at)
+      return withMetadataEdits(after.value, metadataEditsOf(document, request), at)
     })
   }
 
@@ -112,13 +112,13 @@ export class Writes {
 
   edit(id: NoteId, request: EditNote, wait: Wait): Promise<Result> {
     return this.#edit(id, wait, (document, at) =>
-      withWishes(document, wishesOf(document, request), at),
+      withMetadataEdits(document, metadataEditsOf(document, request), at),
     )
   }
 
   /** Trash, restore, purge, or forget older versions everywhere. */
-  wish(id: NoteId, edit: Wish, wait: Wait): Promise<Result> {
-    return this.#edit(id, wait, (document, at) => withWishes(document, [edit], at))
+  editMetadata(id: NoteId, edit: MetadataEdit, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, (document, at) => withMetadataEdits(document, [edit], at))
   }
 
   /** Any edit, as it is: `amend` adds nothing to it. */

@@ -1,7 +1,10 @@
 /** Brings what is not text to another group: titles, tags and fields, and permanent deletions. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
-import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
+import {
+  applyMetadataEdit,
+  type MetadataEdit,
+} from '../../../src-shared/notes/editing/metadata-edits.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import { authorField } from '../../history/storage/authors.ts'
 import type { BroughtNote, Sides } from './migrate-history.ts'
@@ -25,16 +28,16 @@ export async function setLacking(
   const lacking = Object.entries(fields).filter(
     ([field]) => field !== authorField && !Object.hasOwn(known.fields, field),
   )
-  const wishes: Wish[] = [
+  const edits: MetadataEdit[] = [
     { kind: 'title', title: known.title ?? title },
     { kind: 'tags', add: tags.filter((tag) => !known.tags.includes(tag)), remove: [] },
     ...lacking.map(([field, value]) => ({ kind: 'set', field, value }) as const),
   ]
   const at = open.document.pending.commands.at(-1)?.at ?? open.document.note?.updatedAt ?? ''
   let { document } = open
-  for (const edit of wishes) {
-    const wished = wish(document, edit, at)
-    if (wished.ok) document = wished.value
+  for (const edit of edits) {
+    const result = applyMetadataEdit(document, edit, at)
+    if (result.ok) document = result.value
   }
   if (document === open.document) to.documents.letGo(open)
   else await to.documents.edit(open, document)
@@ -47,7 +50,7 @@ export async function bringPurges({ from, to }: Sides, shared: number): Promise<
     const theirs = await to.texts.note(id)
     if (theirs === undefined || theirs.index > shared || wasBrought(to, id)) return
     const open = to.documents.find(id)
-    const purged = open && wish(open.document, { kind: 'purge' }, theirs.updatedAt)
+    const purged = open && applyMetadataEdit(open.document, { kind: 'purge' }, theirs.updatedAt)
     if (open !== null && purged?.ok) await to.documents.edit(open, purged.value)
   })
   await Promise.all(purging)

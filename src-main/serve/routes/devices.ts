@@ -156,8 +156,8 @@ export function deviceRoutes(app: Api, device: Device): void {
   app.put('/v1/voters', async (c) => {
     const request = await readJson(c.env.incoming, votersSchema)
     if (!request.ok) return request.error
-    const wished = await device.group.wishVoters(request.value.most)
-    return wished.ok ? json(request.value) : errorResponse(wished.error)
+    const result = await device.group.setVoterLimit(request.value.most)
+    return result.ok ? json(request.value) : errorResponse(result.error)
   })
 }
 

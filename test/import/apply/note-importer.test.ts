@@ -167,7 +167,7 @@ test('a moved or trashed note is exported from its current location and reimport
   expect(await bench.take({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
     unchanged: 1,
   })
-  await bench.desk.writes.wish(id, { kind: 'trash' }, { ms: 0 })
+  await bench.desk.writes.editMetadata(id, { kind: 'trash' }, { ms: 0 })
   await bench.settle()
   expect(await bench.take({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
     imported: 1,

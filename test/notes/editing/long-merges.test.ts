@@ -73,7 +73,7 @@ test('purging a note during its merge turns the local edits into a new note', as
   await write(other, 'milk', 'fresh milk')
   await other.commit(log)
   await desk.learn(log)
-  value(await other.writes.wish(id, { kind: 'purge' }, now))
+  value(await other.writes.editMetadata(id, { kind: 'purge' }, now))
   await turns()
   await other.commit(log)
   await desk.learn(log)

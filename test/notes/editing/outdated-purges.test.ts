@@ -21,7 +21,7 @@ async function behind() {
 test('a purge that is on its way when the note changes is refused, and the caller is told', async () => {
   const { desk, log, id } = await behind()
   switchToFormat2(desk.machine.state)
-  const purging = desk.writes.wish(id, { kind: 'purge' }, { ms: 1_000 })
+  const purging = desk.writes.editMetadata(id, { kind: 'purge' }, { ms: 1_000 })
   await turns()
   await desk.commit(log)
   desk.clock.advance(1_000)
@@ -34,7 +34,7 @@ test('a purge that is on its way when the note changes is refused, and the calle
 test('a purge is withdrawn when the change arrives in a snapshot', async () => {
   const { desk, other, log, id } = await behind()
   desk.isLed = false
-  value(await desk.writes.wish(id, { kind: 'purge' }, now))
+  value(await desk.writes.editMetadata(id, { kind: 'purge' }, now))
   const restoring = desk.machine.restoring()
   for (const record of other.machine.freeze().records(0)) restoring.take(await record)
   desk.isLed = true
@@ -51,7 +51,7 @@ test('a purge is withdrawn when the change arrives in a snapshot', async () => {
 test('a purge from the outbox is withdrawn when a start finds the note changed', async () => {
   const { desk, log, id } = await behind()
   desk.isLed = false
-  value(await desk.writes.wish(id, { kind: 'purge' }, now))
+  value(await desk.writes.editMetadata(id, { kind: 'purge' }, now))
   await desk.outbox.close()
   const again = await Desk.open('1', desk.disk, log)
   await turns()

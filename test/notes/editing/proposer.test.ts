@@ -282,7 +282,7 @@ test('edits to a note that another device purged become a new note', async () =>
   await other.learn(log)
   desk.documents.openFor(id, 'w')
   value(await desk.writes.putText(id, { body: 'shared and mine', baseRev: 1 }, now))
-  value(await other.writes.wish(id, { kind: 'purge' }, now))
+  value(await other.writes.editMetadata(id, { kind: 'purge' }, now))
   await turns()
   await other.commit(log)
   await desk.commit(log)

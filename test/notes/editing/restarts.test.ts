@@ -183,7 +183,7 @@ class Scene {
     if (!mayGo || note === undefined) return
     for (const word of wordsIn(awake(note).body)) this.#lost.seen.add(word)
     for (const word of own) if (!unsaved.has(word)) this.#lost.words.add(word)
-    value(await this.#other.writes.wish(id, { kind: 'purge' }, now))
+    value(await this.#other.writes.editMetadata(id, { kind: 'purge' }, now))
     this.#written.delete(id)
     await turns()
     await this.#other.commit(this.#log)

@@ -111,7 +111,7 @@ test('writes to a long note take effect in the order of their arrival, also the 
     desk.documents.get(id)?.pending.commands.some(({ kind }) => kind === 'note.trash')
   const writes = [put('one'), put('one two')]
   await finish(desk)
-  writes.push(put('one two three'), desk.writes.wish(id, { kind: 'trash' }, now))
+  writes.push(put('one two three'), desk.writes.editMetadata(id, { kind: 'trash' }, now))
   await finish(desk)
   expect([text().slice(page.length), isTrashed()]).toEqual(['one two', false])
   await finish(desk)
@@ -123,7 +123,7 @@ test('a note purged elsewhere while a thread compares its text is not written to
   const { desk, log, id } = await typedInto()
   const other = await Desk.open('2', undefined, log)
   const putting = desk.writes.putText(id, { baseRev: null, body: edited }, now)
-  value(await other.writes.wish(id, { kind: 'purge' }, now))
+  value(await other.writes.editMetadata(id, { kind: 'purge' }, now))
   await other.commit(log)
   await desk.learn(log)
   await finish(desk)

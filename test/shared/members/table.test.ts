@@ -19,7 +19,7 @@ import {
   isTombstoned,
   mergeTables,
   sortedMembers,
-  votersWish,
+  voterLimitOf,
 } from '../../../src-shared/members/table.ts'
 
 const at = '2026-11-20T10:00:00.000Z'
@@ -91,16 +91,16 @@ test('a removed device renames nobody', () => {
 test('the latest voter limit wins, even from a removed device', () => {
   const wish = (before: MemberTable, most: VotersMost, base: number, index: number, client = '1') =>
     applyDeviceCommand(before, { kind: 'device.voters', most, base, client, at }, index)
-  expect(votersWish(table())).toBeNull()
+  expect(voterLimitOf(table())).toBeNull()
   const five = wish(table(), 5, 0, 9, '20')
   expect(five.result).toEqual({ kind: 'applied', index: 9 })
-  expect(votersWish(five.table)).toEqual({ most: 5, index: 9 })
+  expect(voterLimitOf(five.table)).toEqual({ most: 5, index: 9 })
   // A repeat, or somebody who has not seen it.
   expect(wish(five.table, 3, 0, 10)).toEqual({ table: five.table, result: { kind: 'stale' } })
   const gone = applyMemberChange(five.table, removed('20'), context('20', null), 11)
-  expect(votersWish(gone)).toEqual({ most: 5, index: 9 })
+  expect(voterLimitOf(gone)).toEqual({ most: 5, index: 9 })
   expect(wish(gone, 3, 9, 12, '20').result).toEqual({ kind: 'removed' })
-  expect(votersWish(wish(gone, 'all', 9, 12).table)).toEqual({ most: 'all', index: 12 })
+  expect(voterLimitOf(wish(gone, 'all', 9, 12).table)).toEqual({ most: 'all', index: 12 })
 })
 
 test('two tables merge by index: newcomers and tombstones of both, the newer name', () => {

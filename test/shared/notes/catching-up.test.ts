@@ -19,7 +19,7 @@ function settled(log: Log): Desk {
 
 test('own commands of every kind, with those of others behind them, are confirmed at once', () => {
   const log = started()
-  const desk = settled(log).wish({ kind: 'title', title: 'T' }).type('.', 'a')
+  const desk = settled(log).editMetadata({ kind: 'title', title: 'T' }).type('.', 'a')
   for (const each of desk.send()) log.apply(each)
   Desk.open(log, two).type('hello', ' there').settle()
   desk.catchUp()
@@ -76,7 +76,7 @@ test('a change too long for the ring is followed exactly by a device that saw it
 
 test('a metadata edit with an already used sequence number is applied under the next one', () => {
   const log = started()
-  const desk = Desk.open(log, one).wish({ kind: 'set', field: 'pinned', value: true })
+  const desk = Desk.open(log, one).editMetadata({ kind: 'set', field: 'pinned', value: true })
   log.apply(command('note.title', { seq: 1, title: 'T', before: null }))
   desk.settle()
   expect(log.note).toMatchObject({ title: 'T', fields: { pinned: true } })

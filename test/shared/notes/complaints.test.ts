@@ -108,10 +108,10 @@ test('no second copy of a note ever signals a conflict (standardnotes/forum#1521
 
 test('renames from two sides make no conflict, and repeating one makes nothing at all (siyuan#18906)', () => {
   const [left, right] = shared('x') as [Desk, Desk]
-  left.wish({ kind: 'title', title: 'Left' }).settle()
-  right.wish({ kind: 'title', title: 'Right' }).settle()
+  left.editMetadata({ kind: 'title', title: 'Left' }).settle()
+  right.editMetadata({ kind: 'title', title: 'Right' }).settle()
   const { index } = right.log
-  left.catchUp().wish({ kind: 'title', title: 'Right' })
+  left.catchUp().editMetadata({ kind: 'title', title: 'Right' })
   expect(left.pending.commands).toEqual([])
   expect(right.log.index).toBe(index)
   expect(right.log.note.title).toBe('Right')
@@ -120,7 +120,7 @@ test('renames from two sides make no conflict, and repeating one makes nothing a
 test('a purge on one device does not delete another’s unsent edits (joplin#883)', () => {
   const [gone, kept] = shared('draft\n') as [Desk, Desk]
   kept.type('draft', ' with words nobody else has')
-  gone.wish({ kind: 'purge' })
+  gone.editMetadata({ kind: 'purge' })
   gone.apply(gone.send())
   const rescued = bury(kept.document)
   expect(rescued?.commands).toMatchObject([{ body: 'draft with words nobody else has\n' }])

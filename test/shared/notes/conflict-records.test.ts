@@ -293,8 +293,8 @@ test('resolving a conflict that is closed or already being resolved is rejected 
 
 test('a title overwritten unseen is recorded as a conflict and can be restored', () => {
   const { log, mine, theirs } = begun()
-  mine.wish({ kind: 'title', title: 'Mine' })
-  theirs.wish({ kind: 'title', title: 'Theirs' }).settle()
+  mine.editMetadata({ kind: 'title', title: 'Mine' })
+  theirs.editMetadata({ kind: 'title', title: 'Theirs' }).settle()
   mine.settle()
   expect(log.note.title).toBe('Mine')
   const [receipt] = log.note.receipts
@@ -302,8 +302,8 @@ test('a title overwritten unseen is recorded as a conflict and can be restored',
   const back = { receipt: receipt?.index ?? 0, as: 'theirs', changes: null } as const
   choose(theirs.catchUp(), back).settle()
   expect(log.note).toMatchObject({ title: 'Theirs', receipts: [] })
-  mine.catchUp().wish({ kind: 'title', title: 'Mine' })
-  theirs.wish({ kind: 'title', title: 'Last' }).settle()
+  mine.catchUp().editMetadata({ kind: 'title', title: 'Mine' })
+  theirs.editMetadata({ kind: 'title', title: 'Last' }).settle()
   mine.settle()
   const kept = { receipt: log.note.receipts[0]?.index ?? 0, as: 'mine', changes: null } as const
   choose(theirs.catchUp(), kept).settle()
@@ -312,8 +312,8 @@ test('a title overwritten unseen is recorded as a conflict and can be restored',
 
 test('two devices setting the same title record no conflict', () => {
   const { log, mine, theirs } = begun()
-  mine.wish({ kind: 'title', title: 'List' })
-  theirs.wish({ kind: 'title', title: 'List' }).settle()
+  mine.editMetadata({ kind: 'title', title: 'List' })
+  theirs.editMetadata({ kind: 'title', title: 'List' }).settle()
   mine.settle()
   expect(log.note).toMatchObject({ title: 'List', receipts: [] })
 })
@@ -321,17 +321,17 @@ test('two devices setting the same title record no conflict', () => {
 test('renaming one after the other, or twice before it leaves, loses no title (siyuan#18906)', () => {
   const { log, mine, theirs } = begun()
   for (let round = 0; round < 20; round++) {
-    mine.catchUp().wish({ kind: 'title', title: `Mine ${round}` })
-    mine.wish({ kind: 'title', title: `Mine ${round} again` }).settle()
+    mine.catchUp().editMetadata({ kind: 'title', title: `Mine ${round}` })
+    mine.editMetadata({ kind: 'title', title: `Mine ${round} again` }).settle()
     theirs
       .catchUp()
-      .wish({ kind: 'title', title: `Theirs ${round}` })
+      .editMetadata({ kind: 'title', title: `Theirs ${round}` })
       .settle()
   }
   expect(log.note.receipts).toEqual([])
-  mine.catchUp().wish({ kind: 'title', title: 'A' })
-  theirs.catchUp().wish({ kind: 'title', title: 'B' }).settle()
-  mine.wish({ kind: 'title', title: 'C' }).settle()
+  mine.catchUp().editMetadata({ kind: 'title', title: 'A' })
+  theirs.catchUp().editMetadata({ kind: 'title', title: 'B' }).settle()
+  mine.editMetadata({ kind: 'title', title: 'C' }).settle()
   expect(log.note.receipts).toMatchObject([{ kind: 'title', lost: 'B' }])
 })
 

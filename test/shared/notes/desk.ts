@@ -1,6 +1,10 @@
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import {
+  applyMetadataEdit,
+  type MetadataEdit,
+} from '../../../src-shared/notes/editing/metadata-edits.ts'
+import {
   type Creation,
   createDocument,
   openDocument,
@@ -9,7 +13,6 @@ import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { handleResult } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { markSent, proposals, resend } from '../../../src-shared/notes/editing/sending.ts'
 import { push } from '../../../src-shared/notes/editing/window-steps.ts'
-import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
 import type { NoteCommand, Result } from '../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
@@ -66,10 +69,10 @@ export class Desk {
     return this
   }
 
-  wish(edit: Wish): this {
-    const wished = wish(this.document, edit, this.now)
-    if (!wished.ok) throw new Error(wished.error.reason)
-    this.document = wished.value
+  editMetadata(edit: MetadataEdit): this {
+    const result = applyMetadataEdit(this.document, edit, this.now)
+    if (!result.ok) throw new Error(result.error.reason)
+    this.document = result.value
     return this
   }
 

@@ -239,7 +239,7 @@ test('a creation found already applied after a crash is recognised as our own', 
 
 test('an edit of a purged note becomes a new note with this device’s text (rule 9)', () => {
   const log = started('shared words')
-  const desk = settled(log).wish({ kind: 'title', title: 'T' }).type('shared', ' MY')
+  const desk = settled(log).editMetadata({ kind: 'title', title: 'T' }).type('shared', ' MY')
   log.apply({ ...command('note.purge', { seq: 1 }), client: two })
   const rescued = bury(desk.document)
   expect(rescued).toMatchObject({
@@ -256,18 +256,18 @@ test('a purged note is not rescued without local edits, or when this device purg
   const log = started()
   expect(bury(Desk.open(log, one).document)).toBe(null)
   expect(
-    bury(Desk.open(log, one).wish({ kind: 'set', field: 'pinned', value: true }).document),
+    bury(Desk.open(log, one).editMetadata({ kind: 'set', field: 'pinned', value: true }).document),
   ).toBe(null)
   const both = Desk.open(log, one).type('', 'x')
   both.send()
-  expect(bury(both.wish({ kind: 'purge' }).document)).toBe(null)
+  expect(bury(both.editMetadata({ kind: 'purge' }).document)).toBe(null)
 })
 
 test('an edit that can never be applied becomes a note of its own, and the queue goes on', () => {
   const log = started()
   const desk = settled(log).type('.', ' KEPT')
   const [sent] = desk.send()
-  desk.wish({ kind: 'title', title: 'T' }).type(' KEPT', ' TOO')
+  desk.editMetadata({ kind: 'title', title: 'T' }).type(' KEPT', ' TOO')
   const response = handleResult(desk.document, sent as never, {
     kind: 'invalid',
     reason: 'too long',

@@ -4,10 +4,10 @@ import {
   draftOfDocument,
   inFlightMax,
 } from '../../../src-shared/notes/editing/document.ts'
+import { applyMetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import { createDocument } from '../../../src-shared/notes/editing/opening.ts'
 import { markSent, proposals, resend } from '../../../src-shared/notes/editing/sending.ts'
 import { push } from '../../../src-shared/notes/editing/window-steps.ts'
-import { wish } from '../../../src-shared/notes/editing/wishes.ts'
 import {
   bodyBytesMax,
   mergedBodyBytesMax,
@@ -38,7 +38,7 @@ test('[Q2] what was sent is not composed with what is typed after it', () => {
 test('[Q1] metadata rides in the same queue and does not count as a revision', () => {
   const desk = Desk.open(started(), one)
     .type('hello', '!')
-    .wish({ kind: 'title', title: 'T' })
+    .editMetadata({ kind: 'title', title: 'T' })
     .type('hello!', '?')
   expect(desk.pending.commands.map((c) => [c.kind, c.seq, 'base' in c ? c.base : null])).toEqual([
     ['note.change', 1, 1],
@@ -52,19 +52,19 @@ test('[Q1] metadata rides in the same queue and does not count as a revision', (
 test('what was typed and deleted again before it left never becomes a command (siyuan#18906)', () => {
   const desk = Desk.open(started(), one).type('hello', 'x').type('hello', '', 1)
   expect(desk.pending.commands).toEqual([])
-  desk.wish({ kind: 'title', title: 'T' }).type('hello', 'x').type('hello', '', 1)
+  desk.editMetadata({ kind: 'title', title: 'T' }).type('hello', 'x').type('hello', '', 1)
   expect(desk.pending.commands).toMatchObject([{ kind: 'note.title', seq: 1 }])
 })
 
 test('an unsent change that becomes empty is dropped and later ones move up, and a sent one stays', () => {
   const deletion = (client: string) => change({ client, seq: 1, base: 1, changes: [[5]] as never })
-  const desk = Desk.open(started(), one).type('', '', 5).wish({ kind: 'title', title: 'T' })
+  const desk = Desk.open(started(), one).type('', '', 5).editMetadata({ kind: 'title', title: 'T' })
   desk.apply([deletion(two)])
   expect(desk.pending.commands).toMatchObject([{ kind: 'note.title', seq: 1 }])
   desk.settle()
   const other = Desk.open(started(), one).type('', '', 5)
   other.send()
-  other.wish({ kind: 'title', title: 'T' }).apply([deletion(two)])
+  other.editMetadata({ kind: 'title', title: 'T' }).apply([deletion(two)])
   expect(other.pending.commands).toMatchObject([{ seq: 1, changes: [] }, { seq: 2 }])
   other.settle()
   expect([desk.log.note.title, other.log.note.title]).toEqual(['T', 'T'])
@@ -73,12 +73,16 @@ test('an unsent change that becomes empty is dropped and later ones move up, and
 test('no-op metadata edits create no command, and a superseded one is replaced', () => {
   const desk = Desk.open(started(), one)
   const before = desk.document
-  desk.wish({ kind: 'title', title: null }).wish({ kind: 'set', field: 'pinned', value: null })
-  desk.wish({ kind: 'tags', add: [], remove: ['x'] }).wish({ kind: 'restore' })
+  desk
+    .editMetadata({ kind: 'title', title: null })
+    .editMetadata({ kind: 'set', field: 'pinned', value: null })
+  desk.editMetadata({ kind: 'tags', add: [], remove: ['x'] }).editMetadata({ kind: 'restore' })
   expect(desk.document).toBe(before)
-  desk.wish({ kind: 'title', title: 'A' }).wish({ kind: 'title', title: 'B' })
+  desk.editMetadata({ kind: 'title', title: 'A' }).editMetadata({ kind: 'title', title: 'B' })
   expect(desk.pending.commands).toMatchObject([{ kind: 'note.title', seq: 1, title: 'B' }])
-  desk.wish({ kind: 'tags', add: ['x'], remove: [] }).wish({ kind: 'tags', add: ['x'], remove: [] })
+  desk
+    .editMetadata({ kind: 'tags', add: ['x'], remove: [] })
+    .editMetadata({ kind: 'tags', add: ['x'], remove: [] })
   expect(desk.pending.commands.length).toBe(2)
   expect(draftOfDocument(desk.document)).toMatchObject({ title: 'B', tags: ['x'] })
 })
@@ -95,7 +99,7 @@ test('a new note takes in what is typed until its creation leaves', () => {
 })
 
 test('a note deleted before its creation left leaves nothing behind', () => {
-  const desk = Desk.create(new Log(), one, 'x').wish({ kind: 'purge' })
+  const desk = Desk.create(new Log(), one, 'x').editMetadata({ kind: 'purge' })
   expect(desk.pending.commands).toEqual([])
   expect(draftOfDocument(desk.document)).toBe(null)
   const typed = push(desk.document, desk.document.version, [], at)
@@ -105,22 +109,25 @@ test('a note deleted before its creation left leaves nothing behind', () => {
 test('a purge takes the place of everything that has not left yet, and ends the editing', () => {
   const desk = settled(started())
   desk.type('.', 'a').send()
-  desk.type('.', 'b').wish({ kind: 'set', field: 'pinned', value: true }).wish({ kind: 'purge' })
+  desk
+    .type('.', 'b')
+    .editMetadata({ kind: 'set', field: 'pinned', value: true })
+    .editMetadata({ kind: 'purge' })
   expect(desk.pending.commands.map((c) => [c.kind, c.seq])).toEqual([
     ['note.change', 2],
     ['note.purge', 3],
   ])
   expect(() => desk.type('', 'x')).toThrow('refused')
-  expect(wish(desk.document, { kind: 'trash' }, at).ok).toBe(false)
+  expect(applyMetadataEdit(desk.document, { kind: 'trash' }, at).ok).toBe(false)
 })
 
 test('edits over a limit are rejected at once', () => {
   const desk = Desk.open(started(), one)
   const tags = Array.from({ length: tagsMax }, (_, i) => `t${i}`)
-  desk.wish({ kind: 'tags', add: tags, remove: [] })
-  const more = wish(desk.document, { kind: 'tags', add: ['one more'], remove: [] }, at)
+  desk.editMetadata({ kind: 'tags', add: tags, remove: [] })
+  const more = applyMetadataEdit(desk.document, { kind: 'tags', add: ['one more'], remove: [] }, at)
   expect(more).toMatchObject({ ok: false, error: { kind: 'refused' } })
-  expect(wish(desk.document, { kind: 'title', title: 'a\nb' }, at).ok).toBe(false)
+  expect(applyMetadataEdit(desk.document, { kind: 'title', title: 'a\nb' }, at).ok).toBe(false)
   const body = 'x'.repeat(mergedBodyBytesMax)
   const opening = { noteId, client: one, version: 0 }
   const metadata = { title: null, tags: [], fields: {}, origin: null, at }
@@ -194,7 +201,7 @@ test('commands in flight stay within the limit, for limits of one and four', () 
 test('a creation goes alone, and so does the first command after an opening', () => {
   const desk = Desk.create(new Log(), one, 'x')
   desk.send()
-  desk.wish({ kind: 'set', field: 'pinned', value: true })
+  desk.editMetadata({ kind: 'set', field: 'pinned', value: true })
   expect(desk.send()).toEqual([])
   const again = Desk.open(started(), one).type('', 'a')
   again.send()

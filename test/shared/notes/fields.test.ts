@@ -1,7 +1,10 @@
 /** Fields of a note: members keep and merge all of them, and each shows those that it knows. */
 import { expect, test } from 'vitest'
 import { toUtf8 } from '../../../src-shared/base/utf8.ts'
-import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
+import {
+  applyMetadataEdit,
+  type MetadataEdit,
+} from '../../../src-shared/notes/editing/metadata-edits.ts'
 import {
   fieldsWithDefaults,
   iconLengthMax,
@@ -32,7 +35,7 @@ import { Desk } from './desk.ts'
 /** No app of today has it. */
 const unknown = 'colour'
 
-function set(field: string, value: FieldValue | null): Wish {
+function set(field: string, value: FieldValue | null): MetadataEdit {
   return { kind: 'set', field, value }
 }
 
@@ -61,22 +64,22 @@ test.each(['notebook', unknown])(
   (field) => {
     const [log, left, right] = shared()
     left.type('x', ' and more')
-    left.wish(set(field, 'Kitchen')).settle()
-    right.wish(set(field, 'Garden')).settle()
+    left.editMetadata(set(field, 'Kitchen')).settle()
+    right.editMetadata(set(field, 'Garden')).settle()
     left.catchUp()
     for (const { document } of [left, right.catchUp()]) {
       expect(document.note?.fields).toEqual({ [field]: 'Garden' })
     }
     expect(log.note).toMatchObject({ body: 'x and more', rev: 2 })
-    right.wish(set(field, null)).settle()
+    right.editMetadata(set(field, null)).settle()
     expect(log.note.fields).toEqual({})
   },
 )
 
 test('concurrent changes of two fields are both kept, in a fixed order', () => {
   const [log, left, right] = shared()
-  left.wish(set('pinned', true)).settle()
-  right.wish(set(unknown, 'red')).wish(set('notebook', 'Garden')).settle()
+  left.editMetadata(set('pinned', true)).settle()
+  right.editMetadata(set(unknown, 'red')).editMetadata(set('notebook', 'Garden')).settle()
   expect(Object.entries(log.note.fields)).toEqual([
     [unknown, 'red'],
     ['notebook', 'Garden'],
@@ -86,8 +89,8 @@ test('concurrent changes of two fields are both kept, in a fixed order', () => {
 
 test('setting what is set makes no command; one that comes all the same is counted and changes nothing', () => {
   const [log, left, right] = shared()
-  left.wish(set('notebook', 'Kitchen')).settle()
-  right.catchUp().wish(set('notebook', 'Kitchen'))
+  left.editMetadata(set('notebook', 'Kitchen')).settle()
+  right.catchUp().editMetadata(set('notebook', 'Kitchen'))
   expect(right.pending.commands).toEqual([])
   const { chain, index } = log.note
   log.apply(setting('notebook', 'Kitchen', { client: two, seq: 1 }))
@@ -116,7 +119,8 @@ test('applying a field checks only its length, at the exact limit', () => {
 
 test('a field’s format is validated when it is proposed', () => {
   const [, { document }] = shared()
-  const isTaken = (field: string, value: FieldValue) => wish(document, set(field, value), '').ok
+  const isTaken = (field: string, value: FieldValue) =>
+    applyMetadataEdit(document, set(field, value), '').ok
   expect(isTaken('notebook', 'n'.repeat(notebookLengthMax))).toBe(true)
   const names = ['', ' x', 'x ', 'a\nb', 'a//b', '/a', '\ud800', 'n'.repeat(notebookLengthMax + 1)]
   for (const name of [...names, 7]) expect(isTaken('notebook', name), String(name)).toBe(false)

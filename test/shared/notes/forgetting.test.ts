@@ -115,7 +115,7 @@ test('an edit that was made at a version which is forgotten meanwhile is merged,
   const [left, right] = [Desk.open(log, one), Desk.open(log, two)]
   right.type('start', ' mine')
   for (const word of [' a', ' b', ' c']) left.type('start', word).settle()
-  left.wish({ kind: 'forget', before: 4, text: textHash(log.note.body) }).settle()
+  left.editMetadata({ kind: 'forget', before: 4, text: textHash(log.note.body) }).settle()
   expect(log.note).toMatchObject({ rev: 4, kept: { rev: 4 }, recent: [] })
   right.settle()
   left.catchUp()
@@ -127,7 +127,7 @@ test('a no-op pruning creates no command, and an invalid one is rejected before 
   const log = new Log()
   log.apply(create({ client: '1', body: 'start' }))
   const desk = Desk.open(log, one)
-  desk.wish({ kind: 'forget', before: 1, text: '' })
+  desk.editMetadata({ kind: 'forget', before: 1, text: '' })
   expect(desk.pending.commands).toEqual([])
-  expect(() => desk.wish({ kind: 'forget', before: 2, text: textHash('start') })).toThrow()
+  expect(() => desk.editMetadata({ kind: 'forget', before: 2, text: textHash('start') })).toThrow()
 })

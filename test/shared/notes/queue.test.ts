@@ -40,7 +40,9 @@ test('tags added one after another are all kept', () => {
   const log = new Log()
   log.apply(create({ client: '1' }))
   const desk = Desk.open(log, one)
-  desk.wish({ kind: 'tags', add: ['x'], remove: [] }).wish({ kind: 'tags', add: ['y'], remove: [] })
+  desk
+    .editMetadata({ kind: 'tags', add: ['x'], remove: [] })
+    .editMetadata({ kind: 'tags', add: ['y'], remove: [] })
   expect(draftOfDocument(desk.document)?.tags).toEqual(['x', 'y'])
   desk.settle()
   expect(log.note.tags).toEqual(['x', 'y'])
@@ -52,7 +54,7 @@ test('an unsent creation absorbs later metadata edits', () => {
     ...{ title: null, text: 'x', tags: [], fields: {} },
     ...{ origin: null, trashed: false, purged: false, createdAt: at, updatedAt: at },
   })
-  desk.wish({ kind: 'title', title: 'T' })
+  desk.editMetadata({ kind: 'title', title: 'T' })
   expect(desk.pending.commands.map(({ kind }) => kind)).toEqual(['note.create', 'note.title'])
   expect(draftOfDocument(desk.document)).toMatchObject({ title: 'T', text: 'x' })
 })
@@ -60,9 +62,9 @@ test('an unsent creation absorbs later metadata edits', () => {
 test('setting a field again replaces its unsent earlier value', () => {
   const log = new Log()
   log.apply(create({ client: '1' }))
-  const desk = Desk.open(log, one).wish({ kind: 'set', field: 'notebook', value: 'A' })
-  desk.wish({ kind: 'set', field: 'notebook', value: 'B' })
-  desk.wish({ kind: 'set', field: 'pinned', value: true })
+  const desk = Desk.open(log, one).editMetadata({ kind: 'set', field: 'notebook', value: 'A' })
+  desk.editMetadata({ kind: 'set', field: 'notebook', value: 'B' })
+  desk.editMetadata({ kind: 'set', field: 'pinned', value: true })
   expect(desk.pending.commands).toMatchObject([{ value: 'B' }, { value: true }])
 })
 
@@ -79,7 +81,7 @@ test('a note whose creation has left is purged for everyone, not only here', () 
   const log = new Log()
   const desk = Desk.create(log, one, 'x')
   const creation = desk.send()
-  desk.wish({ kind: 'purge' }).apply(creation)
+  desk.editMetadata({ kind: 'purge' }).apply(creation)
   for (const each of desk.send()) log.apply(each)
   expect([log.state.notes.size, log.state.purged.size]).toEqual([0, 1])
 })

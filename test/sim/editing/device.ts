@@ -1,12 +1,12 @@
 import { advance, noneApart } from '../../../src-shared/notes/editing/advance.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import { applyMetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import { createDocument, openDocument } from '../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { textAfter } from '../../../src-shared/notes/editing/queue.ts'
 import { handleResult } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { resolve } from '../../../src-shared/notes/editing/resolving.ts'
 import { markSent, proposals, resend } from '../../../src-shared/notes/editing/sending.ts'
-import { wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
 import { type Applied, applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { ReviewChoice } from '../../../src-shared/notes/replicated/command.ts'
@@ -106,9 +106,13 @@ export class Device {
   }
 
   tag(noteId: string, add: readonly string[], remove: readonly string[]): void {
-    const wished = wish(this.document(noteId), { kind: 'tags', add, remove }, this.#clock())
-    if (!wished.ok) throw new Error(wished.error.reason)
-    this.documents.set(noteId, wished.value)
+    const result = applyMetadataEdit(
+      this.document(noteId),
+      { kind: 'tags', add, remove },
+      this.#clock(),
+    )
+    if (!result.ok) throw new Error(result.error.reason)
+    this.documents.set(noteId, result.value)
   }
 
   /** Ends a review; `changes` go with it. False when it was ended already, here or by somebody else. */

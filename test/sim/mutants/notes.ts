@@ -181,7 +181,7 @@ const notes: readonly Mutant[] = [
   },
   {
     name: 'a note whose creation has left is purged on its own device alone',
-    file: 'src-shared/notes/editing/wishes.ts',
+    file: 'src-shared/notes/editing/metadata-edits.ts',
     from: ' && pending.sentCount === 0',
     to: '',
     tests: ['test/shared/notes/queue.test.ts'],

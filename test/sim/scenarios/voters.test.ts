@@ -83,7 +83,7 @@ test('a voter offline for a day is swapped with the most available learner in on
 test('two voters that are away are exchanged a day apart, also where another leads by then', async () => {
   const world = await openStory({ ...short, founders: 7 })
   let leader = await leaderOf(world)
-  await asked(world, world.process(leader.id).group.wishVoters(5))
+  await asked(world, world.process(leader.id).group.setVoterLimit(5))
   await confsUntil(world, leader, () => votersOf(leader).length === 5)
   await world.run(2 * dayMs)
   const [first, second, next] = othersVoting(world, leader)
@@ -125,7 +125,7 @@ test('a learner is promoted on request, and five vote when the limit is five', a
   await asked(world, group.letVote(String(copy.id)))
   expect(votersOf(leader)).toContain(copy.id)
   expect(votersOf(leader)).toHaveLength(3)
-  await asked(world, group.wishVoters(5))
+  await asked(world, group.setVoterLimit(5))
   await confsUntil(world, leader, () => votersOf(leader).length === 5)
   await endWell(world)
 })

@@ -15,7 +15,7 @@ import { addCommand, textOf, withCommands } from './queue.ts'
 type Dates = Pick<DateNote, 'createdAt' | 'updatedAt'>
 
 /** A requested change to a note, other than to its text. */
-export type Wish =
+export type MetadataEdit =
   | { readonly kind: 'title'; readonly title: string | null }
   | ({ readonly kind: 'set' } & FieldSetting)
   | { readonly kind: 'origin'; readonly origin: Origin }
@@ -27,7 +27,11 @@ export type Wish =
   | { readonly kind: 'purge' }
 
 /** Queues a command for the change. Returns the same document if the change has no effect. */
-export function wish(document: Document, edit: Wish, at: string): Outcome<Document, EditError> {
+export function applyMetadataEdit(
+  document: Document,
+  edit: MetadataEdit,
+  at: string,
+): Outcome<Document, EditError> {
   const draft = draftOfDocument(document)
   if (draft === null || isGone(document)) return reject('the note was deleted')
   if (changesNothing(draft, edit, document.note)) return ok(document)
@@ -58,7 +62,7 @@ function misplaced({ note }: Document, command: NoteCommand): string | null {
   return typeof patch === 'string' ? patch : null
 }
 
-function changesNothing(draft: NoteDraft, edit: Wish, note: Note | null): boolean {
+function changesNothing(draft: NoteDraft, edit: MetadataEdit, note: Note | null): boolean {
   switch (edit.kind) {
     case 'title':
       return draft.title === edit.title
@@ -86,7 +90,7 @@ function changesNothing(draft: NoteDraft, edit: Wish, note: Note | null): boolea
 
 function isTooMany(
   draft: NoteDraft,
-  edit: Pick<Extract<Wish, { kind: 'tags' }>, 'add' | 'remove'>,
+  edit: Pick<Extract<MetadataEdit, { kind: 'tags' }>, 'add' | 'remove'>,
 ) {
   const tags = editedTags(draft.tags, edit)
   return tags.length > tagsMax && tags.length > draft.tags.length
@@ -94,7 +98,7 @@ function isTooMany(
 
 function commandFor(
   document: Document,
-  edit: Wish,
+  edit: MetadataEdit,
   seen: { readonly at: string; readonly title: string | null },
 ): NoteCommand {
   const header = { ...nextHeader(document), at: seen.at }
