@@ -94,9 +94,9 @@ export async function removeDevice({ api, args: [named], options }: Request): Pr
   return api.call('POST', `${path}/replace`, { by: await idOf(api, options.by) })
 }
 
-export function setVoters({ api, args: [most = ''] }: Request): Promise<unknown> {
-  if (!['3', '5', 'all'].includes(most)) throw usageError('The number of voters is 3, 5 or all.')
-  return api.call('PUT', '/v1/voters', { most: most === 'all' ? most : Number(most) })
+export function setVoters({ api, args: [max = ''] }: Request): Promise<unknown> {
+  if (!['3', '5', 'all'].includes(max)) throw usageError('The number of voters is 3, 5 or all.')
+  return api.call('PUT', '/v1/voters', { most: max === 'all' ? max : Number(max) })
 }
 
 /** Unlike `quire import`, this verb has always left a file's source unnamed. Its earlier imports are recognized by that. */

@@ -4,7 +4,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { RenameDevice, SetVoterLimit } from '../../src-shared/members/command.ts'
-import type { MemberEntry, VoterLimitSetting, VotersMost } from '../../src-shared/members/member.ts'
+import type { MaxVoters, MemberEntry, VoterLimitSetting } from '../../src-shared/members/member.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
 import type { PeerError } from '../net/member-messages.ts'
 import type { PeerReply, Peers } from '../net/peer-requests.ts'
@@ -146,13 +146,13 @@ export class Group {
   }
 
   /** Sets the voter limit. The leader then adjusts the roles. */
-  setVoterLimit(most: VotersMost): Promise<Outcome<null, ApiError>> {
+  setVoterLimit(maxVoters: MaxVoters): Promise<Outcome<null, ApiError>> {
     const { voterLimit, selfId, wall } = this.#ports
     return this.#agree(() => {
       const known = voterLimit()
-      if ((known?.most ?? 3) === most) return ok(null)
+      if ((known?.most ?? 3) === maxVoters) return ok(null)
       const base = known?.index ?? 0
-      return { kind: 'device.voters', most, base, client: selfId, at: wall() }
+      return { kind: 'device.voters', most: maxVoters, base, client: selfId, at: wall() }
     })
   }
 

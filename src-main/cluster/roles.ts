@@ -1,5 +1,5 @@
 import type { DeviceId } from '../../src-shared/base/ids.ts'
-import type { VotersMost } from '../../src-shared/members/member.ts'
+import type { MaxVoters } from '../../src-shared/members/member.ts'
 import { majority } from './status-sentence.ts'
 
 /** A member as its leader knows it. */
@@ -28,7 +28,7 @@ export interface GroupRoles {
   readonly commit: number
   readonly members: readonly RoleView[]
   /** The user's limit on the number of voters; null if never set. */
-  readonly voterLimit: VotersMost | null
+  readonly voterLimit: MaxVoters | null
   /** The voters have not changed for a day. */
   readonly isSettled: boolean
 }
@@ -47,8 +47,8 @@ export const promoteLagMax = 256
  * At most three by default, which tolerates one failure. If the user allows more, the count is odd: an even count needs a larger
  * majority and tolerates no more failures (thesis §4.2).
  */
-export function targetVoterCount(members: number, most: VotersMost = 3): number {
-  const count = most === 'all' ? members : Math.min(members, most)
+export function targetVoterCount(members: number, maxVoters: MaxVoters = 3): number {
+  const count = maxVoters === 'all' ? members : Math.min(members, maxVoters)
   return count > 3 && count % 2 === 0 ? count - 1 : count
 }
 

@@ -1,7 +1,7 @@
 import { sentences, textField } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { Voting } from '../../src-shared/ipc/contract.ts'
-import type { VotersMost } from '../../src-shared/members/member.ts'
+import type { MaxVoters } from '../../src-shared/members/member.ts'
 import type { HoursOn } from '../net/member-messages.ts'
 import { dayHours } from './roles.ts'
 import { type MemberView, majority, named } from './status-sentence.ts'
@@ -13,7 +13,7 @@ type Voter = Pick<MemberView, 'name' | 'role'> & {
 }
 
 /** Tells the user which devices vote and why. */
-export function votingOf(members: readonly Voter[], voterLimit: VotersMost | null): Voting {
+export function votingOf(members: readonly Voter[], voterLimit: MaxVoters | null): Voting {
   const text = members.length <= 3 ? null : votingSentence(members)
   return { most: voterLimit ?? 3, ...textField('sentence', text) }
 }
@@ -29,9 +29,9 @@ function votingSentence(members: readonly Voter[]): Message {
   }
   const always = voters.filter(({ hours }) => hours !== null && isAlwaysOn(hours))
   const others = voters.filter((voter) => !always.includes(voter))
-  const most = Math.max(dayHours, ...copies.map(hoursOf))
-  const areOnMost = others.every((voter) => hoursOf(voter) >= most)
-  const rest = areOnMost
+  const max = Math.max(dayHours, ...copies.map(hoursOf))
+  const haveHighestUptime = others.every((voter) => hoursOf(voter) >= max)
+  const rest = haveHighestUptime
     ? message(
         'voting.online-most',
         '{names} {count, plural, one {votes because it is} other {vote because they are}} online most often.',

@@ -13,7 +13,7 @@ import type {
   Status,
   Unsent,
 } from '../../src-shared/ipc/contract.ts'
-import type { VotersMost } from '../../src-shared/members/member.ts'
+import type { MaxVoters } from '../../src-shared/members/member.ts'
 import {
   type ErrorMessage,
   errorMessage,
@@ -47,7 +47,7 @@ export interface Devices extends Readable<DevicesState> {
   lead(id: DeviceId): Promise<ErrorMessage>
   /** Promotes a learner to voter. At the voter limit, it replaces another voter. */
   letVote(id: DeviceId): Promise<ErrorMessage>
-  setVoterLimit(most: VotersMost): Promise<ErrorMessage>
+  setVoterLimit(maxVoters: MaxVoters): Promise<ErrorMessage>
   recovering(): Promise<Drastic>
   recover(confirm: string): Promise<Done>
   erasing(): Promise<Drastic>
@@ -128,7 +128,8 @@ export function createDevices(bridge: WindowBridge): Devices {
     remove: (id, successor) => errorMessageOf(bridge.call('devices/remove', { id, successor })),
     lead: (id) => errorMessageOf(bridge.call('devices/lead', { id })),
     letVote: (id) => errorMessageOf(bridge.call('devices/vote', { id })),
-    setVoterLimit: (most) => errorMessageOf(bridge.call('devices/voters', { most })),
+    setVoterLimit: (maxVoters) =>
+      errorMessageOf(bridge.call('devices/voters', { most: maxVoters })),
     recovering: () => would(bridge.call('devices/recovering', null)),
     recover: async (confirm) => {
       try {

@@ -2,10 +2,10 @@ import { useState } from 'react'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Voting } from '../../src-shared/ipc/contract.ts'
-import type { VotersMost } from '../../src-shared/members/member.ts'
+import type { MaxVoters } from '../../src-shared/members/member.ts'
 import { useDevices } from './devices-store.ts'
 
-const choices: readonly (readonly [VotersMost, string])[] = [
+const choices: readonly (readonly [MaxVoters, string])[] = [
   [3, t('3 (2 must be online)')],
   [5, t('5 (3 must be online)')],
   ['all', t('All (more than half must be online)')],
@@ -22,12 +22,12 @@ interface VotingPartProps {
 /** Explains which devices vote, and lets the user set the number of voters. */
 export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
   const devices = useDevices()
-  const [voterLimit, setVoterLimit] = useState<VotersMost | null>(null)
+  const [voterLimit, setVoterLimit] = useState<MaxVoters | null>(null)
   const [problem, setProblem] = useState<string | null>(null)
   const choose = async (value: string): Promise<void> => {
-    const most = choices.find(([choice]) => String(choice) === value)?.[0] ?? 3
-    setVoterLimit(most)
-    setProblem(await devices.setVoterLimit(most))
+    const maxVoters = choices.find(([choice]) => String(choice) === value)?.[0] ?? 3
+    setVoterLimit(maxVoters)
+    setProblem(await devices.setVoterLimit(maxVoters))
     setVoterLimit(null)
   }
   return (
@@ -48,8 +48,8 @@ export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
             title={blocked ?? undefined}
             onChange={(event) => void choose(event.target.value)}
           >
-            {choices.map(([most, label]) => (
-              <option key={most} value={String(most)}>
+            {choices.map(([maxVoters, label]) => (
+              <option key={maxVoters} value={String(maxVoters)}>
                 {label}
               </option>
             ))}

@@ -70,7 +70,7 @@ export function markdownTable(
   rows: readonly (readonly string[])[],
   alignments: readonly Alignment[] = [],
 ): string {
-  const width = rows.reduce((most, row) => Math.max(most, row.length), 0)
+  const width = rows.reduce((max, row) => Math.max(max, row.length), 0)
   const line = (cell: (column: number) => string): string =>
     `| ${Array.from({ length: width }, (_, column) => cell(column)).join(' | ')} |`
   const rules = { left: '---', center: ':---:', right: '---:', '': '---' }

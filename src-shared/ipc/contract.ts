@@ -7,7 +7,7 @@
 import type { DeviceId, NoteId } from '../base/ids.ts'
 import type { Text, Translatable } from '../i18n/fields.ts'
 import type { Message } from '../i18n/message.ts'
-import type { VotersMost } from '../members/member.ts'
+import type { MaxVoters } from '../members/member.ts'
 import type { Cursor } from '../notes/editing/cursors.ts'
 import type { TextStep } from '../notes/editing/document.ts'
 import type { FieldValues } from '../notes/fields.ts'
@@ -285,7 +285,7 @@ export interface MemberStatus {
 
 export interface Voting extends Translatable<'sentence'> {
   /** Maximum number of voters. */
-  readonly most: VotersMost
+  readonly most: MaxVoters
   /** Tells the user which devices vote and why; null if the group is so small that all vote. */
   readonly sentence: string | null
 }

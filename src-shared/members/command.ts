@@ -1,5 +1,5 @@
 import type { DeviceId } from '../base/ids.ts'
-import type { VotersMost } from './member.ts'
+import type { MaxVoters } from './member.ts'
 
 /** Compare-and-set on the record's `changedAt`, so that a late duplicate cannot undo a later rename. */
 export interface RenameDevice {
@@ -27,7 +27,7 @@ export interface DeviceReads {
 /** Sets the maximum number of voters. Compare-and-set on the previous setting, so that a late duplicate changes nothing. */
 export interface SetVoterLimit {
   readonly kind: 'device.voters'
-  readonly most: VotersMost
+  readonly most: MaxVoters
   /** Log index of the previous setting as the proposer saw it; 0 if there was none. */
   readonly base: number
   /** The device that asks. */

@@ -2,7 +2,7 @@ import { type DeviceId, isDeviceId } from '../base/ids.ts'
 import { readJson, writeJson } from '../base/json.ts'
 import { fail, type Outcome, ok } from '../base/outcome.ts'
 import { isWellFormed } from '../base/utf8.ts'
-import { addressesMax, addressLengthMax, deviceNameLengthMax, type VotersMost } from './member.ts'
+import { addressesMax, addressLengthMax, deviceNameLengthMax, type MaxVoters } from './member.ts'
 
 /** Device data attached to a configuration change. Fields that a removal or promotion does not need are null. */
 export interface MemberContext {
@@ -62,7 +62,7 @@ export function isFormat(value: unknown): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= 255
 }
 
-export function isVotersMost(value: unknown): value is VotersMost {
+export function isMaxVoters(value: unknown): value is MaxVoters {
   return value === 3 || value === 5 || value === 'all'
 }
 

@@ -26,10 +26,10 @@ export interface MemberEntry extends MemberRecord {
 }
 
 /** Maximum number of voters. */
-export type VotersMost = 3 | 5 | 'all'
+export type MaxVoters = 3 | 5 | 'all'
 
 export interface VoterLimitSetting {
-  readonly most: VotersMost
+  readonly most: MaxVoters
   /** Log index of the command that set it. */
   readonly index: number
 }

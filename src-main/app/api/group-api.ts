@@ -10,7 +10,7 @@ import type {
   Reached,
   Unsent,
 } from '../../../src-shared/ipc/contract.ts'
-import type { VotersMost } from '../../../src-shared/members/member.ts'
+import type { MaxVoters } from '../../../src-shared/members/member.ts'
 import type { Neighbourhood } from '../../cluster/discovery/discovery-state.ts'
 import { examined } from '../../cluster/discovery/network-diagnosis.ts'
 import { isLeftBehind } from '../../cluster/failure.ts'
@@ -90,8 +90,8 @@ export class GroupApi {
   }
 
   /** Sets the maximum number of voters. */
-  setVoterLimit(most: VotersMost): ChangeResult {
-    return this.#allowed(({ group }) => group.setVoterLimit(most))
+  setVoterLimit(maxVoters: MaxVoters): ChangeResult {
+    return this.#allowed(({ group }) => group.setVoterLimit(maxVoters))
   }
 
   /** Diagnoses the connections to the other members. Takes some seconds if one is unreachable. */

@@ -7,7 +7,7 @@ import { isCount, isWallTime } from '../../base/json.ts'
 import { fileCommandFrom, fileCommandToTuple } from '../../files/codec.ts'
 import type { FileCommand } from '../../files/command.ts'
 import type { DeviceCommand } from '../../members/command.ts'
-import { isVotersMost } from '../../members/context.ts'
+import { isMaxVoters } from '../../members/context.ts'
 import type {
   ChangeNote,
   CreateNote,
@@ -259,10 +259,10 @@ function readsFrom(fields: readonly unknown[]): DeviceCommand | null {
 }
 
 function votersFrom(fields: readonly unknown[]): DeviceCommand | null {
-  const [most, base, client, at] = fields
+  const [maxVoters, base, client, at] = fields
   if (fields.length !== 4 || typeof client !== 'string' || !isDeviceId(client)) return null
-  if (!isVotersMost(most) || !isCount(base) || !isWallTime(at)) return null
-  return { kind: 'device.voters', most, base, client, at }
+  if (!isMaxVoters(maxVoters) || !isCount(base) || !isWallTime(at)) return null
+  return { kind: 'device.voters', most: maxVoters, base, client, at }
 }
 
 function isIds(noteId: unknown, client: unknown): boolean {

@@ -2,7 +2,7 @@
 import { isDeviceId, isNoteId } from '../../base/ids.ts'
 import { isCount, isFields, isWallTime } from '../../base/json.ts'
 import { isWellFormed } from '../../base/utf8.ts'
-import { areAddresses, isDeviceName, isFormat, isPin, isVotersMost } from '../../members/context.ts'
+import { areAddresses, isDeviceName, isFormat, isMaxVoters, isPin } from '../../members/context.ts'
 import type { MemberEntry } from '../../members/member.ts'
 import { originFrom } from './command-tuple.ts'
 import { readFieldMap } from './field-map.ts'
@@ -119,7 +119,7 @@ export function readMember(value: unknown): MemberEntry | null {
   if (reads !== undefined && !isFormat(reads)) return null
   const known = reads === undefined ? member : { ...member, reads }
   if (wish === undefined) return known
-  if (!isFields(wish) || !isVotersMost(wish.most) || !isCount(wish.index)) return null
+  if (!isFields(wish) || !isMaxVoters(wish.most) || !isCount(wish.index)) return null
   return { ...known, wish: { most: wish.most, index: wish.index } }
 }
 

@@ -9,8 +9,8 @@ import {
   addressesMax,
   addressLengthMax,
   deviceNameLengthMax,
+  type MaxVoters,
   type MemberTable,
-  type VotersMost,
 } from '../../../src-shared/members/member.ts'
 import {
   applyDeviceCommand,
@@ -89,8 +89,14 @@ test('a removed device renames nobody', () => {
 })
 
 test('the latest voter limit wins, even from a removed device', () => {
-  const wish = (before: MemberTable, most: VotersMost, base: number, index: number, client = '1') =>
-    applyDeviceCommand(before, { kind: 'device.voters', most, base, client, at }, index)
+  const wish = (
+    before: MemberTable,
+    maxVoters: MaxVoters,
+    base: number,
+    index: number,
+    client = '1',
+  ) =>
+    applyDeviceCommand(before, { kind: 'device.voters', most: maxVoters, base, client, at }, index)
   expect(voterLimitOf(table())).toBeNull()
   const five = wish(table(), 5, 0, 9, '20')
   expect(five.result).toEqual({ kind: 'applied', index: 9 })
