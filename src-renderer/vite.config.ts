@@ -8,7 +8,7 @@ export default defineConfig({
   root: here,
   // Relative, because the same files are served from an ephemeral port and from Electron's own scheme.
   base: './',
-  plugins: [react(), markdownApart(), katexWoff2Only()],
+  plugins: [react(), markdownChunk(), katexWoff2Only()],
   // The server replaces this with a fresh nonce for every page, as the content security policy requires.
   html: { cspNonce: '__CSP_NONCE__' },
   build: {
@@ -27,7 +27,7 @@ export default defineConfig({
  * The table of languages loads the whole Markdown package on demand, which needs the grammars of HTML, CSS and JavaScript. The
  * editor needs only a part of it, at once. With a copy for the table, those grammars stay out of the start.
  */
-function markdownApart(): Plugin {
+function markdownChunk(): Plugin {
   return {
     name: 'markdown-apart',
     enforce: 'pre',

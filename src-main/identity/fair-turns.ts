@@ -6,20 +6,20 @@ interface Waiting {
 }
 
 /**
- * A fair rate limiter: releases one waiter every `apartMs`. The least recently served host goes first, so a host that floods
+ * A fair rate limiter: releases one waiter every `gapMs`. The least recently served host goes first, so a host that floods
  * delays only itself.
  */
 export class Turns {
   readonly #clock: Clock
-  readonly #apartMs: number
+  readonly #gapMs: number
   readonly #waiting = new Set<Waiting>()
   /** Hosts by their last turn, the latest last. */
   readonly #served = new Set<string>()
   #isResting = false
 
-  constructor(clock: Clock, apartMs: number) {
+  constructor(clock: Clock, gapMs: number) {
     this.#clock = clock
-    this.#apartMs = apartMs
+    this.#gapMs = gapMs
   }
 
   /** Resolves at the caller's turn, or without using a turn if `gone` resolves first. */
@@ -44,7 +44,7 @@ export class Turns {
     this.#served.delete(next.host)
     this.#served.add(next.host)
     this.#isResting = true
-    this.#clock.after(this.#apartMs, () => {
+    this.#clock.after(this.#gapMs, () => {
       this.#isResting = false
       this.#serveNext()
     })

@@ -55,8 +55,8 @@ function patternOfSign(sign: string): string {
   const forms = accented.get(sign.toLowerCase())
   if (forms !== undefined) return `[${sign}${forms}]${accents}*`
   if (pointed.test(sign)) return `${sign}\\p{M}*`
-  const apart = sign.normalize('NFD')
-  return apart === sign ? escapePattern(sign) : `(?:${sign}|${apart})`
+  const decomposed = sign.normalize('NFD')
+  return decomposed === sign ? escapePattern(sign) : `(?:${sign}|${decomposed})`
 }
 
 /**

@@ -95,7 +95,7 @@ async function parted(
 /** Longer than the others take to elect a leader. */
 const goneMs = 2_500
 
-async function mergeApart(
+async function mergeOffline(
   body: string,
   who: 'leader' | 'follower' = 'follower',
   ms = goneMs,
@@ -124,7 +124,7 @@ async function mergeApart(
 }
 
 test('editing one line on both sides of a partition keeps both edits and records a conflict on every device', async () => {
-  const { note, away } = await mergeApart('milk\n')
+  const { note, away } = await mergeOffline('milk\n')
   for (const device of group.devices) {
     const [receipt, ...others] = await conflictRecordsOf(device, note.id)
     expect(others).toEqual([])
@@ -142,7 +142,7 @@ test('the conflict is also recorded when the stopped device was the leader, or s
     ['leader', goneMs],
     ['follower', 100],
   ] as const) {
-    const { note } = await mergeApart('milk\n', who, ms)
+    const { note } = await mergeOffline('milk\n', who, ms)
     await until('a receipt everywhere', async () => {
       const found = await Promise.all(
         group.devices.map((device) => conflictRecordsOf(device, note.id)),
@@ -153,7 +153,7 @@ test('the conflict is also recorded when the stopped device was the leader, or s
 })
 
 test('a conflict resolved on one device is resolved on all, and a later choice is rejected', async () => {
-  const { note } = await mergeApart('milk\n')
+  const { note } = await mergeOffline('milk\n')
   const [first, second, third] = group.devices as [HeadlessDevice, HeadlessDevice, HeadlessDevice]
   const path = `/v1/notes/${note.id}/receipts/3`
   expect(await first.call('POST', path, { resolve: 'ours' })).toMatchObject({ status: 400 })
@@ -299,7 +299,7 @@ test('older versions are deleted only on request, on every device, and stay dele
 })
 
 test('versions needed by an unreviewed conflict are kept until it is reviewed', async () => {
-  const { note } = await mergeApart('milk\n')
+  const { note } = await mergeOffline('milk\n')
   const [first] = group.devices as readonly [HeadlessDevice]
   const path = `/v1/notes/${note.id}`
   expect(await first.call('DELETE', `${path}/history?before=2`)).toMatchObject({ status: 409 })

@@ -55,7 +55,7 @@ export class Neighbourhood {
   readonly #ports: NeighbourhoodPorts
   readonly #discovery: Discovery | null
   readonly #switch: DiscoverySwitch | null
-  readonly #apart: UnreachedMembers
+  readonly #unreachable: UnreachedMembers
   #networkWatcher: NetworkWatcher | null = null
 
   constructor(ports: NeighbourhoodPorts) {
@@ -66,11 +66,11 @@ export class Neighbourhood {
     this.#switch =
       discovery &&
       new DiscoverySwitch({ clock, start: () => discovery.start(), stop: () => discovery.close() })
-    this.#apart = new UnreachedMembers({ clock, unlinked: () => this.#unlinked(), changed })
+    this.#unreachable = new UnreachedMembers({ clock, unlinked: () => this.#unlinked(), changed })
   }
 
   start(): void {
-    this.#apart.start()
+    this.#unreachable.start()
     this.#networkWatcher = new NetworkWatcher({
       clock: this.#ports.clock,
       networks: () => JSON.stringify(ownNetworks()),
@@ -86,7 +86,7 @@ export class Neighbourhood {
 
   async close(): Promise<void> {
     this.#networkWatcher?.close()
-    this.#apart.close()
+    this.#unreachable.close()
     await this.#switch?.close()
   }
 
@@ -161,7 +161,7 @@ export class Neighbourhood {
 
   /** True if discovery sees the member but no link can be established. */
   readonly isApart = (id: DeviceId): boolean =>
-    this.#apart.has(id) && !this.#ports.member().network.isOnline(id)
+    this.#unreachable.has(id) && !this.#ports.member().network.isOnline(id)
 
   /** "HOST:PORT" where a neighbour can reach this device, best first. */
   ownAddresses(): readonly string[] {

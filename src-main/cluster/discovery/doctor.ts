@@ -14,7 +14,7 @@ import type { MulticastFailure } from '../../net/multicast.ts'
 import type { Probed } from '../../net/probe.ts'
 
 /** A larger clock difference gets a warning. Correctness does not depend on clocks. */
-export const clockApartMsMax = 60_000
+export const clockSkewMsMax = 60_000
 
 export interface DoctorInput {
   /** ISO 8601 UTC. */
@@ -298,7 +298,7 @@ function clock({ name, clockAheadMs }: MemberInfo): readonly Finding[] {
     clockAheadMs > 0
       ? message('doctor.clock-ahead', '{time} ahead of this device.', { time })
       : message('doctor.clock-behind', '{time} behind this device.', { time })
-  if (seconds * 1_000 <= clockApartMsMax) return [finding(what, 'good', detail)]
+  if (seconds * 1_000 <= clockSkewMsMax) return [finding(what, 'good', detail)]
   return [
     finding(
       what,

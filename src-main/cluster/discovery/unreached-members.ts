@@ -3,7 +3,7 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 
 /** The poll interval, and how long a discovered member must be without a link to count as unreachable. */
 export const unreachablePollMs = 2_000
-export const apartMs = 12_000
+export const unreachableMs = 12_000
 
 export interface UnreachedMembersPorts {
   readonly clock: Clock
@@ -42,9 +42,12 @@ export class UnreachedMembers {
     const unlinked = new Set(this.#ports.unlinked())
     for (const id of this.#since.keys()) if (!unlinked.has(id)) this.#since.delete(id)
     for (const id of unlinked) if (!this.#since.has(id)) this.#since.set(id, now)
-    const apart = [...this.#since].filter(([, since]) => now - since >= apartMs).map(([id]) => id)
-    const isSame = apart.length === this.#now.size && apart.every((id) => this.#now.has(id))
-    this.#now = new Set(apart)
+    const unreachable = [...this.#since]
+      .filter(([, since]) => now - since >= unreachableMs)
+      .map(([id]) => id)
+    const isSame =
+      unreachable.length === this.#now.size && unreachable.every((id) => this.#now.has(id))
+    this.#now = new Set(unreachable)
     if (!isSame) this.#ports.changed()
   }
 }

@@ -57,7 +57,7 @@ export class GroupContact {
   }
 
   /** Whether a pending edit made at `at` counts as made apart from the changes that arrive now. */
-  madeApart(at: number): boolean {
+  madeOffline(at: number): boolean {
     const now = this.#refresh()
     return now - at > liveMs || this.#since === null || at < this.#since + catchingUpMs
   }

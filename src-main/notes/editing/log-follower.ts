@@ -1,5 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { advance, mergesLong, noneApart } from '../../../src-shared/notes/editing/advance.ts'
+import { advance, mergesLong, noneOffline } from '../../../src-shared/notes/editing/advance.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import { handleResult } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { resend } from '../../../src-shared/notes/editing/sending.ts'
@@ -65,8 +65,8 @@ export class LogFollower {
   }
 
   /** The highest seq of the commands that were made out of contact with the group. */
-  #apartUpTo({ made }: OpenNote): number {
-    return made.findLast(({ at }) => this.#ports.contact.madeApart(at))?.seq ?? noneApart
+  #offlineUpTo({ made }: OpenNote): number {
+    return made.findLast(({ at }) => this.#ports.contact.madeOffline(at))?.seq ?? noneOffline
   }
 
   #appliedTo({ command, result, change }: Extract<Applied, { kind: 'note' }>): void {
@@ -93,13 +93,13 @@ export class LogFollower {
     else if (note !== null) {
       if (note !== open.document.note) {
         const { document } = open
-        const merging = { document, note, received, apartUpTo: this.#apartUpTo(open) }
+        const merging = { document, note, received, offlineUpTo: this.#offlineUpTo(open) }
         const { longMerges } = this.#ports
-        if (longMerges !== null && mergesLong(document, note, received, merging.apartUpTo)) {
+        if (longMerges !== null && mergesLong(document, note, received, merging.offlineUpTo)) {
           void this.#mergeLong(open, merging, longMerges)
           return
         }
-        this.#advanced(open, advance(document, note, received, merging.apartUpTo))
+        this.#advanced(open, advance(document, note, received, merging.offlineUpTo))
       }
       settleAppliedWaiters(open)
       this.#notes.letGo(open)

@@ -8,7 +8,7 @@ export interface Merging {
   readonly document: Document
   readonly note: Note
   readonly received: readonly AppliedChange[]
-  readonly apartUpTo: number
+  readonly offlineUpTo: number
 }
 
 /** `advance`, without blocking the main thread. */
@@ -16,8 +16,8 @@ export type LongMerges = (merging: Merging) => Promise<Document>
 
 /** A megabyte in which both sides changed every line takes seconds to merge. */
 export function longMerges(offload: Offload): LongMerges {
-  return async ({ document, note, received, apartUpTo }) => {
-    const merged = await offload.run(advance, document, note, received, apartUpTo)
+  return async ({ document, note, received, offlineUpTo }) => {
+    const merged = await offload.run(advance, document, note, received, offlineUpTo)
     // Share the state's string instead of keeping the thread's copy.
     const pending = { ...merged.pending, baseText: note.body }
     return { ...merged, note, pending, text: merged.text === note.body ? note.body : merged.text }

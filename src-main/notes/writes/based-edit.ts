@@ -118,12 +118,12 @@ function sinceBase(
   }
   const [first, ...rest] = over
   if (first === undefined) return null
-  const isApart = committed.some((each) => each.client !== client && !isLive(each.rev))
+  const isOffline = committed.some((each) => each.client !== client && !isLive(each.rev))
   const isOwn = committed.length === 0 && pending.commands.length > 0
   return {
     base,
     changes: [first, ...rest],
-    kind: isApart ? 'apart' : isOwn ? 'own' : 'live',
+    kind: isOffline ? 'apart' : isOwn ? 'own' : 'live',
     revs: { base: baseRev, over: [baseRev + 1, note?.rev ?? 0] },
   }
 }

@@ -146,7 +146,7 @@ export async function addFiles(
       }
       session.change((state) => {
         const from = placeOf(state, id)
-        const insert = apart(state, from, separator + markdownFor(response))
+        const insert = padLink(state, from, separator + markdownFor(response))
         const effects = [
           end.of(id),
           ...waitFor(files.slice(index + 1), from + insert.trimEnd().length),
@@ -185,7 +185,7 @@ function placeOf(state: EditorState, id: string): number {
 }
 
 /** Separates a link from adjacent words with spaces. A picture needs none: it is shown on its own line. */
-function apart(state: EditorState, at: number, link: string): string {
+function padLink(state: EditorState, at: number, link: string): string {
   const isWord = (from: number) => /\S/.test(state.sliceDoc(Math.max(0, from), from + 1))
   if (!link.startsWith('[')) return link
   return `${at > 0 && isWord(at - 1) ? ' ' : ''}${link}${isWord(at) ? ' ' : ''}`

@@ -9,7 +9,7 @@ import type { AppliedChange, Note } from '../replicated/note.ts'
 import { areEqual, type Changes, isIdle, splice, weightOf } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
 import { type Document, type TextStep, unknownAuthor, withSteps } from './document.ts'
-import { type EarlierMerge, type Meeting, meet, trimConflictRecord } from './merge-apart.ts'
+import { type EarlierMerge, type Meeting, meet, trimConflictRecord } from './merge-offline.ts'
 import { mapOver, pendingTextLength, textAfter, withCommands } from './queue.ts'
 import { isBareTemplate } from './template-creation.ts'
 import { composeAll } from './text.ts'
@@ -17,20 +17,20 @@ import { union } from './union.ts'
 
 /**
  * The document at the note's newest revision. `received` holds the changes applied since the last call. If they and `note.recent` do
- * not cover all revisions in between, a bounded diff is used. Commands with seqs up to `apartUpTo` were made offline; only their
+ * not cover all revisions in between, a bounded diff is used. Commands with seqs up to `offlineUpTo` were made offline; only their
  * conflicts with remote changes get a receipt.
  */
 export function advance(
   document: Document,
   note: Note,
   received: readonly AppliedChange[] = [],
-  apartUpTo: number = noneApart,
+  offlineUpTo: number = noneOffline,
 ): Document {
   const { pending } = document
   // A member that replays its log passes through revisions older than the text on screen.
   // Until it catches up, title and tags come from the old revision.
   if (note.rev < pending.base) return document.note === null ? { ...document, note } : document
-  const walk = newWalk(document, note, apartUpTo)
+  const walk = newWalk(document, note, offlineUpTo)
   const isCreated = pending.commands[0]?.kind === 'note.create'
   settleCreation(walk)
   const path = pathTo(note, walk.base, received)
@@ -60,26 +60,26 @@ export const longTextLength = 20_000
 
 /** Whether offline edits of a long text must be merged with remote changes. `advance` may then take seconds. */
 export function mergesLong(
-  { pending, client, apartUpTo: before }: Document,
+  { pending, client, offlineUpTo: before }: Document,
   note: Note,
   received: readonly AppliedChange[],
-  apartUpTo: number,
+  offlineUpTo: number,
 ): boolean {
   if (Math.max(pending.baseText.length, note.body.length) < longTextLength) return false
-  const upTo = Math.max(before, apartUpTo)
-  const isApart = pending.commands.some(({ kind, seq }) => kind === 'note.change' && seq <= upTo)
-  if (!isApart || note.rev <= pending.base) return false
+  const upTo = Math.max(before, offlineUpTo)
+  const isOffline = pending.commands.some(({ kind, seq }) => kind === 'note.change' && seq <= upTo)
+  if (!isOffline || note.rev <= pending.base) return false
   return pathTo(note, pending.base, received)?.every((change) => change.client === client) !== true
 }
 
-/** The value of `apartUpTo` when no pending command was made offline. Seqs start at 1. */
-export const noneApart = 0
+/** The value of `offlineUpTo` when no pending command was made offline. Seqs start at 1. */
+export const noneOffline = 0
 
 /** The mutable state of one `advance`. `text` is the agreed text at `base`. */
 interface Walk {
   readonly note: Note
   readonly client: DeviceId
-  readonly apartUpTo: number
+  readonly offlineUpTo: number
   text: string
   base: number
   commands: readonly NoteCommand[]
@@ -89,16 +89,16 @@ interface Walk {
   confirmed: number
   isMapped: boolean
   readonly steps: TextStep[]
-  apart: readonly EarlierMerge[]
+  offlineMerges: readonly EarlierMerge[]
 }
 
-function newWalk(document: Document, note: Note, apartUpTo: number): Walk {
+function newWalk(document: Document, note: Note, offlineUpTo: number): Walk {
   const { commands, base, baseText } = document.pending
   return {
     note,
     client: document.client,
     // A pending merge result is merged again, not mapped: the next remote change may contain the same lines.
-    apartUpTo: Math.max(apartUpTo, document.apartUpTo),
+    offlineUpTo: Math.max(offlineUpTo, document.offlineUpTo),
     text: baseText,
     base,
     commands,
@@ -107,7 +107,7 @@ function newWalk(document: Document, note: Note, apartUpTo: number): Walk {
     confirmed: 0,
     isMapped: false,
     steps: [],
-    apart: document.apart,
+    offlineMerges: document.offlineMerges,
   }
 }
 
@@ -233,7 +233,7 @@ function takeRun(walk: Walk, run: Run): void {
   const last = (run.at(-1) as AppliedChange).rev
   const meeting = meetingOf(walk, foreign, [first.rev, last])
   const isOwn = first.client === walk.client
-  takeForeign(walk, first.client, isOwn ? { ...meeting, apartUpTo: noneApart } : meeting)
+  takeForeign(walk, first.client, isOwn ? { ...meeting, offlineUpTo: noneOffline } : meeting)
   walk.text = splice(walk.text, foreign)
   walk.base = last
 }
@@ -249,7 +249,7 @@ function takeOwn(walk: Walk, change: AppliedChange): boolean {
     // Another app version mapped the command again after it was sent. The applied form wins.
     const expected = splice(walk.text, own.changes)
     const meeting = meetingOf(walk, diff(expected, text), [change.rev, change.rev])
-    takeForeign(walk, walk.client, { ...meeting, text: expected, apartUpTo: noneApart })
+    takeForeign(walk, walk.client, { ...meeting, text: expected, offlineUpTo: noneOffline })
   }
   walk.text = text
   walk.base = change.rev
@@ -257,15 +257,20 @@ function takeOwn(walk: Walk, change: AppliedChange): boolean {
 }
 
 function takeForeign(walk: Walk, author: string, meeting: Meeting): void {
-  const { commands, foreign, apart } = meet(walk.commands, walk.sentCount, meeting, walk.apart)
+  const { commands, foreign, offlineMerges } = meet(
+    walk.commands,
+    walk.sentCount,
+    meeting,
+    walk.offlineMerges,
+  )
   walk.commands = commands
-  walk.apart = apart
+  walk.offlineMerges = offlineMerges
   show(walk, foreign, author)
 }
 
 function meetingOf(walk: Walk, foreign: Changes, over: readonly [number, number]): Meeting {
-  const { text, base, apartUpTo } = walk
-  return { text, base, foreign, over, apartUpTo, isGuess: false }
+  const { text, base, offlineUpTo } = walk
+  return { text, base, foreign, over, offlineUpTo, isGuess: false }
 }
 
 function show(walk: Walk, changes: Changes, author: string): void {
@@ -328,17 +333,27 @@ function arrived(document: Document, walk: Walk): Document {
     note,
     pending,
     text,
-    apartUpTo: apartAfter(walk),
-    apart: pending.commands.length === 0 ? [] : walk.apart,
+    offlineUpTo: offlineUpToAfter(walk),
+    offlineMerges: pending.commands.length === 0 ? [] : walk.offlineMerges,
     proposedSeq: isMapped ? 0 : document.proposedSeq,
     isSettled: document.isSettled || confirmed > 0,
   }
 }
 
 /** The seq of the last offline command after renumbering. */
-function apartAfter({ commands, apartUpTo, sentCount, firstSeq, base, text, note }: Walk): number {
-  const count = commands.findLastIndex(({ seq }) => seq <= apartUpTo) + 1
-  if (count === 0) return noneApart
+function offlineUpToAfter({
+  commands,
+  offlineUpTo,
+  sentCount,
+  firstSeq,
+  base,
+  text,
+  note,
+}: Walk): number {
+  const count = commands.findLastIndex(({ seq }) => seq <= offlineUpTo) + 1
+  if (count === 0) return noneOffline
   const before = { noteId: note.id, base, baseText: text, commands: [], sentCount }
-  return withCommands(before, commands.slice(0, count), firstSeq).commands.at(-1)?.seq ?? noneApart
+  return (
+    withCommands(before, commands.slice(0, count), firstSeq).commands.at(-1)?.seq ?? noneOffline
+  )
 }

@@ -20,7 +20,7 @@ import type { DeviceId, NoteId } from '../../base/ids.ts'
 import type { Note } from '../replicated/note.ts'
 import { type Changes, insertedLength } from '../replicated/splice.ts'
 import { draftOf, type NoteDraft } from './draft.ts'
-import type { EarlierMerge } from './merge-apart.ts'
+import type { EarlierMerge } from './merge-offline.ts'
 import type { BaseChange, PendingNote } from './pending.ts'
 import { nextSeq } from './queue.ts'
 
@@ -34,9 +34,9 @@ export interface Document {
   /** The last change of `pending.baseText`, for the outbox; null: it is unknown. */
   readonly baseChange: BaseChange | null
   /** Pending commands up to this seq were made offline, and count as such until they are applied; 0: none. */
-  readonly apartUpTo: number
+  readonly offlineUpTo: number
   /** Earlier merges whose results are still pending. */
-  readonly apart: readonly EarlierMerge[]
+  readonly offlineMerges: readonly EarlierMerge[]
   /** What the screen shows. */
   readonly text: string
   /** Counts the steps. Windows synchronise on it. */

@@ -6,7 +6,7 @@ import type { CreateNote } from '../replicated/command.ts'
 import { validateCommand } from '../replicated/command-check.ts'
 import { mergedBodyBytesMax, mergedBodyMaxLabel } from '../replicated/limits.ts'
 import type { Note } from '../replicated/note.ts'
-import { advance, noneApart } from './advance.ts'
+import { advance, noneOffline } from './advance.ts'
 import { pendingCreation } from './creation.ts'
 import type { Document, EditError } from './document.ts'
 import type { PendingNote } from './pending.ts'
@@ -40,8 +40,8 @@ export function openDocument(opening: Opening): Document {
     pending,
     baseChange: null,
     // Kept on the document, because the note may still be behind `pending.base` while the log is replayed.
-    apartUpTo: pending.base > 0 ? (pending.commands.at(-1)?.seq ?? noneApart) : noneApart,
-    apart: [],
+    offlineUpTo: pending.base > 0 ? (pending.commands.at(-1)?.seq ?? noneOffline) : noneOffline,
+    offlineMerges: [],
     text: textOf(pending),
     version,
     steps: [],
@@ -49,8 +49,8 @@ export function openDocument(opening: Opening): Document {
     isSettled: false,
   }
   // Commands found in the outbox count as offline edits.
-  const apartUpTo = opening.pending === null ? noneApart : Number.POSITIVE_INFINITY
-  return note === null ? document : advance(document, note, [], apartUpTo)
+  const offlineUpTo = opening.pending === null ? noneOffline : Number.POSITIVE_INFINITY
+  return note === null ? document : advance(document, note, [], offlineUpTo)
 }
 
 export type Creation = Omit<CreateNote, 'kind' | 'noteId' | 'client' | 'seq'>

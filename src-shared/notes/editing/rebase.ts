@@ -4,7 +4,7 @@ import { takenLengthMax } from '../replicated/limits.ts'
 import { type Changes, splice, weightOf } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
 import { mapBoth } from './mapping.ts'
-import { trimConflictRecord } from './merge-apart.ts'
+import { trimConflictRecord } from './merge-offline.ts'
 import { merge } from './merging/merge.ts'
 import { composeAll } from './text.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import {
-  clockApartMsMax,
+  clockSkewMsMax,
   type DoctorInput,
   doctorReport,
   type MemberInfo,
@@ -181,11 +181,11 @@ test('clock differences are shown, with a warning only above a minute', () => {
     found({ members: [{ ...nas, clockAheadMs }] }, 'Clock on NAS')
   expect(clock(null)).toBe(undefined)
   expect(clock(1_000)?.detail).toBe('1 second ahead of this device.')
-  expect(clock(-clockApartMsMax)).toMatchObject({
+  expect(clock(-clockSkewMsMax)).toMatchObject({
     state: 'good',
     detail: '60 seconds behind this device.',
   })
-  expect(clock(clockApartMsMax + 1_000)?.state).toBe('warn')
+  expect(clock(clockSkewMsMax + 1_000)?.state).toBe('warn')
   expect(clock(3 * 86_400_000)?.detail).toContain('3 days ahead')
 })
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import {
-  apartMs,
   UnreachedMembers,
+  unreachableMs,
   unreachablePollMs,
 } from '../../../src-main/cluster/discovery/unreached-members.ts'
 import { HandClock } from '../../net/hand-clock.ts'
@@ -9,39 +9,39 @@ import { HandClock } from '../../net/hand-clock.ts'
 function scene() {
   const clock = new HandClock()
   const at = { unlinked: ['2'] as readonly string[], changes: 0 }
-  const apart = new UnreachedMembers({
+  const unreachable = new UnreachedMembers({
     clock,
     unlinked: () => at.unlinked,
     changed: () => {
       at.changes += 1
     },
   })
-  apart.start()
-  return { clock, at, apart }
+  unreachable.start()
+  return { clock, at, apart: unreachable }
 }
 
 test('a member discovered but unconnected for some seconds is reported as unreachable, once', () => {
   const { clock, at, apart } = scene()
-  clock.advance(apartMs)
+  clock.advance(unreachableMs)
   expect(apart.has('2')).toBe(false)
   clock.advance(unreachablePollMs)
   expect(apart.has('2')).toBe(true)
-  clock.advance(apartMs)
+  clock.advance(unreachableMs)
   expect(at.changes).toBe(1)
 })
 
 test('a connection or silence clears the unreachable state, and a brief disconnection does not set it', () => {
   const { clock, at, apart } = scene()
-  clock.advance(apartMs + unreachablePollMs)
+  clock.advance(unreachableMs + unreachablePollMs)
   at.unlinked = []
   clock.advance(unreachablePollMs)
   expect(apart.has('2')).toBe(false)
   at.unlinked = ['2']
-  clock.advance(apartMs - unreachablePollMs)
+  clock.advance(unreachableMs - unreachablePollMs)
   at.unlinked = []
   clock.advance(unreachablePollMs)
   at.unlinked = ['2']
-  clock.advance(apartMs)
+  clock.advance(unreachableMs)
   expect(apart.has('2')).toBe(false)
   apart.close()
   expect(clock.alarms).toBe(0)
@@ -54,10 +54,10 @@ test('the member list is not read while the device is still loading its group', 
     asked += 1
     return []
   }
-  const apart = new UnreachedMembers({ clock, unlinked, changed: () => undefined })
+  const unreachable = new UnreachedMembers({ clock, unlinked, changed: () => undefined })
   clock.advance(3 * unreachablePollMs)
   expect(asked).toBe(0)
-  apart.start()
+  unreachable.start()
   clock.advance(unreachablePollMs)
   expect(asked).toBe(1)
 })

@@ -26,9 +26,9 @@ async function apart() {
   const asked: { readonly merging: Merging; readonly finish: () => Promise<void> }[] = []
   desk.longMerges = (merging) =>
     new Promise((resolve) => {
-      const { document, note, received, apartUpTo } = merging
+      const { document, note, received, offlineUpTo } = merging
       const finish = () => {
-        resolve(advance(document, note, received, apartUpTo))
+        resolve(advance(document, note, received, offlineUpTo))
         return turns()
       }
       asked.push({ merging, finish })

@@ -81,10 +81,10 @@ test('edits made after reconnecting do not count as offline edits', () => {
   const { log, mine, theirs } = begun()
   mine.type('bread', '?')
   theirs.type('milk', ' x2').settle()
-  const apartUpTo = mine.pending.commands.at(-1)?.seq ?? 0
+  const offlineUpTo = mine.pending.commands.at(-1)?.seq ?? 0
   mine.send()
   mine.type('eggs\n', 'oat ')
-  mine.document = advance(mine.document, log.note, [], apartUpTo)
+  mine.document = advance(mine.document, log.note, [], offlineUpTo)
   mine.settle()
   expect(log.note.receipts).toEqual([])
 })

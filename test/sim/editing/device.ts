@@ -1,4 +1,4 @@
-import { advance, noneApart } from '../../../src-shared/notes/editing/advance.ts'
+import { advance, noneOffline } from '../../../src-shared/notes/editing/advance.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { applyMetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import { createDocument, openDocument } from '../../../src-shared/notes/editing/opening.ts'
@@ -189,8 +189,8 @@ export class Device {
       received.set(noteId, changes)
       if (applied.command.client === this.id) responses.push(applied)
     }
-    const apartUpTo = isApart ? Number.POSITIVE_INFINITY : noneApart
-    for (const [noteId, changes] of received) this.#advance(noteId, changes, apartUpTo)
+    const offlineUpTo = isApart ? Number.POSITIVE_INFINITY : noneOffline
+    for (const [noteId, changes] of received) this.#advance(noteId, changes, offlineUpTo)
     for (const { command, result } of responses) {
       const document = this.documents.get(command.noteId)
       if (document === undefined) continue
@@ -203,21 +203,21 @@ export class Device {
     }
   }
 
-  #advance(noteId: string, received: readonly AppliedChange[], apartUpTo: number): void {
+  #advance(noteId: string, received: readonly AppliedChange[], offlineUpTo: number): void {
     const document = this.documents.get(noteId)
     const note = awakeNote(this.state, noteId)
     if (document === undefined || note === undefined) return
-    const after = advance(document, note, received, apartUpTo)
+    const after = advance(document, note, received, offlineUpTo)
     this.documents.set(noteId, after)
-    if (after.apart !== document.apart) this.#merged(after)
+    if (after.offlineMerges !== document.offlineMerges) this.#merged(after)
   }
 
   /** Shows the merges that the document has on their way, as they were made. */
-  #merged({ apart, pending }: Document): void {
+  #merged({ offlineMerges, pending }: Document): void {
     let [base, theirs, written] = ['', '', '']
     let committed: string | null = null
     let last = 0
-    for (const { before, after: mine, result } of apart) {
+    for (const { before, after: mine, result } of offlineMerges) {
       const at = pending.commands.findIndex(
         (each) => each.kind === 'note.change' && each.changes === result,
       )

@@ -119,7 +119,7 @@ const notes: readonly Mutant[] = [
   },
   {
     name: 'what was made apart is mapped letter by letter',
-    file: 'src-shared/notes/editing/merge-apart.ts',
+    file: 'src-shared/notes/editing/merge-offline.ts',
     from: '    end = to + 1\n',
     to: '    end = at\n',
     tests: ['test/sim/editing.test.ts'],
@@ -127,8 +127,8 @@ const notes: readonly Mutant[] = [
   {
     name: 'a merge on its way meets the next change letter by letter',
     file: 'src-shared/notes/editing/advance.ts',
-    from: 'apartUpTo: Math.max(apartUpTo, document.apartUpTo)',
-    to: 'apartUpTo',
+    from: 'offlineUpTo: Math.max(offlineUpTo, document.offlineUpTo)',
+    to: 'offlineUpTo',
     tests: ['test/sim/editing.test.ts'],
   },
   {

@@ -43,7 +43,7 @@ test('an edit in an idle group commits at once, wakes all members, and does not 
   const said = overheard(world)
   await writeThrough(world, follower, 50)
   expect(resting(world)).toEqual([])
-  expect(follower.process?.contact.madeApart(world.schedule.now / 1_000)).toBe(false)
+  expect(follower.process?.contact.madeOffline(world.schedule.now / 1_000)).toBe(false)
   await comesToRest(world)
   expect(said).not.toContain('MsgPreVote')
   await endWell(world)

@@ -10,7 +10,7 @@ import { lists } from './lists.ts'
 import { markup } from './markup.ts'
 import { splits } from './splits.ts'
 import { tables } from './tables.ts'
-import { editedApart } from './texts.ts'
+import { editedOffline } from './texts.ts'
 
 test.each([...everyday, ...entries, ...markup, ...lists, ...splits, ...tables])(
   '$name',
@@ -43,7 +43,7 @@ test('merging any three texts gives well-formed text and invents no word', () =>
 
 test('different edits are all kept, and identical edits appear once', () => {
   fc.assert(
-    fc.property(editedApart, ({ base, one, other }) => {
+    fc.property(editedOffline, ({ base, one, other }) => {
       const merged = merge(base, one, other).text
       const before = wordsOf(base)
       const [words, otherWords] = [new Set(wordsOf(one)), new Set(wordsOf(other))]
@@ -62,7 +62,7 @@ test('different edits are all kept, and identical edits appear once', () => {
 
 test('the merged words do not depend on which side came first', () => {
   fc.assert(
-    fc.property(editedApart, ({ base, one, other }) => {
+    fc.property(editedOffline, ({ base, one, other }) => {
       const [there, here] = [merge(base, one, other), merge(base, other, one)]
       expect(new Set(wordsOf(there.text))).toEqual(new Set(wordsOf(here.text)))
     }),
@@ -72,7 +72,7 @@ test('the merged words do not depend on which side came first', () => {
 
 test('what both changed alike is changed once', () => {
   fc.assert(
-    fc.property(editedApart, ({ base, one }) => {
+    fc.property(editedOffline, ({ base, one }) => {
       expect(merge(base, one, one)).toEqual({ text: one, places: [] })
       expect(merge(base, one, base)).toEqual({ text: one, places: [] })
       expect(merge(base, base, one)).toEqual({ text: one, places: [] })
@@ -82,7 +82,7 @@ test('what both changed alike is changed once', () => {
 
 test('conflicts list both sides’ text, in order', () => {
   fc.assert(
-    fc.property(editedApart, ({ base, one, other }) => {
+    fc.property(editedOffline, ({ base, one, other }) => {
       const { text, places } = merge(base, one, other)
       let at = 0
       for (const { merged } of places) {

@@ -87,7 +87,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 )
 
 /** A text and two edits of it; each side's new words are its own, so that none is taken for another's. */
-export const editedApart = fc
+export const editedOffline = fc
   .tuple(
     fc.array(line, { minLength: 1, maxLength: 12 }),
     fc.array(step, { minLength: 1, maxLength: 4 }),

@@ -25,7 +25,7 @@ export interface Meeting {
   /** `text` differs from the text at `base`: it includes some of our changes. */
   readonly isGuess: boolean
   /** Commands up to this seq were made offline. */
-  readonly apartUpTo: number
+  readonly offlineUpTo: number
 }
 
 /**
@@ -49,7 +49,7 @@ export interface Met {
   readonly commands: readonly NoteCommand[]
   /** The remote change, transformed to apply after `commands`. */
   readonly foreign: Changes
-  readonly apart: readonly EarlierMerge[]
+  readonly offlineMerges: readonly EarlierMerge[]
 }
 
 /**
@@ -63,24 +63,24 @@ export function meet(
   known: readonly EarlierMerge[],
 ): Met {
   const met: NoteCommand[] = []
-  const apart: EarlierMerge[] = []
+  const offlineMerges: EarlierMerge[] = []
   let { text, foreign, isGuess } = meeting
   for (let at = 0; at < commands.length; ) {
-    const spell = spellAt(commands, at, meeting.apartUpTo)
+    const spell = spellAt(commands, at, meeting.offlineUpTo)
     const some = spell.length > 0 ? spell : commands.slice(at, at + 1)
     const now = { ...meeting, text, foreign, isGuess }
     const mapped =
       spell.length > 0
         ? mergedSpell(spell, sentCount - at, now, known)
-        : { ...mapOver(some, foreign, text), apart: [] }
-    apart.push(...mapped.apart)
+        : { ...mapOver(some, foreign, text), offlineMerges: [] }
+    offlineMerges.push(...mapped.offlineMerges)
     isGuess ||= some.some(({ kind }) => kind === 'note.change')
     text = textAfter(text, some)
     foreign = mapped.foreign
     for (const command of mapped.commands) met.push(command)
     at += some.length
   }
-  return { commands: met, foreign, apart }
+  return { commands: met, foreign, offlineMerges }
 }
 
 /**
@@ -152,7 +152,7 @@ function mergedSpell(
     return { ...plain, at, changes: result, ...carried }
   })
   const shown = between(textAfter(text, spell), merged.text)
-  return { commands, foreign: shown, apart: [...results.values()] }
+  return { commands, foreign: shown, offlineMerges: [...results.values()] }
 }
 
 /**
