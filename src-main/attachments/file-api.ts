@@ -87,8 +87,8 @@ export class FileApi {
     return this.#uploads.add(chunk, window)
   }
 
-  windowGone(window: WindowId): void {
-    this.#uploads.windowGone(window)
+  windowClosed(window: WindowId): void {
+    this.#uploads.windowClosed(window)
   }
 
   /** Resolves a note's links to files. */

@@ -52,7 +52,7 @@ export class NoteLinks {
     if (this.#areFiles()) this.#changed.set(note.id, note)
   }
 
-  gone(id: NoteId): void {
+  purged(id: NoteId): void {
     this.#changed.delete(id)
     this.#unseen.delete(id)
     this.#links.delete(id)

@@ -255,7 +255,7 @@ export class GroupChanges {
   #inPlaceOf(
     { id, next, by }: Exchange,
     type: ConfChangeType,
-    isGone: () => boolean,
+    isRemoved: () => boolean,
   ): Promise<PeerReply> {
     const changes: ConfChangeSingle[] = [
       { type: 'ConfChangeAddNode', nodeId: BigInt(next) },
@@ -263,7 +263,7 @@ export class GroupChanges {
     ]
     const context = encodeMemberContext({ id, name: null, addresses: null, pin: null, by })
     // Done when the joint configuration is left again: until then nothing else can be changed.
-    const isDone = () => isGone() && this.#votes(next) && this.#ports.roles() !== null
+    const isDone = () => isRemoved() && this.#votes(next) && this.#ports.roles() !== null
     return this.#proposeChange({ changes, context }, isDone)
   }
 

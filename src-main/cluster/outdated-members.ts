@@ -7,7 +7,7 @@ import type { Peers } from '../net/peer-requests.ts'
 /** Retry interval for a removal that failed. */
 export const disownedAgainMs = 10_000
 /** A dead link is detected within this time. */
-export const goneMs = 60_000
+export const deadLinkMs = 60_000
 
 /** Request that a member answers for as long as it runs. */
 export const aliveRequest = 'group/alive'
@@ -75,7 +75,7 @@ export class OutdatedMembers {
   async #remove(id: DeviceId): Promise<void> {
     const { conditions, isOnline, isMember, sessionOf, hasLeader, remove, lost, found } =
       this.#ports
-    if (!(await conditions.until(() => !isOnline(id), goneMs)) || this.#all.has(id)) return
+    if (!(await conditions.until(() => !isOnline(id), deadLinkMs)) || this.#all.has(id)) return
     this.#all.add(id)
     lost(id)
     const session = sessionOf(id)

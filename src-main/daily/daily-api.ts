@@ -80,13 +80,13 @@ export class DailyApi {
       id,
       (document, at) => {
         const edits = tickEdits(document.text, key, done)
-        return edits === null ? fail(taskGone) : withTextEdits(document, edits, at)
+        return edits === null ? fail(taskChanged) : withTextEdits(document, edits, at)
       },
       wait,
     )
   }
 }
 
-const taskGone = notNow(
+const taskChanged = notNow(
   message('task.changed', 'This task was changed or removed, so it wasn’t updated.'),
 )

@@ -78,12 +78,12 @@ function successors(before: MemberTable, founder: MemberEntry, index: number): M
   const table = new Map<DeviceId, MemberEntry>()
   for (const member of before.values()) {
     const { removedAt, removedBy } = member
-    const isGone = removedAt !== null
+    const isRemoved = removedAt !== null
     table.set(member.id, {
       ...member,
-      removedAt: isGone ? removedAt : index,
-      removedBy: isGone ? removedBy : founder.id,
-      changedAt: isGone ? member.changedAt : index,
+      removedAt: isRemoved ? removedAt : index,
+      removedBy: isRemoved ? removedBy : founder.id,
+      changedAt: isRemoved ? member.changedAt : index,
     })
   }
   return table.set(founder.id, founder)

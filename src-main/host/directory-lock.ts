@@ -32,7 +32,7 @@ function placeAt(path: string): SharedPlace {
   return {
     guard: async () => ((await isOnShare(path)) ? 'none' : lockByFile(path)),
     record: () => readOwnerRecord(note),
-    isRecordGone: () => existsSync(path) && isGone(note),
+    isRecordMissing: () => existsSync(path) && isMissing(note),
     write: (record) => writeOwnerRecord(note, record),
     remove: () => promises.rm(note, { force: true }).catch(() => undefined),
     isHeartbeatRequested: () => existsSync(heartbeatFile),
@@ -51,7 +51,7 @@ function placeAt(path: string): SharedPlace {
   }
 }
 
-function isGone(file: string): boolean {
+function isMissing(file: string): boolean {
   try {
     return statSync(file, { throwIfNoEntry: false }) === undefined
   } catch {

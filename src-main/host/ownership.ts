@@ -37,7 +37,7 @@ export interface SharedPlace {
   /** Null if the record is missing or unreadable. */
   record(): OwnerRecord | null
   /** True if the record is missing, not merely out of reach. */
-  isRecordGone(): boolean
+  isRecordMissing(): boolean
   /** False if the disk refuses it. */
   write(record: OwnerRecord): Promise<boolean>
   remove(): Promise<void>
@@ -121,7 +121,7 @@ function held(
   const isOwner = (): boolean => {
     seenAt = place.now()
     const record = place.record()
-    if (record === null && !(hasRecord && place.isRecordGone())) return true
+    if (record === null && !(hasRecord && place.isRecordMissing())) return true
     // A successor removes the record when it ends. If there was no time for a takeover, somebody has deleted it by hand.
     const isKept = record === null ? seenAt - readAt < signMsMax : isOurs(record)
     readAt = seenAt

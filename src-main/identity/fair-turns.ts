@@ -22,12 +22,12 @@ export class Turns {
     this.#gapMs = gapMs
   }
 
-  /** Resolves at the caller's turn, or without using a turn if `gone` resolves first. */
-  async next(host: string, gone: Promise<void>): Promise<void> {
+  /** Resolves at the caller's turn, or without using a turn if `closed` resolves first. */
+  async next(host: string, closed: Promise<void>): Promise<void> {
     await new Promise<void>((go) => {
       const waiting = { host, go }
       this.#waiting.add(waiting)
-      void gone.then(() => {
+      void closed.then(() => {
         this.#waiting.delete(waiting)
         go()
       })

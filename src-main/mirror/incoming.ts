@@ -168,11 +168,11 @@ export class Incoming {
     missing: Set<string>,
   ): Promise<Entry | null> {
     const { records, notes } = this.#session
-    const gone = [...missing].filter((each) => records.contents.get(each)?.noteId)
-    const named = gone.filter((each) => posix.basename(each) === posix.basename(path))
+    const vanished = [...missing].filter((each) => records.contents.get(each)?.noteId)
+    const named = vanished.filter((each) => posix.basename(each) === posix.basename(path))
     const from =
-      gone.find((each) => inode !== null && this.#inodes.get(each) === inode) ??
-      [...named, ...gone].find((each) => records.contents.get(each)?.hash === hash) ??
+      vanished.find((each) => inode !== null && this.#inodes.get(each) === inode) ??
+      [...named, ...vanished].find((each) => records.contents.get(each)?.hash === hash) ??
       (named.length === 1 ? named[0] : undefined)
     const entry = from === undefined ? null : await records.entry(from)
     if (from === undefined || entry === null) return null

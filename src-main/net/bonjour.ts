@@ -161,7 +161,7 @@ function session(bonjour: Bonjour): MulticastSession {
       query.on('up', seen)
       query.on('srv-update', seen)
       query.on('txt-update', seen)
-      query.on('down', (service: Service) => handlers.gone(service.name))
+      query.on('down', (service: Service) => handlers.onGoodbye(service.name))
     },
     close: (goodbye) => {
       browser?.stop()

@@ -185,7 +185,7 @@ export class Discovery {
     this.#isDoubtful = false
     this.#session?.browse({
       seen: (seen) => this.#seen(seen),
-      gone: (instance) => this.#gone(instance),
+      onGoodbye: (instance) => this.#onGoodbye(instance),
     })
   }
 
@@ -236,7 +236,7 @@ export class Discovery {
   }
 
   /** Only shortens the expiry: a device that is still there will answer the next query. */
-  #gone(instance: string): void {
+  #onGoodbye(instance: string): void {
     const soon = this.#options.clock.now() + goodbyeMs
     for (const entry of this.#entries.values()) {
       if (entry.instance !== instance) continue

@@ -16,7 +16,7 @@ export interface MulticastSession {
   /** Replaces the advertised service; null stops advertising. */
   advertise(service: Advertised | null): void
   /** Sends a query. The handlers of earlier queries are not called any more. */
-  browse(handlers: { seen(seen: Seen): void; gone(instance: string): void }): void
+  browse(handlers: { seen(seen: Seen): void; onGoodbye(instance: string): void }): void
   /** A goodbye packet tells other devices at once that the service is gone. */
   close(goodbye: boolean): Promise<void>
 }

@@ -167,12 +167,12 @@ export class PeerMember {
   /** Sends a bye and resolves when all links are closed, by force after `ms`. */
   async leave(bye: Bye, ms: number): Promise<void> {
     if (!this.hasLink) return
-    const gone = new Promise<void>((settle) => {
+    const closed = new Promise<void>((settle) => {
       this.#left = settle
     })
     this.close(bye)
     const stopClock = this.#clock.after(ms, () => this.terminate('no answer to our goodbye'))
-    await gone
+    await closed
     stopClock()
   }
 

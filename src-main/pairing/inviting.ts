@@ -245,10 +245,10 @@ async function waitForJoiner(
   response: InvitationReply,
 ): Promise<Outcome<null, ApiError>> {
   const record = () => member.machine.state.members.get(id)
-  const isGone = () => record() === undefined || record()?.removedAt !== null
+  const isRemoved = () => record() === undefined || record()?.removedAt !== null
   // Nobody can add this device while it waits here, and that may be its only way back.
   const isStopped = () => member.self.writeBlocker() !== null
-  while (!(await member.conditions.until(() => hasSpoken(record()) || isGone(), leaderlessMs))) {
+  while (!(await member.conditions.until(() => hasSpoken(record()) || isRemoved(), leaderlessMs))) {
     if (member.self.isRemoved) {
       return fail(
         userError(
@@ -271,7 +271,7 @@ async function waitForJoiner(
       ),
     )
   }
-  if (isGone()) {
+  if (isRemoved()) {
     const { refusal } = response
     const text =
       refusal === null

@@ -55,7 +55,7 @@ export class Uploads<P extends UploadChunk, T> {
     return response
   }
 
-  windowGone(window: WindowId): void {
+  windowClosed(window: WindowId): void {
     for (const [run, upload] of this.#uploads) if (upload.window === window) this.#giveUp(run)
   }
 

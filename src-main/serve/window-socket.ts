@@ -141,7 +141,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
   page.on('close', () => {
     clearInterval(ping)
     unsubscribe()
-    device.windowGone(window)
+    device.windowClosed(window)
   })
 }
 

@@ -63,7 +63,7 @@ export class DesktopApp {
         // Windows tells each window of a shutdown; the other systems tell `powerMonitor`.
         window.on('query-session-end', (event) => this.#shutDown(event))
       },
-      closed: (contentsId) => device.windowGone(windowName(contentsId)),
+      closed: (contentsId) => device.windowClosed(windowName(contentsId)),
       broken: (text) => ports.failed(new Error(text)),
     })
     this.#preferences = new Preferences({

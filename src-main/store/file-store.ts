@@ -93,7 +93,7 @@ export class NoteFileStore {
     this.#put(note.id, note, note.index)
   }
 
-  gone(noteId: NoteId, index: number): void {
+  purged(noteId: NoteId, index: number): void {
     this.#reach(index)
     this.#put(noteId, null, index)
   }

@@ -16,7 +16,7 @@ export interface NoteStore {
   /** Queues the note's current state and returns at once. The last call per note wins. */
   reflect(note: Note): void
   /** The note was purged by the command at this index. Returns at once. */
-  gone(noteId: NoteId, index: number): void
+  purged(noteId: NoteId, index: number): void
   /**
    * Passes all notes as of `index`: call at every start and after the whole state was replaced. Returns at once. Missing,
    * damaged, outdated and surplus files are repaired in the background; until then the durable index is 0.

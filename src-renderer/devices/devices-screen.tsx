@@ -66,7 +66,7 @@ export function DevicesScreen({ before }: DevicesScreenProps) {
               ) : null}
               <AddDevice blocked={blocked} />
               {isStranded ? null : <OwnCode reason={members.length <= 1 ? 'alone' : null} />}
-              <Gone status={status} />
+              <RemovedDevices status={status} />
               <Checkup />
               <Advanced />
             </>
@@ -89,16 +89,16 @@ function introText(status: Status | null, members: readonly MemberStatus[]): str
   )
 }
 
-function Gone({ status }: { readonly status: Status | null }) {
+function RemovedDevices({ status }: { readonly status: Status | null }) {
   const present = new Set(status?.members.filter(({ removed }) => !removed).map(({ name }) => name))
   // A device that rejoined or recovered is still listed as removed under its old id. Hide it by name.
-  const gone = status?.members.filter(({ removed, name }) => removed && !present.has(name)) ?? []
-  if (gone.length === 0) return null
+  const removed = status?.members.filter(({ removed, name }) => removed && !present.has(name)) ?? []
+  if (removed.length === 0) return null
   return (
     <section className="devices-part">
       <h3>{t('Removed')}</h3>
       <ul className="removed-list">
-        {gone.map((member) => (
+        {removed.map((member) => (
           <li key={member.id}>{member.name}</li>
         ))}
       </ul>

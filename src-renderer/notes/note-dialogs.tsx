@@ -102,8 +102,9 @@ function useLeftFiles(notes: Notes, ids: readonly NoteId[]) {
         </span>
       </label>
     )
-  const purge = async (areNotesGone: boolean): Promise<void> => {
-    for (const file of isChosen && areNotesGone ? files : []) await notes.files.mark(file, 'purged')
+  const purge = async (areNotesDeleted: boolean): Promise<void> => {
+    for (const file of isChosen && areNotesDeleted ? files : [])
+      await notes.files.mark(file, 'purged')
   }
   return { offer, purge }
 }

@@ -37,7 +37,7 @@ export interface NotesStore extends Readable<NotesStoreState> {
 
 export function createNotesStore(
   bridge: WindowBridge,
-  onGone: (ids: readonly NoteId[]) => void,
+  onPurged: (ids: readonly NoteId[]) => void,
 ): NotesStore {
   const store = createStore<NotesStoreState>({ phase: 'loading', first: [], byId: new Map() })
   /** Events received while the list was loading; they may be newer than the list. */
@@ -50,8 +50,8 @@ export function createNotesStore(
       for (const id of gone) byId.delete(id)
     }
     store.merge({ byId })
-    const gone = events.flatMap((event) => event.gone)
-    if (gone.length > 0) onGone(gone)
+    const purged = events.flatMap((event) => event.gone)
+    if (purged.length > 0) onPurged(purged)
   }
   const gather = gathering(take)
   const showFirst = async (): Promise<void> => {
@@ -64,8 +64,8 @@ export function createNotesStore(
     const list = await bridge.call('notes/list', null)
     const before = store.get().byId
     store.set({ phase: 'ready', first: [], byId: new Map(list.map((note) => [note.id, note])) })
-    const missedGone = [...before.keys()].filter((id) => !store.get().byId.has(id))
-    if (missedGone.length > 0) onGone(missedGone)
+    const missedPurges = [...before.keys()].filter((id) => !store.get().byId.has(id))
+    if (missedPurges.length > 0) onPurged(missedPurges)
     take(early)
     early = null
   }

@@ -136,7 +136,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
   const extensions = editorExtensions({ nonce, openLink: links.openAddress, files: files.inText })
   const tools = writingTools({ usesVimKeys, attach: (some, at) => void files.attach(some, at) })
   const sessions = createSessions(bridge, [extensions, tools, links.inText])
-  const store = createNotesStore(bridge, (ids) => sessions.gone(ids))
+  const store = createNotesStore(bridge, (ids) => sessions.purged(ids))
   const browse = createBrowseStore(bridge)
   const notifyError = (error: ErrorMessage): boolean => {
     if (error !== null) notices.notify(error)

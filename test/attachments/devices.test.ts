@@ -154,7 +154,7 @@ test('the remainder of an interrupted upload is not accepted as the whole file',
   const note = applied(await device.notes.create({ body: '' }, wait)).id
   const chunk = { run: 'r', note, name: 'a.png', bytes: png('half') }
   value(await device.files.addChunk({ ...chunk, from: 0, isLast: false }, 'page-1'))
-  device.files.windowGone('page-1')
+  device.files.windowClosed('page-1')
   const rest = { ...chunk, from: chunk.bytes.length, isLast: true }
   expect(await device.files.addChunk(rest, 'page-2')).toMatchObject({ ok: false })
   expect(await device.files.list({ note: null, unused: null })).toEqual([])

@@ -32,7 +32,7 @@ test('a note is linked to the files it mentions, also when the first file is add
   expect(links.filesOf(noteId), 'a long text has time').toEqual([])
   links.settle()
   expect(links.filesOf(noteId)).toEqual([file])
-  links.gone(noteId)
+  links.purged(noteId)
   expect(links.filesOf(noteId)).toEqual([])
 })
 

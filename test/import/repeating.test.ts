@@ -156,7 +156,7 @@ test('a preview changes nothing, a cancelled import keeps what it has, and the n
   expect(value(await staged.start(windowId, 'run')).imported).toBe(count - imported)
 
   value(await staged.add(windowId, 'run', true, [part(0, 100)]))
-  staged.windowGone(windowId)
+  staged.windowClosed(windowId)
   expect(errorOf(await staged.add(windowId, 'run', false, [part(100, bytes.length)])).kind).toBe(
     'not-now',
   )

@@ -68,7 +68,7 @@ function scene() {
     found,
     changes: () => changes,
     answer: (fields: Partial<Seen> = {}) => ears?.seen(seen(fields)),
-    goodbye: (instance: string) => ears?.gone(instance),
+    goodbye: (instance: string) => ears?.onGoodbye(instance),
     fail: (on: string, code: string) => failed({ on, code }),
   }
 }

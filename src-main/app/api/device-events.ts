@@ -146,12 +146,12 @@ export class DeviceEvents {
     const ids = this.#changed
     this.#changed = new Set()
     const changed: NoteSummary[] = []
-    const gone: NoteId[] = []
+    const purged: NoteId[] = []
     for (const id of ids) {
       const summary = this.#ports.summary(id)
-      if (summary === null) gone.push(id)
+      if (summary === null) purged.push(id)
       else changed.push(summary)
     }
-    this.emit({ name: 'notes', event: { changed, gone } })
+    this.emit({ name: 'notes', event: { changed, gone: purged } })
   }
 }

@@ -115,10 +115,10 @@ export class TransferApi {
     return this.#attaching.add(chunk, window)
   }
 
-  windowGone(window: WindowId): void {
-    this.#uploads.windowGone(window)
-    this.#attaching.windowGone(window)
-    void this.#importing?.then(({ staged }) => staged.windowGone(window))
+  windowClosed(window: WindowId): void {
+    this.#uploads.windowClosed(window)
+    this.#attaching.windowClosed(window)
+    void this.#importing?.then(({ staged }) => staged.windowClosed(window))
   }
 }
 

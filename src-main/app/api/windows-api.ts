@@ -121,11 +121,11 @@ export class WindowsApi {
     return this.presence()
   }
 
-  windowGone(window: WindowId): void {
+  windowClosed(window: WindowId): void {
     void this.#ports.member().then(({ documents, presence, links }) => {
       links.titles.closed(window)
       presence.report(window, null)
-      documents.windowGone(window)
+      documents.windowClosed(window)
     })
   }
 }

@@ -327,10 +327,10 @@ export class Device {
   }
 
   /** Closes the window's notes and cancels its uploads. */
-  windowGone(window: WindowId): void {
-    this.transfer.windowGone(window)
-    this.files.windowGone(window)
-    this.windows.windowGone(window)
+  windowClosed(window: WindowId): void {
+    this.transfer.windowClosed(window)
+    this.files.windowClosed(window)
+    this.windows.windowClosed(window)
   }
 
   #makeMemberships(disk: HostDisk): CurrentMembership {

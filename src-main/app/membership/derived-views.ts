@@ -20,7 +20,7 @@ export function derivedViews(member: FeatureParts): NoteObserver {
     }),
     ofApplied({
       changed: (note) => attachments.wrote(note),
-      purged: (id) => attachments.links.gone(id),
+      purged: (id) => attachments.links.purged(id),
       reset: () => {
         attachments.links.reset()
         attachments.renamed()

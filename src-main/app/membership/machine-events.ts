@@ -66,8 +66,8 @@ function emitApplied(applied: Applied, at: LogPlace, member: Parts, views: NoteO
   const { noteId } = command
   member.renames.lateArrivals.applied(command, at.index)
   if (note === null) {
-    history.gone(noteId)
-    if (member.self.isStoreBased) store.gone(noteId, at.index)
+    history.purged(noteId)
+    if (member.self.isStoreBased) store.purged(noteId, at.index)
     views.purged(noteId)
   } else {
     history.applied({ command, note, change }, at)

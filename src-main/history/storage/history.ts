@@ -121,7 +121,7 @@ export class History {
       if (before.get(note.id)?.chain !== note.chain) this.#behind.add(note.id)
       before.delete(note.id)
     }
-    for (const id of before.keys()) this.gone(id)
+    for (const id of before.keys()) this.purged(id)
   }
 
   /** A command was applied. Returns at once. */
@@ -148,7 +148,7 @@ export class History {
   }
 
   /** The note was deleted for ever, and so is its past. */
-  gone(id: NoteId): void {
+  purged(id: NoteId): void {
     this.#known.delete(id)
     this.#behind.delete(id)
     this.#dropWaiting(id)

@@ -72,7 +72,7 @@ export class StagedImports {
     parts: readonly StagedPart[],
   ): Promise<Outcome<null, ApiError>> {
     if (isFirst) {
-      this.windowGone(window)
+      this.windowClosed(window)
       const scratch = this.#ports.newScratch()
       this.#staged.set(window, {
         run,
@@ -171,7 +171,7 @@ export class StagedImports {
   }
 
   /** An import that has begun goes on. */
-  windowGone(window: WindowId): void {
+  windowClosed(window: WindowId): void {
     if (this.#staged.get(window)?.step === 'importing') this.#staged.delete(window)
     else this.cancel(window)
   }

@@ -134,7 +134,7 @@ export class Documents {
     this.#notes.letGo(open)
   }
 
-  windowGone(window: WindowId): void {
+  windowClosed(window: WindowId): void {
     for (const id of [...this.#notes.byId.keys()]) this.closeFor(id, window)
   }
 

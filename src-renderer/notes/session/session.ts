@@ -272,7 +272,7 @@ export class NoteSession {
     this.#beginWith(text, state, true)
   }
 
-  gone(): void {
+  purged(): void {
     this.#cancelRetry?.()
     this.status.merge({ phase: this.#isOpening ? 'missing' : 'gone' })
   }
@@ -452,7 +452,7 @@ export class NoteSession {
   }
 
   #onRejected(error: CallError): void {
-    if (error.kind === 'not-found') return this.gone()
+    if (error.kind === 'not-found') return this.purged()
     this.status.merge({ problem: errorText(error) })
     this.#cancelRetry ??= this.#ports.after(rejectedRetryMs, () => {
       this.#cancelRetry = null

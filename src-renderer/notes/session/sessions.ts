@@ -24,7 +24,7 @@ export interface Sessions {
   /** The sessions that have unsent edits. */
   unconfirmed(): readonly NoteSession[]
   /** Reports permanently deleted notes. */
-  gone(ids: readonly NoteId[]): void
+  purged(ids: readonly NoteId[]): void
 }
 
 export function createSessions(bridge: WindowBridge, extensions: Extension): Sessions {
@@ -155,9 +155,9 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
       void session.resume()
       return session
     },
-    gone: (ids) => {
+    purged: (ids) => {
       for (const session of all()) {
-        if (session.id !== null && ids.includes(session.id)) session.gone()
+        if (session.id !== null && ids.includes(session.id)) session.purged()
       }
     },
   }

@@ -110,7 +110,7 @@ export function draftOfDocument(document: Document): NoteDraft | null {
 }
 
 /** The note was purged, locally or by the group, and accepts no more edits. */
-export function isGone(document: Document): boolean {
+export function isPurged(document: Document): boolean {
   const { note, pending } = document
   return isPurging(document) || (note === null && pending.commands.length === 0)
 }

@@ -8,7 +8,7 @@ import { type FieldSetting, withField } from '../replicated/field-map.ts'
 import { forgetting, keptFrom } from '../replicated/forgetting.ts'
 import { tagsMax } from '../replicated/limits.ts'
 import type { Note, Origin } from '../replicated/note.ts'
-import { type Document, draftOfDocument, type EditError, isGone, nextHeader } from './document.ts'
+import { type Document, draftOfDocument, type EditError, isPurged, nextHeader } from './document.ts'
 import type { NoteDraft } from './draft.ts'
 import { addCommand, textOf, withCommands } from './queue.ts'
 
@@ -33,7 +33,7 @@ export function applyMetadataEdit(
   at: string,
 ): Outcome<Document, EditError> {
   const draft = draftOfDocument(document)
-  if (draft === null || isGone(document)) return reject('the note was deleted')
+  if (draft === null || isPurged(document)) return reject('the note was deleted')
   if (changesNothing(draft, edit, document.note)) return ok(document)
   const command = commandFor(document, edit, { at, title: draft.title })
   const error = validateCommand(command) ?? misshapen(command) ?? misplaced(document, command)

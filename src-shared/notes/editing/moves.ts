@@ -5,7 +5,7 @@
 import type { NoteCommand } from '../replicated/command.ts'
 import { type NameChange, renamedName } from '../replicated/renaming.ts'
 import { isSameName } from '../scope.ts'
-import { type Document, draftOfDocument, isGone, nextHeader } from './document.ts'
+import { type Document, draftOfDocument, isPurged, nextHeader } from './document.ts'
 import type { NoteDraft } from './draft.ts'
 import { usesNames } from './preconditions.ts'
 import { withCommands } from './queue.ts'
@@ -49,7 +49,7 @@ function withMove(
   { what, from, to }: NameChange,
   marks: Pick<NoteCommand, 'at' | 'renameId'>,
 ): Document {
-  const draft = isGone(document) ? null : draftOfDocument(document)
+  const draft = isPurged(document) ? null : draftOfDocument(document)
   if (draft === null || !namesOf(draft, what).includes(from)) return document
   const header = { ...nextHeader(document), ...marks, replaces: from }
   const move: NoteCommand =

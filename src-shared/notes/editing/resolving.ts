@@ -4,7 +4,7 @@ import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
 import type { ChangeNote, NoteCommand, ReviewChoice } from '../replicated/command.ts'
 import { type Changes, invert, isIdle, misfit, removedBy, splice } from '../replicated/splice.ts'
-import { type Document, type EditError, isGone, nextHeader, withSteps } from './document.ts'
+import { type Document, type EditError, isPurged, nextHeader, withSteps } from './document.ts'
 import { emptyCommand } from './empty-command.ts'
 import { addCommand, mapOver, withCommands } from './queue.ts'
 
@@ -21,7 +21,7 @@ export function resolve(
   { receipt, as, changes }: Resolving,
   at: string,
 ): Outcome<Document, EditError> {
-  if (isGone(document)) return fail({ kind: 'refused', reason: 'the note was deleted' })
+  if (isPurged(document)) return fail({ kind: 'refused', reason: 'the note was deleted' })
   const { note, pending, text } = document
   const isOpen = note?.receipts.some(({ index }) => index === receipt) === true
   if (!isOpen || pending.commands.some((command) => resolvedBy(command) === receipt)) {

@@ -19,7 +19,7 @@ import {
 import {
   type Document,
   type EditError,
-  isGone,
+  isPurged,
   nextHeader,
   type TextStep,
   withSteps,
@@ -51,7 +51,7 @@ export function push(
     const missed = missedSince(document, version)
     return fail(missed === null ? { kind: 'reopen' } : { kind: 'behind', missed })
   }
-  if (isGone(document)) return reject('the note was deleted')
+  if (isPurged(document)) return reject('the note was deleted')
   let { length } = document.text
   const steps: TextStep[] = []
   for (const { author, changes: value } of given) {

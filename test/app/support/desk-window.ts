@@ -95,7 +95,7 @@ export class DeskWindow {
   close(): void {
     this.#unsubscribe()
     this.session.detach()
-    this.#device.windowGone(this.#name)
+    this.#device.windowClosed(this.#name)
   }
 
   get #target() {

@@ -93,7 +93,7 @@ export class RestingBench {
     for (const entry of entries) applyEntry(this.witness, entry.data, entry)
     for (const { noteId } of commands) {
       const note = this.machine.state.notes.get(noteId)
-      if (note === undefined) store.gone(noteId, index)
+      if (note === undefined) store.purged(noteId, index)
       else if (isAwake(note)) store.reflect(note)
     }
   }

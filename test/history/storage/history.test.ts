@@ -145,7 +145,7 @@ test.each([
 
 test('the history of a purged note is deleted without waiting for a pause or a sync', async () => {
   const ms = await firstCall('remove', (_, history, at) => {
-    if (at === 0) history.gone(noteId)
+    if (at === 0) history.purged(noteId)
     createAll(history, ['more'], 2 + at)
   })
   expect(ms).toBe(flushMs)
@@ -406,7 +406,7 @@ test.each([
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   if (before !== 'nothing') await refuseOnce(disk, history)
-  if (before === 'remove') history.gone(noteId)
+  if (before === 'remove') history.purged(noteId)
   if (before === 'recover' || before === 'remove') await history.flush()
   const long = 'x'.repeat(bodyBytesMax)
   const bodies = [...Array(waitingLengthMax / bodyBytesMax).fill(long), 'x'.repeat(over)]
@@ -457,10 +457,10 @@ test('pending versions of a purged note do not count against the limit', async (
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   await refuseOnce(disk, history)
-  history.gone(noteId)
+  history.purged(noteId)
   for (let units = 0; units < waitingLengthMax; units += bodyBytesMax) {
     new Author().begin('x'.repeat(bodyBytesMax), history)
-    history.gone(noteId)
+    history.purged(noteId)
   }
   const author = new Author().begin('one', history)
   await history.flush()

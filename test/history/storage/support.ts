@@ -41,7 +41,7 @@ export class Author {
     const { result, note, change } = applyNote(this.state, command, place)
     if (result.kind !== 'applied') throw new Error(JSON.stringify(result))
     if (note === null) {
-      for (const history of listening) history.gone(noteId)
+      for (const history of listening) history.purged(noteId)
       return
     }
     if (note.rev === this.texts.length) this.texts.push(note.body)

@@ -209,7 +209,7 @@ test('an open note shows on other devices with name and cursor, is not logged, a
     version: there.session.version,
   })
   expect((await a.status()).cluster.commitIndex).toBe(before)
-  a.windowGone('w')
+  a.windowClosed('w')
   await until('it is over', () => b.windows.presence().present.length === 0)
   b.windows.turnPresence(false)
   a.windows.reportPresence({ id, version: here.session.version, cursors: [] }, 'w')

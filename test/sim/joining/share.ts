@@ -14,7 +14,7 @@ export class Share {
     return {
       guard: async () => 'none',
       record: () => this.#record,
-      isRecordGone: () => this.#record === null,
+      isRecordMissing: () => this.#record === null,
       write: async (record) => {
         this.#record = record
         return true

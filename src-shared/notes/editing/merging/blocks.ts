@@ -94,12 +94,12 @@ function withoutMovesBetween(
   if (links.every(({ from, to }) => to - from === 1)) return links
   const linkOf = new Map<number, UnitLink>()
   for (const link of otherLinks) for (let at = link.from; at < link.to; at++) linkOf.set(at, link)
-  const gone = new Set(base.flatMap((segment, at) => (linkOf.has(at) ? [] : [wordsIn(segment)])))
-  gone.delete('')
+  const deleted = new Set(base.flatMap((segment, at) => (linkOf.has(at) ? [] : [wordsIn(segment)])))
+  deleted.delete('')
   const isMovedBetween = (one: UnitLink | undefined, next: UnitLink | undefined) =>
     one !== undefined &&
     next !== undefined &&
-    other.slice(one.otherTo, next.otherFrom).some((segment) => gone.has(wordsIn(segment)))
+    other.slice(one.otherTo, next.otherFrom).some((segment) => deleted.has(wordsIn(segment)))
   return links.map((link) => {
     let to = link.from + 1
     while (to < link.to && !isMovedBetween(linkOf.get(to - 1), linkOf.get(to))) to++

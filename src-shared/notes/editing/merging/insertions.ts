@@ -58,7 +58,7 @@ export function additionsOf(
 ): readonly (readonly Addition[])[] {
   const found: Addition[][] = Array.from({ length: blocks.length + 1 }, () => [])
   const blockOf = blocksBySide(versions[side], side, blocks)
-  const isGone = new Set(
+  const isDeleted = new Set(
     [...followers.values()].flat().flatMap(({ pieces }) => pieces[0]?.[side]?.from ?? []),
   )
   const isInOldList = inOldLists(
@@ -74,7 +74,7 @@ export function additionsOf(
       isInOldList: isInOldList[at] === 1,
     })
     if (block === undefined) {
-      if (!isGone.has(at)) found[point]?.push(addition())
+      if (!isDeleted.has(at)) found[point]?.push(addition())
     } else if (block[side]?.isMoved !== true) point = index + 1
     // A moved block goes to the position of its first segment. If both sides moved it, the committed move wins.
     else if (block[side].from === at && (side === 'committed' || !block.committed?.isMoved)) {

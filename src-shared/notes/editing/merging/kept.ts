@@ -31,18 +31,18 @@ function keptFor(
   blocks.forEach(({ from, to }, at) => {
     blockOf.fill(at, from, to)
   })
-  const isGone = (segment: number) => blocks[blockOf[segment] as number]?.[deleter] === null
+  const isDeleted = (segment: number) => blocks[blockOf[segment] as number]?.[deleter] === null
   // Prefix sums of deleted segments, for range queries.
-  const gone = new Int32Array(base.length + 1)
+  const deleted = new Int32Array(base.length + 1)
   for (let at = 0; at < base.length; at++)
-    gone[at + 1] = (gone[at] as number) + (isGone(at) ? 1 : 0)
-  const areGone = (from: number, to: number) =>
-    (gone[to] as number) - (gone[from] as number) === to - from
+    deleted[at + 1] = (deleted[at] as number) + (isDeleted(at) ? 1 : 0)
+  const areDeleted = (from: number, to: number) =>
+    (deleted[to] as number) - (deleted[from] as number) === to - from
 
   const kept = new Set<number>()
   const keepHeadings = (segment: number) => {
     let at = segment
-    while (at >= 0 && areGone(at, outline.sectionEnd[at] as number) && !kept.has(at)) {
+    while (at >= 0 && areDeleted(at, outline.sectionEnd[at] as number) && !kept.has(at)) {
       kept.add(at)
       at = outline.heading[at] as number
     }
@@ -61,7 +61,7 @@ function keptFor(
       !isLabel(versions.base, label)
     )
       return
-    if (!isListed(base[label - 1] as Segment) || !areGone(label, item + 1)) return
+    if (!isListed(base[label - 1] as Segment) || !areDeleted(label, item + 1)) return
     // If the deleter wrote something in its place, that parts the lists.
     const above = blocks.slice(0, blockOf[label]).findLast((block) => block[deleter] !== null)
     const end = above?.[deleter]?.to ?? 0
@@ -72,7 +72,7 @@ function keptFor(
   }
   const keepWhole = (segment: number) => {
     let root = segment
-    for (let at = segment; at >= 0 && areGone(at, outline.end[at] as number); ) {
+    for (let at = segment; at >= 0 && areDeleted(at, outline.end[at] as number); ) {
       root = at
       at = (base[at] as Segment).head
     }
@@ -100,8 +100,8 @@ function keptFor(
   }
   const additions = additionsOf(versions[editor], editor, blocks, isElsewhere)
   for (const { head, above, newLevel, isItem } of additions) {
-    if (head >= 0 && areGone(head, outline.end[head] as number)) keepWhole(head)
-    else if (above >= 0 && isGone(above)) {
+    if (head >= 0 && areDeleted(head, outline.end[head] as number)) keepWhole(head)
+    else if (above >= 0 && isDeleted(above)) {
       if (isItem) keepLabel(above)
       let heading = levelOf(base[above] as Segment) > 0 ? above : (outline.heading[above] as number)
       // A new heading ends the sections of its own level and below.

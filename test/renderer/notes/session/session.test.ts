@@ -381,10 +381,10 @@ test('a draft that is written without a connection becomes a note when there is 
 test('a purged note ends the session, which keeps its text if there was any', async () => {
   const authority = new Authority('a')
   const view = await openView(authority)
-  view.session.gone()
+  view.session.purged()
   expect(view.session.status.get().phase).toBe('gone')
   const other = authority.session('window-2')
-  other.gone()
+  other.purged()
   expect(other.status.get().phase).toBe('missing')
 })
 
