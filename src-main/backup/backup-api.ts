@@ -23,7 +23,7 @@ import type { Documents } from '../notes/editing/documents.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
-import { bringFiles } from '../pairing/migration/migrate-attachments.ts'
+import { migrateFiles } from '../pairing/migration/migrate-attachments.ts'
 import type { Replica } from '../replica/replica.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { notNow } from '../requests/errors.ts'
@@ -200,7 +200,7 @@ async function withFilesRestored(
       stored.push(hash)
     }
     const from = { clusterId: identity.clusterId, state, pendingFiles: files }
-    return (await bringFiles(from, member, { index: 0, notes: [] }))(text, origin)
+    return (await migrateFiles(from, member, { index: 0, notes: [] }))(text, origin)
   } finally {
     for (const hash of stored) attachments.named(hash)
   }

@@ -27,13 +27,14 @@ export function exportFiles(
   const files = [...records].filter(({ state }) => state === 'kept').sort(byAddress)
   if (files.length === 0) return []
   const places = new Places(notes.map(({ path }) => path))
-  const [brought, added] = [files.filter(isBrought), files.filter((file) => !isBrought(file))]
-  const displaced = brought.filter((file) => !places.put(file.path, file))
+  const [imported, added] = [files.filter(isImported), files.filter((file) => !isImported(file))]
+  const displaced = imported.filter((file) => !places.put(file.path, file))
   for (const file of displaced) places.putSomewhere(file)
   const names = new FileNames(files)
   for (const { path, note } of notes) {
     for (const { link, path: written, file } of filesIn(note, names)) {
-      if (isAsBrought(path, note, file) || (isBrought(file) && names.isUniqueName(link))) continue
+      if (hasOriginalPaths(path, note, file) || (isImported(file) && names.isUniqueName(link)))
+        continue
       const place = joinedPath(
         path.slice(0, Math.max(0, path.lastIndexOf('/'))),
         written.normalize(),
@@ -56,14 +57,14 @@ export function filesLinkedFrom(
   return [...new Set(notes.flatMap((note) => filesIn(note, names).map(({ file }) => file)))]
 }
 
-function isBrought({ source }: FileRecord): boolean {
+function isImported({ source }: FileRecord): boolean {
   return source !== ''
 }
 
 /** True if note and file keep their original paths, so that the link works as it did before the import. */
-export function isAsBrought(path: string, note: ExportedNote, file: FileRecord): boolean {
+export function hasOriginalPaths(path: string, note: ExportedNote, file: FileRecord): boolean {
   const source = sourceOf(note.origin?.taken.source ?? '')
-  return originPath(note) === path && file.source === source && isBrought(file)
+  return originPath(note) === path && file.source === source && isImported(file)
 }
 
 type Linking = Pick<ExportedNote, 'body' | 'origin' | 'fileLinks'>

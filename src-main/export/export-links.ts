@@ -17,7 +17,7 @@ import type { MarkdownLink } from '../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../src-shared/markdown/parse.ts'
 import { fileNameOf, joinedPath } from '../../src-shared/markdown/paths.ts'
 import { homeOfNote } from '../notes/note-home.ts'
-import { type ExportedFile, isAsBrought } from './export-files.ts'
+import { type ExportedFile, hasOriginalPaths } from './export-files.ts'
 import { ExportNames } from './export-names.ts'
 import type { ExportedNote, ExportPath } from './export-paths.ts'
 
@@ -140,7 +140,7 @@ export class ExportLinks {
     if (found?.hash === file.hash) {
       if (this.#inExport.isUniqueName(fileLinkOf(link))) return null
       // Other programs need the exact path, unless the link works as it did before the import.
-      const isAsBefore = found.path === file.path && isAsBrought(path, note, file)
+      const isAsBefore = found.path === file.path && hasOriginalPaths(path, note, file)
       const written = joinedPath(home.folder, match.path)?.normalize()
       if (isAsBefore || found.path.normalize() === written) return null
     }

@@ -75,7 +75,7 @@ export class DesktopApp {
     })
     servePreferences(this.#preferences)
     this.#tray = new TrayIcon(built, platform, {
-      open: () => this.#windows.bringForward(),
+      open: () => this.#windows.bringToFront(),
       quickNote: () => this.#windows.openQuick(),
       quit: () => app.quit(),
     })
@@ -117,7 +117,7 @@ export class DesktopApp {
     if (this.#ending !== null) return false
     if (request.note !== null) this.#windows.showNote(request.note)
     else if (request.isQuickNote) this.#windows.openQuick()
-    else this.#windows.bringForward()
+    else this.#windows.bringToFront()
     return true
   }
 

@@ -100,7 +100,7 @@ export class Windows {
     const others = this.all.filter((window) => window !== front)
     const showing = others.find((window) => noteAt(window.webContents.getURL()) === note)
     if (showing === undefined) this.#make(noteSize, addressOf(note))
-    else bringForward(showing)
+    else bringToFront(showing)
   }
 
   /** Opens the note in the front window. */
@@ -109,12 +109,12 @@ export class Windows {
     if (window === null) return this.open({ note })
     // Only the fragment changes, which Electron may report as a failed load.
     window.webContents.loadURL(addressOf(note)).catch(() => undefined)
-    bringForward(window)
+    bringToFront(window)
   }
 
   /** Opens a small window with a draft. Escape closes it; any typed text is kept as a note. */
   openQuick({ isStart = false } = {}): void {
-    if (this.#quick !== null) return bringForward(this.#quick)
+    if (this.#quick !== null) return bringToFront(this.#quick)
     this.#isQuickGuest = this.#all.size === 0 && !isStart
     const window = this.#make(quickSize, quickNoteAddress)
     this.#quick = window
@@ -127,10 +127,10 @@ export class Windows {
     })
   }
 
-  bringForward(): void {
+  bringToFront(): void {
     const window = this.#main
     if (window === null) this.open()
-    else bringForward(window)
+    else bringToFront(window)
   }
 
   /** Runs a menu command. On macOS the menu exists without a window, so one may have to open first. */
@@ -244,7 +244,7 @@ function placementOf(window: BrowserWindow): Placement {
   }
 }
 
-function bringForward(window: BrowserWindow): void {
+function bringToFront(window: BrowserWindow): void {
   if (window.isMinimized()) window.restore()
   window.show()
   window.focus()

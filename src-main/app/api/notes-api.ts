@@ -139,7 +139,7 @@ export class NotesApi {
     const isTaken = state.notes.has(id) || state.purged.has(id)
     if (isTaken || member.documents.get(id) !== undefined) return ok(null)
     const note = { title: null, body, tags: [], fields: {}, origin: null }
-    await member.documents.bring(id, { ...note, at: this.#ports.clock.wall() }, false)
+    await member.documents.migrate(id, { ...note, at: this.#ports.clock.wall() }, false)
     return ok(null)
   }
 

@@ -180,7 +180,7 @@ export class CurrentMembership {
   async takeOver(
     joining: Membership,
     how: {
-      readonly bring: (before: Membership) => Promise<void>
+      readonly migrate: (before: Membership) => Promise<void>
       readonly aside: string
       readonly isErasing?: boolean
     },
@@ -189,7 +189,7 @@ export class CurrentMembership {
     const before = this.current
     before.self.isLeaving = true
     try {
-      await how.bring(before)
+      await how.migrate(before)
       // Or the notes would stay behind in the old membership.
       if (joining.proposer.isStopped)
         throw new TextError(message('joining.stopped', 'Syncing notes to the new group stopped.'))

@@ -15,7 +15,7 @@ import type { KeptInvitation } from '../../pairing/invitation-file.ts'
 import { keepInvitation, readInvitation } from '../../pairing/invitation-file.ts'
 import { noResponseMessage, takenBack } from '../../pairing/join-messages.ts'
 import { arrival, arrivedAt } from '../../pairing/join-progress.ts'
-import { bringAlong } from '../../pairing/migration/migrate-notes.ts'
+import { migrateNotes } from '../../pairing/migration/migrate-notes.ts'
 import type { Joining } from '../../pairing/pairing-member.ts'
 import type { CurrentMembership, EnteringMembership } from './current-membership.ts'
 import type { Membership } from './membership.ts'
@@ -160,10 +160,10 @@ async function moveIn(
   log.info(`app: ${joining.selfId} is a member of ${joining.identity.clusterId}`)
   // Even if this device had no notes when it paired: the user may have written one since.
   const parent = await readParent(diskUnder(disk, joiningDir))
-  const bring = (before: Membership) =>
-    bringAlong(before, joining, { from: memberships.parent, to: parent })
+  const migrate = (before: Membership) =>
+    migrateNotes(before, joining, { from: memberships.parent, to: parent })
   try {
-    await memberships.takeOver(joining, { bring, aside: memberships.current.selfId })
+    await memberships.takeOver(joining, { migrate, aside: memberships.current.selfId })
   } catch (error) {
     if (isTakenBack(joining) && !memberships.current.self.isClosed)
       return stay(memberships, joining, kept.host)

@@ -13,7 +13,7 @@ import { HistoryFiles } from '../../history/storage/history-files.ts'
 import type { Identity } from '../../identity/identity.ts'
 import { createIdentity, soloIdentity } from '../../identity/identity.ts'
 import { isStillLast, lastStateOf } from '../../pairing/migration/last-state.ts'
-import { bringPending } from '../../pairing/migration/migrate-notes.ts'
+import { migratePending } from '../../pairing/migration/migrate-notes.ts'
 import type { CurrentMembership } from './current-membership.ts'
 import type { Membership } from './membership.ts'
 
@@ -46,12 +46,12 @@ export async function recoverGroup(
         await histories.sync()
       },
     )
-    const bring = async (): Promise<void> => {
-      await bringPending(from, founding)
+    const migrate = async (): Promise<void> => {
+      await migratePending(from, founding)
       // An entry committed meanwhile would be missing from both the copy and the pending commands.
       if (!isStillLast(from, before)) throw new TextError(stillMoving)
     }
-    return memberships.takeOver(founding, { bring, aside })
+    return memberships.takeOver(founding, { migrate, aside })
   }
   try {
     return ok({ backup: await memberships.switch(recovering()) })
@@ -68,7 +68,7 @@ export async function eraseDevice(memberships: CurrentMembership): Promise<Outco
   const erasing = async (): Promise<void> => {
     const founding = await beside(memberships, soloIdentity(random, name()), async () => undefined)
     const aside = before.selfId
-    await memberships.takeOver(founding, { bring: async () => undefined, aside, isErasing: true })
+    await memberships.takeOver(founding, { migrate: async () => undefined, aside, isErasing: true })
   }
   try {
     await memberships.switch(erasing())

@@ -193,7 +193,7 @@ export class Documents {
    * Imports a note from another group under its id. If the note exists here, the texts are merged; if it was purged, the text
    * becomes a new note. Resolves when it is durable.
    */
-  async bring(noteId: NoteId, note: Creation, isTrashed: boolean): Promise<void> {
+  async migrate(noteId: NoteId, note: Creation, isTrashed: boolean): Promise<void> {
     const { client, state, proposer } = this.#ports
     const known = this.#notes.committedNote(noteId)
     const opening = { noteId, client, version: this.#notes.nextVersion() }

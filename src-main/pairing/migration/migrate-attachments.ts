@@ -27,7 +27,7 @@ interface Since {
  * Names the old membership's files in the new group; the bytes are already on this device. On a name collision our file gets the
  * next free name, and the returned function updates the links.
  */
-export async function bringFiles(from: FilesFrom, to: FilesTo, since: Since): Promise<Relink> {
+export async function migrateFiles(from: FilesFrom, to: FilesTo, since: Since): Promise<Relink> {
   const { naming } = to.attachments
   const renamed = new Map<string, NamedFile>()
   const free: NamedFile[] = []

@@ -18,13 +18,13 @@ export interface Sides {
   readonly to: NewGroup
 }
 
-export type BroughtNote = NoteDraft & { readonly id: NoteId }
+export type MigratedNote = NoteDraft & { readonly id: NoteId }
 
 /**
  * Creates a note that the group lacks; under a new id, if it was deleted there. Resolves when it is durable. False: a version is
  * too large, and nothing was brought.
  */
-export async function bringWhole({ from, to }: Sides, draft: BroughtNote): Promise<boolean> {
+export async function migrateWhole({ from, to }: Sides, draft: MigratedNote): Promise<boolean> {
   const isPurged = to.machine.state.purged.has(draft.id)
   const noteId = isPurged ? sha256Hex(`brought ${draft.id} ${to.selfId}`).slice(0, 32) : draft.id
   if (isPurged && to.documents.isGiven(noteId)) return true // before a crash
@@ -39,9 +39,9 @@ export async function bringWhole({ from, to }: Sides, draft: BroughtNote): Promi
  * Adds to the group's note what happened here since the last common version, and the changes of its title, tags, fields and trash
  * after log index `since`. Resolves when it is durable. `text`: those changes are not all known. `nothing`: no common version is.
  */
-export async function bringDiverged(
+export async function migrateDiverged(
   { from, to }: Sides,
-  draft: BroughtNote,
+  draft: MigratedNote,
   { known, since }: { readonly known: KnownToGroup; readonly since: number },
 ): Promise<'all' | 'text' | 'nothing'> {
   const { id } = draft
@@ -103,7 +103,7 @@ function withoutSender(command: NoteCommand): string {
   return `${kind} ${at}`
 }
 
-async function readOwn(from: LastState, draft: BroughtNote): Promise<OwnNote> {
+async function readOwn(from: LastState, draft: MigratedNote): Promise<OwnNote> {
   const { state, selfId } = from
   const ownName = state.members.get(selfId)?.name
   const named = ({ deviceId, deviceName = state.members.get(deviceId)?.name }: Author) =>

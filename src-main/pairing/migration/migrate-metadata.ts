@@ -7,11 +7,11 @@ import {
 } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import { authorField } from '../../history/storage/authors.ts'
-import type { BroughtNote, Sides } from './migrate-history.ts'
+import type { MigratedNote, Sides } from './migrate-history.ts'
 import type { NewGroup } from './new-group.ts'
 
 /** True if an attempt before a crash already brought the note. Other members may have edited it since. */
-export function wasBrought(to: NewGroup, id: NoteId): boolean {
+export function wasMigrated(to: NewGroup, id: NoteId): boolean {
   const isPending = (to.documents.get(id)?.pending.commands.length ?? 0) > 0
   return isPending || awakeNote(to.machine.state, id)?.seqs[to.selfId] !== undefined
 }
@@ -19,7 +19,7 @@ export function wasBrought(to: NewGroup, id: NoteId): boolean {
 /** Gives the note in the new group the title, tags and fields that it lacks. Replaces nothing. */
 export async function setLacking(
   to: NewGroup,
-  { id, title, tags, fields }: BroughtNote,
+  { id, title, tags, fields }: MigratedNote,
 ): Promise<void> {
   await to.texts.wake(id)
   const open = to.documents.find(id)
@@ -44,11 +44,11 @@ export async function setLacking(
 }
 
 /** Deletes the notes that were deleted permanently here since the groups diverged, unless the group has changed them since. */
-export async function bringPurges({ from, to }: Sides, shared: number): Promise<void> {
+export async function migratePurges({ from, to }: Sides, shared: number): Promise<void> {
   const purging = [...from.state.purged.values()].map(async ({ id, index }) => {
     if (index <= shared) return
     const theirs = await to.texts.note(id)
-    if (theirs === undefined || theirs.index > shared || wasBrought(to, id)) return
+    if (theirs === undefined || theirs.index > shared || wasMigrated(to, id)) return
     const open = to.documents.find(id)
     const purged = open && applyMetadataEdit(open.document, { kind: 'purge' }, theirs.updatedAt)
     if (open !== null && purged?.ok) await to.documents.edit(open, purged.value)

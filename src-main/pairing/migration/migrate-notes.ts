@@ -12,9 +12,9 @@ import { planText, textAt } from '../../notes/writes/based-edit.ts'
 import { KnownToGroup } from './known-to-group.ts'
 import type { OldGroup } from './last-state.ts'
 import { type LastState, lastStateOf } from './last-state.ts'
-import { bringFiles } from './migrate-attachments.ts'
-import { type BroughtNote, bringDiverged, bringWhole, type Sides } from './migrate-history.ts'
-import { bringPurges, setLacking, wasBrought } from './migrate-metadata.ts'
+import { migrateFiles } from './migrate-attachments.ts'
+import { type MigratedNote, migrateDiverged, migrateWhole, type Sides } from './migrate-history.ts'
+import { migratePurges, setLacking, wasMigrated } from './migrate-metadata.ts'
 import type { NewGroup } from './new-group.ts'
 
 /** Whether the membership has a note with a title or text. Empty notes do not count. */
@@ -37,7 +37,11 @@ export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'doc
  * its unsent edits.
  * Resolves when everything is durable in the new outbox; the old files are then no longer needed.
  */
-export async function bringAlong(before: OldGroup, to: NewGroup, parents: Parents): Promise<void> {
+export async function migrateNotes(
+  before: OldGroup,
+  to: NewGroup,
+  parents: Parents,
+): Promise<void> {
   const isSameGroup = before.identity.clusterId === to.identity.clusterId
   const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.wakeAll()])
   const shared = sharedIndex(from, to, parents)
@@ -55,7 +59,7 @@ export async function bringAlong(before: OldGroup, to: NewGroup, parents: Parent
     (awakeNote(from.state, id)?.index ?? 0) > shared || !isContained(id)
   const written = [...draftsOf(from)].filter(({ id }) => isNewer(id) || from.pending.has(id))
   const notes = written.map(({ text, origin }) => ({ body: text, origin }))
-  const relink = await bringFiles(from, to, { index: shared, notes })
+  const relink = await migrateFiles(from, to, { index: shared, notes })
   const older = new Set<NoteId>()
   for (const { id, text } of written) {
     // After a known split, an edit that gives an older text is a deliberate return to it.
@@ -64,51 +68,54 @@ export async function bringAlong(before: OldGroup, to: NewGroup, parents: Parent
     if (isOther && (await known.hadText(id, text))) older.add(id)
   }
   const move = { from, to, histories: await historiesFor({ from, to }, known) }
-  const bringing: Promise<unknown>[] = [...pendingOf(from)]
+  const migrations: Promise<unknown>[] = [...pendingOf(from)]
     .filter(({ id }) => isShared(id))
-    .map((draft) => bringLeft(move, draft))
+    .map((draft) => migrateUnsent(move, draft))
   // In an unrelated group, what was done here since a recovery or a conversion is still new.
   const since = shared > 0 ? shared : (parents.from?.index ?? Number.POSITIVE_INFINITY)
-  const bringNote = async (draft: BroughtNote): Promise<void> => {
+  const migrateNote = async (draft: MigratedNote): Promise<void> => {
     const { id, text, origin } = draft
     const isNew = isNewer(id) || !from.state.notes.has(id)
     const relinked = { ...draft, text: relink(text, origin) }
     const isInGroup = to.machine.state.notes.has(id)
-    if (isNew && isInGroup && !isBackup && !older.has(id) && !wasBrought(to, id)) {
-      const brought = await bringDiverged(move, relinked, { known, since })
-      if (brought === 'all' && shared > 0) return
+    if (isNew && isInGroup && !isBackup && !older.has(id) && !wasMigrated(to, id)) {
+      const migrated = await migrateDiverged(move, relinked, { known, since })
+      if (migrated === 'all' && shared > 0) return
     }
     await to.texts.wake(id)
-    await bringText(draft, relinked)
+    await migrateText(draft, relinked)
     if (isNew) await setLacking(to, draft)
   }
-  const bringText = (draft: BroughtNote, relinked: BroughtNote): Promise<unknown> | 'nothing' => {
+  const migrateText = (
+    draft: MigratedNote,
+    relinked: MigratedNote,
+  ): Promise<unknown> | 'nothing' => {
     const { id, text } = draft
-    if (wasBrought(to, id)) return 'nothing'
+    if (wasMigrated(to, id)) return 'nothing'
     const isSameText = awakeNote(to.machine.state, id)?.body === text
     if (isSameText && !changesOnlyMetadata(from.pending.get(id))) return 'nothing'
-    const merged = bringSince(move, draft, !isNewer(id))
-    return merged ?? (isSameText || older.has(id) ? 'nothing' : bringAsNew(move, relinked))
+    const merged = migrateSince(move, draft, !isNewer(id))
+    return merged ?? (isSameText || older.has(id) ? 'nothing' : migrateAsNew(move, relinked))
   }
   for (const draft of draftsOf(from)) {
-    if (!isShared(draft.id) && !isBlank(from, draft)) bringing.push(bringNote(draft))
+    if (!isShared(draft.id) && !isBlank(from, draft)) migrations.push(migrateNote(draft))
   }
-  if (!isBackup) bringing.push(bringPurges(move, shared))
-  await Promise.all(bringing)
+  if (!isBackup) migrations.push(migratePurges(move, shared))
+  await Promise.all(migrations)
 }
 
 /** A note that never had a text. One that was emptied has versions to keep. */
-function isBlank({ state }: LastState, { id, title, text }: BroughtNote): boolean {
+function isBlank({ state }: LastState, { id, title, text }: MigratedNote): boolean {
   return title === null && text === '' && (state.notes.get(id)?.rev ?? 1) === 1
 }
 
 /** Brings a note without a known common version. If the group has its id, the lines of both texts are kept. */
-async function bringAsNew(sides: Sides, draft: BroughtNote): Promise<void> {
+async function migrateAsNew(sides: Sides, draft: MigratedNote): Promise<void> {
   const { id, title, text: body, tags, origin, createdAt: at, trashed } = draft
   const { documents, machine, texts } = sides.to
-  if (!machine.state.notes.has(id) && (await bringWhole(sides, draft))) return
+  if (!machine.state.notes.has(id) && (await migrateWhole(sides, draft))) return
   await texts.wake(id)
-  await documents.bring(id, { title, body, tags, fields: {}, origin, at }, trashed)
+  await documents.migrate(id, { title, body, tags, fields: {}, origin, at }, trashed)
 }
 
 interface Move extends Sides {
@@ -180,21 +187,21 @@ function isContainedInGroup({ from, to }: Sides, id: NoteId, shared: number): bo
 }
 
 /** For a device that recovers its group with its own copy. Resolves when all is durable in the new membership's outbox. */
-export async function bringPending(from: LastState, to: NewGroup): Promise<void> {
+export async function migratePending(from: LastState, to: NewGroup): Promise<void> {
   await to.texts.wakeAll()
   await to.attachments.naming.giveAll(from.pendingFiles)
   const move = { from, to, histories: new Map() }
-  await Promise.all([...pendingOf(from)].map((draft) => bringLeft(move, draft)))
+  await Promise.all([...pendingOf(from)].map((draft) => migrateUnsent(move, draft)))
 }
 
 /** Brings a note's unsent edits from the old membership. */
-async function bringLeft(move: Move, draft: BroughtNote): Promise<void> {
+async function migrateUnsent(move: Move, draft: MigratedNote): Promise<void> {
   const { from, to } = move
   const { id, purged } = draft
   const left = from.pending.get(id)
-  if (wasBrought(to, id)) return
+  if (wasMigrated(to, id)) return
   if (left === undefined || (await adopt(move, left)) || purged) return
-  await bringAsNew(move, draft)
+  await migrateAsNew(move, draft)
   await setLacking(to, draft)
 }
 
@@ -207,9 +214,9 @@ function adopt({ from, to, histories }: Move, left: PendingNote): Promise<boolea
  * For a note with a common ancestor in both groups: merges the edits made since the groups diverged. Returns null if no common
  * revision is known, and 'nothing' if there is nothing to bring. `isOlder`: the group's note descends from ours, or was deleted.
  */
-function bringSince(
+function migrateSince(
   move: Move,
-  { id, text }: BroughtNote,
+  { id, text }: MigratedNote,
   isOlder: boolean,
 ): Promise<unknown> | 'nothing' | null {
   const { from, to } = move

@@ -121,13 +121,13 @@ function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
       before={then.text}
       after={now}
       nonce={notes.nonce}
-      onPart={blocked === null ? (shown, changes) => bringPart(session, shown, changes) : null}
+      onPart={blocked === null ? (shown, changes) => restorePart(session, shown, changes) : null}
     />
   )
 }
 
 /** Others may have written since the text was shown. */
-function bringPart(session: NoteSession, shown: Text, part: ChangeSet): void {
+function restorePart(session: NoteSession, shown: Text, part: ChangeSet): void {
   session.change((state) => asUndoGroup(state, part.map(difference(shown, state.doc))))
 }
 

@@ -95,7 +95,7 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
             }
             onClick={() => {
               if (session !== null && version !== undefined) {
-                void bringBack(notes, session, { note: note.id, version })
+                void restoreVersion(notes, session, { note: note.id, version })
               }
               onClose()
             }}
@@ -130,7 +130,7 @@ function useIsOpen(session: NoteSession | null, note: NoteSummary): boolean {
 const nothingOpen: Readable<{ phase: string } | null> = createStore(null)
 
 /** Restores the version as one undo step of this window. */
-async function bringBack(
+async function restoreVersion(
   { history, notices }: Notes,
   session: NoteSession,
   { note, version }: { readonly note: string; readonly version: NoteVersion },

@@ -101,7 +101,7 @@ export function preserveUnsentEdits(ports: Ports): Keeping {
     }
   }
 
-  const bringBack = async (edits: StoredEdits): Promise<void> => {
+  const resend = async (edits: StoredEdits): Promise<void> => {
     rescues.set(edits.author, edits.rescue)
     const session = sessions.restore(edits)
     await nothingUnsent(session)
@@ -117,7 +117,7 @@ export function preserveUnsentEdits(ports: Ports): Keeping {
     if (install !== null) return
     install = alive.install
     const all = keeper.all()
-    for (const edits of all) if (edits.install === install) void bringBack(edits)
+    for (const edits of all) if (edits.install === install) void resend(edits)
     strangers.set(all.find((edits) => edits.install !== install)?.device ?? null)
   }
   const meetSoon = (): void => {

@@ -37,7 +37,7 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'Recover leaves out what was never sent',
     file: 'src-main/app/membership/start-over.ts',
-    from: '      await bringPending(from, founding)\n',
+    from: '      await migratePending(from, founding)\n',
     to: '',
     tests,
   },
@@ -51,7 +51,7 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'the notes of a newcomer stay behind',
     file: 'src-main/app/membership/join.ts',
-    from: ' bringAlong(before, joining',
+    from: ' migrateNotes(before, joining',
     to: ' void (before, joining',
     tests,
   },
