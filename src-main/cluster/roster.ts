@@ -92,7 +92,7 @@ export class Roster {
   #known(): readonly MemberRecord[] {
     const members = sortedMembers(this.#ports.table())
     if (this.#reported.length === 0) return members
-    // The log wins for the members that it knows. Peers' reports only add newcomers and tombstones.
+    // The log wins for the members that it knows. Peers' reports only add joiners and tombstones.
     return mergeTables(
       { members: this.#reported, index: -1 },
       { members, index: this.#ports.index() },

@@ -12,7 +12,7 @@ import {
   joiningMs,
   joinRequestTimeoutMs,
   longCodeDigits,
-  type PairedNewcomer,
+  type PairedJoiner,
   type PairingError,
   type PairingErrorKind,
   stepMs,
@@ -20,7 +20,7 @@ import {
 import type { PairingMessage } from './pairing-message.ts'
 
 export interface PairWith {
-  /** "HOST:PORT" of the newcomer's peer listener. */
+  /** "HOST:PORT" of the joiner's peer listener. */
   readonly address: string
   /** As it was typed: spaces and dashes do not matter. */
   readonly code: string
@@ -32,7 +32,7 @@ export interface PairWith {
 }
 
 /** The side where the code is typed: proves the code and receives the other device's description. */
-export async function pairWith(request: PairWith): Promise<Outcome<PairedNewcomer, PairingError>> {
+export async function pairWith(request: PairWith): Promise<Outcome<PairedJoiner, PairingError>> {
   const code = request.code.replace(/[\s-]/g, '')
   if (!/^[0-9]+$/.test(code) || (code.length !== codeDigits && code.length !== longCodeDigits)) {
     return reject(
@@ -52,7 +52,7 @@ async function prove(
   talk: Conversation,
   request: PairWith,
   code: string,
-): Promise<Outcome<PairedNewcomer, PairingError>> {
+): Promise<Outcome<PairedJoiner, PairingError>> {
   const { link } = talk
   const typed = request.check.typed(code, {
     typedPin: request.pin,
@@ -113,7 +113,7 @@ async function prove(
   })
 }
 
-/** Sends the invitation. Fails only if the newcomer refuses: without a response it may still have joined. */
+/** Sends the invitation. Fails only if the joiner refuses: without a response it may still have joined. */
 export async function invited(
   talk: Conversation,
   invitation: Invitation,

@@ -141,12 +141,12 @@ export class PairingWindow {
     talk.link.proven()
     this.#notify()
     if (this.#rejectIfBlocked(talk)) return
-    const newcomer = this.#options.describe()
-    talk.send({ kind: 'welcome', proof, newcomer })
-    await this.#confirmed(talk, newcomer)
+    const joiner = this.#options.describe()
+    talk.send({ kind: 'welcome', proof, newcomer: joiner })
+    await this.#confirmed(talk, joiner)
   }
 
-  async #confirmed(talk: Conversation, newcomer: JoinerInfo): Promise<void> {
+  async #confirmed(talk: Conversation, joiner: JoinerInfo): Promise<void> {
     const response = await talk.next(provenMs)
     if (!response.ok || this.#rejectIfBlocked(talk)) return
     if (talk.link.isPeerOutdated()) {
@@ -172,7 +172,7 @@ export class PairingWindow {
     if (!invited.ok || invited.value.kind !== 'invitation') {
       return this.#become({ kind: 'failed', reason: unfinished(host.name) })
     }
-    await this.#join(talk, { host, newcomer, invitation: invited.value.invitation })
+    await this.#join(talk, { host, newcomer: joiner, invitation: invited.value.invitation })
   }
 
   async #onJoinRequest(
@@ -180,7 +180,7 @@ export class PairingWindow {
     { newcomer, bring }: JoinRequest,
     admit: NonNullable<OpenPairing['admit']>,
   ): Promise<void> {
-    // The newcomer must join with the key that it proved on this connection.
+    // The joiner must join with the key that it proved on this connection.
     if (newcomer.pin !== talk.link.pin) return this.#reject(talk, 'malformed')
     this.#become({ kind: 'asked', newcomer })
     await admit({

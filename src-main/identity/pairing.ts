@@ -1,12 +1,12 @@
 /**
- * Adding a device by code: the newcomer shows six digits, a person types them on a member. This file has the types that both
- * sides share; pairing-window.ts is the newcomer, pair-with.ts the member, pairing-message.ts the messages.
+ * Adding a device by code: the joiner shows six digits, a person types them on a member. This file has the types that both
+ * sides share; pairing-window.ts is the joiner, pair-with.ts the member, pairing-message.ts the messages.
  *
- *   member                              newcomer
+ *   member                              joiner
  *   try {share}            ->                       counted before anything is answered, across connections
  *                          <-  share {share}
  *   proof {proof}          ->                       wrong: refused, and the third time the code is burnt
- *                          <-  welcome {proof, newcomer}
+ *                          <-  welcome {proof, joiner}
  *   (asks the leader whether a change can commit; may abandon, and the code is still good)
  *   confirm {host}         ->                       the code is spent
  *                          <-  confirmed
@@ -16,11 +16,11 @@
  *
  * A device that is already in the member's group and only lost contact gets `linked {host}` instead of `confirm`.
  *
- * Where a firewall keeps the member out, the member shows the code and the newcomer types it. Up to `welcome` all is the same;
+ * Where a firewall keeps the member out, the member shows the code and the joiner types it. Up to `welcome` all is the same;
  * then the member sends no invitation until its user has agreed:
  *
- *   newcomer                            member
- *   ask-in {newcomer}      ->                       the code is spent; a person is asked
+ *   joiner                            member
+ *   ask-in {joiner}      ->                       the code is spent; a person is asked
  *                          <-  invitation {cluster…}, or linked, or refused
  *   joined                 ->
  */
@@ -47,7 +47,7 @@ export const joinRequestTimeoutMs = windowMs + 60_000
 export const joiningMs = 60_000
 export const messageBytesMax = 64 * 1024
 
-/** A connection to the other side of a pairing, on the newcomer's peer listener. Messages are whole, in order. */
+/** A connection to the other side of a pairing, on the joiner's peer listener. Messages are whole, in order. */
 export interface PairingLink {
   /** The peer's address. */
   readonly address: string
@@ -66,7 +66,7 @@ export interface PairingLink {
   close(): void
 }
 
-/** Connects to a newcomer's peer listener; the error is for a person. */
+/** Connects to a joiner's peer listener; the error is for a person. */
 export type DialPairing = (
   address: string,
 ) => Promise<Outcome<PairingLink, UserError<'not-allowed' | 'unreachable' | 'closed'>>>
@@ -114,7 +114,7 @@ export interface JoinerInfo {
   readonly hasNotes: boolean
   /** The newest command format that it reads. Absent in release 64d3656, which also brings its notes without their versions. */
   readonly reads?: number
-  /** This device shows the code to admit others, so the device that typed the code is the newcomer. */
+  /** This device shows the code to admit others, so the device that typed the code is the joiner. */
   readonly isHost?: true
   /** The group that it is in now; absent: none, or an older version that does not say. */
   readonly present?: PresentGroup
@@ -128,15 +128,15 @@ export interface PresentGroup {
   readonly others: readonly DeviceId[]
 }
 
-/** The member that admits the newcomer, shown on the newcomer's screen. */
+/** The member that admits the joiner, shown on the joiner's screen. */
 export interface Host {
   readonly id: DeviceId
   readonly name: string
-  /** The newcomer's own notes come along. */
+  /** The joiner's own notes come along. */
   readonly bring: boolean
 }
 
-/** What the newcomer needs to find the others. Sent once its addition is committed. */
+/** What the joiner needs to find the others. Sent once its addition is committed. */
 export interface Invitation {
   readonly clusterId: ClusterId
   /** The id under which it was added. */
@@ -168,10 +168,10 @@ export interface PairingError extends Translatable<'message'> {
 }
 
 /** The member's side once the code was right. Until `confirm` the code is unspent, and `abandon` leaves it so. */
-export interface PairedNewcomer {
+export interface PairedJoiner {
   readonly newcomer: JoinerInfo
   confirm(host: Host): Promise<Outcome<null, PairingError>>
-  /** Call after the addition is committed. Fails only if the newcomer refuses, not if it is silent. */
+  /** Call after the addition is committed. Fails only if the joiner refuses, not if it is silent. */
   complete(invitation: Invitation): Promise<Outcome<null, PairingError>>
   abandon(): void
   /** Tells the device that it is already in our group. The code is spent, and the device keeps its old identity. */
@@ -196,8 +196,8 @@ export type JoinResult =
 
 /** A join request with the member's possible responses. */
 export interface PendingJoin extends JoinRequest {
-  complete: PairedNewcomer['complete']
-  linked: PairedNewcomer['linked']
+  complete: PairedJoiner['complete']
+  linked: PairedJoiner['linked']
   reject(message: string): void
 }
 

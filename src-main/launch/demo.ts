@@ -51,8 +51,8 @@ async function startAll(): Promise<void> {
     const args = [...own, '--peer-host', '127.0.0.1', '--no-discovery']
     devices.push(await startHeadless(program, args))
   }
-  const [first = '', ...newcomers] = names
-  for (const name of newcomers) {
+  const [first = '', ...joiners] = names
+  for (const name of joiners) {
     const shown = await call(join(folder, name), 'POST', '/v1/pairing')
     await call(join(folder, first), 'POST', '/v1/devices', shown)
   }

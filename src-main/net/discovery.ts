@@ -65,7 +65,7 @@ export interface DiscoveryOptions {
  * removed device does, and still announces its old group. `mayJoin`: this device is out of its group, so a member that offers to let
  * one in counts too.
  */
-export function isNewcomer(found: FoundDevice, own: ClusterId, mayJoin: boolean): boolean {
+export function isJoinable(found: FoundDevice, own: ClusterId, mayJoin: boolean): boolean {
   const { clusterId, state } = found
   return clusterId !== own || state === 'waiting' || (state === 'host' && mayJoin)
 }

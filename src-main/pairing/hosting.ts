@@ -50,7 +50,7 @@ const closed: PairingState = {
 }
 
 /**
- * Reverse pairing, for a newcomer whose firewall blocks incoming connections: a member shows the code and the newcomer types it.
+ * Reverse pairing, for a joiner whose firewall blocks incoming connections: a member shows the code and the joiner types it.
  * Knowing the code is not enough; the user must approve on the member before any group data is sent.
  */
 export class Hosting {
@@ -118,7 +118,7 @@ export class Hosting {
     return ok(this.#state)
   }
 
-  /** Takes the user's decision about the newcomer. */
+  /** Takes the user's decision about the joiner. */
   respond(isWelcome: boolean): PairingState {
     this.#resolveDecision(isWelcome)
     return this.#state
@@ -140,7 +140,7 @@ export class Hosting {
     this.#ports.changed()
   }
 
-  /** Describes only this device, not the group, because the user has not approved the newcomer yet. */
+  /** Describes only this device, not the group, because the user has not approved the joiner yet. */
   #card(): JoinerInfo {
     const { name, places, member } = this.#ports
     const { selfId, identity } = member()
@@ -207,7 +207,7 @@ export class Hosting {
   }
 
   /** Asks the user. A timeout counts as a refusal. */
-  #isWelcome(newcomer: JoinerInfo): Promise<boolean> {
+  #isWelcome(joiner: JoinerInfo): Promise<boolean> {
     return new Promise((settle) => {
       const stopClock = this.#ports.clock.after(windowMs, () => this.#resolveDecision(false))
       this.#resolveDecision = (isWelcome) => {
@@ -216,8 +216,8 @@ export class Hosting {
         settle(isWelcome)
       }
       const question = sentences(
-        message('pairing.confirm', 'Add {name} to your devices?', { name: newcomer.name }),
-        leftBehind(newcomer),
+        message('pairing.confirm', 'Add {name} to your devices?', { name: joiner.name }),
+        leftBehind(joiner),
       )
       this.#show({ ...closed, state: 'asking', ...textField('detail', question) })
     })

@@ -10,7 +10,7 @@ import { codeCheck } from '../identity/code-check.ts'
 import { type Credential, newCredential } from '../identity/credential.ts'
 import { updateFirst } from '../identity/error-messages.ts'
 import { pairWith } from '../identity/pair-with.ts'
-import type { JoinerInfo, PairedNewcomer, PendingJoin, PresentGroup } from '../identity/pairing.ts'
+import type { JoinerInfo, PairedJoiner, PendingJoin, PresentGroup } from '../identity/pairing.ts'
 import type { ChannelOf } from '../net/channel.ts'
 import { dialFirstAvailable, pairingDialler } from '../net/pairing-link.ts'
 import type { Log } from '../replica/ports.ts'
@@ -29,12 +29,12 @@ export interface InvitingPorts {
   readonly name: string
   /** The group that ours was recovered from. */
   readonly parent: Parent | null
-  /** Called if the dialled device is hosting (reverse pairing), which makes this device the newcomer. */
+  /** Called if the dialled device is hosting (reverse pairing), which makes this device the joiner. */
   enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>>
 }
 
 export interface EntryByCode {
-  readonly paired: PairedNewcomer
+  readonly paired: PairedJoiner
   /** The key used for pairing. It becomes this device's key as a member. */
   readonly credential: Credential
   readonly addresses: readonly string[]
@@ -42,21 +42,21 @@ export interface EntryByCode {
 }
 
 export interface Inviting {
-  /** The newcomer's addresses, the most likely first. */
+  /** The joiner's addresses, the most likely first. */
   readonly addresses: readonly string[]
   readonly code: string
   readonly bring: boolean
-  /** The newcomer's name, if discovery currently sees it. */
+  /** The joiner's name, if discovery currently sees it. */
   readonly discoveredName: string | null
 }
 
 /** Without a leader a join cannot progress; the user is told so after this time. */
 export const leaderlessMs = 10_000
-/** How long to wait for the newcomer to switch memberships, so that it is ready when the user sees success. */
+/** How long to wait for the joiner to switch memberships, so that it is ready when the user sees success. */
 export const movedInMs = 60_000
 
 /**
- * Adds a newcomer; runs on any member. Checks the code, then the consent to bring the newcomer's notes, then that the group can
+ * Adds a joiner; runs on any member. Checks the code, then the consent to bring the joiner's notes, then that the group can
  * commit. Only then is the code consumed and the leader asked for the change.
  */
 export async function invite(
@@ -64,7 +64,7 @@ export async function invite(
   request: Inviting,
 ): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
   const { random, clock, member } = ports
-  // This device may turn out to be the newcomer, and a new membership needs a new key.
+  // This device may turn out to be the joiner, and a new membership needs a new key.
   const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
   const { addresses, code, bring } = request
   const [address = ''] = addresses
@@ -118,7 +118,7 @@ export function mayJoin({ roster, self }: PairingMember): boolean {
   return isRemoved || leaderId === null || roster.members().every(({ isSelf }) => isSelf)
 }
 
-/** Adds an approved newcomer, sends it the invitation, and waits until it has joined. */
+/** Adds an approved joiner, sends it the invitation, and waits until it has joined. */
 export async function letIn(
   ports: InvitingPorts,
   paired: Pick<PendingJoin, 'newcomer' | 'complete' | 'reject'>,
@@ -162,7 +162,7 @@ export function isLost(member: PairingMember, { clusterId, id, others }: Present
   return roster.memberIds().includes(id) && !network.isOnline(id) && !outdatedMembers.has(id)
 }
 
-/** Tells the user what the newcomer's notes would come without; null if they come whole. */
+/** Tells the user what the joiner's notes would come without; null if they come whole. */
 export function leftBehind({ name, hasNotes, reads }: JoinerInfo): Message | null {
   if (!hasNotes || reads !== undefined) return null
   return message(
@@ -172,7 +172,7 @@ export function leftBehind({ name, hasNotes, reads }: JoinerInfo): Message | nul
   )
 }
 
-/** Why the newcomer must be updated before it can join; null if it reads the format that the group uses. */
+/** Why the joiner must be updated before it can join; null if it reads the format that the group uses. */
 export function tooOld(
   { machine }: PairingMember,
   { name, reads = 1 }: JoinerInfo,
@@ -182,7 +182,7 @@ export function tooOld(
 
 async function invitationBlocker(
   member: PairingMember,
-  { newcomer }: PairedNewcomer,
+  { newcomer }: PairedJoiner,
   bring: boolean,
 ): Promise<ApiError | null> {
   const outdated = tooOld(member, newcomer)
@@ -199,7 +199,7 @@ async function invitationBlocker(
   }
   const can = await member.group.canChange()
   if (can.ok) return null
-  // Only our own members are unreachable. The newcomer answered, and the same code may be typed again.
+  // Only our own members are unreachable. The joiner answered, and the same code may be typed again.
   const kind = can.error.kind === 'unavailable' ? 'not-now' : can.error.kind
   return userError(
     kind,
@@ -209,15 +209,15 @@ async function invitationBlocker(
   )
 }
 
-/** The newcomer's reply to its invitation. `refusal` is null unless it has refused. */
+/** The joiner's reply to its invitation. `refusal` is null unless it has refused. */
 interface InvitationReply {
   refusal: string | null
 }
 
-/** Removes the newcomer at once if it reports that it cannot join. The leader removes a silent one after a timeout. */
+/** Removes the joiner at once if it reports that it cannot join. The leader removes a silent one after a timeout. */
 function sendInvitation(
   { member, log, addresses, parent }: InvitingPorts,
-  paired: Pick<PairedNewcomer, 'newcomer' | 'complete'>,
+  paired: Pick<PairedJoiner, 'newcomer' | 'complete'>,
   bring: boolean,
 ): InvitationReply {
   const response: InvitationReply = { refusal: null }
@@ -238,10 +238,10 @@ function sendInvitation(
   return response
 }
 
-/** Resolves when the newcomer has answered as a member, or the group has taken its addition back. */
+/** Resolves when the joiner has answered as a member, or the group has taken its addition back. */
 async function waitForJoiner(
   member: PairingMember,
-  { id, name }: PairedNewcomer['newcomer'],
+  { id, name }: PairedJoiner['newcomer'],
   response: InvitationReply,
 ): Promise<Outcome<null, ApiError>> {
   const record = () => member.machine.state.members.get(id)

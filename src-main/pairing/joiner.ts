@@ -38,7 +38,7 @@ import { burnt, noResponseMessage } from './join-messages.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { Entering, Joining, PairingMember } from './pairing-member.ts'
 
-export interface NewcomerPorts {
+export interface JoinerPorts {
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
@@ -114,14 +114,14 @@ const closed: PairingState = {
 }
 
 /** Shows a pairing code. Any device that knows the code may add this device to its group. */
-export class Newcomer {
-  readonly #ports: NewcomerPorts
+export class Joiner {
+  readonly #ports: JoinerPorts
   #window: PairingWindow | null = null
   #credential: Credential | null = null
   #state = closed
   #stopClock: () => void = () => undefined
 
-  constructor(ports: NewcomerPorts) {
+  constructor(ports: JoinerPorts) {
     this.#ports = ports
   }
 

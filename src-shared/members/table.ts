@@ -22,7 +22,7 @@ export function applyMemberChange(
   const next = new Map(table)
   for (const id of change.added) {
     const known = table.get(id)
-    if (known === undefined) next.set(id, newcomer(id, context, index))
+    if (known === undefined) next.set(id, newMemberEntry(id, context, index))
     else if (known.removedAt === null) next.set(id, refreshed(known, context, index))
   }
   for (const id of change.kept) {
@@ -30,14 +30,14 @@ export function applyMemberChange(
     if (known?.removedAt === null) next.set(id, refreshed(known, context, index))
   }
   for (const id of change.removed) {
-    const known = table.get(id) ?? newcomer(id, context, index)
+    const known = table.get(id) ?? newMemberEntry(id, context, index)
     if (known.removedAt !== null) continue
     next.set(id, { ...known, removedAt: index, removedBy: context.by, changedAt: index })
   }
   return next
 }
 
-function newcomer(id: DeviceId, context: MemberContext, index: number): MemberEntry {
+function newMemberEntry(id: DeviceId, context: MemberContext, index: number): MemberEntry {
   const about = context.id === id ? context : null
   return {
     id,

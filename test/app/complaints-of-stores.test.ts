@@ -114,16 +114,16 @@ test('a device merges to the same result after its cached note files are deleted
 
 test('joining with existing notes needs a decision about them, and neither side loses any (joplin#1358)', async () => {
   const member = await house.start('Member')
-  const newcomer = await house.start('Newcomer')
+  const joiner = await house.start('Newcomer')
   const { id: mine } = applied(await member.notes.create({ body: 'mine' }, wait))
-  const { id: theirs } = applied(await newcomer.notes.create({ body: 'theirs' }, wait))
-  const { code, address } = value(await newcomer.pairing.open())
+  const { id: theirs } = applied(await joiner.notes.create({ body: 'theirs' }, wait))
+  const { code, address } = value(await joiner.pairing.open())
   const request = { ref: null, address, code: code ?? '', bring: false }
   expect(errorOf(await member.pairing.add(request)).kind).toBe('newcomer-has-notes')
-  expect((await newcomer.notes.all()).map((note) => note.id)).toEqual([theirs])
+  expect((await joiner.notes.all()).map((note) => note.id)).toEqual([theirs])
   value(await member.pairing.add({ ...request, bring: true }))
   await until('both have both', async () => {
-    const [one, other] = [await member.notes.all(), await newcomer.notes.all()]
+    const [one, other] = [await member.notes.all(), await joiner.notes.all()]
     const all = [mine, theirs].sort().join()
     return [one, other].every(
       (notes) =>

@@ -99,15 +99,15 @@ test('a device without a majority accepts an image under a local name and keeps 
 })
 
 test('a joining device brings its images, and each note still shows the right ones', async () => {
-  const [group, newcomer] = [await household.start('Group'), await household.start('Newcomer')]
+  const [group, joiner] = [await household.start('Group'), await household.start('Newcomer')]
   for (const [device, words] of [
     [group, 'theirs'],
-    [newcomer, 'mine'],
+    [joiner, 'mine'],
   ] as const) {
     value(await device.files.put('photo.png', [png(words)], wait))
     applied(await device.notes.create({ body: `${words} ![](photo.png)` }, wait))
   }
-  await household.pair(group, newcomer, true)
+  await household.pair(group, joiner, true)
   const shown = (words: string) =>
     until(`the note with ${words}`, async () => {
       const found = (await group.notes.all()).find(({ title }) => title.startsWith(words))

@@ -123,16 +123,16 @@ async function bareMs(bytes: Uint8Array): Promise<number> {
 async function joining(print: Print): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'quire-bench-'))
   const device = (name: string) => new HeadlessDevice(name, join(folder, name))
-  const newcomers = Array.from({ length: pairings }, (_, at) => device(`newcomer ${at}`))
+  const joiners = Array.from({ length: pairings }, (_, at) => device(`newcomer ${at}`))
   const [member, full, last] = [device('member'), device('full'), device('last')]
-  const devices = [member, full, last, ...newcomers]
+  const devices = [member, full, last, ...joiners]
   try {
     await Promise.all(devices.map((one) => one.start()))
     const times: number[] = []
-    for (const newcomer of newcomers) {
-      const opened = await newcomer.call('POST', '/v1/pairing')
+    for (const joiner of joiners) {
+      const opened = await joiner.call('POST', '/v1/pairing')
       times.push(await timed(() => member.call('POST', '/v1/devices', opened.body)))
-      await until('it to run as a member', () => holds(newcomer, 0))
+      await until('it to run as a member', () => holds(joiner, 0))
     }
     print({ what: 'from the code to a member', p50ms: median(times), goal: 2_000 })
     await fill(full)
@@ -169,10 +169,10 @@ async function fill(device: HeadlessDevice): Promise<void> {
   await until('all notes to be in', isDone, 120_000)
 }
 
-async function completing(member: HeadlessDevice, newcomer: HeadlessDevice): Promise<object> {
+async function completing(member: HeadlessDevice, joiner: HeadlessDevice): Promise<object> {
   const ms = await timed(async () => {
-    await pair(member, newcomer)
-    await until('all notes to be there', () => holds(newcomer, notes), 60_000)
+    await pair(member, joiner)
+    await until('all notes to be there', () => holds(joiner, notes), 60_000)
   })
   return {
     what: 'a new device complete, from the code on',

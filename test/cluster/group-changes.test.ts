@@ -25,7 +25,7 @@ const member = (id: string, more: Partial<MemberView> = {}): MemberView => ({
   holdsAll: true,
   ...more,
 })
-const newcomer = (id: string) => ({ id, name: 'New', addresses: [], pin: 'ab'.repeat(32) })
+const joiner = (id: string) => ({ id, name: 'New', addresses: [], pin: 'ab'.repeat(32) })
 
 const view = {
   role: 'voter',
@@ -93,15 +93,15 @@ class Leader {
 test('a non-leader rejects a change and proposes nothing', async () => {
   const leader = new Leader()
   leader.leaderId = '2'
-  const response = await leader.peers.handle('3', 'group/add', newcomer('4'))
+  const response = await leader.peers.handle('3', 'group/add', joiner('4'))
   expect(response).toMatchObject({ ok: false, error: { kind: 'not-leader' } })
   expect(leader.proposed).toEqual([])
 })
 
 test('a joiner is added as a learner, once, however often it is requested', async () => {
   const leader = new Leader()
-  expect(await leader.peers.handle('2', 'group/add', newcomer('4'))).toEqual(ok(null))
-  expect(await leader.peers.handle('2', 'group/add', newcomer('4'))).toEqual(ok(null))
+  expect(await leader.peers.handle('2', 'group/add', joiner('4'))).toEqual(ok(null))
+  expect(await leader.peers.handle('2', 'group/add', joiner('4'))).toEqual(ok(null))
   expect(leader.proposed).toHaveLength(1)
   expect(leader.proposed[0]?.changes).toEqual([{ type: 'ConfChangeAddLearnerNode', nodeId: 4n }])
 })
@@ -111,7 +111,7 @@ test('no change is proposed without a reachable majority', async () => {
   leader.hasMajority = false
   for (const [name, body] of [
     ['group/can-change', null],
-    ['group/add', newcomer('4')],
+    ['group/add', joiner('4')],
   ] as const) {
     const response = await leader.peers.handle('2', name, body)
     expect(response).toMatchObject({ ok: false, error: { kind: 'not-now' } })
@@ -122,7 +122,7 @@ test('no change is proposed without a reachable majority', async () => {
 test('an id that was removed is never let in again', async () => {
   const leader = new Leader()
   leader.tombstones.add('4')
-  const response = await leader.peers.handle('2', 'group/add', newcomer('4'))
+  const response = await leader.peers.handle('2', 'group/add', joiner('4'))
   expect(response).toMatchObject({ ok: false, error: { kind: 'removed' } })
   expect(leader.proposed).toEqual([])
 })
@@ -143,7 +143,7 @@ test('a leader with unapplied committed entries reports no member as removed', a
 test('a leader does not admit an id whose removal it has yet to apply', async () => {
   const leader = new Leader()
   leader.applies = () => leader.tombstones.add('4')
-  const response = await leader.peers.handle('2', 'group/add', newcomer('4'))
+  const response = await leader.peers.handle('2', 'group/add', joiner('4'))
   expect(response).toMatchObject({ ok: false, error: { kind: 'removed' } })
   expect(leader.proposed).toEqual([])
 })
@@ -151,8 +151,8 @@ test('a leader does not admit an id whose removal it has yet to apply', async ()
 test(`a group has at most ${membersMax} devices`, async () => {
   const leader = new Leader()
   leader.members = Array.from({ length: membersMax - 1 }, (_, n) => member(String(n + 1)))
-  expect(await leader.peers.handle('2', 'group/add', newcomer('100'))).toEqual(ok(null))
-  const response = await leader.peers.handle('2', 'group/add', newcomer('101'))
+  expect(await leader.peers.handle('2', 'group/add', joiner('100'))).toEqual(ok(null))
+  const response = await leader.peers.handle('2', 'group/add', joiner('101'))
   expect(response).toMatchObject({ ok: false, error: { kind: 'not-now' } })
 })
 
@@ -167,8 +167,8 @@ test('a removal that would lose the majority is rejected with a reason', async (
 test('one change at a time: the next waits until the one before is applied or given up', async () => {
   const leader = new Leader()
   leader.agrees = false
-  const first = leader.peers.handle('1', 'group/add', newcomer('4'))
-  const second = leader.peers.handle('1', 'group/add', newcomer('5'))
+  const first = leader.peers.handle('1', 'group/add', joiner('4'))
+  const second = leader.peers.handle('1', 'group/add', joiner('5'))
   await turns()
   expect(leader.proposed).toHaveLength(1)
   leader.agrees = true
@@ -296,9 +296,9 @@ test('malformed requests change nothing', async () => {
   const leader = new Leader()
   for (const [name, body] of [
     ['group/can-change', {}],
-    ['group/add', { ...newcomer('4'), id: 'x' }],
-    ['group/add', { ...newcomer('4'), name: '' }],
-    ['group/add', { ...newcomer('4'), addresses: Array.from({ length: 99 }, () => 'a:1') }],
+    ['group/add', { ...joiner('4'), id: 'x' }],
+    ['group/add', { ...joiner('4'), name: '' }],
+    ['group/add', { ...joiner('4'), addresses: Array.from({ length: 99 }, () => 'a:1') }],
     ['group/add', null],
     ['group/remove', { id: 4 }],
     ['group/lead', {}],

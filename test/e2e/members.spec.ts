@@ -47,8 +47,8 @@ async function linesOn(page: Page): Promise<string> {
 }
 
 /** Reads the code on the new device and types it, with its address, on one of the group. */
-async function pair(newcomer: Device, member: Device): Promise<void> {
-  const there = pageOf(newcomer)
+async function pair(joiner: Device, member: Device): Promise<void> {
+  const there = pageOf(joiner)
   await there.getByRole('button', { name: 'Manage devices' }).click()
   await there.getByRole('button', { name: 'Show a code', exact: true }).click()
   const digits = there.locator('.own-code-digits [aria-hidden]')
@@ -56,11 +56,11 @@ async function pair(newcomer: Device, member: Device): Promise<void> {
   const code = (await digits.textContent()) ?? ''
   const here = pageOf(member)
   await here.getByRole('button', { name: 'Manage devices' }).click()
-  await here.getByLabel('Not in the list? Enter its address:').fill(newcomer.peer)
+  await here.getByLabel('Not in the list? Enter its address:').fill(joiner.peer)
   await here.getByRole('button', { name: 'Continue' }).click()
   await here.getByLabel('Pairing code').fill(code)
   await here.keyboard.press('Enter')
-  await expect(here.getByRole('heading', { name: `${newcomer.name} was added` })).toBeVisible({
+  await expect(here.getByRole('heading', { name: `${joiner.name} was added` })).toBeVisible({
     timeout: 30_000,
   })
   await here.getByRole('button', { name: 'Done' }).click()

@@ -77,10 +77,10 @@ test('a later joiner gets only the retained versions, and an offline device prun
   )
   await household.stop(sleeper)
   applied(await laptop.versions.forget(id, 11, wait))
-  const newcomer = await household.start('Phone')
-  await household.pair(laptop, newcomer)
+  const joiner = await household.start('Phone')
+  await household.pair(laptop, joiner)
   const back = await household.start('Desktop', dir)
-  for (const device of [third, newcomer, back]) {
+  for (const device of [third, joiner, back]) {
     await until('only what is kept', async () => {
       const { versions, isComplete } = value(await device.versions.list(id, page))
       return isComplete && versions.length === 2

@@ -58,13 +58,13 @@ async function settle(): Promise<void> {
 test('a note received in a snapshot gets its history from a peer that has it', async () => {
   const { author, holder } = withHistory()
   const empty = openHistory(new LyingDisk(), [author.note])
-  const newcomer = openHistory(new LyingDisk(), [author.note])
-  const { member, asked } = members({ '1': empty, '2': holder, '3': newcomer })
+  const joiner = openHistory(new LyingDisk(), [author.note])
+  const { member, asked } = members({ '1': empty, '2': holder, '3': joiner })
   member('3').fetcher.scheduleScan(snapshotScanMs)
   member('3').advance(snapshotScanMs)
   await settle()
   expect(asked).toEqual(['1', '2'])
-  expect((await newcomer.history.read(author.note)).isComplete).toBe(true)
+  expect((await joiner.history.read(author.note)).isComplete).toBe(true)
   member('3').advance(idleScanMs)
   await settle()
   expect(asked).toHaveLength(2)
@@ -72,16 +72,16 @@ test('a note received in a snapshot gets its history from a peer that has it', a
 
 test('a long history is fetched in chunks', async () => {
   const { author, holder } = withHistory('x'.repeat(2 * chunkBytesMax))
-  const newcomer = openHistory(new LyingDisk(), [author.note])
-  const { member, asked } = members({ '2': holder, '3': newcomer })
+  const joiner = openHistory(new LyingDisk(), [author.note])
+  const { member, asked } = members({ '2': holder, '3': joiner })
   expect(await member('3').fetcher.fetch(noteId)).toBe(true)
   expect(asked.length).toBeGreaterThanOrEqual(3)
 })
 
 test('nothing is requested while no peer is connected, and the fetch is retried later', async () => {
   const { author, holder } = withHistory()
-  const newcomer = openHistory(new LyingDisk(), [author.note])
-  const { member, asked, offline } = members({ '2': holder, '3': newcomer })
+  const joiner = openHistory(new LyingDisk(), [author.note])
+  const { member, asked, offline } = members({ '2': holder, '3': joiner })
   offline.add('2')
   member('3').fetcher.scheduleScan(firstScanMs)
   member('3').advance(firstScanMs)
@@ -91,18 +91,18 @@ test('nothing is requested while no peer is connected, and the fetch is retried 
   member('3').advance(idleScanMs)
   await settle()
   expect(asked).toEqual(['2'])
-  expect(await newcomer.history.lacking(1)).toEqual([])
+  expect(await joiner.history.lacking(1)).toEqual([])
 })
 
 test('a peer’s response is verified, and a malformed request is rejected', async () => {
   const { author, holder } = withHistory()
   const { author: other, holder: forger } = withHistory('another')
-  const newcomer = openHistory(new LyingDisk(), [author.note])
-  const { member } = members({ '1': forger, '3': newcomer })
+  const joiner = openHistory(new LyingDisk(), [author.note])
+  const { member } = members({ '1': forger, '3': joiner })
   expect(other.note.id).toBe(author.note.id)
   expect(await member('3').fetcher.fetch(noteId)).toBe(false)
-  expect(await newcomer.history.lacking(1)).toEqual([noteId])
-  const honest = members({ '2': holder, '3': newcomer }).member('2').peers
+  expect(await joiner.history.lacking(1)).toEqual([noteId])
+  const honest = members({ '2': holder, '3': joiner }).member('2').peers
   for (const body of [null, {}, { id: noteId }, { id: 'x', from: 0 }, { id: noteId, from: -1 }]) {
     expect(await honest.handle('3', 'history/read', body)).toMatchObject({ ok: false })
   }

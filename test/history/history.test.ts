@@ -75,14 +75,14 @@ test('a device that receives a snapshot fetches the notes’ history automatical
   // So much that the log is cut and a snapshot stands for it.
   for (let n = 0; n < 3; n++) await laptop.notes.create({ body: `${n}`.repeat(6 * 2 ** 20) }, wait)
   const dir = await household.newDir()
-  const newcomer = await household.start('Desktop', dir)
-  await household.pair(laptop, newcomer)
-  await until('the note is there', async () => (await textOf(newcomer, id)) === 'one 69')
+  const joiner = await household.start('Desktop', dir)
+  await household.pair(laptop, joiner)
+  await until('the note is there', async () => (await textOf(joiner, id)) === 'one 69')
   await until('its past is on the disk', () => existsSync(join(dir, 'history', `${id}.hist`)))
-  const here = value(await newcomer.versions.list(id, page))
+  const here = value(await joiner.versions.list(id, page))
   const there = value(await laptop.versions.list(id, page))
   expect(here).toEqual<HistoryPage>(there)
-  expect(value(await newcomer.versions.read(id, 3)).text).toBe('one 1')
+  expect(value(await joiner.versions.read(id, 3)).text).toBe('one 1')
 })
 
 test('an import keeps its first versions when the app is closed right after it', async () => {

@@ -18,10 +18,10 @@ function channel(secret = 1, fields: Partial<Binding> = {}): Binding {
 function meet(typed: string, shown: string, left = channel(), right = channel()) {
   const check = codeCheck(seededRandom(1))
   const member = check.typed(typed, left)
-  const newcomer = check.responder(shown, right)
-  const share = newcomer.respond(member.share)
+  const joiner = check.responder(shown, right)
+  const share = joiner.respond(member.share)
   const proof = share === null ? null : member.prove(share)
-  const response = proof === null ? null : newcomer.check(proof)
+  const response = proof === null ? null : joiner.check(proof)
   return {
     newcomerBelieves: response !== null,
     memberBelieves: response !== null && member.accepts(response),
@@ -61,15 +61,15 @@ test('nothing is proven before the shares were exchanged', () => {
 test('a partial or reflected proof is rejected', () => {
   const check = codeCheck(seededRandom(3))
   const member = check.typed('482913', channel())
-  const newcomer = check.responder('482913', channel())
-  const share = newcomer.respond(member.share) ?? new Uint8Array(0)
+  const joiner = check.responder('482913', channel())
+  const share = joiner.respond(member.share) ?? new Uint8Array(0)
   const proof = member.prove(share) ?? new Uint8Array(0)
-  const response = newcomer.check(proof) ?? new Uint8Array(0)
+  const response = joiner.check(proof) ?? new Uint8Array(0)
   expect(member.accepts(response.subarray(0, 31))).toBe(false)
   expect(member.accepts(Uint8Array.of(...response, 0))).toBe(false)
   expect(member.accepts(proof)).toBe(false)
-  expect(newcomer.check(response)).toBe(null)
-  expect(newcomer.check(new Uint8Array(0))).toBe(null)
+  expect(joiner.check(response)).toBe(null)
+  expect(joiner.check(new Uint8Array(0))).toBe(null)
 })
 
 test('pairing fails on a channel that exports too little key material', () => {
@@ -85,10 +85,10 @@ test('two dozen wrong codes: none is taken, and no two shares are alike', () => 
   let believed = 0
   for (let code = 0; code < 24; code++) {
     const member = check.typed(String(code).padStart(6, '0'), channel())
-    const newcomer = check.responder('482913', channel())
-    const share = newcomer.respond(member.share)
+    const joiner = check.responder('482913', channel())
+    const share = joiner.respond(member.share)
     const proof = share && member.prove(share)
-    if (proof && newcomer.check(proof) !== null) believed += 1
+    if (proof && joiner.check(proof) !== null) believed += 1
     shares.add(Buffer.from(member.share).toString('hex'))
   }
   expect(believed).toBe(0)

@@ -15,7 +15,7 @@ export function linkPair(): [PairingLink, PairingLink] {
   return [side(a, b, shownPin), side(b, a, typedPin)]
 }
 
-/** Of the member, and of the newcomer. */
+/** Of the member, and of the joiner. */
 export const typedPin = 'a'.repeat(64)
 export const shownPin = 'b'.repeat(64)
 

@@ -7,7 +7,7 @@ import {
   type JoinerInfo,
   joiningMs,
   longTryMs,
-  type PairedNewcomer,
+  type PairedJoiner,
   type PairingWindowState,
   provenMs,
   stepMs,
@@ -21,7 +21,7 @@ import { HandClock } from '../net/hand-clock.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { dialTo, linkPair, settle, shownPin, typedPin } from './link-pair.ts'
 
-const newcomer: JoinerInfo = {
+const joiner: JoinerInfo = {
   id: '77',
   name: 'ThinkPad',
   addresses: ['127.0.0.1:4711'],
@@ -31,7 +31,7 @@ const newcomer: JoinerInfo = {
 const host: Host = { id: '1', name: 'Desktop', bring: false }
 const invitation: Invitation = {
   clusterId: 'c'.repeat(32),
-  id: newcomer.id,
+  id: joiner.id,
   bring: false,
   parent: null,
   members: [
@@ -60,7 +60,7 @@ function scene(seed = 1, isLong = false) {
     pin: shownPin,
     isLong,
     pairingBlocker: () => reason,
-    describe: () => newcomer,
+    describe: () => joiner,
     join: (given) => {
       joins.push(given)
       return joining(given)
@@ -107,7 +107,7 @@ function wrong(code: string): string {
   return String((Number(code) + 1) % 1_000_000).padStart(6, '0')
 }
 
-async function paired(attempt: Promise<Outcome<PairedNewcomer, unknown>>): Promise<PairedNewcomer> {
+async function paired(attempt: Promise<Outcome<PairedJoiner, unknown>>): Promise<PairedJoiner> {
   const outcome = await attempt
   if (!outcome.ok) throw new Error(JSON.stringify(outcome.error))
   return outcome.value
@@ -121,7 +121,7 @@ test('the right code, once confirmed and committed, makes a member', async () =>
   const { window, code, pair, joins, states } = scene()
   expect(code).toMatch(/^[0-9]{6}$/)
   const met = await paired(pair(`${code.slice(0, 3)} ${code.slice(3)}`))
-  expect(met.newcomer).toEqual(newcomer)
+  expect(met.newcomer).toEqual(joiner)
   expect(await met.confirm(host)).toEqual(ok(null))
   expect(window.state).toEqual({ kind: 'joining', host })
   expect(await met.complete(invitation)).toEqual(ok(null))

@@ -10,10 +10,10 @@ const multicastIn = 'udp dport 5353 drop'
 
 /** Devices find one another and become one group, by what was found and, where nothing can be, by what was typed. */
 export async function beginning({ machines, ledger }: Scene, table: Table): Promise<void> {
-  const [first, ...newcomers] = machines
+  const [first, ...joiners] = machines
   if (first === undefined) throw new Error('a network without a device')
-  const last = newcomers.pop()
-  for (const newcomer of newcomers) await byName(first, newcomer, table)
+  const last = joiners.pop()
+  for (const joiner of joiners) await byName(first, joiner, table)
   if (last !== undefined) await byAddress(first, last, table)
   await table.step('every device has a link to every other', async () => {
     return `after ${await timed(() => until('all links', () => areLinked(machines)))} ms`
@@ -21,32 +21,29 @@ export async function beginning({ machines, ledger }: Scene, table: Table): Prom
   await ledger.begin(first)
 }
 
-async function byName(member: Machine, newcomer: Machine, table: Table): Promise<void> {
-  await table.step(
-    `${newcomer.name} shows a code, ${member.name} finds it and adds it`,
-    async () => {
-      const { code } = await showCode(newcomer)
-      let ref = ''
-      const foundMs = await timed(async () => {
-        ref = await refOf(member, newcomer)
-      })
-      const pairedMs = await timed(() => admit(member, newcomer, { ref, code }))
-      if (pairedMs > pairedMsMax) throw new Error(`paired only after ${pairedMs} ms`)
-      return `found after ${foundMs} ms, a member ${pairedMs} ms after the code`
-    },
-  )
+async function byName(member: Machine, joiner: Machine, table: Table): Promise<void> {
+  await table.step(`${joiner.name} shows a code, ${member.name} finds it and adds it`, async () => {
+    const { code } = await showCode(joiner)
+    let ref = ''
+    const foundMs = await timed(async () => {
+      ref = await refOf(member, joiner)
+    })
+    const pairedMs = await timed(() => admit(member, joiner, { ref, code }))
+    if (pairedMs > pairedMsMax) throw new Error(`paired only after ${pairedMs} ms`)
+    return `found after ${foundMs} ms, a member ${pairedMs} ms after the code`
+  })
 }
 
-async function byAddress(member: Machine, newcomer: Machine, table: Table): Promise<void> {
-  const { lan } = newcomer
-  await table.step(`no multicast reaches ${newcomer.name}; its address is typed`, async () => {
-    for (const { at } of [member, newcomer]) lan.refuse(at, multicastIn)
-    const { code, address } = await showCode(newcomer)
+async function byAddress(member: Machine, joiner: Machine, table: Table): Promise<void> {
+  const { lan } = joiner
+  await table.step(`no multicast reaches ${joiner.name}; its address is typed`, async () => {
+    for (const { at } of [member, joiner]) lan.refuse(at, multicastIn)
+    const { code, address } = await showCode(joiner)
     const wrong = code === '000000' ? '111111' : '000000'
     const said = await member.device.call('POST', '/v1/devices', { address, code: wrong })
     if (said.status !== 403) throw new Error(`a wrong code was answered with ${said.status}`)
-    const pairedMs = await timed(() => admit(member, newcomer, { address, code }))
-    for (const { at } of [member, newcomer]) lan.refuse(at)
+    const pairedMs = await timed(() => admit(member, joiner, { address, code }))
+    for (const { at } of [member, joiner]) lan.refuse(at)
     if (pairedMs > pairedMsMax) throw new Error(`paired only after ${pairedMs} ms`)
     return `a wrong code is 403; a member ${pairedMs} ms after the right one`
   })

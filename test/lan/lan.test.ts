@@ -32,9 +32,9 @@ function lanTests(): void {
   })
 
   test('three machines find one another by multicast and become one group', async () => {
-    const [first, ...newcomers] = scene.machines
+    const [first, ...joiners] = scene.machines
     if (first === undefined) throw new Error('a network without a device')
-    for (const newcomer of newcomers) await pairByRef(first, newcomer)
+    for (const joiner of joiners) await pairByRef(first, joiner)
     await until('all links', () => areLinked(scene.machines))
     await scene.ledger.begin(first)
   })

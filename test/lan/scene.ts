@@ -67,12 +67,12 @@ export async function showCode({ device }: Machine): Promise<{ code: string; add
   return opened.body
 }
 
-/** Waits until a member finds the newcomer that shows a code, and answers how it is named there. */
-export async function refOf(member: Machine, newcomer: Machine): Promise<string> {
+/** Waits until a member finds the joiner that shows a code, and answers how it is named there. */
+export async function refOf(member: Machine, joiner: Machine): Promise<string> {
   let ref: string | undefined
-  await until(`${member.name} to find ${newcomer.name}`, async () => {
+  await until(`${member.name} to find ${joiner.name}`, async () => {
     const { body } = await member.device.call<Nearby>('GET', '/v1/discovery')
-    ref = body.devices.find(({ name, state }) => name === newcomer.name && state === 'waiting')?.ref
+    ref = body.devices.find(({ name, state }) => name === joiner.name && state === 'waiting')?.ref
     return ref !== undefined
   })
   return ref ?? ''
@@ -80,17 +80,17 @@ export async function refOf(member: Machine, newcomer: Machine): Promise<string>
 
 export async function admit(
   member: Machine,
-  newcomer: Machine,
+  joiner: Machine,
   how: { code: string; notes?: 'bring' } & ({ ref: string } | { address: string }),
 ): Promise<void> {
   const added = await member.device.call<{ deviceId: string }>('POST', '/v1/devices', how)
   if (added.status !== 201) throw new Error(`devices: ${JSON.stringify(added.body)}`)
-  await until('the newcomer to be a member', () => newcomer.device.deviceId === added.body.deviceId)
+  await until('the newcomer to be a member', () => joiner.device.deviceId === added.body.deviceId)
 }
 
-export async function pairByRef(member: Machine, newcomer: Machine): Promise<void> {
-  const { code } = await showCode(newcomer)
-  await admit(member, newcomer, { ref: await refOf(member, newcomer), code })
+export async function pairByRef(member: Machine, joiner: Machine): Promise<void> {
+  const { code } = await showCode(joiner)
+  await admit(member, joiner, { ref: await refOf(member, joiner), code })
 }
 
 export async function status({ device }: Machine): Promise<StatusBody> {

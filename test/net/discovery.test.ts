@@ -6,7 +6,7 @@ import {
   foundMax,
   foundPerSourceMax,
   goodbyeMs,
-  isNewcomer,
+  isJoinable,
   questionMs,
   sessionMs,
   txtBytesMax,
@@ -234,7 +234,7 @@ test('devices of another group and devices showing a code are offered for adding
   answer({ instance: 'c'.repeat(16), txt: { ...txt, c: clusterB, s: 'other' } })
   answer({ instance: 'd'.repeat(16), txt: { ...txt, c: clusterA, s: 'host' } })
   const listed = (mayJoin: boolean) =>
-    discovery.list().map((found) => isNewcomer(found, clusterA, mayJoin))
+    discovery.list().map((found) => isJoinable(found, clusterA, mayJoin))
   expect(listed(false)).toEqual([false, true, true, false])
   expect(listed(true)).toEqual([false, true, true, true])
 })

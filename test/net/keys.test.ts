@@ -167,7 +167,7 @@ test('a handshake that comes byte by byte is cut off like one that never comes',
 
 test('a man in the middle pairs with neither side, even with the right code', async () => {
   const clock = new HandClock()
-  const newcomer = await openListener('7', clock)
+  const joiner = await openListener('7', clock)
   const joins: unknown[] = []
   const window = openPairing({
     random: seededRandom(41),
@@ -189,13 +189,13 @@ test('a man in the middle pairs with neither side, even with the right code', as
     },
     changed: () => undefined,
   })
-  newcomer.admitPairing((link) => window.accept(link))
+  joiner.admitPairing((link) => window.accept(link))
   const code = window.state.kind === 'waiting' ? window.state.code : ''
 
   const between = await openListener('9', clock)
   const onward = pairingDialler(tlsChannel(clock, credentialFor('9')), clock)
   const relayed: string[] = []
-  between.admitPairing((near) => void relay(near, relayed, onward(newcomer.addresses[0] ?? '')))
+  between.admitPairing((near) => void relay(near, relayed, onward(joiner.addresses[0] ?? '')))
 
   const outcome = await pairWith({
     address: between.addresses[0] ?? '',

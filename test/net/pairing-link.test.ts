@@ -24,7 +24,7 @@ afterEach(async () => {
   await Promise.all(listeners.splice(0).map((listener) => listener.close()))
 })
 
-async function newcomer() {
+async function joiner() {
   const clock = new HandClock()
   const { pin } = credentialFor('7')
   const listen = { host: '127.0.0.1', port: 0 }
@@ -65,7 +65,7 @@ async function newcomer() {
 }
 
 test('two devices pair over the peer listener, from the code to the joining', async () => {
-  const { listener, window, code, pair } = await newcomer()
+  const { listener, window, code, pair } = await joiner()
   listener.admitPairing((link) => window.accept(link))
   const met = await pair(code)
   if (!met.ok) throw new Error(met.error.message)
@@ -77,7 +77,7 @@ test('two devices pair over the peer listener, from the code to the joining', as
 })
 
 test('over the network, three wrong codes invalidate the code, and the right one then fails', async () => {
-  const { listener, window, code, pair } = await newcomer()
+  const { listener, window, code, pair } = await joiner()
   listener.admitPairing((link) => window.accept(link))
   const wrong = String((Number(code) + 1) % 1_000_000).padStart(6, '0')
   for (const triesLeft of [2, 1, 0]) {
@@ -88,12 +88,12 @@ test('over the network, three wrong codes invalidate the code, and the right one
 })
 
 test('a device that shows no code says so', async () => {
-  const { code, pair } = await newcomer()
+  const { code, pair } = await joiner()
   expect(await pair(code)).toMatchObject({ ok: false, error: { kind: 'closed' } })
 })
 
 test('an unreachable address gives an error message', async () => {
-  const { listener, address, code, pair } = await newcomer()
+  const { listener, address, code, pair } = await joiner()
   await listener.close()
   expect(await pair(code)).toMatchObject({
     ok: false,
@@ -105,14 +105,14 @@ test('an unreachable address gives an error message', async () => {
 })
 
 test('an invalid address is rejected with a reason', async () => {
-  const { code, pair } = await newcomer()
+  const { code, pair } = await joiner()
   for (const address of ['nonsense', '1.2.3:4', 'fe80::1:4711', '127.0.0.1:0']) {
     expect(await pair(code, address)).toMatchObject({ ok: false, error: { kind: 'not-allowed' } })
   }
 })
 
 test('a listener can be closed and opened again on its port, with another key', async () => {
-  const { listener, address, clock } = await newcomer()
+  const { listener, address, clock } = await joiner()
   const keyThere = async () => {
     const met = await tlsChannel(clock, credentialFor('1')).connect(
       '127.0.0.1',
@@ -143,7 +143,7 @@ test('a wildcard listener offers the machine’s current addresses', () => {
 })
 
 test('a fifth pairing connection from one address replaces the oldest', async () => {
-  const { listener, window, address, clock } = await newcomer()
+  const { listener, window, address, clock } = await joiner()
   listener.admitPairing((link) => window.accept(link))
   const pairing = { 'Sec-WebSocket-Protocol': 'quire-pairing.1' }
   const visitors: RawPeer[] = []
@@ -158,7 +158,7 @@ test('a fifth pairing connection from one address replaces the oldest', async ()
 })
 
 test('a message above 64 KiB closes the pairing connection', async () => {
-  const { listener, window, address } = await newcomer()
+  const { listener, window, address } = await joiner()
   listener.admitPairing((link) => window.accept(link))
   const visitor = await pairingSocket(address)
   visitor.socket.send(new Uint8Array(pairingMessageBytesMax + 1))
@@ -189,7 +189,7 @@ test('the first address is dialled alone, for `headStartMs` or until it fails', 
 })
 
 test('`rejectionLogLinesMax` refused connections are logged in a minute', async () => {
-  const { address, clock, log } = await newcomer()
+  const { address, clock, log } = await joiner()
   const refusals = () => log.lines.filter((line) => line.includes('refused')).length
   for (let at = 0; at <= rejectionLogLinesMax; at++) await upgradeStatus(address, {})
   expect(refusals()).toBe(rejectionLogLinesMax)

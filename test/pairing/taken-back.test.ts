@@ -30,10 +30,10 @@ async function scene() {
   const host = await house.start('Laptop', undefined, { clock })
   const dir = await house.newDir()
   const disk = new HoldingDisk(dir)
-  const newcomer = await house.start('NAS', dir, { disk })
-  const { code, address } = value(await newcomer.pairing.open())
+  const joiner = await house.start('NAS', dir, { disk })
+  const { code, address } = value(await joiner.pairing.open())
   const add = () => host.pairing.add({ ref: null, address, code: code ?? '', bring: true })
-  return { clock, host, disk, newcomer, add }
+  return { clock, host, disk, newcomer: joiner, add }
 }
 
 const present = async (device: Awaited<ReturnType<typeof scene>>['host']) =>

@@ -12,8 +12,8 @@ import { testOnLinux } from '../support/skipping.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-hostile-'))
 const member = new HeadlessDevice('Laptop', join(folder, 'a'))
-const newcomer = new HeadlessDevice('NAS', join(folder, 'b'))
-const devices = [member, newcomer]
+const joiner = new HeadlessDevice('NAS', join(folder, 'b'))
+const devices = [member, joiner]
 
 beforeAll(async () => {
   await Promise.all(devices.map((device) => device.start()))
@@ -35,7 +35,7 @@ function wrong(code: string, at: number): string {
 }
 
 test('a wrong code is 403, the right one is 410 after three wrong tries, and a new code works', async () => {
-  const { body } = await newcomer.call<Opened>('POST', '/v1/pairing')
+  const { body } = await joiner.call<Opened>('POST', '/v1/pairing')
   const add = async (code: string) => {
     const { status } = await member.call('POST', '/v1/devices', { address: body.address, code })
     return status
@@ -44,7 +44,7 @@ test('a wrong code is 403, the right one is 410 after three wrong tries, and a n
   expect(await add(wrong(body.code, 1))).toBe(403)
   expect([403, 410]).toContain(await add(wrong(body.code, 2)))
   expect(await add(body.code)).toBe(410)
-  await pair(member, newcomer)
+  await pair(member, joiner)
   const ids = await Promise.all(
     devices.map(async (device) => {
       const status = await device.call<StatusBody>('GET', '/v1/status')
@@ -77,7 +77,7 @@ test('a thousand half-open connections stop neither the API nor replication', as
   }
   const { body } = await member.call<StatusBody>('GET', '/v1/status')
   expect(body.members.map(({ online }) => online)).toEqual([true, true])
-  const written = await newcomer.call('POST', '/v1/notes', { body: 'in the middle of it' })
+  const written = await joiner.call('POST', '/v1/notes', { body: 'in the middle of it' })
   expect(written.status).toBe(201)
   for (const socket of sockets) socket.destroy()
 })
@@ -99,9 +99,9 @@ testOnLinux(
     }
     for (const device of devices) for (let at = 0; at < 6; at++) hold(device.apiFile().peer)
     try {
-      await newcomer.end('SIGKILL')
-      await newcomer.start()
-      const written = await newcomer.call('POST', '/v1/notes?wait=30000', {
+      await joiner.end('SIGKILL')
+      await joiner.start()
+      const written = await joiner.call('POST', '/v1/notes?wait=30000', {
         body: 'together again',
       })
       expect(written.status).toBe(201)
@@ -114,7 +114,7 @@ testOnLinux(
 )
 
 test('the doctor says of a member that was killed that Quire is not open there', async () => {
-  await newcomer.end('SIGKILL')
+  await joiner.end('SIGKILL')
   await until('it to be missed', async () => {
     const { body } = await member.call<StatusBody>('GET', '/v1/status')
     // False while this one still leads; null once there is no leader to report it.

@@ -56,8 +56,8 @@ const write = async (device: HeadlessDevice, body: string) => {
 }
 
 /** The answer is for whoever wants it: most of these joinings are cut short. */
-async function add(member: HeadlessDevice, newcomer: HeadlessDevice) {
-  const code = await newcomer.call('POST', '/v1/pairing')
+async function add(member: HeadlessDevice, joiner: HeadlessDevice) {
+  const code = await joiner.call('POST', '/v1/pairing')
   return { answer: member.call('POST', '/v1/devices', { ...code.body, notes: 'bring' }) }
 }
 
@@ -99,19 +99,19 @@ for (const [step, isThere] of [
   ],
 ] satisfies [string, (device: HeadlessDevice) => boolean][]) {
   test(`a joiner killed when ${step} costs the group no majority, and continues after a restart`, async () => {
-    const [member, newcomer] = (await started('Laptop', 'NAS')) as [HeadlessDevice, HeadlessDevice]
-    await write(newcomer, 'brought along')
-    const { answer } = await add(member, newcomer)
-    await seen(step, () => isThere(newcomer))
-    await newcomer.end('SIGKILL')
+    const [member, joiner] = (await started('Laptop', 'NAS')) as [HeadlessDevice, HeadlessDevice]
+    await write(joiner, 'brought along')
+    const { answer } = await add(member, joiner)
+    await seen(step, () => isThere(joiner))
+    await joiner.end('SIGKILL')
     await write(member, 'written meanwhile')
     expect((await statusOf(member)).cluster.leaderId).toBe(member.deviceId)
-    await newcomer.start()
-    await write(newcomer, 'written when it was back')
-    await areOne([member, newcomer], 2)
+    await joiner.start()
+    await write(joiner, 'written when it was back')
+    await areOne([member, joiner], 2)
     expect((await answer).status).toBe(201)
     await haveAll(
-      [member, newcomer],
+      [member, joiner],
       ['brought along', 'written meanwhile', 'written when it was back'],
     )
   })
@@ -140,8 +140,8 @@ test('two devices that type each other’s code end in one group, or are both re
 })
 
 test('idle connections do not block a joiner, and after guessing the next code tolerates any number of tries', async () => {
-  const [member, newcomer] = (await started('Laptop', 'NAS')) as [HeadlessDevice, HeadlessDevice]
-  const opened = await newcomer.call<{ code: string; address: string }>('POST', '/v1/pairing')
+  const [member, joiner] = (await started('Laptop', 'NAS')) as [HeadlessDevice, HeadlessDevice]
+  const opened = await joiner.call<{ code: string; address: string }>('POST', '/v1/pairing')
   const { address } = opened.body
   const [host = '', port] = address.split(':')
   const silent = Array.from({ length: 6 }, () => connect({ host, port: Number(port) }))
@@ -152,9 +152,9 @@ test('idle connections do not block a joiner, and after guessing the next code t
   const wrong = (code: string) => code.replace(/.$/, (last) => String((Number(last) + 1) % 10))
   for (let tries = 0; tries < 3; tries++) expect(await guess(wrong(opened.body.code))).toBe(403)
   expect(await guess(opened.body.code)).toBe(410)
-  const { body } = await newcomer.call<{ detail: string }>('GET', '/v1/pairing')
+  const { body } = await joiner.call<{ detail: string }>('GET', '/v1/pairing')
   expect(body.detail).toContain('127.0.0.1')
-  const long = await newcomer.call<{ code: string }>('POST', '/v1/pairing')
+  const long = await joiner.call<{ code: string }>('POST', '/v1/pairing')
   expect(long.body.code).toMatch(/^[0-9]{10}$/)
   for (let tries = 0; tries < 8; tries++) expect(await guess(wrong(long.body.code))).toBe(403)
   expect(await guess(long.body.code)).toBe(201)
@@ -167,19 +167,19 @@ for (const victim of ['the device that adds it', 'the leader'] as const) {
     try {
       const leader = await leaderOf(three)
       const adding = three.find((device) => device !== leader) as HeadlessDevice
-      const [newcomer] = (await started('NAS')) as [HeadlessDevice]
-      await write(newcomer, 'brought along')
-      const { answer } = await add(adding, newcomer)
+      const [joiner] = (await started('NAS')) as [HeadlessDevice]
+      await write(joiner, 'brought along')
+      const { answer } = await add(adding, joiner)
       answer.catch(() => undefined) // of a device that is killed none comes
-      await seen('the invitation', () => isInvited(newcomer))
+      await seen('the invitation', () => isInvited(joiner))
       const dead = victim === 'the leader' ? leader : adding
       await dead.end('SIGKILL')
-      await write(newcomer, 'written meanwhile')
+      await write(joiner, 'written meanwhile')
       const others = three.filter((device) => device !== dead)
-      await areOne([...others, newcomer], 3)
+      await areOne([...others, joiner], 3)
       await dead.start()
-      await areOne([...three, newcomer], 3)
-      await haveAll([...three, newcomer], ['brought along', 'written meanwhile'])
+      await areOne([...three, joiner], 3)
+      await haveAll([...three, joiner], ['brought along', 'written meanwhile'])
     } finally {
       await close()
     }

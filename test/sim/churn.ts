@@ -42,11 +42,11 @@ export function invite(world: World, host: Member): void {
   const isFree = (each: Member): boolean => !each.isFounder && each.standing !== 'gone'
   const free = world.all.find((each) => isFree(each) && !ids.has(String(each.id)))
   if (free === undefined && world.all.length >= devicesMax) return
-  const newcomer = free ?? world.newDevice()
-  const { nodeId: id, name, credential } = identityFor(newcomer.id)
+  const joiner = free ?? world.newDevice()
+  const { nodeId: id, name, credential } = identityFor(joiner.id)
   world.log(`${host.id} asks to add ${id}`)
-  newcomer.seeds = process.roster.addressBook()
-  if (newcomer.life === null) world.start(newcomer)
+  joiner.seeds = process.roster.addressBook()
+  if (joiner.life === null) world.start(joiner)
   process.group
     .add({ id, name, addresses: [], pin: credential.pin })
     .then((outcome) => world.log(`${host.id} is told: ${outcome.ok ? 'done' : outcome.error.kind}`))
@@ -65,7 +65,7 @@ export function changeBare(world: World): void {
   const { voters, learners } = replica.confState
   const changes: ConfChangeSingle[] = []
   /** A change says of one device only which key it has, so it may bring in one at most. */
-  let newcomer: bigint | null = null
+  let joiner: bigint | null = null
   const how = dice.chance(30) ? 2 : 1
   for (let n = 0; n < how; n++) {
     const member = dice.pick(world.all)
@@ -76,8 +76,8 @@ export function changeBare(world: World): void {
     else if (voters.includes(nodeId)) {
       const type = mayRemove(world, member) ? 'ConfChangeRemoveNode' : 'ConfChangeAddLearnerNode'
       if (voters.length > 1) changes.push({ type, nodeId })
-    } else if (newcomer === null) {
-      newcomer = nodeId
+    } else if (joiner === null) {
+      joiner = nodeId
       changes.push({ type: 'ConfChangeAddLearnerNode', nodeId })
     }
   }
@@ -87,7 +87,7 @@ export function changeBare(world: World): void {
     kind: 'v2',
     transition: 'ConfChangeTransitionAuto',
     changes,
-    context: memberContext(Number(newcomer ?? first.nodeId), leader.id),
+    context: memberContext(Number(joiner ?? first.nodeId), leader.id),
   }
   for (const { nodeId } of changes) {
     const member = world.member(Number(nodeId))
@@ -104,7 +104,7 @@ export function changeBare(world: World): void {
 function mayRemove(world: World, member: Member): boolean {
   if (world.removing !== null && world.removing !== member.id) return false
   if (!world.dice.chance(15)) return false
-  // Without an invitation a newcomer knows only the founders, and listens to nobody else.
+  // Without an invitation a joiner knows only the founders, and listens to nobody else.
   const isOnlyWayIn = member.isFounder && world.profile.founders === 1
   if (isOnlyWayIn && world.all.some(({ durable }) => durable.log.last === 0)) return false
   world.removing = member.id

@@ -73,13 +73,13 @@ test.each([0, 3, 6, 9])(
   'a device that crashes %i changes into a membership switch completes it',
   async (changes) => {
     const { world, machines } = await twoMachines()
-    const [host, newcomer] = machines
-    void world.pair(host, newcomer)
-    const isMoving = () => [...newcomer.disk.files().keys()].some((name) => name.startsWith('old/'))
+    const [host, joiner] = machines
+    void world.pair(host, joiner)
+    const isMoving = () => [...joiner.disk.files().keys()].some((name) => name.startsWith('old/'))
     while (!isMoving()) await world.step()
-    newcomer.changesLeft = changes
+    joiner.changesLeft = changes
     while (world.crashes === 0) await world.step()
-    world.start(newcomer)
+    world.start(joiner)
     await world.run(10_000)
     expect(world.violations).toEqual([])
     expect(await Promise.all(machines.map((machine) => membersAt(world, machine)))).toEqual([2, 2])
@@ -115,9 +115,9 @@ test('pairing again with a member that seemed offline keeps its identity', async
   const told: string[] = []
   const { world, machines } = await twoMachines((line) => told.push(line))
   const [host, member] = machines
-  for (const newcomer of [world.add(), member]) {
+  for (const joiner of [world.add(), member]) {
     await world.run(1_000)
-    expect(await world.ask(world.pair(host, newcomer), 60_000)).toBe(true)
+    expect(await world.ask(world.pair(host, joiner), 60_000)).toBe(true)
   }
   await world.run(2_000)
   const before = await world.ask(member.device?.status(), 1_000)
@@ -202,14 +202,14 @@ test('of two processes on one directory one goes on, and the other ends as soon 
 
 test('a joining goes on after a power cut that left only what was durable', async () => {
   const { world, machines } = await twoMachines()
-  const [host, newcomer] = machines
-  void world.pair(host, newcomer)
-  while (!newcomer.disk.files().has('joining/invitation.json')) await world.step()
+  const [host, joiner] = machines
+  void world.pair(host, joiner)
+  while (!joiner.disk.files().has('joining/invitation.json')) await world.step()
   await world.run(20)
-  const { disk } = newcomer
-  world.end(newcomer, true)
-  newcomer.disk = disk.crash(() => false)
-  world.start(newcomer)
+  const { disk } = joiner
+  world.end(joiner, true)
+  joiner.disk = disk.crash(() => false)
+  world.start(joiner)
   await world.run(30_000)
   expect(await Promise.all(machines.map((machine) => membersAt(world, machine)))).toEqual([2, 2])
 })
@@ -221,9 +221,9 @@ test('the same seed is the same run of whole devices', async () => {
 
 test('what a restored backup wrote alone comes along into the recovered group (seed 801736606)', async () => {
   const { world, machines } = await twoMachines()
-  const [host, newcomer] = machines
+  const [host, joiner] = machines
   const backup = host.disk.copy()
-  await world.ask(world.pair(host, newcomer), 60_000)
+  await world.ask(world.pair(host, joiner), 60_000)
   await world.run(5_000)
   world.end(host, false)
   host.disk = backup
@@ -232,23 +232,23 @@ test('what a restored backup wrote alone comes along into the recovered group (s
   await world.run(2_000)
   world.write(host)
   await wayBack(world)
-  await world.ask(world.pair(newcomer, host), 60_000)
+  await world.ask(world.pair(joiner, host), 60_000)
   await reunite(world)
   expect(world.violations).toEqual([])
 })
 
 test('a new code that is typed while an earlier join takes over harms nothing (seed 801736775)', async () => {
   const { world, machines } = await twoMachines()
-  const [host, newcomer] = machines
+  const [host, joiner] = machines
   const other = world.add()
-  void world.pair(host, newcomer)
-  while (!invitationAt(newcomer).includes('"isHeard":false')) await world.step()
-  world.end(newcomer, false)
-  world.start(newcomer)
-  while (newcomer.device === null) await world.step()
-  const shown = await world.ask(newcomer.device.pairing.open(), 1_000)
+  void world.pair(host, joiner)
+  while (!invitationAt(joiner).includes('"isHeard":false')) await world.step()
+  world.end(joiner, false)
+  world.start(joiner)
+  while (joiner.device === null) await world.step()
+  const shown = await world.ask(joiner.device.pairing.open(), 1_000)
   if (!shown?.ok) throw new Error('it shows a code')
-  while (!invitationAt(newcomer).includes('"isHeard":true')) await world.step()
+  while (!invitationAt(joiner).includes('"isHeard":true')) await world.step()
   const { address, code } = shown.value
   await world.ask(
     other.device?.pairing.add({ ref: null, address, code: code ?? '', bring: true }),
@@ -261,15 +261,15 @@ test('a new code that is typed while an earlier join takes over harms nothing (s
 
 test('a joiner’s copy makes no note safe before the join completes (seed 801737147)', async () => {
   const { world, machines } = await twoMachines()
-  const [host, newcomer] = machines
+  const [host, joiner] = machines
   const badges = async () =>
     new Set((await host.device?.notes.all())?.map(({ durability }) => durability.state))
-  void world.pair(host, newcomer)
-  while (!invitationAt(newcomer).includes('"isHeard":true')) await world.step()
-  world.end(newcomer, false)
+  void world.pair(host, joiner)
+  while (!invitationAt(joiner).includes('"isHeard":true')) await world.step()
+  world.end(joiner, false)
   await world.run(5_000)
   expect(await badges()).toEqual(new Set(['saved']))
-  world.start(newcomer)
+  world.start(joiner)
   await world.run(20_000)
   expect(await badges()).toEqual(new Set(['all']))
 })
@@ -310,21 +310,21 @@ test.each([
   'seed %i: a sole voter that comes back from a backup and writes %i notes is stopped',
   async (_, notes) => {
     const { world, machines } = await twoMachines()
-    const [host, newcomer] = machines
-    void world.pair(host, newcomer)
-    while (!invitationAt(newcomer).includes('"isHeard":false')) await world.step()
+    const [host, joiner] = machines
+    void world.pair(host, joiner)
+    while (!invitationAt(joiner).includes('"isHeard":false')) await world.step()
     const backup = host.disk.copy()
     for (let words = 0; words < 5; words++) world.write(host)
-    while (!invitationAt(newcomer).includes('"isHeard":true')) await world.step()
-    while (newcomer.disk.files().has('joining/invitation.json')) await world.step()
+    while (!invitationAt(joiner).includes('"isHeard":true')) await world.step()
+    while (joiner.disk.files().has('joining/invitation.json')) await world.step()
     for (const machine of machines) world.end(machine, false)
     host.disk = backup
-    newcomer.disk.tamper('identity/met.json', null) // it is written seconds later
+    joiner.disk.tamper('identity/met.json', null) // it is written seconds later
     world.start(host)
     await world.run(1_000)
     for (let words = 0; words < notes; words++) world.write(host)
     await world.run(1_000)
-    world.start(newcomer)
+    world.start(joiner)
     await world.run(20_000)
     expect(world.violations).toEqual([])
     expect((await host.device?.status())?.trouble).toBe(forgetful.message)

@@ -39,7 +39,7 @@ export interface ProcessOptions {
   readonly random: Random
   readonly profile: Profile
   readonly network: Network
-  /** Who founds the group together; empty for a newcomer. */
+  /** Who founds the group together; empty for a joiner. */
   readonly founders: readonly number[]
   /** Whom it knows before its log says so. */
   readonly seeds: readonly MemberRecord[]

@@ -161,7 +161,7 @@ export async function startGroup(
     return found
   }
   await Promise.all(devices.map((one) => one.start()))
-  for (const newcomer of devices.slice(1)) await pair(device(0), newcomer)
+  for (const joiner of devices.slice(1)) await pair(device(0), joiner)
   await until(`${names.length} voters`, async () => {
     const { body } = await device(0).call<StatusBody>('GET', '/v1/status')
     const voters = body.members.filter((member) => member.role === 'voter' && !member.removed)
@@ -198,12 +198,12 @@ export interface StatusBody {
   readonly sentence: string
 }
 
-export async function pair(member: HeadlessDevice, newcomer: HeadlessDevice): Promise<string> {
-  const opened = await newcomer.call<{ code: string; address: string }>('POST', '/v1/pairing')
+export async function pair(member: HeadlessDevice, joiner: HeadlessDevice): Promise<string> {
+  const opened = await joiner.call<{ code: string; address: string }>('POST', '/v1/pairing')
   if (opened.status !== 201) throw new Error(`pairing: ${JSON.stringify(opened)}`)
   const added = await member.call<{ deviceId: string }>('POST', '/v1/devices', opened.body)
   if (added.status !== 201) throw new Error(`devices: ${JSON.stringify(added)}`)
-  await until('the newcomer to be a member', async () => newcomer.deviceId === added.body.deviceId)
+  await until('the newcomer to be a member', async () => joiner.deviceId === added.body.deviceId)
   return added.body.deviceId
 }
 

@@ -7,7 +7,7 @@ import { HeadlessDevice, type StatusBody, until } from '../support/headless-devi
 import { seededRandom } from '../support/seeded-random.ts'
 import { Failures, type TortureOptions, type TortureResult } from './torture.ts'
 
-/** How often the newcomer is killed, by the number of notes that it brings. */
+/** How often the joiner is killed, by the number of notes that it brings. */
 const momentsOf = {
   short: { 0: 2, 300: 2 },
   full: { 0: 200, 300: 200, 5000: 20 },
@@ -19,7 +19,7 @@ const patienceMs = 120_000
 type Titles = ReadonlyMap<string, string>
 
 /**
- * A newcomer is killed while it joins, at moments that are spread over the whole of it, and started again. Then there is one
+ * A joiner is killed while it joins, at moments that are spread over the whole of it, and started again. Then there is one
  * group or there are two, each can agree or says what to do, and every note that was acknowledged is there.
  */
 export async function tortureJoining(options: TortureOptions): Promise<TortureResult> {
@@ -90,40 +90,40 @@ class Scene {
 
   /** From the code to two voters, undisturbed: the time over which the moments are spread. */
   async wholeJoining(spec: Specimen): Promise<number> {
-    const [host, newcomer] = await this.#two(spec)
+    const [host, joiner] = await this.#two(spec)
     const begun = performance.now()
-    await add(host, newcomer)
+    await add(host, joiner)
     await until('two voters', async () => votersOf(await statusOf(host)) === 2, patienceMs)
     const ms = performance.now() - begun
-    await this.#end([host, newcomer])
+    await this.#end([host, joiner])
     return ms
   }
 
   async kill(spec: Specimen, ms: number): Promise<Outcome> {
-    const [host, newcomer] = await this.#two(spec)
+    const [host, joiner] = await this.#two(spec)
     const stuck: string[] = []
     const expected = new Map(spec.titles)
-    const adding = add(host, newcomer).catch(() => undefined) // of a joining that is cut short no answer counts
+    const adding = add(host, joiner).catch(() => undefined) // of a joining that is cut short no answer counts
     await wait(ms)
-    await newcomer.end('SIGKILL')
+    await joiner.end('SIGKILL')
     const there = await this.#write(host)
     if (typeof there === 'string') stuck.push(`while the newcomer is away ${there}`)
-    await newcomer.start()
+    await joiner.start()
     // Whichever group it is in now, what is written here comes along.
-    const here = await this.#write(newcomer)
+    const here = await this.#write(joiner)
     if (typeof here === 'string') stuck.push(`started again ${here}`)
     else expected.set(...here)
-    const isOver = async () => isSettled(await statusOf(host), await statusOf(newcomer), newcomer)
+    const isOver = async () => isSettled(await statusOf(host), await statusOf(joiner), joiner)
     await until('an end', isOver, patienceMs).catch(() => stuck.push('it comes to no end'))
-    const statuses = await Promise.all([host, newcomer].map(statusOf))
+    const statuses = await Promise.all([host, joiner].map(statusOf))
     const groups = new Set(statuses.map(({ cluster }) => cluster.id)).size === 1 ? 1 : 2
     if (stuck.length > 0) stuck.push(statuses.map(({ sentence }) => sentence).join(' / '))
     const both = typeof there === 'string' ? [] : [there]
     const lost = [
       ...(await missing(host, groups === 1 ? new Map([...expected, ...both]) : new Map(both))),
-      ...(await missing(newcomer, groups === 1 ? new Map([...expected, ...both]) : expected)),
+      ...(await missing(joiner, groups === 1 ? new Map([...expected, ...both]) : expected)),
     ]
-    await this.#end([host, newcomer])
+    await this.#end([host, joiner])
     await adding
     return { groups, stuck, lost }
   }
@@ -138,10 +138,10 @@ class Scene {
     const at = ++this.#pairs
     cpSync(spec.dir, join(this.#folder, `new-${at}`), { recursive: true })
     const host = new HeadlessDevice('Host', join(this.#folder, `host-${at}`))
-    const newcomer = new HeadlessDevice('New', join(this.#folder, `new-${at}`))
-    this.#devices = [host, newcomer]
-    await Promise.all([host.start(), newcomer.start()])
-    return [host, newcomer]
+    const joiner = new HeadlessDevice('New', join(this.#folder, `new-${at}`))
+    this.#devices = [host, joiner]
+    await Promise.all([host.start(), joiner.start()])
+    return [host, joiner]
   }
 
   async #end(devices: readonly HeadlessDevice[]): Promise<void> {
@@ -173,17 +173,17 @@ class Scene {
   }
 }
 
-async function add(host: HeadlessDevice, newcomer: HeadlessDevice): Promise<void> {
-  const code = await newcomer.call('POST', '/v1/pairing')
+async function add(host: HeadlessDevice, joiner: HeadlessDevice): Promise<void> {
+  const code = await joiner.call('POST', '/v1/pairing')
   await host.call('POST', '/v1/devices', { ...code.body, notes: 'bring' })
 }
 
 /** One group in which both are and agree, or two without anything left to happen between them. */
-function isSettled(host: Standing, newcomer: Standing, device: HeadlessDevice): boolean {
-  const canAgree = host.cluster.leaderId !== null && newcomer.cluster.leaderId !== null
-  if (!canAgree || host.outbox.pending + newcomer.outbox.pending > 0) return false
-  if (host.cluster.id === newcomer.cluster.id) {
-    return host.cluster.appliedIndex === newcomer.cluster.appliedIndex
+function isSettled(host: Standing, joiner: Standing, device: HeadlessDevice): boolean {
+  const canAgree = host.cluster.leaderId !== null && joiner.cluster.leaderId !== null
+  if (!canAgree || host.outbox.pending + joiner.outbox.pending > 0) return false
+  if (host.cluster.id === joiner.cluster.id) {
+    return host.cluster.appliedIndex === joiner.cluster.appliedIndex
   }
   return !existsSync(join(device.dataDir, 'joining', 'invitation.json'))
 }

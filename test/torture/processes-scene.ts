@@ -132,9 +132,9 @@ export class Scene {
 
   async #begin(): Promise<void> {
     await Promise.all(this.boxes.map((box) => box.start()))
-    const [first, ...newcomers] = this.boxes
+    const [first, ...joiners] = this.boxes
     if (first === undefined) return
-    for (const newcomer of newcomers) await pair(first.device, newcomer.device)
+    for (const joiner of joiners) await pair(first.device, joiner.device)
     await until(`${this.boxes.length} voters`, async () => {
       const { body } = await first.device.call<StatusBody>('GET', '/v1/status')
       return body.members.filter(({ role }) => role === 'voter').length === this.boxes.length

@@ -29,10 +29,10 @@ export async function edit(
   await send(device, 'PUT', `/v1/notes/${id}${query}`, { body: change(draft ?? body) })
 }
 
-export async function join(member: HeadlessDevice, newcomer: HeadlessDevice) {
-  const { code, address } = await send(newcomer, 'POST', '/v1/pairing')
+export async function join(member: HeadlessDevice, joiner: HeadlessDevice) {
+  const { code, address } = await send(joiner, 'POST', '/v1/pairing')
   const { deviceId } = await send(member, 'POST', '/v1/devices', { code, address, notes: 'bring' })
-  await until('the newcomer to be a member', () => newcomer.deviceId === deviceId)
+  await until('the newcomer to be a member', () => joiner.deviceId === deviceId)
 }
 
 /** All are voters of one group, have nothing pending, and have applied the same entries. */

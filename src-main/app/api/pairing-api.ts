@@ -13,7 +13,7 @@ import type { Announcement } from '../../net/discovery.ts'
 import type { PeerListener } from '../../net/listener.ts'
 import { Hosting } from '../../pairing/hosting.ts'
 import { type InvitingPorts, invite } from '../../pairing/inviting.ts'
-import { Newcomer } from '../../pairing/joiner.ts'
+import { Joiner } from '../../pairing/joiner.ts'
 import { Listening } from '../../pairing/listening.ts'
 import { hasNotes } from '../../pairing/migration/migrate-notes.ts'
 import type { Log } from '../../replica/ports.ts'
@@ -60,7 +60,7 @@ const beingAdded: ApiError = userError(
 /** The API for both sides of pairing. Also decides when the peer port is open. */
 export class PairingApi {
   readonly #ports: PairingPorts
-  readonly #newcomer: Newcomer
+  readonly #joiner: Joiner
   readonly #hosting: Hosting
   readonly #listening: Listening
   /** The number of typed codes and admissions in progress. */
@@ -76,7 +76,7 @@ export class PairingApi {
     }
     const places = () => neighbourhood.ownAddresses()
     const member = () => memberships.current
-    this.#newcomer = new Newcomer({
+    this.#joiner = new Joiner({
       clock,
       random,
       log,
@@ -122,7 +122,7 @@ export class PairingApi {
 
   /** Resumes an interrupted join, and opens the peer port if it is needed. */
   async start(): Promise<void> {
-    this.#newcomer.resume()
+    this.#joiner.resume()
     await this.#listening.refresh()
     // The test at startup sees only loopback, so another program may hold the port on the network after all.
     if (this.expectsPeers && !this.#listening.isOpen && this.#ports.isPortAutomatic)
@@ -145,7 +145,7 @@ export class PairingApi {
   /** Invalidates all pairing codes. */
   stop(): void {
     this.#hosting.close()
-    this.#newcomer.close()
+    this.#joiner.close()
   }
 
   /** Call last: the goodbye messages to members need the port. */
@@ -167,25 +167,25 @@ export class PairingApi {
   announced(): Pick<Announcement, 'name' | 'state'> | null {
     if (!this.#listening.isOpen) return null
     const isHost = this.#hosting.isWaiting
-    const state = this.#newcomer.isWaiting ? 'waiting' : isHost ? 'host' : 'other'
+    const state = this.#joiner.isWaiting ? 'waiting' : isHost ? 'host' : 'other'
     return { name: this.#ports.name(), state }
   }
 
   async nearby(): Promise<readonly Nearby[]> {
     await this.#ports.memberships.settled()
     await this.#ports.neighbourhood.search()
-    return this.#ports.neighbourhood.newcomers()
+    return this.#ports.neighbourhood.joinableDevices()
   }
 
   async state(): Promise<PairingState> {
-    return this.#hosting.state.state === 'closed' ? this.#newcomer.state : this.#hosting.state
+    return this.#hosting.state.state === 'closed' ? this.#joiner.state : this.#hosting.state
   }
 
   /** Shows a code, with which a member adds this device. */
   async open(): Promise<Outcome<PairingState, ApiError>> {
     await this.#ports.memberships.settled()
     this.#hosting.close()
-    return this.#listenFor(() => this.#newcomer.open())
+    return this.#listenFor(() => this.#joiner.open())
   }
 
   /** Opens the port for a code that is shown, or withdraws the code. */
@@ -225,7 +225,7 @@ export class PairingApi {
   async host(): Promise<Outcome<PairingState, ApiError>> {
     const error = (await this.#ports.memberships.settled()).self.writeBlocker()
     if (error !== null) return fail(error)
-    if (this.#newcomer.close().state === 'joining') return fail(beingAdded)
+    if (this.#joiner.close().state === 'joining') return fail(beingAdded)
     return this.#listenFor(() => this.#hosting.open())
   }
 
@@ -266,7 +266,7 @@ export class PairingApi {
     const { memberships } = this.#ports
     const { entering } = memberships
     const hasResponded = entering !== null && entering.member.self.leaderId !== null
-    if (this.#newcomer.state.state === 'joining' || hasResponded) return beingAdded
+    if (this.#joiner.state.state === 'joining' || hasResponded) return beingAdded
     if (entering !== null) await memberships.abandonJoin()
     return null
   }
@@ -289,14 +289,14 @@ export class PairingApi {
       parent: memberships.parent,
       enter: (entry) => {
         this.#hosting.close()
-        return this.#newcomer.enter(entry)
+        return this.#joiner.enter(entry)
       },
     }
   }
 
   /** The credential to listen with: the pairing's while a code is shown, else the member's. Null: no peer is expected. */
   #listenCredential(): Credential | null {
-    if (this.#newcomer.credential !== null) return this.#newcomer.credential
+    if (this.#joiner.credential !== null) return this.#joiner.credential
     const { current, entering } = this.#ports.memberships
     const { identity, roster } = current
     const { isRemoved, isSilent } = current.self

@@ -11,7 +11,7 @@ import { nearHosts, ownNetworks, ownPlaces } from '../../host/own-hosts.ts'
 import type { Identity } from '../../identity/identity.ts'
 import { onOurLinks, parseAddress } from '../../net/address.ts'
 import { bonjourMulticast } from '../../net/bonjour.ts'
-import { type Announcement, Discovery, isNewcomer } from '../../net/discovery.ts'
+import { type Announcement, Discovery, isJoinable } from '../../net/discovery.ts'
 import type { PeerListener } from '../../net/listener.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Log } from '../../replica/ports.ts'
@@ -116,11 +116,11 @@ export class Neighbourhood {
   }
 
   /** Devices that could be added; for a device that is out of its group, also the members that offer to let it in. */
-  newcomers(): readonly Nearby[] {
+  joinableDevices(): readonly Nearby[] {
     const member = this.#ports.member()
     const { clusterId } = member.identity
     return this.#discovered()
-      .filter((found) => isNewcomer(found, clusterId, this.#ports.mayJoin()))
+      .filter((found) => isJoinable(found, clusterId, this.#ports.mayJoin()))
       .map(({ ref, name, addresses, state }) => {
         const shown = state === 'other' ? 'other' : 'waiting'
         return { ref, name, state: shown, address: addresses[0] ?? '' }

@@ -16,7 +16,7 @@ import { metricsText, metricsType } from '../metrics.ts'
 import { problemResponse } from '../problem.ts'
 import { errorResponse, json, outcome } from '../responses.ts'
 
-/** Not strict: a script may pass on the newcomer's whole answer to POST /v1/pairing. */
+/** Not strict: a script may pass on the joiner's whole answer to POST /v1/pairing. */
 const addSchema = z
   .object({
     ref: z.string().min(1).max(addressInputLengthMax).optional(),

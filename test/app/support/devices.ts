@@ -79,11 +79,11 @@ export class Household {
   }
 
   /** Pairs by code, as two people would. */
-  async pair(member: Device, newcomer: Device, bring = false): Promise<string> {
-    const { code, address } = value(await newcomer.pairing.open())
+  async pair(member: Device, joiner: Device, bring = false): Promise<string> {
+    const { code, address } = value(await joiner.pairing.open())
     const request = { ref: null, address, code: code ?? '', bring }
     const { deviceId } = value(await member.pairing.add(request))
-    await until('the newcomer has joined', () => newcomer.id === deviceId)
+    await until('the newcomer has joined', () => joiner.id === deviceId)
     return deviceId
   }
 

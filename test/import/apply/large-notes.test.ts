@@ -13,11 +13,11 @@ afterEach(async () => {
 const large = `${'grown by many merges\n'.repeat(Math.ceil((bodyBytesMax * 1.1) / 21))}end`
 
 test('a note that is larger than one edit may be is imported, brought into a group, edited, and exported again', async () => {
-  const [host, newcomer] = [await house.start('Laptop'), await house.start('NAS')]
+  const [host, joiner] = [await house.start('Laptop'), await house.start('NAS')]
   const file = { path: 'large.md', bytes: Buffer.from(large) }
-  const report = value(await newcomer.transfer.importFiles({ run: '1', source: '' }, [file]))
+  const report = value(await joiner.transfer.importFiles({ run: '1', source: '' }, [file]))
   expect(report).toMatchObject({ imported: 1, refused: [] })
-  await house.pair(host, newcomer, true)
+  await house.pair(host, joiner, true)
   const { id } = await until('it came along', async () => (await host.notes.all())[0])
   const read = async () => value(await host.notes.read(id, { linearizable: false }))
   await until('all of it', async () => (await read()).body.length === large.length)

@@ -46,12 +46,12 @@ async function on(
   }
 }
 
-/** Each newcomer is found by the first and added. */
+/** Each joiner is found by the first and added. */
 async function grouped(machines: readonly Machine[]): Promise<number> {
-  const [first, ...newcomers] = machines
+  const [first, ...joiners] = machines
   return timed(async () => {
     if (first === undefined) throw new Error('a network without a device')
-    for (const newcomer of newcomers) await pairByRef(first, newcomer)
+    for (const joiner of joiners) await pairByRef(first, joiner)
     await until('all links', () => areLinked(machines), linkedMsMax)
   })
 }

@@ -109,7 +109,7 @@ test('the latest voter limit wins, even from a removed device', () => {
   expect(voterLimitOf(wish(gone, 'all', 9, 12).table)).toEqual({ most: 'all', index: 12 })
 })
 
-test('two tables merge by index: newcomers and tombstones of both, the newer name', () => {
+test('two tables merge by index: joiners and tombstones of both, the newer name', () => {
   const before = sortedMembers(table())
   const gone = applyMemberChange(table(), removed('20'), context('20', null), 7)
   const after = applyMemberChange(gone, added('3'), context('3', 'Nas'), 8)

@@ -6,7 +6,7 @@ import { wayBack } from './way-back.ts'
 import { addressOf, port } from './wires.ts'
 import { JoiningWorld } from './world.ts'
 
-/** Changes of their disks that a newcomer and its host make until both are members, with a few to spare. */
+/** Changes of their disks that a joiner and its host make until both are members, with a few to spare. */
 const joiningChanges = 200
 const addingChanges = 70
 
@@ -52,15 +52,15 @@ async function beginTogether(world: JoiningWorld): Promise<void> {
 async function action(world: JoiningWorld): Promise<void> {
   const { dice, kept } = world
   const host = dice.pick(kept)
-  const newcomer = dice.pick(kept.filter((each) => each !== host))
-  if (newcomer === undefined) return
+  const joiner = dice.pick(kept.filter((each) => each !== host))
+  if (joiner === undefined) return
   const pair = (one: Machine, other: Machine): void => {
     world.pair(one, other).catch((error: unknown) => world.log(`pairing threw: ${error}`))
   }
-  pair(host, newcomer)
-  if (dice.chance(25)) pair(newcomer, host)
+  pair(host, joiner)
+  if (dice.chance(25)) pair(joiner, host)
   if (dice.chance(70)) {
-    if (dice.chance(70)) newcomer.changesLeft = dice.below(joiningChanges)
+    if (dice.chance(70)) joiner.changesLeft = dice.below(joiningChanges)
     else host.changesLeft = dice.below(addingChanges)
   }
   if (dice.chance(30)) {

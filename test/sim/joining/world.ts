@@ -190,7 +190,7 @@ export class JoiningWorld {
     this.schedule.after(restartMs * usPerMs, 'restart', null, () => this.start(machine))
   }
 
-  /** A newcomer that has not taken over is no voter anywhere. Not so its copy, whose original may have gone on. */
+  /** A joiner that has not taken over is no voter anywhere. Not so its copy, whose original may have gone on. */
   async #checkHasNoVote({ disk, name }: Machine): Promise<void> {
     const identity = String(disk.files().get('joining/identity/identity.json') ?? '')
     if (identity === '' || this.isMaimed) return
@@ -292,13 +292,13 @@ export class JoiningWorld {
   }
 
   /** Two people with two devices: one shows a code, the other types it. Answers whether it is said to be done. */
-  async pair(host: Machine, newcomer: Machine): Promise<boolean> {
+  async pair(host: Machine, joiner: Machine): Promise<boolean> {
     const { life } = host
-    const shown = await newcomer.device?.pairing.open()
+    const shown = await joiner.device?.pairing.open()
     if (shown?.ok !== true || shown.value.code === null) return false
     const { code, address } = shown.value
-    void this.#noteDesertion(host, newcomer)
-    this.log(`${host.name} adds ${newcomer.name}`)
+    void this.#noteDesertion(host, joiner)
+    this.log(`${host.name} adds ${joiner.name}`)
     const added = await host.device?.pairing.add({ ref: null, address, code, bring: true })
     if (life?.isAlive === true) {
       this.log(`${host.name} is told: ${added?.ok ? 'added' : added?.error.message}`)
@@ -307,8 +307,8 @@ export class JoiningWorld {
   }
 
   /** A person may take a device out of a group without a leader into another: for the first group it is lost. */
-  async #noteDesertion(host: Machine, newcomer: Machine): Promise<void> {
-    const [to, from] = await Promise.all([host.device?.status(), newcomer.device?.status()])
+  async #noteDesertion(host: Machine, joiner: Machine): Promise<void> {
+    const [to, from] = await Promise.all([host.device?.status(), joiner.device?.status()])
     if (to === undefined || from === undefined || to.cluster.id === from.cluster.id) return
     const voters = from.members.filter(({ removed, role }) => !removed && role === 'voter')
     if (voters.length > 1 && from.cluster.leaderId === null) this.isMaimed = true

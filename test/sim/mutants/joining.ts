@@ -98,7 +98,7 @@ export const joiningMutants: readonly Mutant[] = [
     also: [
       {
         file: 'src-main/app/api/pairing-api.ts',
-        from: "if (this.#newcomer.state.state === 'joining' || hasResponded)",
+        from: "if (this.#joiner.state.state === 'joining' || hasResponded)",
         to: 'if (false)',
       },
     ],

@@ -225,10 +225,10 @@ test('seed 801336226: a member that installs a joint-configuration snapshot stil
 test('[R4] a member whose torn write kept two changes and lost the commit index is not elected by the old voters', async () => {
   const world = await openStory({ newcomers: 1 })
   const leader = await leaderOf(world)
-  const [leaving, lagging, newcomer] = others(world, leader)
-  if (!leaving || !lagging || !newcomer) throw new Error('there are four')
-  void change(leader, [['AddLearnerNode', newcomer.id]])
-  world.start(newcomer)
+  const [leaving, lagging, joiner] = others(world, leader)
+  if (!leaving || !lagging || !joiner) throw new Error('there are four')
+  void change(leader, [['AddLearnerNode', joiner.id]])
+  world.start(joiner)
   await world.run(2_000)
   // Like an outdated app, it votes on and applies nothing more. So it cannot tell others what is committed.
   world.process(leaving.id).machine.apply = () => new Promise(() => undefined)
@@ -236,7 +236,7 @@ test('[R4] a member whose torn write kept two changes and lost the commit index 
   const to = BigInt(lagging.id)
   world.network.censor = (sent) => (sent.to === to && sent.type === 'MsgApp' ? null : sent)
   void change(leader, [
-    ['AddNode', newcomer.id],
+    ['AddNode', joiner.id],
     ['AddLearnerNode', leaving.id],
   ])
   await world.run(1_000)
@@ -249,7 +249,7 @@ test('[R4] a member whose torn write kept two changes and lost the commit index 
   torn.tamper(name, Uint8Array.from(bytes.slice(0, -10)))
   world.crash(lagging, forGood)
   lagging.disk = torn
-  for (const one of [leader.id, newcomer.id]) {
+  for (const one of [leader.id, joiner.id]) {
     for (const other of [leaving.id, lagging.id]) {
       world.network.cut(one, other)
       world.network.cut(other, one)
@@ -265,14 +265,14 @@ test('[R4] a member whose torn write kept two changes and lost the commit index 
 test('a joint configuration is left also after a transfer that failed, though nobody writes', async () => {
   const world = await openStory({ newcomers: 1 })
   const leader = await leaderOf(world)
-  const [staying, leaving, newcomer] = others(world, leader)
-  if (!staying || !leaving || !newcomer) throw new Error('there are four')
-  void change(leader, [['AddLearnerNode', newcomer.id]])
-  world.start(newcomer)
+  const [staying, leaving, joiner] = others(world, leader)
+  if (!staying || !leaving || !joiner) throw new Error('there are four')
+  void change(leader, [['AddLearnerNode', joiner.id]])
+  world.start(joiner)
   await world.run(2_000)
   world.network.censor = (sent) => (sent.type === 'MsgTimeoutNow' ? null : sent)
   await change(leader, [
-    ['AddNode', newcomer.id],
+    ['AddNode', joiner.id],
     ['AddLearnerNode', leaving.id],
   ])
   world.process(leader.id).replica.transferLeadership(BigInt(staying.id))

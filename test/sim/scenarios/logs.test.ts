@@ -172,9 +172,9 @@ test('19 (raft-rs#269): a brand-new member starts from a snapshot and then votes
   const leader = await leaderOf(world)
   for (let n = 0; n < 12; n++) await writeThrough(world, leader)
   await change(leader, [['AddLearnerNode', 4]])
-  const newcomer = world.member(4)
-  world.start(newcomer)
-  expect(await world.until(() => newcomer.durable.snapshot > 0, 10_000)).toBe(true)
+  const joiner = world.member(4)
+  world.start(joiner)
+  expect(await world.until(() => joiner.durable.snapshot > 0, 10_000)).toBe(true)
   await change(leader, [['AddNode', 4]])
   await writeThrough(world, leader)
   const voted: Message[] = []
@@ -184,7 +184,7 @@ test('19 (raft-rs#269): a brand-new member starts from a snapshot and then votes
   }
   world.crash(leader, forGood)
   await leaderOf(world, [leader.id])
-  expect(voted.length + (newcomer.isLeader ? 1 : 0)).toBeGreaterThan(0)
+  expect(voted.length + (joiner.isLeader ? 1 : 0)).toBeGreaterThan(0)
   await endWell(world)
 })
 
