@@ -5,9 +5,9 @@ import { type JournalError, type JournalNotice, journalError } from './errors.ts
 import { SnapshotDamaged } from './frame-reader.ts'
 import { isMarkSettled, noticesOf, setAsideDir } from './mend.ts'
 import { lastIndexOf } from './replay.ts'
+import { type JournalScan, scanDirectory } from './scan.ts'
 import { parseSegmentName } from './segment.ts'
 import { parseSnapshotName } from './snapshot-set.ts'
-import { type Survey, surveyDirectory } from './survey.ts'
 
 export type JournalVerdict = 'sound' | 'repairable' | 'damaged'
 
@@ -30,27 +30,27 @@ export interface Examination {
 
 /** Checks all of wal/ and snap/ without writing. No other process may be using the directory. */
 export async function examineJournal(disk: Disk): Promise<Examination> {
-  const surveyed = await surveyDirectory(disk)
+  const scanned = await scanDirectory(disk)
   const notes = await strangers(disk)
-  if (!surveyed.ok) {
+  if (!scanned.ok) {
     const findings = [
-      damagedBy(surveyed.error),
-      ...(await otherDamage(disk, surveyed.error)),
+      damagedBy(scanned.error),
+      ...(await otherDamage(disk, scanned.error)),
       ...notes,
     ]
     return { verdict: 'damaged', findings, summary: null }
   }
-  if (surveyed.value.kind === 'unborn') {
-    const left = surveyed.value.unborn.leftovers.map(leftover)
+  if (scanned.value.kind === 'unborn') {
+    const left = scanned.value.unborn.leftovers.map(leftover)
     const verdict = left.length > 0 ? 'repairable' : 'sound'
     return { verdict, findings: [...left, ...notes], summary: 'Nothing has been stored here yet.' }
   }
-  const { survey } = surveyed.value
-  const repairs = noticesOf(survey).map(repairable)
+  const { scan } = scanned.value
+  const repairs = noticesOf(scan).map(repairable)
   return {
     verdict: repairs.length > 0 ? 'repairable' : 'sound',
-    findings: [...repairs, ...notes, ...unevenMark(survey)],
-    summary: summaryOf(survey),
+    findings: [...repairs, ...notes, ...unevenMark(scan)],
+    summary: summaryOf(scan),
   }
 }
 
@@ -70,7 +70,7 @@ function leftover(file: string): JournalFinding {
 
 const nowhere = { offset: null, entryIndex: null, advice: null } as const
 
-/** The survey stops at its first error, but recovery needs to know which snapshots are intact. */
+/** The scan stops at its first error, but recovery needs to know which snapshots are intact. */
 async function otherDamage(disk: Disk, first: JournalError): Promise<JournalFinding[]> {
   const found: JournalFinding[] = []
   for (const { name, size } of await listOrNothing(disk, 'snap')) {
@@ -118,13 +118,13 @@ async function strangers(disk: Disk): Promise<JournalFinding[]> {
   ]
 }
 
-function unevenMark(survey: Survey): JournalFinding[] {
-  if (isMarkSettled(survey)) return []
+function unevenMark(scan: JournalScan): JournalFinding[] {
+  if (isMarkSettled(scan)) return []
   const message = 'This device did not stop cleanly the last time. Nothing is missing.'
   return [{ ...nowhere, severity: 'note', file: 'wal/mark', message }]
 }
 
-function summaryOf({ log, chains, segments }: Survey): string {
+function summaryOf({ log, chains, segments }: JournalScan): string {
   const { replay } = log
   const last = lastIndexOf(replay)
   const start = chains[0]?.[0]?.metadata.index ?? 0
@@ -138,7 +138,7 @@ async function listOrNothing(disk: Disk, dir: string): Promise<{ name: string; s
   try {
     return [...(await disk.list(dir))]
   } catch (cause) {
-    if (cause instanceof DiskFailed) return [] // the survey has said so already
+    if (cause instanceof DiskFailed) return [] // the scan has said so already
     throw cause
   }
 }

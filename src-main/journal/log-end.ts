@@ -2,9 +2,9 @@ import type { HardState } from '../raft/entry.ts'
 import type { JournalMark } from './mark-format.ts'
 import type { RecordLink } from './record.ts'
 import { lastIndexOf, lastTermOf } from './replay.ts'
+import type { JournalScan } from './scan.ts'
 import type { SnapshotPointers } from './snapshot-set.ts'
 import { snapshotSetOf } from './snapshot-store.ts'
-import type { Survey } from './survey.ts'
 import { runsOf, type TermRuns } from './term-runs.ts'
 
 /** The durable end of the log. */
@@ -21,7 +21,7 @@ export interface LogEnd {
 }
 
 /** The end of a surveyed log. It is durable once `mendDirectory` has run. */
-export function endOf({ log, chains, isSpareUnread }: Survey): LogEnd {
+export function endOf({ log, chains, isSpareUnread }: JournalScan): LogEnd {
   return {
     segment: log.last,
     offset: log.end,

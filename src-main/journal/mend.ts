@@ -13,34 +13,34 @@ import { setAsideFilesMax } from './limits.ts'
 import { endOf, markOf } from './log-end.ts'
 import { JournalMarkFile, markName } from './mark-file.ts'
 import { createReserve, reserveName, withRoom } from './reserve.ts'
+import type { JournalScan } from './scan.ts'
 import type { SnapshotPointers } from './snapshot-set.ts'
-import type { Survey } from './survey.ts'
 
 /** Holds unreadable data that the journal does not need, for the user to inspect. */
 export const setAsideDir = 'set-aside'
 
-/** Describes the repairs that the survey calls for. */
-export function noticesOf(survey: Survey): JournalNotice[] {
-  const { log, mark } = survey
+/** Describes the repairs that the scan calls for. */
+export function noticesOf(scan: JournalScan): JournalNotice[] {
+  const { log, mark } = scan
   const notices: JournalNotice[] = []
   const note = (kind: JournalNotice['kind'], file: string, message: string): void => {
     notices.push({ kind, file, message })
   }
-  if (survey.tornBytes > 0) {
-    const message = `The last ${survey.tornBytes} bytes, from ${log.end} on, are a write that never finished and was never acknowledged.`
+  if (scan.tornBytes > 0) {
+    const message = `The last ${scan.tornBytes} bytes, from ${log.end} on, are a write that never finished and was never acknowledged.`
     note('torn-tail', log.last.name, message)
   }
   for (const slot of mark.badSlots) {
     note('mark-repaired', markName, `Copy ${slot + 1} of 2 does not match its checksum.`)
   }
-  if (!survey.isReserveWhole) note('reserve-repaired', reserveName, 'It is missing or changed.')
-  const cleaned = survey.leftovers.map(cleanedNotice)
-  return [...notices, ...snapshotNotices(survey, log.replay.snapshotSet), ...cleaned]
+  if (!scan.isReserveWhole) note('reserve-repaired', reserveName, 'It is missing or changed.')
+  const cleaned = scan.leftovers.map(cleanedNotice)
+  return [...notices, ...snapshotNotices(scan, log.replay.snapshotSet), ...cleaned]
 }
 
 /** Describes the repairs in snap/. `snapshotSet` lists the snapshots that the log references. */
 export function snapshotNotices(
-  { chains, spoiled, orphans }: Pick<Survey, 'chains' | 'spoiled' | 'orphans'>,
+  { chains, spoiled, orphans }: Pick<JournalScan, 'chains' | 'spoiled' | 'orphans'>,
   snapshotSet: SnapshotPointers,
 ): JournalNotice[] {
   const isFallback = chains[0]?.[0]?.pointer.index !== snapshotSet[0]?.index
@@ -56,23 +56,23 @@ function cleanedNotice(file: string): JournalNotice {
 }
 
 /**
- * Repairs the problems that a survey found. Every step is idempotent, so the caller may retry after a DiskFailed `full` or
+ * Repairs the problems that a scan found. Every step is idempotent, so the caller may retry after a DiskFailed `full` or
  * `read-only`.
  */
-export async function mendDirectory(disk: Disk, survey: Survey): Promise<void> {
-  await syncRecovered(disk, survey)
-  await rewrite(disk, survey.log.last.name, survey.log.markedEnd, survey.log.end)
-  await clean(disk, [...survey.leftovers, ...survey.orphans])
-  if (survey.tornBytes > 0) await cutTail(disk, survey)
-  for (const { file } of survey.spoiled) await setAsideSnapshot(disk, file)
-  if (!isMarkSettled(survey)) {
+export async function mendDirectory(disk: Disk, scan: JournalScan): Promise<void> {
+  await syncRecovered(disk, scan)
+  await rewrite(disk, scan.log.last.name, scan.log.markedEnd, scan.log.end)
+  await clean(disk, [...scan.leftovers, ...scan.orphans])
+  if (scan.tornBytes > 0) await cutTail(disk, scan)
+  for (const { file } of scan.spoiled) await setAsideSnapshot(disk, file)
+  if (!isMarkSettled(scan)) {
     // The recovered log is durable now, and the next write that would update the mark may be days away.
-    await new JournalMarkFile(disk).settle(markOf(survey.log.journal, endOf(survey)))
+    await new JournalMarkFile(disk).settle(markOf(scan.log.journal, endOf(scan)))
   }
 }
 
 /** A clean stop leaves both copies of the mark at the log's end. */
-export function isMarkSettled({ mark, log }: Survey): boolean {
+export function isMarkSettled({ mark, log }: JournalScan): boolean {
   const isAtEnd = mark.mark.sequence === log.link.sequence - 1
   return isAtEnd && !mark.isUneven && mark.badSlots.length === 0
 }
@@ -81,7 +81,7 @@ export function isMarkSettled({ mark, log }: Survey): boolean {
  * A killed process leaves its last writes in the page cache, and recovery may have read them from there. They must be synced
  * before raft relies on them.
  */
-async function syncRecovered(disk: Disk, { log }: Survey): Promise<void> {
+async function syncRecovered(disk: Disk, { log }: JournalScan): Promise<void> {
   const names = await disk.names('')
   if (!names.includes('snap/')) await disk.makeDir('snap') // an empty one that someone removed
   try {
@@ -114,7 +114,7 @@ export async function clean(disk: Disk, files: readonly string[]): Promise<void>
 }
 
 /** Copies the torn tail to set-aside/, and truncates the log after its last intact record. On a full disk the copy comes second. */
-async function cutTail(disk: Disk, { log, tornBytes, isReserveWhole }: Survey): Promise<void> {
+async function cutTail(disk: Disk, { log, tornBytes, isReserveWhole }: JournalScan): Promise<void> {
   const bytes = await disk.read(log.last.name, log.end, log.end + tornBytes)
   // Padded, so that the oldest copy is the first by name.
   const place = String(log.end).padStart(10, '0')

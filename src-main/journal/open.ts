@@ -17,10 +17,10 @@ import type { Restore } from './read-snapshot-set.ts'
 import { recoveredFrom } from './recovered.ts'
 import { emptyHardState, type Replay } from './replay.ts'
 import { readReserve } from './reserve.ts'
+import { type JournalScan, scanDirectory, type Unborn } from './scan.ts'
 import { journalIdBytes } from './segment.ts'
 import { SnapshotStore, snapshotSetOf } from './snapshot-store.ts'
 import { checkSpare } from './spare.ts'
-import { type Survey, surveyDirectory, type Unborn } from './survey.ts'
 
 export interface JournalOptions {
   readonly clock: Clock
@@ -52,12 +52,11 @@ export async function openJournal(
   disk: Disk,
   options: JournalOptions,
 ): Promise<Outcome<OpenedJournal, JournalError>> {
-  const surveyed = await surveyDirectory(disk, options.restore)
-  if (!surveyed.ok) return surveyed
+  const scanned = await scanDirectory(disk, options.restore)
+  if (!scanned.ok) return scanned
   try {
-    if (surveyed.value.kind === 'unborn')
-      return ok(await begin(disk, options, surveyed.value.unborn))
-    return ok(await goOn(disk, options, surveyed.value.survey))
+    if (scanned.value.kind === 'unborn') return ok(await begin(disk, options, scanned.value.unborn))
+    return ok(await goOn(disk, options, scanned.value.scan))
   } catch (cause) {
     if (!(cause instanceof DiskFailed)) throw cause
     return fail(
@@ -103,9 +102,13 @@ async function begin(disk: Disk, options: JournalOptions, unborn: Unborn): Promi
   }
 }
 
-async function goOn(disk: Disk, options: JournalOptions, survey: Survey): Promise<OpenedJournal> {
-  const notices = noticesOf(survey)
-  const mend = () => mendDirectory(disk, survey)
+async function goOn(
+  disk: Disk,
+  options: JournalOptions,
+  scan: JournalScan,
+): Promise<OpenedJournal> {
+  const notices = noticesOf(scan)
+  const mend = () => mendDirectory(disk, scan)
   const isMended = await mend().then(
     () => true,
     (cause: unknown) => {
@@ -114,31 +117,31 @@ async function goOn(disk: Disk, options: JournalOptions, survey: Survey): Promis
       return false
     },
   )
-  if (!survey.isReserveWhole) await mendReserve(disk)
-  const end = endOf(survey)
-  const { snapshotSet, base } = survey.log.replay
+  if (!scan.isReserveWhole) await mendReserve(disk)
+  const end = endOf(scan)
+  const { snapshotSet, base } = scan.log.replay
   const { journal, writer } = assemble(disk, options, {
-    id: survey.log.journal,
+    id: scan.log.journal,
     end,
-    segments: survey.segments.map(({ name, firstIndex }) => ({ name, firstIndex })),
-    snapshotStore: new SnapshotStore(disk, survey.chains),
-    unread: survey.isSpareUnread ? { snapshotSet, base } : null,
+    segments: scan.segments.map(({ name, firstIndex }) => ({ name, firstIndex })),
+    snapshotStore: new SnapshotStore(disk, scan.chains),
+    unread: scan.isSpareUnread ? { snapshotSet, base } : null,
     mend: isMended ? null : mend,
   })
   for (const notice of notices) options.onNotice?.(notice)
-  if (isMended && survey.chains.length > 0 && survey.spoiled.length > 0) {
-    await reshelve(writer, survey)
+  if (isMended && scan.chains.length > 0 && scan.spoiled.length > 0) {
+    await reshelve(writer, scan)
   }
-  return { journal, recovered: recoveredFrom(survey), notices }
+  return { journal, recovered: recoveredFrom(scan), notices }
 }
 
 /**
  * Removes a damaged snapshot from the snapshot set, so that the next start does not look for it. That snapshot may be the only
  * evidence of the commit index, so the hard state is written in the same batch.
  */
-async function reshelve(writer: JournalWriter, survey: Survey): Promise<void> {
-  const { hardState } = recoveredFrom(survey)
-  const snapshotSet = snapshotSetOf(survey.chains)
+async function reshelve(writer: JournalWriter, scan: JournalScan): Promise<void> {
+  const { hardState } = recoveredFrom(scan)
+  const snapshotSet = snapshotSetOf(scan.chains)
   try {
     await Promise.all([
       writer.append({ kind: 'save', hardState, entries: [] }),

@@ -2,15 +2,15 @@ import type { HardState } from '../raft/entry.ts'
 import { nobody } from '../raft/entry.ts'
 import type { Recovered } from '../replica/ports.ts'
 import { lastIndexOf, lastTermOf } from './replay.ts'
-import type { Survey } from './survey.ts'
+import type { JournalScan } from './scan.ts'
 
 /** What raft starts from. */
-export function recoveredFrom(survey: Survey): Recovered {
-  const { replay } = survey.log
-  const snapshot = survey.chains[0]?.[0]?.metadata ?? null
+export function recoveredFrom(scan: JournalScan): Recovered {
+  const { replay } = scan.log
+  const snapshot = scan.chains[0]?.[0]?.metadata ?? null
   const start = snapshot?.index ?? 0
   return {
-    hardState: settledHardState(survey),
+    hardState: settledHardState(scan),
     snapshot,
     entries: replay.entries.slice(start - replay.base),
   }
@@ -21,7 +21,7 @@ export function recoveredFrom(survey: Survey): Recovered {
  * would be stored; so the term is raised and the vote cleared. The commit index is at least the snapshot's index and at most
  * the last index.
  */
-function settledHardState({ log: { replay } }: Survey): HardState {
+function settledHardState({ log: { replay } }: JournalScan): HardState {
   const newest = replay.snapshotSet[0]
   const { hardState } = replay
   const term = Math.max(hardState.term, lastTermOf(replay), newest?.term ?? 0)

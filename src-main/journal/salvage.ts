@@ -4,8 +4,8 @@ import type { StateRecord } from '../replica/ports.ts'
 import { type Chain, chainRecords, readChain, readSnapshotFile } from './chain.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
 import { readableLog } from './read-log.ts'
+import { segmentOf } from './scan.ts'
 import { parseSnapshotName } from './snapshot-set.ts'
-import { segmentOf } from './survey.ts'
 
 /** The readable data of a refused directory: an intact snapshot and the entries after it. */
 export interface Salvage {

@@ -24,7 +24,7 @@ import { readFirstIdentity } from '../identity/identity.ts'
 import { chainRecords } from '../journal/chain.ts'
 import { recoveredFrom } from '../journal/recovered.ts'
 import { type Salvage, salvage } from '../journal/salvage.ts'
-import { surveyDirectory } from '../journal/survey.ts'
+import { scanDirectory } from '../journal/scan.ts'
 import type { Entry } from '../raft/entry.ts'
 import { decodedConfChange } from '../replica/conf-change.ts'
 import { OldEntries } from './old-commands.ts'
@@ -90,9 +90,9 @@ type OldLog = Salvage &
 
 /** The journal's format has not changed since that release. */
 async function readLog(disk: Disk): Promise<Outcome<OldLog, Unreadable>> {
-  const surveyed = await surveyDirectory(disk)
-  if (!surveyed.ok) {
-    const { kind, file, message, advice } = surveyed.error
+  const scanned = await scanDirectory(disk)
+  if (!scanned.ok) {
+    const { kind, file, message, advice } = scanned.error
     if (kind !== 'behind-its-mark') {
       return fail({
         kind: kind === 'disk' ? kind : 'damaged',
@@ -103,16 +103,16 @@ async function readLog(disk: Disk): Promise<Outcome<OldLog, Unreadable>> {
     const salvaged = await salvage(disk)
     return ok({ ...salvaged, term: 0, committedIndex: salvaged.index, isLogCut: true })
   }
-  if (surveyed.value.kind === 'unborn') {
+  if (scanned.value.kind === 'unborn') {
     const others = [...(await disk.names('notes')), ...(await disk.names('outbox'))]
     if (others.length > 0) return damaged('wal is missing. Restore the directory from a backup.')
     const records = chainRecords(disk, [])
     return ok({ index: 0, term: 0, records, entries: [], committedIndex: 0, isLogCut: false })
   }
-  const { survey } = surveyed.value
-  const { snapshot, entries, hardState } = recoveredFrom(survey)
+  const { scan } = scanned.value
+  const { snapshot, entries, hardState } = recoveredFrom(scan)
   const { index, term } = snapshot ?? { index: 0, term: 0 }
-  const records = chainRecords(disk, survey.chains[0] ?? [])
+  const records = chainRecords(disk, scan.chains[0] ?? [])
   return ok({ index, term, records, entries, committedIndex: hardState.commit, isLogCut: false })
 }
 

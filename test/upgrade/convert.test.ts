@@ -8,7 +8,7 @@ import { readHistory } from '../../src-main/history/storage/history-file.ts'
 import { systemClock } from '../../src-main/host/system-clock.ts'
 import { isFirstRelease, readIdentity } from '../../src-main/identity/identity.ts'
 import { fileVault, type Vault } from '../../src-main/identity/vault.ts'
-import { surveyDirectory } from '../../src-main/journal/survey.ts'
+import { scanDirectory } from '../../src-main/journal/scan.ts'
 import { notebookFrom } from '../../src-main/upgrade/old-commands.ts'
 import { readUpgradeNotice, upgradeMessage } from '../../src-main/upgrade/upgrade-notice.ts'
 import { validateNotebook } from '../../src-shared/notes/fields.ts'
@@ -49,7 +49,7 @@ const filesIn = (disk: LyingDisk, dir: string) =>
 
 async function contentOf(disk: LyingDisk) {
   return {
-    isLogSound: (await surveyDirectory(disk)).ok,
+    isLogSound: (await scanDirectory(disk)).ok,
     isIdentitySound: (await readIdentity(disk, fileVault)).ok,
     notes: (await salvaged(disk)).notes,
     history: filesIn(disk, 'history/'),

@@ -12,7 +12,7 @@ import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated
 import type { Disk, HostDisk } from '../../disk/disk.ts'
 import { diskUnder } from '../../disk/disk-under.ts'
 import { recoveredFrom } from '../../journal/recovered.ts'
-import { surveyDirectory } from '../../journal/survey.ts'
+import { scanDirectory } from '../../journal/scan.ts'
 import { openOutbox } from '../../outbox/outbox.ts'
 import type { Entry } from '../../raft/entry.ts'
 import { payloadSize } from '../../raft/log/entry-size.ts'
@@ -84,12 +84,12 @@ async function stateWith(
     const isNeeded = key === noteKey(id) || !/^(note|files)\//.test(key)
     if (isNeeded && bytes !== null) records.push(bytes.slice())
   }
-  const surveyed = await surveyDirectory(disk, () => {
+  const scanned = await scanDirectory(disk, () => {
     records = []
     return take
   })
-  if (!surveyed.ok || surveyed.value.kind !== 'log') return null
-  const { snapshot, hardState, entries } = recoveredFrom(surveyed.value.survey)
+  if (!scanned.ok || scanned.value.kind !== 'log') return null
+  const { snapshot, hardState, entries } = recoveredFrom(scanned.value.scan)
   const reading = snapshotReader(true)
   if (snapshot !== null && !records.every((bytes) => readRecord(reading, bytes).ok)) return null
   const hasCommitted = entries.some(

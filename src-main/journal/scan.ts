@@ -13,7 +13,7 @@ import { parseSegmentName } from './segment.ts'
 import { parseSnapshotName } from './snapshot-set.ts'
 
 /** The result of reading a journal directory, before any repair. */
-export interface Survey {
+export interface JournalScan {
   readonly log: JournalRead
   readonly segments: readonly SegmentFile[]
   readonly mark: MarkRead
@@ -36,30 +36,30 @@ export interface Unborn {
   readonly leftovers: readonly string[]
 }
 
-export type Surveyed =
+export type ScanResult =
   | { readonly kind: 'unborn'; readonly unborn: Unborn }
-  | { readonly kind: 'log'; readonly survey: Survey }
+  | { readonly kind: 'log'; readonly scan: JournalScan }
 
 /**
  * Reads and verifies wal/ and snap/; writes nothing. If `restore` is given, startup is waiting, so the spare snapshot is left
  * for later.
  */
-export async function surveyDirectory(
+export async function scanDirectory(
   disk: Disk,
   restore: Restore | null = null,
-): Promise<Outcome<Surveyed, JournalError>> {
+): Promise<Outcome<ScanResult, JournalError>> {
   try {
-    return await survey(disk, restore)
+    return await scan(disk, restore)
   } catch (cause) {
     if (!(cause instanceof DiskFailed)) throw cause
     return fail(journalError('disk', { file: cause.file }, `It cannot be read: ${cause.message}.`))
   }
 }
 
-async function survey(
+async function scan(
   disk: Disk,
   restore: Restore | null,
-): Promise<Outcome<Surveyed, JournalError>> {
+): Promise<Outcome<ScanResult, JournalError>> {
   const wal = await disk.list('wal')
   const snap = await disk.list('snap')
   const leftovers = [...leftoversIn('wal', wal), ...leftoversIn('snap', snap)]
@@ -87,7 +87,7 @@ async function survey(
   }
   return ok({
     kind: 'log',
-    survey: {
+    scan: {
       log: log.value,
       segments,
       mark: mark.value,
@@ -114,7 +114,7 @@ function judgeEmpty(
   mark: MarkRead | null,
   snap: readonly DiskEntry[],
   leftovers: readonly string[],
-): Outcome<Surveyed, JournalError> {
+): Outcome<ScanResult, JournalError> {
   const hasSnapshot = snap.some((entry) => parseSnapshotName(entry.name) !== null)
   if (!hasSnapshot && (mark === null || mark.mark.sequence === 0)) {
     return ok({ kind: 'unborn', unborn: { leftovers } })
