@@ -8,7 +8,7 @@ import {
   syncOrFail,
   writeAll,
 } from '../disk/durable.ts'
-import { setAsideDir } from '../journal/mend.ts'
+import { quarantineDir } from '../journal/mend.ts'
 import { withRoom } from '../journal/reserve.ts'
 import { litterIn } from './stale-files.ts'
 
@@ -56,7 +56,7 @@ interface Intent {
 export const inboxDir = 'inbox'
 
 /** Other directories that may hold user text. Listed explicitly, because Quire must not delete files that it did not write. */
-const wipedDirs = [oldDir, setAsideDir, inboxDir, mirrorDir] as const
+const wipedDirs = [oldDir, quarantineDir, inboxDir, mirrorDir] as const
 
 /** Call before opening anything else. Completes an interrupted switch, or discards a join that has no invitation. */
 export async function settleLayout(disk: HostDisk): Promise<void> {
@@ -83,20 +83,26 @@ export async function settleLayout(disk: HostDisk): Promise<void> {
 export async function takeOver(disk: HostDisk, name: string, isErasing = false): Promise<string> {
   // There is only one intent file, so an incomplete wipe must be finished first.
   if ((await readSmallFile(disk, intentFile)) !== null) await wipe(disk)
-  const aside = await freeAside(disk, name)
+  const archiveName = await freeArchiveName(disk, name)
   const outgoing = await dirsIn(disk, '', isErasing ? erasedDirs : membershipDirs)
   const incoming = await dirsIn(disk, joiningDir)
-  const intent: Intent = { version: intentVersion, aside, outgoing, incoming, isErasing }
+  const intent: Intent = {
+    version: intentVersion,
+    aside: archiveName,
+    outgoing,
+    incoming,
+    isErasing,
+  }
   await writeIntent(disk, intent)
   await exchange(disk, intent)
-  return asideDir(aside)
+  return archiveDir(archiveName)
 }
 
 /** A membership that was put back from a backup is moved aside for the second time. */
-async function freeAside(disk: Disk, name: string): Promise<string> {
+async function freeArchiveName(disk: Disk, name: string): Promise<string> {
   for (let number = 1; ; number++) {
-    const aside = number === 1 ? name : `${name}-${number}`
-    if ((await disk.names(asideDir(aside))).length === 0) return aside
+    const archiveName = number === 1 ? name : `${name}-${number}`
+    if ((await disk.names(archiveDir(archiveName))).length === 0) return archiveName
   }
 }
 
@@ -114,7 +120,7 @@ async function makeForGood(disk: Disk, old: string): Promise<void> {
 /** Idempotent, so that it can be repeated after a crash. */
 async function exchange(disk: HostDisk, intent: Intent): Promise<void> {
   const { aside, outgoing, incoming, isErasing = false } = intent
-  const old = asideDir(aside)
+  const old = archiveDir(aside)
   await disk.close()
   await makeForGood(disk, old)
   const gone = await dirsIn(disk, old, erasedDirs)
@@ -161,8 +167,8 @@ async function wipe(disk: Disk): Promise<void> {
 class NotWiped extends DiskFailed {}
 
 /** An identity that never had a log, or lost it, is not used again. */
-export async function setAside(disk: HostDisk, aside: string): Promise<void> {
-  const old = asideDir(await freeAside(disk, aside))
+export async function archiveMembership(disk: HostDisk, archiveName: string): Promise<void> {
+  const old = archiveDir(await freeArchiveName(disk, archiveName))
   await disk.close()
   await makeForGood(disk, old)
   await disk.rename('identity', `${old}/identity`)
@@ -188,8 +194,8 @@ export async function copyFiles(disk: Disk, from: string, to: string): Promise<v
 }
 
 /** Path of an archived membership, relative to the data directory. */
-export function asideDir(aside: string): string {
-  return `${oldDir}/${aside}`
+export function archiveDir(archiveName: string): string {
+  return `${oldDir}/${archiveName}`
 }
 
 /**

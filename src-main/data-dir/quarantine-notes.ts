@@ -10,7 +10,7 @@ import type { ExportedNote } from '../export/export-paths.ts'
 import { zipOfNotes } from '../export/write-zip.ts'
 
 /** Saves this device's notes as a zip of Markdown before its state is replaced. Durable when it resolves. */
-export async function writeAside(
+export async function quarantineNotes(
   disk: Disk,
   index: number,
   notes: Iterable<ExportedNote>,

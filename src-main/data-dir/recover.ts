@@ -175,7 +175,7 @@ async function lossOf(disk: Disk, { pending, notices }: OutboxOpened): Promise<M
   const damaged = notices.filter(({ kind }) => kind === 'damaged')
   return lossMessage(
     missing,
-    damaged.map(({ asideAs }) => asideAs),
+    damaged.map(({ quarantinedAs }) => quarantinedAs),
   )
 }
 
@@ -241,7 +241,7 @@ export function newerFile(file: string): RecoverError {
 }
 
 function describeNotice(notice: OutboxOpened['notices'][number]): string {
-  const { kind, file, offset, asideAs, behind } = notice
+  const { kind, file, offset, quarantinedAs, behind } = notice
   if (kind === 'torn') return `${file}: the last write before a crash was cut off at ${offset}.`
-  return `${file}: unreadable from byte ${offset} on; ${behind.length} notes may lack pending edits. Set aside as ${asideAs}.`
+  return `${file}: unreadable from byte ${offset} on; ${behind.length} notes may lack pending edits. Set aside as ${quarantinedAs}.`
 }

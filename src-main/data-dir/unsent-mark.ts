@@ -39,18 +39,20 @@ export async function unsentMissing(disk: Disk, pending: readonly PendingNote[])
   )
 }
 
-/** Message for the user; null if nothing is known to be lost. `asides`: the new names of the damaged files. */
-export function lossMessage(missing: number, asides: readonly string[]): Message | null {
-  if (missing === 0 && asides.length === 0) return null
+/** Message for the user; null if nothing is known to be lost. `quarantined`: the new names of the damaged files. */
+export function lossMessage(missing: number, quarantined: readonly string[]): Message | null {
+  if (missing === 0 && quarantined.length === 0) return null
   return sentences(
     message(
       'loss.edits',
       '{missing, plural, =0 {Some unsynced edits} one {# unsynced edit} other {# unsynced edits}} on this device can no longer be read.',
       { missing },
     ),
-    asides.length === 0
+    quarantined.length === 0
       ? null
-      : message('loss.kept-as', 'The damaged file is kept as {files}.', { files: listOf(asides) }),
+      : message('loss.kept-as', 'The damaged file is kept as {files}.', {
+          files: listOf(quarantined),
+        }),
     message('loss.rest-intact', 'All other notes and edits are intact.'),
   )
 }

@@ -3,7 +3,7 @@ import { temporarySuffix } from '../disk/durable.ts'
 import { readSnapshotFile } from './chain.ts'
 import { type JournalError, type JournalNotice, journalError } from './errors.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
-import { isMarkSettled, noticesOf, setAsideDir } from './mend.ts'
+import { isMarkSettled, noticesOf, quarantineDir } from './mend.ts'
 import { lastIndexOf } from './replay.ts'
 import { type JournalScan, scanDirectory } from './scan.ts'
 import { parseSegmentName } from './segment.ts'
@@ -105,15 +105,15 @@ async function strangers(disk: Disk): Promise<JournalFinding[]> {
     ...wal.map(({ name }) => `wal/${name}`),
     ...snap.map(({ name }) => `snap/${name}`),
   ].filter((file) => !file.endsWith(temporarySuffix))
-  const aside = await listOrNothing(disk, setAsideDir)
+  const quarantined = await listOrNothing(disk, quarantineDir)
   return [
     ...strange.map((file): JournalFinding => {
       const message = 'Quire did not write this file and does not use it.'
       return { ...nowhere, severity: 'note', file, message }
     }),
-    ...aside.map(({ name }): JournalFinding => {
+    ...quarantined.map(({ name }): JournalFinding => {
       const message = 'An earlier start could not read this and set it aside. Nothing needs it.'
-      return { ...nowhere, severity: 'note', file: `${setAsideDir}/${name}`, message }
+      return { ...nowhere, severity: 'note', file: `${quarantineDir}/${name}`, message }
     }),
   ]
 }

@@ -21,7 +21,7 @@ export const reserveBytes = 64 * 1024
 /** A smaller reserve would not free enough space for the writes at startup. */
 export const reserveBytesMin = 4 * 1024
 /** Copies of torn tails that are kept; the oldest goes first. */
-export const setAsideFilesMax = 8
+export const quarantinedFilesMax = 8
 /** Delay after startup until the spare snapshot is verified. */
 export const spareCheckMs = 5_000
 /** One record of a snapshot: a whole note with its history's chain. */

@@ -9,7 +9,7 @@ import {
   unlessBusy,
 } from '../disk/durable.ts'
 import type { JournalNotice } from './errors.ts'
-import { setAsideFilesMax } from './limits.ts'
+import { quarantinedFilesMax } from './limits.ts'
 import { endOf, markOf } from './log-end.ts'
 import { JournalMarkFile, markName } from './mark-file.ts'
 import { createReserve, reserveName, withRoom } from './reserve.ts'
@@ -17,7 +17,7 @@ import type { JournalScan } from './scan.ts'
 import type { SnapshotPointers } from './snapshot-set.ts'
 
 /** Holds unreadable data that the journal does not need, for the user to inspect. */
-export const setAsideDir = 'set-aside'
+export const quarantineDir = 'set-aside'
 
 /** Describes the repairs that the scan calls for. */
 export function noticesOf(scan: JournalScan): JournalNotice[] {
@@ -64,7 +64,7 @@ export async function mendDirectory(disk: Disk, scan: JournalScan): Promise<void
   await rewrite(disk, scan.log.last.name, scan.log.markedEnd, scan.log.end)
   await clean(disk, [...scan.leftovers, ...scan.orphans])
   if (scan.tornBytes > 0) await cutTail(disk, scan)
-  for (const { file } of scan.spoiled) await setAsideSnapshot(disk, file)
+  for (const { file } of scan.spoiled) await quarantineSnapshot(disk, file)
   if (!isMarkSettled(scan)) {
     // The recovered log is durable now, and the next write that would update the mark may be days away.
     await new JournalMarkFile(disk).settle(markOf(scan.log.journal, endOf(scan)))
@@ -118,19 +118,19 @@ async function cutTail(disk: Disk, { log, tornBytes, isReserveWhole }: JournalSc
   const bytes = await disk.read(log.last.name, log.end, log.end + tornBytes)
   // Padded, so that the oldest copy is the first by name.
   const place = String(log.end).padStart(10, '0')
-  const copy = `${setAsideDir}/${log.last.name.slice('wal/'.length)}-${place}`
+  const copy = `${quarantineDir}/${log.last.name.slice('wal/'.length)}-${place}`
   // Without a reserve, a half-made copy could take the last space, of which the next start needs some before it gets here.
-  const isCopied = isReserveWhole && (await setAsideIfFits(disk, copy, bytes))
+  const isCopied = isReserveWhole && (await quarantineIfFits(disk, copy, bytes))
   await withRoom(disk, () => disk.truncate(log.last.name, log.end))
   await syncOrFail(disk, log.last.name)
   if (isCopied) return
   if (!isReserveWhole) await mendReserve(disk)
-  await setAsideIfFits(disk, copy, bytes)
+  await quarantineIfFits(disk, copy, bytes)
 }
 
-async function setAsideIfFits(disk: Disk, copy: string, bytes: Uint8Array): Promise<boolean> {
+async function quarantineIfFits(disk: Disk, copy: string, bytes: Uint8Array): Promise<boolean> {
   try {
-    await setAside(disk, copy, bytes)
+    await quarantine(disk, copy, bytes)
     return true
   } catch (cause) {
     if (!isTransient(cause)) throw cause
@@ -139,25 +139,25 @@ async function setAsideIfFits(disk: Disk, copy: string, bytes: Uint8Array): Prom
   }
 }
 
-async function setAside(disk: Disk, copy: string, bytes: Uint8Array): Promise<void> {
-  await disk.makeDir(setAsideDir)
+async function quarantine(disk: Disk, copy: string, bytes: Uint8Array): Promise<void> {
+  await disk.makeDir(quarantineDir)
   await syncDirOrFail(disk, '')
   // Remove old copies first, so that a crash in between cannot exceed the limit.
-  const kept = await disk.list(setAsideDir)
-  const surplus = kept.slice(0, Math.max(0, kept.length + 1 - setAsideFilesMax))
+  const kept = await disk.list(quarantineDir)
+  const surplus = kept.slice(0, Math.max(0, kept.length + 1 - quarantinedFilesMax))
   await clean(
     disk,
-    surplus.map((entry) => `${setAsideDir}/${entry.name}`),
+    surplus.map((entry) => `${quarantineDir}/${entry.name}`),
   )
   await replaceFile(disk, copy, bytes)
 }
 
-export async function setAsideSnapshot(disk: Disk, file: string): Promise<void> {
-  await disk.makeDir(setAsideDir)
-  await disk.rename(file, `${setAsideDir}/${file.slice('snap/'.length)}`).catch(async (cause) => {
+export async function quarantineSnapshot(disk: Disk, file: string): Promise<void> {
+  await disk.makeDir(quarantineDir)
+  await disk.rename(file, `${quarantineDir}/${file.slice('snap/'.length)}`).catch(async (cause) => {
     // Ignore a missing file: it was moved earlier, or was reported because it is missing.
     if ((await disk.names('snap')).some((name) => `snap/${name}` === file)) throw cause
   })
-  await syncDirOrFail(disk, setAsideDir)
+  await syncDirOrFail(disk, quarantineDir)
   await syncDirOrFail(disk, 'snap')
 }

@@ -2,7 +2,7 @@ import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
 import type { JournalNotice } from './errors.ts'
 import type { JournalWriter } from './journal-writer.ts'
-import { clean, setAsideSnapshot, snapshotNotices } from './mend.ts'
+import { clean, quarantineSnapshot, snapshotNotices } from './mend.ts'
 import { readSnapshotSet } from './read-snapshot-set.ts'
 import type { Replay } from './replay.ts'
 import { type SnapshotStore, snapshotSetOf } from './snapshot-store.ts'
@@ -34,7 +34,7 @@ export async function checkSpare(disk: Disk, own: SpareCheck): Promise<void> {
   for (const notice of snapshotNotices(read.value, unread.snapshotSet)) notify(notice)
   try {
     await clean(disk, orphans)
-    for (const { file } of spoiled) await setAsideSnapshot(disk, file)
+    for (const { file } of spoiled) await quarantineSnapshot(disk, file)
     if (spoiled.length === 0) return
     await log.append({ kind: 'shelve', snapshotSet: snapshotSetOf(chains), isInstalled: false })
   } catch (cause) {

@@ -58,7 +58,7 @@ export interface OutboxNotice {
   /** Offset of the first unreadable byte. */
   readonly offset: number
   /** The file's name after the first write of this run. A damaged file is never deleted. */
-  readonly asideAs: string
+  readonly quarantinedAs: string
   /** Notes whose newest state could not be recovered. */
   readonly behind: readonly NoteId[]
   readonly message: string
@@ -127,10 +127,10 @@ function leftoversOf(files: LogFiles, older: Leftover['state']): Leftover[] {
 
 function noticesOf(file: string, { state, offset, behind }: OutboxRead): OutboxNotice[] {
   if (state === 'sound') return []
-  const asideAs = `${file}.${state}`
+  const quarantinedAs = `${file}.${state}`
   const message =
     state === 'torn'
       ? 'The last write before Quire stopped is incomplete. It was never reported as saved. The file is kept.'
       : 'Some unsynced edits are unreadable. The others were recovered, and the file is kept.'
-  return [{ kind: state, file, offset, asideAs, behind, message }]
+  return [{ kind: state, file, offset, quarantinedAs, behind, message }]
 }

@@ -27,7 +27,7 @@ export interface StateRepairPorts {
   /** Last index of the local log. */
   lastIndex(): number
   /** Saves a copy of the notes as shown now, in case the user misses something after the repair. */
-  setAside(): Promise<void>
+  quarantine(): Promise<void>
   /** While held, the replica ignores the leader's appends. */
   hold(isHeld: boolean): void
   /** A snapshot is on its way here. */
@@ -54,7 +54,7 @@ export class StateRepair {
   readonly #ports: StateRepairPorts
   #ticksLeft = 0
   #isRunning = false
-  #isAside = false
+  #isQuarantined = false
   #restoredTo = 0
 
   constructor(ports: StateRepairPorts) {
@@ -104,9 +104,9 @@ export class StateRepair {
   }
 
   async #mend(leader: DeviceId): Promise<void> {
-    const { setAside, hold, lastIndex, leaderId, peers, conditions, mended, log } = this.#ports
-    if (!this.#isAside) await setAside()
-    this.#isAside = true
+    const { quarantine, hold, lastIndex, leaderId, peers, conditions, mended, log } = this.#ports
+    if (!this.#isQuarantined) await quarantine()
+    this.#isQuarantined = true
     hold(true)
     try {
       const above = lastIndex()
@@ -125,7 +125,7 @@ export class StateRepair {
       hold(false)
     }
     log.warn(`app: the state was taken anew from ${leader}, at ${this.#restoredTo}`)
-    this.#isAside = false
+    this.#isQuarantined = false
     mended()
   }
 }

@@ -9,7 +9,7 @@ import type { HeldNote } from '../../src-shared/notes/resting.ts'
  *   *.json.tmp          half written, ignored
  *   aside/ID-N.json     set aside: unreadable, or of a later version; kept until a person removes it
  */
-export const asideDir = 'aside'
+export const quarantineDir = 'aside'
 const noteName = /^([0-9a-f]{32})\.json$/
 
 export function noteNameOf(id: NoteId): string {

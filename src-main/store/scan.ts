@@ -2,7 +2,7 @@ import { Low } from 'lowdb'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
 import { DurableFile, RecordUnreadable } from './durable-file.ts'
-import { asideDir, type Imprint, noteIdOf, type StoredNote } from './note-file.ts'
+import { type Imprint, noteIdOf, quarantineDir, type StoredNote } from './note-file.ts'
 
 export interface DamagedFile {
   readonly noteId: NoteId
@@ -10,7 +10,7 @@ export interface DamagedFile {
   /** Shown to the user. */
   readonly reason: string
   /** Where the next write sets it aside. */
-  readonly asideAs: string
+  readonly quarantinedAs: string
 }
 
 export interface Scan {
@@ -75,11 +75,11 @@ async function withPlaces(
   errors: readonly { noteId: NoteId; file: string; reason: string }[],
 ): Promise<DamagedFile[]> {
   if (errors.length === 0) return []
-  const taken = new Set(await disk.names(`${dir}/${asideDir}`))
+  const taken = new Set(await disk.names(`${dir}/${quarantineDir}`))
   return errors.map((error) => {
     let number = 1
     while (taken.has(`${error.noteId}-${number}.json`)) number += 1
-    return { ...error, asideAs: `${dir}/${asideDir}/${error.noteId}-${number}.json` }
+    return { ...error, quarantinedAs: `${dir}/${quarantineDir}/${error.noteId}-${number}.json` }
   })
 }
 

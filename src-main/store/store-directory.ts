@@ -12,7 +12,13 @@ import {
   temporarySuffix,
 } from '../disk/durable.ts'
 import { DurableFile } from './durable-file.ts'
-import { asideDir, type Imprint, isImprintOf, noteNameOf, type StoredNote } from './note-file.ts'
+import {
+  type Imprint,
+  isImprintOf,
+  noteNameOf,
+  quarantineDir,
+  type StoredNote,
+} from './note-file.ts'
 import { type DamagedFile, inParallel, readNote, type Scan } from './scan.ts'
 
 /** Files that are written at a time. */
@@ -84,7 +90,7 @@ export class StoreDirectory {
     for (const file of this.#litter) await removeIfThere(this.#disk, file)
     if (this.#litter.length > 0) await syncDirOrFail(this.#disk, this.#dir)
     this.#litter = []
-    if (this.#damaged.length > 0) await this.#setAside()
+    if (this.#damaged.length > 0) await this.#quarantine()
   }
 
   /** Durable when it resolves. When it rejects each note's file is old or new: tidy, and write all of them again. */
@@ -117,13 +123,13 @@ export class StoreDirectory {
     }
   }
 
-  async #setAside(): Promise<void> {
-    const aside = `${this.#dir}/${asideDir}`
-    await makeDurableDir(this.#disk, aside)
-    for (const { file, asideAs } of this.#damaged) {
-      await ifThere(this.#disk.rename(file, asideAs))
+  async #quarantine(): Promise<void> {
+    const quarantine = `${this.#dir}/${quarantineDir}`
+    await makeDurableDir(this.#disk, quarantine)
+    for (const { file, quarantinedAs } of this.#damaged) {
+      await ifThere(this.#disk.rename(file, quarantinedAs))
     }
-    await syncDirOrFail(this.#disk, aside)
+    await syncDirOrFail(this.#disk, quarantine)
     this.#damaged = []
   }
 

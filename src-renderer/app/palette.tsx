@@ -34,7 +34,7 @@ export function Palette({ keysOf, blockedOf, run, onClose, onNote }: PaletteProp
         key: id,
         label,
         blocked: blockedOf(id),
-        ...(keysOf(id) === null ? {} : { aside: <kbd>{keysOf(id)}</kbd> }),
+        ...(keysOf(id) === null ? {} : { hint: <kbd>{keysOf(id)}</kbd> }),
       }))
     if (typed.trim() === '') return found
     const available = found.filter(({ blocked }) => blocked === null)

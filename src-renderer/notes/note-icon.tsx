@@ -41,7 +41,7 @@ export function NoteIcon({ note, isWritable }: NoteIconProps) {
     const isOne = name !== '' && validateIcon(name) === null
     const named = common.filter(([, label]) => label.toLowerCase().includes(name.toLowerCase()))
     return [
-      ...(isOne ? [{ key: name, label: name, aside: t('Use this character') }] : []),
+      ...(isOne ? [{ key: name, label: name, hint: t('Use this character') }] : []),
       ...(icon === null || name !== '' ? [] : [none]),
       ...named.map(([key, label]) => ({ key, label: `${key} ${label}` })),
     ]

@@ -15,7 +15,7 @@ import './picker.css'
 export interface PickerItem {
   readonly key: string
   readonly label: ReactNode
-  readonly aside?: ReactNode
+  readonly hint?: ReactNode
   /** Why it cannot be chosen now. */
   readonly blocked?: string | null
 }
@@ -100,8 +100,8 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
             onClick={(event) => choose(choice, event)}
           >
             <span className="picker-label">{choice.label}</span>
-            {choice.blocked || choice.aside !== undefined ? (
-              <span className="picker-aside">{choice.blocked || choice.aside}</span>
+            {choice.blocked || choice.hint !== undefined ? (
+              <span className="picker-aside">{choice.blocked || choice.hint}</span>
             ) : null}
           </div>
         ))}

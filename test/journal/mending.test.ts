@@ -1,7 +1,11 @@
 /** What a start puts right: at once or as soon as the disk lets it, and so that nothing of it comes back. */
 import { expect, test } from 'vitest'
 import { replaceFile } from '../../src-main/disk/durable.ts'
-import { reserveBytes, setAsideFilesMax, tornSectorBytes } from '../../src-main/journal/limits.ts'
+import {
+  quarantinedFilesMax,
+  reserveBytes,
+  tornSectorBytes,
+} from '../../src-main/journal/limits.ts'
 import { withRoom } from '../../src-main/journal/reserve.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { entries, entry, open, openError, opened } from './support/opening.ts'
@@ -68,7 +72,7 @@ test('[scenario 29] remains of a truncated tail never mix with the next save', a
 test('only the newest quarantined tails are kept', async () => {
   let disk = new LyingDisk()
   const kept: string[] = []
-  for (let n = 1; n <= setAsideFilesMax + 4; n++) {
+  for (let n = 1; n <= quarantinedFilesMax + 4; n++) {
     const { journal } = await opened(disk)
     await journal.save(null, [entry(n, 1, 'y'.repeat(100))])
     disk = await cutInSave(disk, journal, n + 1)
@@ -77,14 +81,14 @@ test('only the newest quarantined tails are kept', async () => {
     const fresh = aside.filter((name) => !kept.includes(name))
     expect(fresh).toHaveLength(1)
     kept.push(...fresh)
-    expect(aside.sort()).toEqual(kept.slice(-setAsideFilesMax).sort())
+    expect(aside.sort()).toEqual(kept.slice(-quarantinedFilesMax).sort())
   }
   expect(disk.files().get(segment)?.length).toBeGreaterThan(1000) // their places have three digits, then four
 })
 
 test('seed 801361410: a power cut during a start does not exceed the limit of quarantined tails', async () => {
   const found = await torn()
-  for (let n = 1; n <= setAsideFilesMax; n++) {
+  for (let n = 1; n <= quarantinedFilesMax; n++) {
     found.tamper(`set-aside/0000000001-0000000000000001-${n}`, new Uint8Array(9))
   }
   let calls = 0
@@ -95,7 +99,7 @@ test('seed 801361410: a power cut during a start does not exceed the limit of qu
     await open(disk).catch(() => undefined)
     const left = disk.crash(() => true)
     const aside = [...left.files().keys()].filter((name) => name.startsWith('set-aside/'))
-    expect(aside.length).toBeLessThanOrEqual(setAsideFilesMax)
+    expect(aside.length).toBeLessThanOrEqual(quarantinedFilesMax)
   }
   expect(calls).toBeGreaterThan(10)
 })

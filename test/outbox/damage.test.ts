@@ -175,7 +175,7 @@ test('a damaged log is set aside by the first write, with all that can be read i
   const { disk, outbox, pending, notices } = await read(bytes, 'third frame')
   expect(disk.fileNames()).toEqual([file])
   await outbox.put(pendingNote(noteId(7)))
-  expect(notices[0]?.asideAs).toBe(`${file}.damaged`)
+  expect(notices[0]?.quarantinedAs).toBe(`${file}.damaged`)
   expect(disk.get(`${file}.damaged`)).toEqual(bytes)
   const again = await opened(disk.afterPowerCut(() => false))
   expect(again.notices).toEqual([])

@@ -39,7 +39,7 @@ function scene() {
       did.push('hand over')
     },
     lastIndex: () => now.last,
-    setAside: async () => {
+    quarantine: async () => {
       did.push('set aside')
     },
     hold: (isHeld) => did.push(isHeld ? 'hold' : 'let in'),

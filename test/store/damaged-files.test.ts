@@ -26,15 +26,15 @@ test('a damaged file is reported, set aside by the next write and never overwrit
   for (const round of [1, 2]) {
     disk.put(fileOf(1), broken)
     const { store, damaged, notes } = await loaded(disk)
-    const asideAs = `${dir}/aside/${noteId(1)}-${round}.json`
+    const quarantinedAs = `${dir}/aside/${noteId(1)}-${round}.json`
     const file = fileOf(1)
     expect(damaged).toEqual([
-      { noteId: noteId(1), file, reason: 'Its checksum is wrong.', asideAs },
+      { noteId: noteId(1), file, reason: 'Its checksum is wrong.', quarantinedAs },
     ])
     expect(notes).toEqual([note(2, 2)])
     store.reconcile([note(1, 1), note(2, 2)], 2)
     await store.close()
-    expect(disk.get(asideAs)).toEqual(broken)
+    expect(disk.get(quarantinedAs)).toEqual(broken)
     expect((await loaded(disk.afterPowerCut(() => false))).notes).toEqual([note(1, 1), note(2, 2)])
   }
 })

@@ -11,7 +11,7 @@ import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import { restoreInto } from '../../backup/restore.ts'
 import { convertDirectory } from '../../data-dir/convert.ts'
 import { type DeviceSettings, readSettings, writeSettings } from '../../data-dir/device-settings.ts'
-import { setAside, settleLayout } from '../../data-dir/layout.ts'
+import { archiveMembership, settleLayout } from '../../data-dir/layout.ts'
 import { newerFile, notesDir } from '../../data-dir/recover.ts'
 import { clearLitter } from '../../data-dir/stale-files.ts'
 import type { HostDisk } from '../../disk/disk.ts'
@@ -274,7 +274,7 @@ async function identityOf(
   for (const dir of ['snap', 'notes', 'outbox']) {
     if (await hasFiles(disk, dir)) return fail(partMissing('wal', dir))
   }
-  if (opened.value !== null) await setAside(disk, opened.value.nodeId)
+  if (opened.value !== null) await archiveMembership(disk, opened.value.nodeId)
   return ok(await createIdentity(disk, vault, soloIdentity(random, name)))
 }
 

@@ -6,7 +6,7 @@ import { isDifference } from '../../cluster/failure.ts'
 import { Group } from '../../cluster/group.ts'
 import { GroupChanges } from '../../cluster/group-changes.ts'
 import { OutdatedMembers } from '../../cluster/outdated-members.ts'
-import { writeAside } from '../../data-dir/quarantine-notes.ts'
+import { quarantineNotes } from '../../data-dir/quarantine-notes.ts'
 import { exportedNotes } from '../../export/note-outlines.ts'
 import { DigestRecount } from '../../state/digest-recount.ts'
 import { StateComparison } from '../../state/state-comparison.ts'
@@ -96,9 +96,9 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     leaderId: () => self.leaderId,
     handOver: listeners.handOver,
     lastIndex: () => files.storage.lastIndex(),
-    setAside: async () => {
+    quarantine: async () => {
       await parts.texts.wakeAll()
-      await writeAside(options.disk, machine.index, exportedNotes(parts.source))
+      await quarantineNotes(options.disk, machine.index, exportedNotes(parts.source))
     },
     hold: (isHeld) => replica.holdAppends(isHeld),
     isReceiving: () => network.incoming !== null,

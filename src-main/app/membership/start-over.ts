@@ -27,7 +27,7 @@ export async function recoverGroup(
   const { clock, random, listener, name } = memberships.ports
   const before = memberships.current
   before.self.isLeaving = true
-  const aside = `before-recovery-${before.selfId}`
+  const archiveName = `before-recovery-${before.selfId}`
   const recovering = async (): Promise<string> => {
     await before.documents.flush()
     const at = clock.wall()
@@ -51,7 +51,7 @@ export async function recoverGroup(
       // An entry committed meanwhile would be missing from both the copy and the pending commands.
       if (!isStillLast(from, before)) throw new TextError(stillMoving)
     }
-    return memberships.takeOver(founding, { migrate, aside })
+    return memberships.takeOver(founding, { migrate, aside: archiveName })
   }
   try {
     return ok({ backup: await memberships.switch(recovering()) })
@@ -67,8 +67,12 @@ export async function eraseDevice(memberships: CurrentMembership): Promise<Outco
   before.self.isLeaving = true
   const erasing = async (): Promise<void> => {
     const founding = await beside(memberships, soloIdentity(random, name()), async () => undefined)
-    const aside = before.selfId
-    await memberships.takeOver(founding, { migrate: async () => undefined, aside, isErasing: true })
+    const archiveName = before.selfId
+    await memberships.takeOver(founding, {
+      migrate: async () => undefined,
+      aside: archiveName,
+      isErasing: true,
+    })
   }
   try {
     await memberships.switch(erasing())

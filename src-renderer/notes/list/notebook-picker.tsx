@@ -27,7 +27,7 @@ export function NotebookPicker() {
     const known: PickerItem[] = found.map(({ name, notes: number }) => ({
       key: `${named}${name}`,
       label: plainly(name),
-      aside:
+      hint:
         lieIn.size === 1 && lieIn.has(name)
           ? t('Current notebook')
           : t('{count, plural, one {# note} other {# notes}}', { count: number }),
@@ -40,7 +40,7 @@ export function NotebookPicker() {
     const made = {
       key: makeKey,
       label: t('New notebook “{name}”', { name: entered }),
-      aside: t('Create'),
+      hint: t('Create'),
     }
     return [...known, ...out, ...(isNew ? [made] : [])]
   }

@@ -46,7 +46,7 @@ export function useNoteChoices(max = visibleMax): (typed: string) => readonly Pi
       return {
         key: note.id,
         label: alias === null ? title : `${plainly(alias)} → ${title}`,
-        aside: note.notebook === null ? time : `${plainly(note.notebook)} · ${time}`,
+        hint: note.notebook === null ? time : `${plainly(note.notebook)} · ${time}`,
       }
     })
 }
@@ -87,7 +87,7 @@ export function Switcher({ onClose, onChosen }: SwitcherProps) {
       {
         key: createKey,
         label: t('New note “{title}”', { title: typed.trim() }),
-        aside: t('Create'),
+        hint: t('Create'),
       },
     ]
   }

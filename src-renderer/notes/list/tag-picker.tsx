@@ -28,7 +28,7 @@ export function TagPicker() {
       ...found.map(({ tag }) => ({
         key: tag,
         label: `#${plainly(tag)}`,
-        aside: hasAll(tag) ? t('Remove') : '',
+        hint: hasAll(tag) ? t('Remove') : '',
       })),
       ...(isNew ? [made] : []),
     ]

@@ -23,7 +23,7 @@ function parseReference(context: InlineContext, next: number, from: number): num
 }
 
 /** The position of the bracket that closes the aside, or -1. Asides do not nest. */
-function asideEnd(context: InlineContext, start: number): number {
+function inlineFootnoteEnd(context: InlineContext, start: number): number {
   let depth = 0
   for (let at = start; at < Math.min(context.end, start + inlineFootnoteLengthMax); at++) {
     const code = context.char(at)
@@ -35,9 +35,9 @@ function asideEnd(context: InlineContext, start: number): number {
   return -1
 }
 
-function parseAside(context: InlineContext, next: number, from: number): number {
+function parseInlineFootnote(context: InlineContext, next: number, from: number): number {
   if (next !== 94 || context.char(from + 1) !== 91) return -1
-  const end = asideEnd(context, from + 2)
+  const end = inlineFootnoteEnd(context, from + 2)
   // `^[a](b)` and `^[[a]]` are links behind a caret.
   if (end <= from + 2 || context.char(end + 1) === 40) return -1
   const text = context.slice(from + 2, end)
@@ -85,7 +85,7 @@ export const footnotes: MarkdownConfig = {
   ],
   parseInline: [
     { name: 'FootnoteReference', before: 'Link', parse: parseReference },
-    { name: 'InlineFootnote', parse: parseAside },
+    { name: 'InlineFootnote', parse: parseInlineFootnote },
   ],
   parseBlock: [
     {

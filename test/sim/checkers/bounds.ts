@@ -16,7 +16,7 @@ export interface Held {
 const logSlack = 2_000
 /** Two snapshots, each of a chain, of which the older parts are shared. */
 const snapshotFilesMax = 2 * 16 + 2
-const setAsideFilesMax = 8
+const quarantinedFilesMax = 8
 /** An outbox with nothing pending: garbage, and what is remembered of each text, some times over, also of purged ones. */
 const outboxBytesMin = 2_000_000
 const outboxBytesPerUnit = 16
@@ -31,7 +31,8 @@ export function boundsBroken(held: Held, profile: Profile): string[] {
   const count = (directory: string): number =>
     names.filter((name) => name.startsWith(`${directory}/`)).length
   if (count('snap') > snapshotFilesMax) broken.push(`${id} keeps ${count('snap')} snapshot files`)
-  if (count('set-aside') > setAsideFilesMax) broken.push(`${id} keeps ${count('set-aside')} copies`)
+  if (count('set-aside') > quarantinedFilesMax)
+    broken.push(`${id} keeps ${count('set-aside')} copies`)
   const outboxBytesMax = outboxBytesMin + outboxBytesPerUnit * textUnits
   if (outboxBytes > outboxBytesMax) broken.push(`the outbox of ${id} has ${outboxBytes} bytes`)
   return broken
