@@ -120,7 +120,7 @@ export class Attachments {
   }
 
   /** Call when a peer may have become available to fetch from. */
-  meet(): void {
+  onPeerConnected(): void {
     this.#holders.doubt()
     this.#fetcher.start()
   }

@@ -39,7 +39,7 @@ export class CommitExchange {
     })
   }
 
-  met(id: DeviceId): void {
+  onConnected(id: DeviceId): void {
     const committed = this.#ports.replica.lastCommitted()
     // The reply is ignored: the message is repeated at every new connection.
     if (committed !== null)
@@ -50,6 +50,6 @@ export class CommitExchange {
   tick(isLed: boolean, others: () => readonly DeviceId[]): void {
     this.#ticksAlone = isLed ? 0 : this.#ticksAlone + 1
     if (isLed || this.#ticksAlone % commitRepeatTicks !== 0) return
-    for (const id of others()) this.met(id)
+    for (const id of others()) this.onConnected(id)
   }
 }

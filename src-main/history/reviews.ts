@@ -49,11 +49,12 @@ export function reviewsOf(history: ReviewedHistory, document: Document): readonl
     if (record.kind === 'title') {
       return { kind: 'title', ...common, lost: record.lost, title: note.title }
     }
-    const met = metPlaces(history, document, record)
+    const conflicts = currentConflicts(history, document, record)
     const { text } = document
     const { base, over } = record
     const others = authorsOf(history, record)
-    const places = met === null ? null : met.map((place) => toReviewConflict(place, text))
+    const places =
+      conflicts === null ? null : conflicts.map((place) => toReviewConflict(place, text))
     return { kind: 'text', ...common, base, over, others, places }
   })
 }
@@ -85,7 +86,7 @@ function toReviewConflict({ from, to, mine, theirs }: Conflict, text: string): R
 }
 
 /** The conflicts with their ranges in the text on the screen. Null if they are not known here. */
-function metPlaces(
+function currentConflicts(
   history: ReviewedHistory,
   document: Document,
   { index, over, rev }: TextConflictRecord,
@@ -160,12 +161,12 @@ function chosen(
   record: TextConflictRecord,
   as: ReviewChoice | readonly PlaceChoice[],
 ): Changes | null {
-  const met = metPlaces(history, document, record)
-  if (met === null || (typeof as !== 'string' && as.length !== met.length)) return null
+  const conflicts = currentConflicts(history, document, record)
+  if (conflicts === null || (typeof as !== 'string' && as.length !== conflicts.length)) return null
   const { text } = document
   const sections: Section[] = []
   let done = 0
-  for (const [at, place] of met.entries()) {
+  for (const [at, place] of conflicts.entries()) {
     const { from, to } = place
     const now = text.slice(from, to)
     const requested = chosenText(place, now, typeof as === 'string' ? as : as[at])

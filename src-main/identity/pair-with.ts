@@ -43,9 +43,9 @@ export async function pairWith(request: PairWith): Promise<Outcome<PairedJoiner,
   const dialled = await request.dial(request.address)
   if (!dialled.ok) return reject(dialled.error.kind, causeOf(dialled.error))
   const talk = new Conversation(dialled.value, request.clock)
-  const met = await prove(talk, request, code)
-  if (!met.ok) talk.close()
-  return met
+  const proven = await prove(talk, request, code)
+  if (!proven.ok) talk.close()
+  return proven
 }
 
 async function prove(

@@ -194,9 +194,9 @@ export class PairingWindow {
 
   async #join(
     talk: Conversation,
-    met: { host: Host; newcomer: JoinerInfo; invitation: Invitation },
+    proven: { host: Host; newcomer: JoinerInfo; invitation: Invitation },
   ): Promise<void> {
-    const { host, newcomer, invitation } = met
+    const { host, newcomer, invitation } = proven
     if (invitation.id !== newcomer.id || invitation.bring !== host.bring) {
       this.#become({ kind: 'failed', reason: wrongInvitation(host.name) })
       return this.#reject(talk, 'malformed')

@@ -116,10 +116,10 @@ export class Dialler {
     attempts.isBusy = true
     this.#inFlight += 1
     const ms = Math.min(patienceMsMax, handshakeMs * 2 ** Math.min(attempts.failures, 16))
-    const met = await this.#options.dial(attempts.address, ms)
+    const connected = await this.#options.dial(attempts.address, ms)
     this.#inFlight -= 1
     attempts.isBusy = false
-    attempts.failures = met ? 0 : attempts.failures + 1
+    attempts.failures = connected ? 0 : attempts.failures + 1
     attempts.nextAt = this.#options.clock.now() + this.#wait(attempts.failures)
     this.refresh()
   }

@@ -12,7 +12,7 @@ export interface IntroductionHandlers {
   /** Whether any member is still offline. Checked after connecting, before we send our hello. */
   isSearching(): boolean
   /** The peer's hello was accepted and ours was sent. Call `link.listen` before returning. */
-  met(link: PeerLink, hello: Hello, isNewLife: boolean): void
+  onConnected(link: PeerLink, hello: Hello, isNewLife: boolean): void
   onRejected(bye: Bye, link: PeerLink): void
 }
 
@@ -41,7 +41,7 @@ export class Introductions {
         if (!this.#judge(link, hello)) return
         vouched()
         link.send(encodeFrame({ kind: 'hello', hello: this.#hello() }))
-        this.#meet(link, hello)
+        this.#connect(link, hello)
       },
       failed: (reason) => {
         this.#pending.delete(link)
@@ -92,7 +92,7 @@ export class Introductions {
         hello: (hello) => {
           this.#pending.delete(link)
           const isWelcome = this.#judge(link, hello)
-          if (isWelcome) this.#meet(link, hello)
+          if (isWelcome) this.#connect(link, hello)
           settle(isWelcome)
         },
         failed: (reason, bye) => {
@@ -141,11 +141,15 @@ export class Introductions {
     return false
   }
 
-  #meet(link: PeerLink, hello: Hello): void {
+  #connect(link: PeerLink, hello: Hello): void {
     const { lives } = this.#options
     const before = lives.get(hello.id)
     const { boot, session } = hello
     lives.set(hello.id, { boot, session, acknowledged: before?.acknowledged ?? 0 })
-    this.#handlers.met(link, hello, before !== undefined && before.session !== hello.session)
+    this.#handlers.onConnected(
+      link,
+      hello,
+      before !== undefined && before.session !== hello.session,
+    )
   }
 }

@@ -13,14 +13,14 @@ export interface Search {
 /** Addresses at which members were reached or that they advertise. Only hints: the handshake identifies the peer. */
 export class PeerAddresses {
   /** Newest first. */
-  readonly #met = new Map<DeviceId, readonly string[]>()
+  readonly #lastAddresses = new Map<DeviceId, readonly string[]>()
   /** Addresses of each member's current run. They are not dialled in search of other members. */
   readonly #current = new Map<DeviceId, { readonly session: string; readonly at: Set<string> }>()
 
-  met(id: DeviceId, session: string, addresses: readonly string[]): void {
-    const known = new Set([...addresses, ...(this.#met.get(id) ?? [])])
+  onConnected(id: DeviceId, session: string, addresses: readonly string[]): void {
+    const known = new Set([...addresses, ...(this.#lastAddresses.get(id) ?? [])])
     const usable = [...known].filter((text) => parseAddress(text).ok)
-    this.#met.set(id, usable.slice(0, whereaboutsMax))
+    this.#lastAddresses.set(id, usable.slice(0, whereaboutsMax))
     const before = this.#current.get(id)
     const at = before?.session === session ? before.at : new Set<string>()
     for (const text of addresses) if (at.size < whereaboutsMax) at.add(text)
@@ -28,7 +28,7 @@ export class PeerAddresses {
   }
 
   of(id: DeviceId): readonly string[] {
-    return this.#met.get(id) ?? []
+    return this.#lastAddresses.get(id) ?? []
   }
 
   search(others: readonly MemberRecord[], isHere: (id: DeviceId) => boolean): Search {

@@ -60,7 +60,7 @@ export class PeerNetwork implements Transport {
     const { clock, random } = options
     this.#introductions = new Introductions(options, toHex(random.bytes(16)), {
       isSearching: () => this.#dialCandidates() !== null,
-      met: (link, hello, isNewLife) => this.#met(link, hello, isNewLife),
+      onConnected: (link, hello, isNewLife) => this.#onConnected(link, hello, isNewLife),
       onRejected: (bye, link) => this.#onRejected(bye, link),
     })
     this.#dialler = new Dialler({
@@ -287,10 +287,10 @@ export class PeerNetwork implements Transport {
 
   // ---- presence --- -----------------------------------------------------------------------------
 
-  #met(link: PeerLink, hello: Hello, isNewLife: boolean): void {
+  #onConnected(link: PeerLink, hello: Hello, isNewLife: boolean): void {
     const { id, session, addresses } = hello
     const at = link.isDialled ? [link.address, ...addresses] : seenFirst(link.address, addresses)
-    this.#peerAddresses.met(id, session, at)
+    this.#peerAddresses.onConnected(id, session, at)
     if (hello.wall !== null) {
       this.#clocks.set(id, { theirs: hello.wall, ours: this.#options.clock.wall() })
     }

@@ -90,7 +90,7 @@ export class StateComparison {
   }
 
   /** A member connected: compare soon, unless the last comparison included it. */
-  met(id: DeviceId): void {
+  onConnected(id: DeviceId): void {
     if (this.#last?.with.includes(id) !== true) this.hurry()
   }
 

@@ -66,7 +66,7 @@ async function putPicture(device, name, bytes) {
 const trashed = ['Chapter', 'Restored', 'Edited', 'Retitled', 'Retagged', 'Untouched']
 
 /** C works offline and is killed; A and B go on without it; C returns. */
-async function meetAgain([a, b, c], isRenamerAway) {
+async function reconnect([a, b, c], isRenamerAway) {
   const ids = {}
   const create = async (device, title, more = {}, send = write) => {
     ids[title] = (await send(device, 'POST', '/v1/notes', { body: `${title}\n`, ...more })).id
@@ -145,7 +145,7 @@ for (const isMixed of [false, true]) {
         here,
         isMixed ? { B: await releaseProgram(release) } : {},
       )
-      notes = await meetAgain(group.devices, !isMixed)
+      notes = await reconnect(group.devices, !isMixed)
     }, 600_000)
     afterAll(() => group?.close())
 

@@ -23,7 +23,7 @@ import type { Life } from './agenda.ts'
 /** What carries bytes between the processes. */
 export interface Transport {
   /** It takes part: it meets everybody that it can reach. */
-  meetAll(links: Links): void
+  connectAll(links: Links): void
   /** A message of raft, which may be lost, doubled or late. */
   send(from: Links, message: Message): void
   sendSnapshot(
@@ -84,7 +84,7 @@ export class Links implements MemberNetwork {
 
   start(): void {
     this.#isStarted = true
-    this.#options.transport.meetAll(this)
+    this.#options.transport.connectAll(this)
   }
 
   async close(): Promise<void> {
@@ -261,7 +261,7 @@ export class Links implements MemberNetwork {
     const { clock } = this.#options
     if ((this.#refusedUntil.get(from.session) ?? 0) > clock.now()) return null
     if (!this.#welcome.has(from.session)) {
-      const bye = this.#meet(from.hello(), from)
+      const bye = this.#connect(from.hello(), from)
       if (bye !== null) {
         this.#refusedUntil.set(from.session, clock.now() + redialMsMin)
         return bye
@@ -278,7 +278,7 @@ export class Links implements MemberNetwork {
   }
 
   /** Somebody introduces itself, for the first time or over a new link. */
-  #meet(bytes: Uint8Array, from: Links): Bye | null {
+  #connect(bytes: Uint8Array, from: Links): Bye | null {
     const { self, session, members, lives, events } = this.#options
     const frame = decodeFrame(bytes)
     if (!frame.ok || frame.value.kind !== 'hello') throw new Error('a hello can be read')

@@ -39,7 +39,7 @@ export class Network implements Transport {
   }
 
   heal(from: number, to: number): void {
-    if (this.#cut.delete(`${from} ${to}`)) this.#meet(from, to)
+    if (this.#cut.delete(`${from} ${to}`)) this.#connect(from, to)
   }
 
   healAll(): void {
@@ -50,15 +50,15 @@ export class Network implements Transport {
   }
 
   /** A process takes part: it meets everybody that it can reach. */
-  meetAll(station: Links): void {
+  connectAll(station: Links): void {
     const own = station.life.id
     for (const id of this.#options.ids()) {
       if (id !== own) station.greet(String(id))
-      this.#meet(id, own)
+      this.#connect(id, own)
     }
   }
 
-  #meet(from: number, to: number): void {
+  #connect(from: number, to: number): void {
     const { station } = this.#options
     if (from !== to && station(to) !== null) station(from)?.greet(String(to))
   }

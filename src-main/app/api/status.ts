@@ -135,7 +135,7 @@ function memberStatuses({ member, isApart }: GroupAbout): readonly MemberStatus[
     const { id, name, removedAt } = record
     const isSelf = id === selfId
     const matchIndex = holdings.held(id) ?? (isSelf ? member.machine.index : null)
-    const met = network.addressesOf(id)
+    const knownAddresses = network.addressesOf(id)
     return {
       id,
       name: cleanName(name),
@@ -147,7 +147,7 @@ function memberStatuses({ member, isApart }: GroupAbout): readonly MemberStatus[
       isSelf,
       removed: removedAt !== null,
       ...(isApart(id) ? { isApart: true } : {}),
-      addresses: met.length > 0 ? met : roster.addressesOf(id),
+      addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),
       lastSeen: network.lastSeen(id),
     }
   })

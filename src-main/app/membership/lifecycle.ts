@@ -64,7 +64,7 @@ export class Lifecycle {
     parts.network.start()
     parts.ticker.start()
     parts.fetcher.begin()
-    attachments.meet()
+    attachments.onPeerConnected()
     for (const id of parts.others()) {
       if (files.peerRecords.get(id)?.isDisowned) void parts.outdatedMembers.resume(id)
     }
@@ -129,7 +129,7 @@ export class Lifecycle {
     // Wait a tick before dropping links, so that the requester gets its answer and the others learn of the commit.
     clock.after(tickMs, () => {
       // The removed member may have been the leader, and its last commit index may not have reached the others.
-      for (const id of others()) agreement.met(id)
+      for (const id of others()) agreement.onConnected(id)
       network.membersChanged()
     })
   }

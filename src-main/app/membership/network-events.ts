@@ -56,10 +56,10 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
     },
     onPresence: (id, online) => {
       member.ticker.wake()
-      if (online) member.attachments.meet()
-      if (online) member.agreement.met(id)
-      if (online) member.comparison.met(id)
-      member.presence.met(id, online)
+      if (online) member.attachments.onPeerConnected()
+      if (online) member.agreement.onConnected(id)
+      if (online) member.comparison.onConnected(id)
+      member.presence.onConnectionChange(id, online)
       member.conditions.check()
       member.options.events.status()
     },

@@ -139,7 +139,7 @@ export class PresenceExchange {
   }
 
   /** A member that connects gets our presence at once; one that disconnects has its presence dropped. */
-  met(id: DeviceId, online: boolean): void {
+  onConnectionChange(id: DeviceId, online: boolean): void {
     if (online) {
       if (this.#own.size > 0) this.#speakSoon()
     } else if (this.#peerPresence.delete(id)) this.#ports.changed()

@@ -111,7 +111,7 @@ export function preserveUnsentEdits(ports: Ports): Keeping {
       run: () => ports.open(edits.note),
     })
   }
-  const meet = async (): Promise<void> => {
+  const reconcile = async (): Promise<void> => {
     if (install !== null || bridge.connection.get().kind !== 'open') return
     const alive = await bridge.call('status/alive', null)
     if (install !== null) return
@@ -120,12 +120,12 @@ export function preserveUnsentEdits(ports: Ports): Keeping {
     for (const edits of all) if (edits.install === install) void resend(edits)
     strangers.set(all.find((edits) => edits.install !== install)?.device ?? null)
   }
-  const meetSoon = (): void => {
-    meet().catch((error: unknown) => {
+  const scheduleReconcile = (): void => {
+    reconcile().catch((error: unknown) => {
       if (!(error instanceof LostConnection)) throw error // retried on reconnect
     })
   }
-  bridge.connection.subscribe(meetSoon)
-  meetSoon()
+  bridge.connection.subscribe(scheduleReconcile)
+  scheduleReconcile()
   return { now: () => keep(Number.NEGATIVE_INFINITY), strangers }
 }

@@ -9,7 +9,12 @@ import type { AppliedChange, Note } from '../replicated/note.ts'
 import { areEqual, type Changes, isIdle, splice, weightOf } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
 import { type Document, type TextStep, unknownAuthor, withSteps } from './document.ts'
-import { type EarlierMerge, type Meeting, meet, trimConflictRecord } from './merge-offline.ts'
+import {
+  type EarlierMerge,
+  type RemoteChange,
+  rebaseOnRemote,
+  trimConflictRecord,
+} from './merge-offline.ts'
 import { mapOver, pendingTextLength, textAfter, withCommands } from './queue.ts'
 import { isBareTemplate } from './template-creation.ts'
 import { composeAll } from './text.ts'
@@ -157,7 +162,7 @@ function dropTemplate(walk: Walk, { body }: CreateNote, rest: readonly NoteComma
   walk.sentCount = 0 // Only the creation was sent, and it can no longer be applied.
   walk.base = 1
   walk.text = body
-  takeForeign(walk, unknownAuthor, meetingOf(walk, diff(body, note.body), [2, note.rev]))
+  takeForeign(walk, unknownAuthor, remoteChangeOf(walk, diff(body, note.body), [2, note.rev]))
   // Nobody else has written yet, so there is nothing to review.
   if (note.rev === 1) walk.commands = walk.commands.map(withoutConflictRecord)
   walk.base = note.rev
@@ -231,9 +236,9 @@ function takeRun(walk: Walk, run: Run): void {
   if (first.client === walk.client && takeOwn(walk, first)) return
   const foreign = composeAll([first.changes, ...run.slice(1).map((change) => change.changes)])
   const last = (run.at(-1) as AppliedChange).rev
-  const meeting = meetingOf(walk, foreign, [first.rev, last])
+  const remote = remoteChangeOf(walk, foreign, [first.rev, last])
   const isOwn = first.client === walk.client
-  takeForeign(walk, first.client, isOwn ? { ...meeting, offlineUpTo: noneOffline } : meeting)
+  takeForeign(walk, first.client, isOwn ? { ...remote, offlineUpTo: noneOffline } : remote)
   walk.text = splice(walk.text, foreign)
   walk.base = last
 }
@@ -248,19 +253,19 @@ function takeOwn(walk: Walk, change: AppliedChange): boolean {
   if (!areEqual(own.changes, change.changes)) {
     // Another app version mapped the command again after it was sent. The applied form wins.
     const expected = splice(walk.text, own.changes)
-    const meeting = meetingOf(walk, diff(expected, text), [change.rev, change.rev])
-    takeForeign(walk, walk.client, { ...meeting, text: expected, offlineUpTo: noneOffline })
+    const remote = remoteChangeOf(walk, diff(expected, text), [change.rev, change.rev])
+    takeForeign(walk, walk.client, { ...remote, text: expected, offlineUpTo: noneOffline })
   }
   walk.text = text
   walk.base = change.rev
   return true
 }
 
-function takeForeign(walk: Walk, author: string, meeting: Meeting): void {
-  const { commands, foreign, offlineMerges } = meet(
+function takeForeign(walk: Walk, author: string, remote: RemoteChange): void {
+  const { commands, foreign, offlineMerges } = rebaseOnRemote(
     walk.commands,
     walk.sentCount,
-    meeting,
+    remote,
     walk.offlineMerges,
   )
   walk.commands = commands
@@ -268,7 +273,11 @@ function takeForeign(walk: Walk, author: string, meeting: Meeting): void {
   show(walk, foreign, author)
 }
 
-function meetingOf(walk: Walk, foreign: Changes, over: readonly [number, number]): Meeting {
+function remoteChangeOf(
+  walk: Walk,
+  foreign: Changes,
+  over: readonly [number, number],
+): RemoteChange {
   const { text, base, offlineUpTo } = walk
   return { text, base, foreign, over, offlineUpTo, isGuess: false }
 }
@@ -285,7 +294,7 @@ function jump(walk: Walk): void {
   const text = textAfter(walk.text, walk.commands.slice(0, at + 1))
   confirm(walk, at + 1)
   const foreign = diff(text, walk.note.body)
-  const known = meetingOf(walk, foreign, [walk.base + 1, walk.note.rev])
+  const known = remoteChangeOf(walk, foreign, [walk.base + 1, walk.note.rev])
   takeForeign(walk, unknownAuthor, { ...known, text, isGuess: at >= 0 })
   walk.text = walk.note.body
   walk.base = walk.note.rev

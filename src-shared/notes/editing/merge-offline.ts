@@ -16,7 +16,7 @@ import { mapOver, splitSectionsMax, textAfter } from './queue.ts'
 import { compose } from './text.ts'
 
 /** A remote change that pending commands must be rebased on. */
-export interface Meeting {
+export interface RemoteChange {
   /** The agreed text, and its revision, that both start from. */
   readonly text: string
   readonly base: number
@@ -45,7 +45,7 @@ export interface EarlierMerge {
   readonly result: Changes
 }
 
-export interface Met {
+export interface RebasedQueue {
   readonly commands: readonly NoteCommand[]
   /** The remote change, transformed to apply after `commands`. */
   readonly foreign: Changes
@@ -56,19 +56,19 @@ export interface Met {
  * Rebases the commands on the remote change; the first `sentCount` may have been sent. Offline commands are merged, and the
  * others are mapped by characters.
  */
-export function meet(
+export function rebaseOnRemote(
   commands: readonly NoteCommand[],
   sentCount: number,
-  meeting: Meeting,
+  remote: RemoteChange,
   known: readonly EarlierMerge[],
-): Met {
-  const met: NoteCommand[] = []
+): RebasedQueue {
+  const rebased: NoteCommand[] = []
   const offlineMerges: EarlierMerge[] = []
-  let { text, foreign, isGuess } = meeting
+  let { text, foreign, isGuess } = remote
   for (let at = 0; at < commands.length; ) {
-    const spell = spellAt(commands, at, meeting.offlineUpTo)
+    const spell = spellAt(commands, at, remote.offlineUpTo)
     const some = spell.length > 0 ? spell : commands.slice(at, at + 1)
-    const now = { ...meeting, text, foreign, isGuess }
+    const now = { ...remote, text, foreign, isGuess }
     const mapped =
       spell.length > 0
         ? mergedSpell(spell, sentCount - at, now, known)
@@ -77,10 +77,10 @@ export function meet(
     isGuess ||= some.some(({ kind }) => kind === 'note.change')
     text = textAfter(text, some)
     foreign = mapped.foreign
-    for (const command of mapped.commands) met.push(command)
+    for (const command of mapped.commands) rebased.push(command)
     at += some.length
   }
-  return { commands: met, foreign, offlineMerges }
+  return { commands: rebased, foreign, offlineMerges }
 }
 
 /**
@@ -116,15 +116,15 @@ interface Part extends Omit<EarlierMerge, 'result'> {
 function mergedSpell(
   spell: readonly NoteCommand[],
   sentCount: number,
-  meeting: Meeting,
+  remote: RemoteChange,
   known: readonly EarlierMerge[],
-): Met {
-  const { text, foreign, over } = meeting
+): RebasedQueue {
+  const { text, foreign, over } = remote
   const sent = new Set(spell.slice(0, sentCount))
   const edits = spell.filter((each) => each.kind === 'note.change')
   const kept = edits.filter((each) => sent.has(each) || !isIdle(each.changes))
   const before = knownParts(kept, known)
-  const parts = before ?? partsOf(kept, sent, meeting)
+  const parts = before ?? partsOf(kept, sent, remote)
   const theirs = splice(text, foreign)
   let merged: MergedText = { text: theirs, places: [] }
   const results = new Map<NoteCommand, Part & EarlierMerge>()
@@ -201,7 +201,7 @@ function knownParts(
 function partsOf(
   edits: readonly ChangeNote[],
   sent: ReadonlySet<NoteCommand>,
-  { text, base, over, isGuess }: Meeting,
+  { text, base, over, isGuess }: RemoteChange,
 ): readonly Part[] {
   const parts: Part[] = []
   let after = text
@@ -220,12 +220,12 @@ function partsOf(
 }
 
 /** A merge result that was edited since keeps its receipt, extended to the new revisions. */
-function extended(edits: readonly ChangeNote[], over: Meeting['over']): MergedFrom | null {
+function extended(edits: readonly ChangeNote[], over: RemoteChange['over']): MergedFrom | null {
   const receipt = edits.findLast((each) => each.receipt !== undefined)?.receipt
   return receipt === undefined ? null : { ...receipt, over: [receipt.over[0], over[1]] }
 }
 
-function conflictRecordOf(part: Part | undefined, over: Meeting['over']): MergedFrom | null {
+function conflictRecordOf(part: Part | undefined, over: RemoteChange['over']): MergedFrom | null {
   if (part === undefined) return null
   return trimConflictRecord({ base: part.base, changes: part.edit, over: [part.from, over[1]] })
 }

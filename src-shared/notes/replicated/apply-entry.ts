@@ -81,7 +81,7 @@ function applyDecoded(
   if (decoded.kind === 'part') return applyPart(state, decoded, at, assembled)
   const { command, seen } = decoded
   if (isNoteCommand(command)) {
-    return meetsResting(state, command) ?? applyCommand(state, command, at, seen)
+    return needsEvictedText(state, command) ?? applyCommand(state, command, at, seen)
   }
   if (isFileCommand(command)) return applyFiles(state, command, at.index)
   const { table, result } = applyDeviceCommand(state.members, command, at.index)
@@ -97,7 +97,7 @@ function applyFiles(state: NotesState, command: FileCommand, index: number): App
   return { kind: 'files', command, result }
 }
 
-function meetsResting(state: NotesState, { noteId }: NoteCommand): Applied | null {
+function needsEvictedText(state: NotesState, { noteId }: NoteCommand): Applied | null {
   const note = state.notes.get(noteId)
   return note === undefined || isAwake(note) ? null : { kind: 'resting', noteId }
 }
@@ -143,7 +143,7 @@ function applyPart(
     return { kind: 'part', client }
   }
   const assembled = ahead ?? assemble(assemblyFor(state, series, at))
-  const resting = assembled.ok ? meetsResting(state, assembled.value.command) : null
+  const resting = assembled.ok ? needsEvictedText(state, assembled.value.command) : null
   if (resting !== null) return resting
   putSeries(state, client, null)
   if (!assembled.ok) return assembled.error

@@ -151,7 +151,7 @@ test('closing a window or losing a member removes its cursors', async () => {
   clock.advance(0)
   expect(asked.map(({ body }) => body)).toEqual([{ places: [] }])
   await hear(said(5))
-  presence.met('2', false)
+  presence.onConnectionChange('2', false)
   expect(presence.present()).toEqual([])
 })
 

@@ -11,7 +11,7 @@ function shared(body: string, clients: readonly string[] = [one, two]): Desk[] {
 }
 
 /** All come back, in this order, each taking in what the others did; the text that all show in the end. */
-function meet(desks: readonly Desk[]): string {
+function sync(desks: readonly Desk[]): string {
   for (const desk of desks) desk.settle()
   for (const desk of desks) desk.catchUp()
   const [text = '', ...others] = desks.map((desk) => desk.text)
@@ -26,7 +26,7 @@ test('two offline devices edit the same line: no character vanishes, both show t
     const [left, right] = desks as [Desk, Desk]
     left.type('Milk', ' (2 l)').type('eggs', ', bread')
     right.type('Milk and ', '12 ').type('eggs', ' from Ben')
-    const text = meet(order === 0 ? desks : desks.toReversed())
+    const text = sync(order === 0 ? desks : desks.toReversed())
     for (const word of ['Milk', '(2 l)', '12', 'eggs', 'bread', 'from Ben']) {
       expect(text.split(word).length, word).toBe(2)
     }
@@ -42,7 +42,7 @@ test('text that is typed while a sync runs is kept (joplin#13531)', () => {
   here.catchUp() // The other's change arrives in the middle of it.
   here.type(' during', ' after')
   here.apply(leaving)
-  expect(meet([here, there])).toBe('start before during after theirs\n')
+  expect(sync([here, there])).toBe('start before during after theirs\n')
 })
 
 test('asleep for days while the other wrote on, then both edit: nobody’s additions are dropped (obsidian-livesync#994)', () => {
@@ -51,7 +51,7 @@ test('asleep for days while the other wrote on, then both edit: nobody’s addit
   for (let day = 1; day <= 30; day++) awake.type('# Log\n', `day ${day}\n`).settle()
   asleep.type('sleep\n', 'first words after\n')
   awake.type('day 30\n', 'one more\n')
-  const text = meet([asleep, awake])
+  const text = sync([asleep, awake])
   for (let day = 1; day <= 30; day++) expect(text).toContain(`day ${day}\n`)
   for (const words of ['last words before sleep', 'first words after', 'one more']) {
     expect(text.split(words).length).toBe(2)
@@ -62,7 +62,7 @@ test('edits made before the device has caught up do not overwrite what it has no
   const [early, other] = shared('list:\n') as [Desk, Desk]
   other.type('list:\n', 'theirs\n').settle()
   early.type('list:\n', 'appended at once\n').restart()
-  const text = meet([early, other])
+  const text = sync([early, other])
   expect(text).toContain('theirs')
   expect(text).toContain('appended at once')
 })
@@ -72,7 +72,7 @@ test('checkboxes, front matter, lists and tables that both touched are neither d
   const [left, right] = shared(body) as [Desk, Desk]
   left.type('- [', 'x', 1).type('tags: [a', ', left')
   right.type('- [ ] one\n- [', 'x', 1).type('| 1 | 2 |\n', '| 3 | 4 |\n')
-  const text = meet([left, right])
+  const text = sync([left, right])
   expect(text).toBe(
     '---\ntags: [a, left]\n---\n- [x] one\n- [x] two\n\n| a | b |\n|---|---|\n| 1 | 2 |\n| 3 | 4 |\n',
   )
@@ -89,20 +89,20 @@ test('letters do not disappear while one types fast under remote typing (anytype
     here.catchUp()
     expect(here.text.startsWith(typed)).toBe(true)
   }
-  expect(meet([here, there])).toBe(`${typed}\n---\n${'.'.repeat(typed.length)}`)
+  expect(sync([here, there])).toBe(`${typed}\n---\n${'.'.repeat(typed.length)}`)
 })
 
 test('an older version never replaces a newer one: a tablet that was unused for days only adds (logseq#10019)', () => {
   const [desktop, tablet] = shared('v1\n') as [Desk, Desk]
   desktop.type('v1', ' and much more').settle()
   tablet.type('v1\n', 'one line\n')
-  expect(meet([tablet, desktop])).toBe('v1 and much more\none line\n')
+  expect(sync([tablet, desktop])).toBe('v1 and much more\none line\n')
 })
 
 test('no second copy of a note ever signals a conflict (standardnotes/forum#1521: army of clones)', () => {
   const desks = shared('x\n', ['1001', '1002', '1003', '1004'])
   for (const desk of desks) desk.type('x', ` ${desk.client}`)
-  meet(desks)
+  sync(desks)
   expect(desks[0]?.log.state.notes.size).toBe(1)
 })
 
@@ -130,14 +130,14 @@ test('an insertion in a paragraph that the other deletes survives the paragraph'
   const [writer, deleter] = shared('keep\nold paragraph here\nkeep\n') as [Desk, Desk]
   writer.type('old paragraph', ' WITH NEW WORDS')
   deleter.type('keep\n', '', 'old paragraph here\n'.length)
-  expect(meet([deleter, writer])).toBe('keep\n WITH NEW WORDSkeep\n')
+  expect(sync([deleter, writer])).toBe('keep\n WITH NEW WORDSkeep\n')
 })
 
 test('10,000 edits made offline to one note merge with 10,000 made elsewhere, each of them once', () => {
   const [left, right] = shared(`${'.'.repeat(200)}\n${'.'.repeat(200)}`) as [Desk, Desk]
   for (let typed = 0; typed < 10_000; typed++) left.type('.', 'L')
   for (let typed = 0; typed < 10_000; typed++) right.type('\n', 'R')
-  const text = meet([left, right])
+  const text = sync([left, right])
   expect(text.split('L').length).toBe(10_001)
   expect(text.split('R').length).toBe(10_001)
 })

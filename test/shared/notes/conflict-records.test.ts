@@ -33,7 +33,7 @@ function begun(): { log: Log; mine: Desk; theirs: Desk } {
 }
 
 /** Takes in what the others did; all that is pending was made apart from it. */
-function meet(desk: Desk): Desk {
+function sync(desk: Desk): Desk {
   const last = desk.pending.commands.at(-1)?.seq ?? 0
   desk.document = advance(desk.document, desk.log.note, [], last)
   return desk
@@ -51,7 +51,7 @@ function merged(): { log: Log; mine: Desk; theirs: Desk; receipt: TextConflictRe
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   mine.type('eggs\n', 'oat ')
-  meet(mine).settle()
+  sync(mine).settle()
   theirs.catchUp()
   const [receipt] = log.note.receipts
   if (receipt?.kind !== 'text') throw new Error('no receipt')
@@ -73,7 +73,7 @@ test('live typing and edits of different lines record no conflict', () => {
   expect(log.note.receipts).toEqual([])
   const apart = begun()
   apart.theirs.type('bread', '!').settle()
-  meet(apart.mine.type('eggs\n', 'oat ')).settle()
+  sync(apart.mine.type('eggs\n', 'oat ')).settle()
   expect(apart.log.note.receipts).toEqual([])
 })
 
@@ -95,7 +95,7 @@ test('many commands of one offline period get one conflict record, shown as one 
   mine.send(1)
   mine.type('milk', ' fresh')
   theirs.type('milk', ' x2').settle()
-  meet(mine).settle()
+  sync(mine).settle()
   expect(log.note.receipts).toMatchObject([
     { base: 1, over: [2, 2], changes: [[0, 'a'], 9, [0, ' fresh'], 7] },
   ])
@@ -104,9 +104,9 @@ test('many commands of one offline period get one conflict record, shown as one 
 test('a second remote change extends the pending conflict record', () => {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
-  meet(mine.type('eggs\n', 'oat '))
+  sync(mine.type('eggs\n', 'oat '))
   theirs.type('x2', '0').settle()
-  meet(mine).settle()
+  sync(mine).settle()
   expect(log.note.receipts).toMatchObject([{ base: 1, over: [2, 3], rev: 4 }])
   expect(log.note.receipts).toHaveLength(1)
 })
@@ -123,7 +123,7 @@ test('identical lines written offline on both sides are kept once, different one
   const { log, mine, theirs } = begun()
   theirs.type('bread\n', 'salt\noil\n').settle()
   mine.type('bread\n', 'oil\nrice\n')
-  meet(mine).settle()
+  sync(mine).settle()
   expect(log.note.body).toBe(`${body}salt\noil\nrice\n`)
   expect(mine.text).toBe(log.note.body)
   const live = begun()
@@ -139,7 +139,7 @@ test('a conflict record over the size limit keeps only the position, and one at 
   ] as const) {
     const { log, mine, theirs } = begun()
     theirs.type('milk', ' x2').settle()
-    meet(mine.type('eggs\n', 'x'.repeat(length))).settle()
+    sync(mine.type('eggs\n', 'x'.repeat(length))).settle()
     const [receipt] = log.note.receipts
     expect(receipt).toMatchObject({ kind: 'text', base: 1, over: [2, 2] })
     expect((receipt as TextConflictRecord).changes !== null).toBe(isKept)
@@ -357,7 +357,7 @@ test('conflict records are part of the note’s record and fingerprint', () => {
 test('a command with a conflict record is still a small entry', () => {
   const { mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
-  meet(mine.type('eggs\n', 'oat '))
+  sync(mine.type('eggs\n', 'oat '))
   const [carrier] = mine.send()
   const encoded = encodeCommand(carrier as NoteCommand)
   expect(encoded.ok && encoded.value[0].length).toBeLessThan(170)
@@ -412,7 +412,7 @@ test('any offline edits converge, with conflict records in order', () => {
       typed(theirs, others)
       theirs.settle()
       typed(mine, ours)
-      meet(mine).settle()
+      sync(mine).settle()
       expect(mine.text).toBe(log.note.body)
       expect(theirs.catchUp().text).toBe(log.note.body)
       for (const { over, base } of log.note.receipts as readonly TextConflictRecord[]) {

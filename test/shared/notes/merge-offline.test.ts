@@ -13,7 +13,7 @@ function begun(body: string): { log: Log; mine: Desk; theirs: Desk } {
   return { log, mine: Desk.open(log, one), theirs: Desk.open(log, two) }
 }
 
-function meet(desk: Desk): Desk {
+function sync(desk: Desk): Desk {
   desk.document = advance(desk.document, desk.log.note, [], Number.POSITIVE_INFINITY)
   return desk
 }
@@ -36,7 +36,7 @@ test('an equal replacement counts as one however it was typed', () => {
 test('a stored merge result is sent unchanged after a restart, even if this version would merge differently', () => {
   const { log, mine, theirs } = begun('Total 120\n')
   theirs.type('Total ', '135', 3).settle()
-  meet(mine.type('Total ', '142', 3))
+  sync(mine.type('Total ', '142', 3))
   expect(mine.text).toBe('Total 135\nTotal 142\n')
   const other = replacing(log.note.body.length, 0, 0, 'As another version has it: 142. ')
   const [carrier] = mine.pending.commands
@@ -53,7 +53,7 @@ test('further remote changes are merged again from the common ancestor', () => {
   mine.type('Call Ann', ' tomorrow')
   for (const letters of [' to', 'mor', 'row']) {
     theirs.type(theirs.text.trimEnd(), letters).settle()
-    meet(mine)
+    sync(mine)
   }
   expect(mine.text).toBe('Call Ann tomorrow\n')
   mine.settle()
@@ -64,8 +64,8 @@ test('text deleted by one device and restored by two others appears once', () =>
   const { log, mine, theirs } = begun('Keep\nOld paragraph with words\n')
   const third = Desk.open(log, '1003')
   theirs.type('Keep\n', '', 'Old paragraph with words\n'.length).settle()
-  meet(mine.type('with', ' good'))
-  meet(third.type('words', ' here')).settle()
+  sync(mine.type('with', ' good'))
+  sync(third.type('words', ' here')).settle()
   mine.settle()
   expect(log.note.body).toBe('Keep\nOld paragraph with good words here\n')
 })
@@ -79,7 +79,7 @@ test('an edit sent after a paste too long for the ring appears once', () => {
   for (const command of [paste, sent]) {
     if (command === undefined) throw new Error('nothing left')
     expect(log.apply(command).result.kind).toBe('applied')
-    meet(mine)
+    sync(mine)
   }
   mine.settle()
   expect(log.note.body.replace(/-+/, '')).toBe('Call on Ann today, please\n')
@@ -91,7 +91,7 @@ test('[D5] a command that may have been sent keeps its text, whatever others cha
   const [sent] = mine.send(1)
   mine.type('tea', ' green')
   theirs.type('bread', ' rolls').settle()
-  meet(mine)
+  sync(mine)
   expect(mine.pending.commands).toMatchObject([
     { seq: sent?.seq, at: sent?.at, changes: [4, [0, ' fresh'], 17] },
     { changes: [14, [0, ' green'], 13] },
@@ -105,11 +105,11 @@ test('a command sent in a form that a crash lost is applied once', () => {
   mine.type('milk', '\noats').send()
   const [note, saved] = [log.note, mine.pending]
   theirs.type('milk\n', 'tea\n').settle()
-  const [forgotten] = meet(mine).send()
+  const [forgotten] = sync(mine).send()
   if (forgotten === undefined) throw new Error('nothing was sent')
   mine.restart(saved, note) // its disk knows neither of the others' edit nor of what it made of its own
   mine.type('oats', '\nrice').send()
-  meet(mine).send()
+  sync(mine).send()
   log.apply(forgotten)
   mine.settle()
   const lines = log.note.body.trimEnd().split('\n')
@@ -121,7 +121,7 @@ test('seed 809003832: a later command does not move the line of an earlier one, 
   const sent = mine.type('Call Tom\n', 'Ask for the key\n').send(1)
   mine.type('', 'Water plants\n')
   theirs.type('', 'Buy milk', 'Call Tom'.length).settle()
-  meet(mine)
+  sync(mine)
   expect(mine.apply(sent)).toMatchObject([{ kind: 'stale' }])
   mine.apply(mine.send(1))
   const third = Desk.open(log, '1010')
@@ -137,6 +137,6 @@ test('a move that a later command takes back does not move the line of another d
   mine.type('', 'Buy milk\nCall Tom\n', mine.text.length).send(1)
   mine.type('', '', 'Buy milk\n'.length)
   theirs.type('', 'Water plants\nCall Tom\n', theirs.text.length).settle()
-  meet(mine).settle()
+  sync(mine).settle()
   expect(log.note.body).toBe('Water plants\nCall Tom\n')
 })

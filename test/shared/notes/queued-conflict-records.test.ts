@@ -14,7 +14,7 @@ function begun(): { log: Log; mine: Desk; theirs: Desk } {
 }
 
 /** Takes in what the others did; commands up to `seq` were made apart from it. */
-function meet(desk: Desk, seq = desk.pending.commands.at(-1)?.seq ?? 0): Desk {
+function sync(desk: Desk, seq = desk.pending.commands.at(-1)?.seq ?? 0): Desk {
   desk.document = advance(desk.document, desk.log.note, [], seq)
   return desk
 }
@@ -26,7 +26,7 @@ function conflictRecordsIn({ pending }: Desk): readonly unknown[] {
 test('typing more into the same command keeps its conflict record', () => {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
-  meet(mine.type('eggs\n', 'oat ')).type('bread', ' and butter').settle()
+  sync(mine.type('eggs\n', 'oat ')).type('bread', ' and butter').settle()
   expect(log.note).toMatchObject({ body: 'eggs\noat milk x2\nbread and butter\n', receipts: [{}] })
 })
 
@@ -35,14 +35,14 @@ test('the conflict record is on the offline edit, not on later typing', () => {
   theirs.type('milk', ' x2').settle()
   mine.type('eggs\n', 'oat ').send()
   mine.type('bread', '!')
-  expect(conflictRecordsIn(meet(mine, 1))).toEqual([expect.anything(), undefined])
+  expect(conflictRecordsIn(sync(mine, 1))).toEqual([expect.anything(), undefined])
 })
 
 test('an earlier edit carries the record when the last one became empty', () => {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').type('x2\n', '', 6).settle()
   mine.type('eggs\n', 'oat ').send()
-  meet(mine.type('milk\n', '', 6)).settle()
+  sync(mine.type('milk\n', '', 6)).settle()
   expect(log.note).toMatchObject({ body: 'eggs\noat milk x2\n', receipts: [{}] })
 })
 
@@ -51,13 +51,13 @@ test('the record omits the edit when the intervening changes are unknown', () =>
   for (const each of mine.type('milk', ' FIRST').send()) log.apply(each)
   mine.type(' FIRST', ' SECOND')
   theirs.catchUp().type('milk', 'x'.repeat(recentLengthMax)).settle()
-  expect(conflictRecordsIn(meet(mine))).toMatchObject([{ changes: null }])
+  expect(conflictRecordsIn(sync(mine))).toMatchObject([{ changes: null }])
 })
 
 test('a choice whose text another device already wrote still ends the review', () => {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
-  meet(mine.type('eggs\n', 'oat ')).settle()
+  sync(mine.type('eggs\n', 'oat ')).settle()
   const [receipt] = log.note.receipts
   const changes = replacing(mine.text.length, 13, 16, '')
   const chosen = resolve(

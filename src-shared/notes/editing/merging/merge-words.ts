@@ -192,7 +192,7 @@ function groupsOf(old: readonly Token[], edits: readonly Edit[]): readonly Group
     const last = groups.at(-1)
     const isNext =
       last !== undefined &&
-      (edit.from < last.to || last.edits.some((other) => meet(old, edit, other)))
+      (edit.from < last.to || last.edits.some((other) => collide(old, edit, other)))
     if (isNext) {
       const to = Math.max(last.to, edit.to)
       groups[groups.length - 1] = { from: last.from, to, edits: [...last.edits, edit] }
@@ -201,7 +201,7 @@ function groupsOf(old: readonly Token[], edits: readonly Edit[]): readonly Group
   return groups
 }
 
-function meet(old: readonly Token[], one: Edit, other: Edit): boolean {
+function collide(old: readonly Token[], one: Edit, other: Edit): boolean {
   if (one.isCommitted === other.isCommitted) return false
   const isFirst = one.from < other.from || (one.from === other.from && one.to <= other.to)
   const [first, second] = isFirst ? [one, other] : [other, one]
