@@ -12,7 +12,7 @@ import { DiskFailed, type TransientFailure } from '../disk/disk.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
 
 /** Why this device has stopped or refuses writes; `message` is for the user. */
-export interface Trouble extends Translatable<'message'> {
+export interface DeviceFailure extends Translatable<'message'> {
   /**
    * halted: a fatal error. outdated: the app needs an update. full, read-only, busy: the disk refuses writes. clone: the data is an
    * older copy, or also in use elsewhere. forgetful: the log lost acknowledged entries. differs: a majority has another state.
@@ -31,11 +31,11 @@ export interface Trouble extends Translatable<'message'> {
   readonly cause?: unknown
 }
 
-export function troubleText(trouble: Trouble | null): Text | null {
-  return trouble === null ? null : causeOf(trouble)
+export function failureText(failure: DeviceFailure | null): Text | null {
+  return failure === null ? null : causeOf(failure)
 }
 
-export function haltedBy(error: unknown): Trouble {
+export function haltedBy(error: unknown): DeviceFailure {
   const advice = message(
     'trouble.halted-advice',
     'Your saved notes are safe; restart Quire to continue.',
@@ -54,7 +54,7 @@ function haltReason(error: unknown): Message {
       })
 }
 
-export const outdated: Trouble = userError(
+export const outdated: DeviceFailure = userError(
   'outdated',
   message(
     'trouble.outdated',
@@ -67,7 +67,7 @@ const rejoinAdvice = message(
   'Your notes and unsynced edits are kept. Add it again with a new code, or if your other devices are lost, choose “Recover with this copy” under Devices, Advanced.',
 )
 
-export const clone: Trouble = userError(
+export const clone: DeviceFailure = userError(
   'clone',
   sentences(
     message(
@@ -78,7 +78,7 @@ export const clone: Trouble = userError(
   ),
 )
 
-export const forgetful: Trouble = userError(
+export const forgetful: DeviceFailure = userError(
   'forgetful',
   sentences(
     message(
@@ -89,7 +89,7 @@ export const forgetful: Trouble = userError(
   ),
 )
 
-export const diskTroubles: Readonly<Record<TransientFailure, Trouble>> = {
+export const diskFailures: Readonly<Record<TransientFailure, DeviceFailure>> = {
   full: userError(
     'full',
     message(
@@ -113,7 +113,7 @@ export const diskTroubles: Readonly<Record<TransientFailure, Trouble>> = {
   ),
 }
 
-const rejections: Readonly<Partial<Record<Trouble['kind'], Message>>> = {
+const rejections: Readonly<Partial<Record<DeviceFailure['kind'], Message>>> = {
   full: message('write.disk-full', 'The disk is full; free up some space and try again.'),
   'read-only': message(
     'write.disk-read-only',
@@ -126,11 +126,11 @@ const rejections: Readonly<Partial<Record<Trouble['kind'], Message>>> = {
 }
 
 /** The response to a write during a trouble. The status speaks of what is kept; a rejected write is not. */
-export function rejectionOf(trouble: Trouble): Message {
+export function rejectionOf(failure: DeviceFailure): Message {
   const notSaved = message('write.not-saved', 'This change was not saved.')
-  if (trouble.kind !== 'halted')
-    return sentences(notSaved, rejections[trouble.kind] ?? causeOf(trouble))
-  return sentences(notSaved, haltReason(trouble.cause), message('write.restart', 'Restart Quire.'))
+  if (failure.kind !== 'halted')
+    return sentences(notSaved, rejections[failure.kind] ?? causeOf(failure))
+  return sentences(notSaved, haltReason(failure.cause), message('write.restart', 'Restart Quire.'))
 }
 
 /** The note files are a copy of what the log holds, so writing goes on without them. */
@@ -149,29 +149,29 @@ export function storeFailureMessage({ failure, message: cause }: DiskFailed): Me
 }
 
 /** A difference on a device that is outdated as well: it cannot be repaired with a state that the app cannot read. */
-export function updateFirst(trouble: Trouble): Trouble {
+export function updateFirst(failure: DeviceFailure): DeviceFailure {
   const text = message(
     'trouble.update-first',
     '{trouble} Another device runs a newer version of Quire: update Quire on this device first.',
-    { trouble: causeOf(trouble) },
+    { trouble: causeOf(failure) },
   )
-  return userError(trouble.kind, text)
+  return userError(failure.kind, text)
 }
 
 /** The group no longer accepts this identity. If the other devices are lost, this one can still recover with its copy. */
-export function isLeftBehind(trouble: Trouble | null): boolean {
-  return trouble?.kind === 'clone' || trouble?.kind === 'forgetful'
+export function isLeftBehind(failure: DeviceFailure | null): boolean {
+  return failure?.kind === 'clone' || failure?.kind === 'forgetful'
 }
 
 /** The local state differs from another member's: reading and exporting work, writing does not. */
-export function isDifference(trouble: Trouble | null): boolean {
-  return trouble?.kind === 'differs' || trouble?.kind === 'disputed'
+export function isDifference(failure: DeviceFailure | null): boolean {
+  return failure?.kind === 'differs' || failure?.kind === 'disputed'
 }
 
-export function differenceTrouble(
+export function divergenceFailure(
   { kind, others }: Extract<HashesVerdict, { readonly others: unknown }>,
   nameOf: (id: DeviceId) => string,
-): Trouble {
+): DeviceFailure {
   if (kind === 'outvoted') {
     return userError(
       'differs',

@@ -1,31 +1,37 @@
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import type { TransientFailure } from '../disk/disk.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
-import { differenceTrouble, diskTroubles, outdated, type Trouble, updateFirst } from './failure.ts'
+import {
+  type DeviceFailure,
+  diskFailures,
+  divergenceFailure,
+  outdated,
+  updateFirst,
+} from './failure.ts'
 
 type DiskWriteFailure = TransientFailure | null
 
 /** A membership's troubles. Each is kept by itself, so that none hides or ends another. */
 export class Health {
-  #stopped: Trouble | null = null
-  #difference: Trouble | null = null
+  #stopped: DeviceFailure | null = null
+  #difference: DeviceFailure | null = null
   /** Why the disk currently refuses writes to the log and to the outbox. */
   readonly #diskFailures: Record<'log' | 'outbox', DiskWriteFailure> = { log: null, outbox: null }
   #isOutdated = false
 
   /** The gravest one. An outdated app is last, because it is the only trouble that still allows edits. */
-  get trouble(): Trouble | null {
+  get failure(): DeviceFailure | null {
     if (this.#stopped !== null) return this.#stopped
     const difference = this.#difference
     if (difference !== null) return this.#isOutdated ? updateFirst(difference) : difference
     const error = this.#diskFailures.log ?? this.#diskFailures.outbox
-    if (error !== null) return diskTroubles[error]
+    if (error !== null) return diskFailures[error]
     return this.#isOutdated ? outdated : null
   }
 
   /** The member takes no part any more in this run. */
-  stop(trouble: Trouble): void {
-    this.#stopped = trouble
+  stop(failure: DeviceFailure): void {
+    this.#stopped = failure
   }
 
   /** The log has an entry in a newer format. */
@@ -45,7 +51,7 @@ export class Health {
   ): boolean {
     const isOver = verdict.kind === 'agreed' || verdict.kind === 'confirmed'
     if (this.#stopped !== null || (isOver && this.#difference === null)) return false
-    this.#difference = isOver ? null : differenceTrouble(verdict, nameOf)
+    this.#difference = isOver ? null : divergenceFailure(verdict, nameOf)
     return true
   }
 }

@@ -3,7 +3,7 @@ import { userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { Removal } from './conf-state.ts'
-import type { Trouble } from './failure.ts'
+import type { DeviceFailure } from './failure.ts'
 import { isLeftBehind, rejectionOf } from './failure.ts'
 import { Health } from './health.ts'
 
@@ -23,8 +23,8 @@ export class LocalMember {
   isSilent = false
   isClosed = false
 
-  get trouble(): Trouble | null {
-    return this.health.trouble
+  get failure(): DeviceFailure | null {
+    return this.health.failure
   }
 
   get isRemoved(): boolean {
@@ -33,7 +33,7 @@ export class LocalMember {
 
   /** The group rejects this identity: its files are a copy, or have lost data. */
   get isDisowned(): boolean {
-    return isLeftBehind(this.trouble)
+    return isLeftBehind(this.failure)
   }
 
   /** Why this device refuses writes now; null: they are allowed. */
@@ -58,9 +58,9 @@ export class LocalMember {
     }
     // A write that waited for a thread may go on after the end, when nothing is saved any more.
     if (this.isClosed) return userError('stopped', message('device.closing', 'Quire is closing.'))
-    const { trouble } = this
+    const { failure } = this
     // An outdated app still accepts edits: they wait in the outbox.
-    if (trouble === null || trouble.kind === 'outdated') return null
-    return userError('stopped', rejectionOf(trouble))
+    if (failure === null || failure.kind === 'outdated') return null
+    return userError('stopped', rejectionOf(failure))
   }
 }

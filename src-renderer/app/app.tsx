@@ -15,9 +15,9 @@ import { WorkspaceView } from '../notes/workspace/workspace-view.tsx'
 import type { AppearanceStore } from '../settings/appearance.ts'
 import { isBackFromLanguageChange } from '../settings/language-change.ts'
 import { Details } from '../status/details.tsx'
+import { FailureStrip } from '../status/failure-strip.tsx'
 import { Locked } from '../status/locked.tsx'
 import { StatusContext, type StatusModel, useStatusModel } from '../status/status-store.ts'
-import { TroubleStrip } from '../status/trouble-strip.tsx'
 import { IconButton } from '../ui/button.tsx'
 import { changedShortcuts } from '../ui/changed-shortcuts.ts'
 import { deferred } from '../ui/deferred.tsx'
@@ -132,7 +132,7 @@ function Shell({ bridge, notes, status, layout, appearanceStore }: Models) {
                   <FirstRun run={run} />
                 </>
               )}
-              <TroubleStrip unsent={notes.sessions.unsent} strangers={notes.keeping.strangers} />
+              <FailureStrip unsent={notes.sessions.unsent} strangers={notes.keeping.strangers} />
             </>
           }
         >

@@ -9,17 +9,17 @@ test('a diverged device still rejects edits when it also becomes outdated', () =
   const health = new Health()
   health.judged(outvoted, String)
   health.outdated()
-  expect(health.trouble?.kind).toBe('differs')
-  expect(health.trouble?.message).toContain('update Quire on this device')
+  expect(health.failure?.kind).toBe('differs')
+  expect(health.failure?.message).toContain('update Quire on this device')
 })
 
 test('an outdated device reports a full disk, and the needed update again once there is space', () => {
   const health = new Health()
   health.outdated()
   health.blocked('outbox', 'full')
-  expect(health.trouble?.kind).toBe('full')
+  expect(health.failure?.kind).toBe('full')
   health.blocked('outbox', null)
-  expect(health.trouble?.kind).toBe('outdated')
+  expect(health.failure?.kind).toBe('outdated')
 })
 
 test('a disk that filled up during a repair is still full after it', () => {
@@ -27,7 +27,7 @@ test('a disk that filled up during a repair is still full after it', () => {
   health.judged(outvoted, String)
   health.blocked('log', 'full')
   health.judged(agreed, String)
-  expect(health.trouble?.kind).toBe('full')
+  expect(health.failure?.kind).toBe('full')
 })
 
 test('no later event makes a cloned device a member again', () => {
@@ -36,5 +36,5 @@ test('no later event makes a cloned device a member again', () => {
   health.outdated()
   health.judged(agreed, String)
   health.blocked('log', null)
-  expect(health.trouble).toBe(clone)
+  expect(health.failure).toBe(clone)
 })

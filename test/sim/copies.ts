@@ -19,7 +19,7 @@ export function copySomebody(world: World): void {
   world.log(`the directory of ${original.id} is copied in life ${boot}`)
   world.crash(original)
   const look = (): void => {
-    if (!world.isTroubled || original.standing === 'gone') return
+    if (!world.injectsFaults || original.standing === 'gone') return
     const others = world.all.filter((each) => each !== original && each.standing !== 'gone')
     const isKnown = others.every((each) => (bootKnownTo(each, original.id) ?? 0) > boot)
     if (!isKnown) return schedule.after(1_000 * pollMs, 'looks', null, look)
@@ -56,7 +56,7 @@ export function lose(world: World, member: Member): void {
       if (!isOver) return world.schedule.after(1_000 * askMs, 'asks', null, request)
       world.lost = null
       const [first] = world.running
-      if (world.isTroubled && first !== undefined) invite(world, first)
+      if (world.injectsFaults && first !== undefined) invite(world, first)
       return
     }
     host.process.group

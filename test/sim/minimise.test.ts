@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Dice } from './editing/dice.ts'
-import { minimised, runsMax, troublesOf } from './minimise.ts'
+import { faultsOf, minimised, runsMax } from './minimise.ts'
 import { drawProfile, type Profile, quietProfile } from './profile.ts'
 
 const given: Profile = {
@@ -23,7 +23,7 @@ test('minimising keeps only the faults needed for the violation', async () => {
     crashEveryMs: 300,
     troubleMs: 2_000,
   })
-  expect(troublesOf(profile as Profile)).toMatchObject({ lossPercent: 20, crashEveryMs: 300 })
+  expect(faultsOf(profile as Profile)).toMatchObject({ lossPercent: 20, crashEveryMs: 300 })
 })
 
 test('a different violation found while minimising does not count', async () => {

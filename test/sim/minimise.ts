@@ -42,7 +42,7 @@ function kinderThan(profile: Profile): Partial<Profile>[] {
 }
 
 /** What a profile has that a quiet world has not. */
-export function troublesOf(profile: Profile): Partial<Profile> {
+export function faultsOf(profile: Profile): Partial<Profile> {
   const fields = Object.entries(profile) as [keyof Profile, unknown][]
   return Object.fromEntries(fields.filter(([field, value]) => value !== quietProfile[field]))
 }
@@ -55,6 +55,6 @@ export async function minimiseSeed(seed: number): Promise<string> {
   const profile = await minimised(drawProfile(new Dice(seed ^ 0x5eed)), breaks)
   if (profile === null) return `seed ${seed} breaks no rule`
   const { violations, events } = await runSeed(seed, undefined, profile)
-  const again = `npm run sim -- --seed ${seed} --trace --profile '${JSON.stringify(troublesOf(profile))}'`
+  const again = `npm run sim -- --seed ${seed} --trace --profile '${JSON.stringify(faultsOf(profile))}'`
   return `seed ${seed}, ${events} events: ${violations[0]}\n${again}`
 }

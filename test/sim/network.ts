@@ -17,7 +17,7 @@ export interface NetworkOptions {
   station(id: number): Links | null
   /** A message is about to leave. */
   sent(from: number, message: Message): void
-  isTroubled(): boolean
+  injectsFaults(): boolean
 }
 
 /** Between every two members two ways, each of which loses, doubles, delays, reorders and is cut as it likes. Carries bytes. */
@@ -70,14 +70,14 @@ export class Network implements Transport {
   send(station: Links, sent: Message): void {
     const { life } = station
     if (!life.isAlive) return
-    const { dice, profile, schedule, isTroubled } = this.#options
+    const { dice, profile, schedule, injectsFaults } = this.#options
     this.#options.sent(life.id, sent)
     const message = this.censor(sent)
     if (message === null) return
     const to = Number(message.to)
     if (!this.#isThere(station, to)) return
-    if (isTroubled() && dice.chance(profile.lossPercent)) return
-    const copies = isTroubled() && dice.chance(profile.duplicatePercent) ? 2 : 1
+    if (injectsFaults() && dice.chance(profile.lossPercent)) return
+    const copies = injectsFaults() && dice.chance(profile.duplicatePercent) ? 2 : 1
     const frame = station.frameOf(message)
     schedule.note(frame)
     for (let copy = 0; copy < copies; copy++) {
@@ -119,9 +119,9 @@ export class Network implements Transport {
   }
 
   delay(from: number, to: number): number {
-    const { dice, profile, isTroubled } = this.#options
+    const { dice, profile, injectsFaults } = this.#options
     const most =
-      1_000 * (isTroubled() ? profile.delayMsMax : Math.min(profile.delayMsMax, calmMsMax))
+      1_000 * (injectsFaults() ? profile.delayMsMax : Math.min(profile.delayMsMax, calmMsMax))
     const drawn = 20 + dice.below(dice.chance(10) ? most : Math.ceil(most / 5))
     this.#lastDelay.set(`${from} ${to}`, drawn)
     return profile.isOrdered ? this.#inOrder(from, to, drawn) : drawn

@@ -220,12 +220,12 @@ function recoveredFrom({ storage }: Recovery): Recovered {
 
 /** Members that hold something else are no better than those that throw. */
 function reportFailure(
-  { self: { trouble } }: Membership,
+  { self: { failure } }: Membership,
   { halted, silenced }: ProcessOptions,
 ): void {
-  if (trouble === null || trouble.kind === 'full' || trouble.kind === 'read-only') return
-  if (trouble.kind === 'clone' || trouble.kind === 'forgetful') return silenced(trouble.kind)
-  halted(trouble.cause ?? new InvariantBroken(trouble.message))
+  if (failure === null || failure.kind === 'full' || failure.kind === 'read-only') return
+  if (failure.kind === 'clone' || failure.kind === 'forgetful') return silenced(failure.kind)
+  halted(failure.cause ?? new InvariantBroken(failure.message))
 }
 
 function limitsOf(profile: Profile): MemberLimits {

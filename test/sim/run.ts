@@ -8,10 +8,10 @@ import { boundsBroken, type Held } from './checkers/bounds.ts'
 import { formatConfState } from './checkers/configurations.ts'
 import { filesDiffer } from './checkers/files.ts'
 import { Dice } from './editing/dice.ts'
+import { beginFaults } from './faults.ts'
 import type { Member } from './member.ts'
 import type { Process } from './process.ts'
 import { drawProfile, type Profile } from './profile.ts'
-import { beginTroubles } from './troubles.ts'
 import { World } from './world.ts'
 
 export interface Report {
@@ -43,7 +43,7 @@ export async function runSeed(
   const world = new World({ seed, profile, log })
   world.log(JSON.stringify(profile))
   for (const member of world.all) if (member.isFounder) world.start(member)
-  beginTroubles(world)
+  beginFaults(world)
   await world.run(profile.troubleMs)
   await rest(world)
   return {
@@ -63,7 +63,7 @@ export async function runSeed(
 
 /** Nothing more goes wrong: the group comes to rest, with everything that anybody was told. */
 export async function rest(world: World): Promise<void> {
-  world.isTroubled = false
+  world.injectsFaults = false
   world.log('healed')
   world.network.healAll()
   for (const member of world.all) {

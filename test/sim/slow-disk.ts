@@ -10,7 +10,7 @@ export interface Slowness {
   readonly profile: Profile
   readonly life: Life
   /** False once the world is healed. */
-  isTroubled(): boolean
+  injectsFaults(): boolean
   /** The power goes, at this very verb. */
   crash(): void
 }
@@ -25,10 +25,10 @@ export function slowness(options: Slowness): (call: Call) => Promise<Fault | nul
     new Promise((resolve) => {
       if (!life.isAlive) return
       const isChange = !reading.has(call.verb)
-      if (isChange && options.isTroubled() && dice.below(million) < profile.crashAtVerb) {
+      if (isChange && options.injectsFaults() && dice.below(million) < profile.crashAtVerb) {
         return options.crash()
       }
-      const mayFail = options.isTroubled() && call.verb !== 'list'
+      const mayFail = options.injectsFaults() && call.verb !== 'list'
       const fault = mayFail ? faultOf(call, dice, profile) : null
       schedule.after(latency(call, dice, profile), call.verb, life, () => resolve(fault))
     })

@@ -71,7 +71,7 @@ export class World {
   partitions = 0
   exchanged = 0
   undecided = 0
-  isTroubled = true
+  injectsFaults = true
   /** Who is being removed in this run, if anybody is. */
   removing: number | null = null
   /** Whose removal somebody has asked for: it may be decided at any time from then on, or never. */
@@ -117,7 +117,7 @@ export class World {
       ids: () => this.members.keys(),
       station: (id) => this.#station(id),
       sent: (from, message) => this.#sent(from, message),
-      isTroubled: () => this.isTroubled,
+      injectsFaults: () => this.injectsFaults,
     })
     for (let count = profile.founders + profile.newcomers; count > 0; count--) this.newDevice()
   }
@@ -180,7 +180,7 @@ export class World {
       dice,
       profile,
       life,
-      isTroubled: () => this.isTroubled,
+      injectsFaults: () => this.injectsFaults,
       crash: () => this.crash(member),
     })
     this.log(`${member.id} starts`)
@@ -252,7 +252,7 @@ export class World {
     this.end(member, isKilled)
     this.crashes++
     member.standing = 'down'
-    if (this.isTroubled && this.dice.chance(this.profile.rotPercent)) this.#rot(member)
+    if (this.injectsFaults && this.dice.chance(this.profile.rotPercent)) this.#rot(member)
     if (restartMs < Number.POSITIVE_INFINITY && !member.isCopy) {
       const start = (): void => this.start(member)
       this.schedule.after(restartMs * usPerMs, 'restart', null, start)

@@ -4,9 +4,9 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { type StatusBody, until } from '../support/headless-device.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { Chronicle, type Note } from './processes-chronicle.ts'
+import { FaultInjector } from './processes-faults.ts'
 import { Person } from './processes-people.ts'
 import { type Box, Scene } from './processes-scene.ts'
-import { TroubleMaker } from './processes-troubles.ts'
 import { Failures, type TortureOptions, type TortureResult } from './torture.ts'
 
 const secondsOf = { short: 6, full: 60, long: 300 } as const
@@ -28,7 +28,7 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
     print(words)
     failures.add(words)
   }
-  const troubles = new TroubleMaker({ scene, random, print, fail })
+  const troubles = new FaultInjector({ scene, random, print, fail })
   const person = (name: string, box: Box): Person =>
     new Person(name, box, { chronicle, random: seededRandom(random.below(2 ** 31)) })
   const readers = scene.boxes.map((box) => person('reader', box))
@@ -70,7 +70,7 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
 
 interface Lives {
   readonly scene: Scene
-  readonly troubles: TroubleMaker
+  readonly troubles: FaultInjector
   readonly writers: readonly Person[]
   readonly readers: readonly Person[]
 }

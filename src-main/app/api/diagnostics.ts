@@ -35,7 +35,7 @@ export function diagnosticsOf(member: Membership): Diagnostics {
 }
 
 function diskOf({ self, files }: Membership): Diagnostics['disk'] {
-  const kind = self.trouble?.kind ?? files.store.lastFailure()?.failure
+  const kind = self.failure?.kind ?? files.store.lastFailure()?.failure
   switch (kind) {
     case 'full':
     case 'read-only':

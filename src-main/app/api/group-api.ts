@@ -113,7 +113,7 @@ export class GroupApi {
     const view = this.#view(member)
     // In a dispute a leader is of no use: no member accepts anything.
     return recovering(
-      member.self.trouble?.kind === 'disputed' ? { ...view, leaderId: null } : view,
+      member.self.failure?.kind === 'disputed' ? { ...view, leaderId: null } : view,
       name,
     )
   }
@@ -164,6 +164,6 @@ export class GroupApi {
 function recoveryBlocker(member: Membership): ApiError | null {
   const error = member.self.writeBlocker()
   const needsRecovery =
-    isLeftBehind(member.self.trouble) || member.self.trouble?.kind === 'disputed'
+    isLeftBehind(member.self.failure) || member.self.failure?.kind === 'disputed'
   return error?.kind === 'stopped' && needsRecovery ? null : error
 }

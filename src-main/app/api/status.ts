@@ -9,7 +9,7 @@ import type {
   SteadyStatus,
 } from '../../../src-shared/ipc/contract.ts'
 import { currentMembers, sortedMembers, voterLimitOf } from '../../../src-shared/members/table.ts'
-import { troubleText } from '../../cluster/failure.ts'
+import { failureText } from '../../cluster/failure.ts'
 import { type GroupView, sentence } from '../../cluster/status-sentence.ts'
 import { votingOf } from '../../cluster/voting.ts'
 import type { Parent } from '../../data-dir/parent-file.ts'
@@ -38,7 +38,7 @@ export function statusOf(about: StatusAbout): Status {
   const { member, name, version, caution, loss } = about
   const basic = member.replica.basicStatus()
   const { commands, oldest } = member.proposer.sizes
-  const trouble = troubleText(member.self.trouble)
+  const failure = failureText(member.self.failure)
   const diagnostics = diagnosticsOf(member)
   const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
   return {
@@ -54,7 +54,7 @@ export function statusOf(about: StatusAbout): Status {
     voting: votingStatus(member),
     notes: { total: member.view.total },
     outbox: { pending: commands, oldest },
-    ...textField('trouble', trouble),
+    ...textField('trouble', failure),
     ...textField('caution', caution),
     ...textField('loss', loss),
     ...(about.upgrade ? textField('upgrade', upgradeMessage(about.upgrade)) : {}),
@@ -104,7 +104,7 @@ export function groupView({ member, isApart }: GroupAbout, pending: number): Gro
     isFileReplicating: member.attachments.isReplicating,
     isFileInDoubt: member.attachments.isInDoubt,
     pending,
-    trouble: troubleText(member.self.trouble),
+    trouble: failureText(member.self.failure),
     removed: member.self.isRemoved ? { by: byName, hasLeft: by === member.selfId } : null,
   }
 }

@@ -92,7 +92,7 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
   })
   const repair = new StateRepair({
     ...{ selfId, peers, conditions, log },
-    isNeeded: () => self.trouble?.kind === 'differs',
+    isNeeded: () => self.failure?.kind === 'differs',
     leaderId: () => self.leaderId,
     handOver: listeners.handOver,
     lastIndex: () => files.storage.lastIndex(),
@@ -107,7 +107,7 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
       if (machine.index <= index) replica.propose(new Uint8Array(0))
       return conditions.until(() => machine.index > index, ms)
     },
-    canSend: () => self.leaderId === selfId && !isDifference(self.trouble),
+    canSend: () => self.leaderId === selfId && !isDifference(self.failure),
     send: (to) => replica.sendState(BigInt(to)),
   })
   const recount = new DigestRecount({

@@ -72,7 +72,7 @@ export class Leadership {
     else options.log.error(`${line}, others: ${verdict.others.join(', ')}`)
     const nameOf = (id: DeviceId) => machine.state.members.get(id)?.name ?? id
     if (!self.health.judged(verdict, nameOf)) return
-    if (self.trouble !== null) void this.handOver()
+    if (self.failure !== null) void this.handOver()
     conditions.check()
     options.events.status()
   }
@@ -81,7 +81,7 @@ export class Leadership {
   #updateMayPropose(isNewLeader = false): void {
     const { self, comparison, proposer } = this.#parts
     const isSure = comparison.isFirstDone || this.#parts.isAlone()
-    const mayPropose = self.leaderId !== null && isSure && !isDifference(self.trouble)
+    const mayPropose = self.leaderId !== null && isSure && !isDifference(self.failure)
     if (mayPropose !== self.mayPropose || isNewLeader) proposer.led(mayPropose)
     self.mayPropose = mayPropose
   }

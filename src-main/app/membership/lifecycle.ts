@@ -46,7 +46,7 @@ export class Lifecycle {
     const committed = replica.basicStatus()?.hardState.commit ?? 0
     replica.start()
     await parts.conditions.until(
-      () => machine.index >= committed || self.trouble !== null,
+      () => machine.index >= committed || self.failure !== null,
       replayMs,
     )
     parts.documents.resume(files.pending)
@@ -108,10 +108,10 @@ export class Lifecycle {
   /** Stops the member after a fatal error, and reports the reason. */
   halt(error: unknown): void {
     const { self, options } = this.#parts
-    if (self.trouble?.kind === 'halted' || self.isClosed) return
-    const trouble = haltedBy(error)
-    self.health.stop(trouble)
-    options.log.error(`app: ${trouble.message}`)
+    if (self.failure?.kind === 'halted' || self.isClosed) return
+    const failure = haltedBy(error)
+    self.health.stop(failure)
+    options.log.error(`app: ${failure.message}`)
     this.#fallSilent()
     options.events.status()
   }

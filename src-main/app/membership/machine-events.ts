@@ -39,7 +39,7 @@ export function machineEvents(
       member.fetcher.scheduleScan(snapshotScanMs)
       member.attachments.rescueAll()
       member.renames.lateArrivals.restored()
-      member.documents.log.restored(isDifference(member.self.trouble))
+      member.documents.log.restored(isDifference(member.self.failure))
       member.repair.restored(metadata.index)
       member.network.membersChanged()
       member.files.store.reconcile(notes, metadata.index)

@@ -61,9 +61,9 @@ export function createTicks(member: Parts): Ticks {
 }
 
 function hasNothingWaiting({ self, proposer, attachments, renames }: Parts): boolean {
-  const { leaderId, trouble } = self
+  const { leaderId, failure } = self
   const pending = proposer.sizes.commands + attachments.naming.pending.length
-  return leaderId !== null && trouble === null && pending === 0 && !renames.isRenaming
+  return leaderId !== null && failure === null && pending === 0 && !renames.isRenaming
 }
 
 /** Ignores offline members: a reconnection wakes the group. */

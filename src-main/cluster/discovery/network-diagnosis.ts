@@ -14,7 +14,7 @@ import { doctorReport, type FirewallInfo, type MemberInfo, type MulticastInfo } 
 /** What the diagnosis needs of the membership. */
 export interface ExaminedMember {
   readonly selfId: DeviceId
-  readonly self: Pick<LocalMember, 'trouble'>
+  readonly self: Pick<LocalMember, 'failure'>
   readonly roster: Pick<Roster, 'addressBook'>
   readonly network: Pick<PeerNetwork, 'isOnline' | 'addressesOf' | 'clocksRead' | 'probe'>
 }
@@ -51,7 +51,7 @@ export async function examined(member: ExaminedMember, of: Examining): Promise<D
     firewall: of.firewall,
     multicast: of.multicast,
     members,
-    trouble: member.self.trouble === null ? of.loss : causeOf(member.self.trouble),
+    trouble: member.self.failure === null ? of.loss : causeOf(member.self.failure),
     notices: of.notices,
   })
 }

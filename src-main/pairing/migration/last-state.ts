@@ -25,7 +25,7 @@ import type { RestingTexts } from '../../state/text-eviction.ts'
 export interface OldGroup {
   readonly selfId: DeviceId
   readonly identity: Pick<Identity, 'clusterId'>
-  readonly self: Pick<LocalMember, 'leaderId' | 'trouble'>
+  readonly self: Pick<LocalMember, 'leaderId' | 'failure'>
   readonly machine: Pick<StateMachine, 'state' | 'index' | 'isWaiting'>
   readonly replica: Pick<Replica, 'logEnd' | 'logAfter'>
   readonly documents: Pick<Documents, 'withPending'>
@@ -100,7 +100,7 @@ export function isStillLast({ committedIndex, logEnd }: LastState, member: OldGr
   const { index, term } = replica.logEnd
   const isSame = machine.index === committedIndex && index === logEnd.index && term === logEnd.term
   return (
-    isSame && (leaderId === null || member.isAlone() || member.self.trouble?.kind === 'disputed')
+    isSame && (leaderId === null || member.isAlone() || member.self.failure?.kind === 'disputed')
   )
 }
 

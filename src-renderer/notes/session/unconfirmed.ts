@@ -114,7 +114,7 @@ export function ageOf({ status }: NoteSession): number {
 
 type Reason = Pick<NotSaved, 'label' | 'reason'>
 
-const troubleLabels: Readonly<Record<Status['diagnostics']['disk'], string>> = {
+const diskStateLabels: Readonly<Record<Status['diagnostics']['disk'], string>> = {
   fine: t('Not saved yet: saving is paused'),
   full: t('Not saved yet: the disk is full'),
   'read-only': t('Not saved yet: the disk is read-only'),
@@ -143,7 +143,7 @@ function reasonOf(
     }
   const { disk } = status.diagnostics
   if (status.trouble !== null) {
-    return { label: troubleLabels[disk], reason: fieldText(status, 'trouble') ?? '' }
+    return { label: diskStateLabels[disk], reason: fieldText(status, 'trouble') ?? '' }
   }
   const problem = sessions.find((session) => session.status.get().problem !== null)
   if (problem !== undefined) {
@@ -152,7 +152,7 @@ function reasonOf(
       reason: problem.status.get().problem ?? '',
     }
   }
-  return { label: troubleLabels.busy, reason: t('Waiting for this device’s disk.') }
+  return { label: diskStateLabels.busy, reason: t('Waiting for this device’s disk.') }
 }
 
 function isSame(one: NotSaved | null, other: NotSaved | null): boolean {

@@ -1,6 +1,6 @@
 /** What the window says of safety, in every state a group can be in: the badge of a note, the one sentence, the line of a device. */
 import { expect, test } from 'vitest'
-import { diskTroubles, outdated } from '../../../src-main/cluster/failure.ts'
+import { diskFailures, outdated } from '../../../src-main/cluster/failure.ts'
 import { durabilityOf, Holdings } from '../../../src-main/cluster/replication/replication-status.ts'
 import {
   type MemberView,
@@ -158,13 +158,13 @@ test.each<[string, State, string, string]>([
   ],
   [
     'the disk is full',
-    { others: both(10, 10), trouble: diskTroubles.full.message },
+    { others: both(10, 10), trouble: diskFailures.full.message },
     'On all 3 devices',
     'The disk is full, so changes can’t be saved. Keep Quire open and free up some space.',
   ],
   [
     'the disk cannot be written',
-    { others: both(10, 10), trouble: diskTroubles['read-only'].message },
+    { others: both(10, 10), trouble: diskFailures['read-only'].message },
     'On all 3 devices',
     'The disk is read-only, so changes can’t be saved. Keep Quire open until the disk is writable again.',
   ],

@@ -76,7 +76,7 @@ async function action(world: JoiningWorld): Promise<void> {
 /** Nothing more goes wrong, and everybody is there who still is. */
 async function heal(world: JoiningWorld): Promise<void> {
   world.log('healed')
-  world.isTroubled = false
+  world.injectsFaults = false
   world.wires.heal()
   for (const machine of world.machines) machine.changesLeft = Number.POSITIVE_INFINITY
   const pausedUntil = Math.max(...world.kept.map(({ life }) => life?.pausedUntil ?? 0))

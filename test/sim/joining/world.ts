@@ -33,7 +33,7 @@ export class JoiningWorld {
   readonly machines: Machine[] = []
   readonly words: Word[] = []
   readonly violations: string[] = []
-  isTroubled = true
+  injectsFaults = true
   crashes = 0
   cuts = 0
   /** Something was lost that a group may need: then a person may have to recover. */
@@ -216,7 +216,7 @@ export class JoiningWorld {
   // ---- accidents ---------------------------------------------------------------------------------------------------
 
   isolate(machine: Machine): void {
-    if (!this.isTroubled) return
+    if (!this.injectsFaults) return
     this.cuts++
     this.log(`${machine.name} is cut off`)
     this.wires.isolate(machine.host)

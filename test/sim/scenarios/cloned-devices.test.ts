@@ -29,7 +29,7 @@ test('22 (etcd#3504, etcd#13509): a wiped device is rejected under its old id an
   for (const name of ['identity/identity.json', 'identity/met.json']) {
     left.tamper(name, wiped.disk.files().get(name) ?? null)
   }
-  world.isTroubled = true
+  world.injectsFaults = true
   lose(world, wiped)
   world.startCopy(wiped, left)
   await isRecognised(world)

@@ -12,7 +12,7 @@ import { World } from '../world.ts'
 /** A group in which nothing goes wrong by itself, with a leader that has committed. */
 export async function openStory(over: Partial<Profile> = {}, seed = 1): Promise<World> {
   const world = new World({ seed, profile: { ...quietProfile, ...over } })
-  world.isTroubled = false
+  world.injectsFaults = false
   for (const member of world.all) if (member.isFounder) world.start(member)
   await leaderOf(world)
   return world

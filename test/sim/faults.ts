@@ -7,12 +7,12 @@ import type { Member } from './member.ts'
 import { pasteAt, purgeAt, readAt, tidyAt, writeAt } from './people.ts'
 import type { World } from './world.ts'
 
-export function beginTroubles(world: World): void {
+export function beginFaults(world: World): void {
   const { profile } = world
   for (const member of world.all) {
     // A new leader does not know yet what its predecessors have committed.
     member.onElected = () => {
-      if (!world.isTroubled || profile.readEveryMs === 0) return
+      if (!world.injectsFaults || profile.readEveryMs === 0) return
       const read = (): void => readAt(world, member)
       world.schedule.after(world.dice.below(20_000), 'reads', member.life, read)
     }
@@ -48,7 +48,7 @@ export function beginTroubles(world: World): void {
 function nowAndThen(world: World, everyMs: number, happen: () => void): void {
   if (everyMs === 0) return
   const again = (): void => {
-    if (!world.isTroubled) return
+    if (!world.injectsFaults) return
     happen()
     plan()
   }
@@ -121,7 +121,7 @@ function cutSomewhere(world: World): void {
   world.log(`${isSilent ? 'silent ' : ''}cut ${cut.map((way) => way.join('>')).join(' ')}${flaps}`)
   const end = schedule.now + 1_000 * (1 + dice.below(profile.cutMsMax))
   const close = (): void => {
-    if (!world.isTroubled) return
+    if (!world.injectsFaults) return
     for (const [from, to] of cut) network.cut(from, to, isSilent)
     const ms = flapMs === 0 ? (end - schedule.now) / 1_000 : flapMs
     schedule.after(1_000 * ms, 'heals', null, open)
@@ -129,7 +129,7 @@ function cutSomewhere(world: World): void {
   const open = (): void => {
     for (const [from, to] of cut) network.heal(from, to)
     if (schedule.now < end) schedule.after(1_000 * flapMs, 'cuts', null, close)
-    else if (world.isTroubled && dice.chance(profile.crashAtHealPercent)) crashLeader(world)
+    else if (world.injectsFaults && dice.chance(profile.crashAtHealPercent)) crashLeader(world)
   }
   close()
 }

@@ -6,9 +6,9 @@ import { keptNotesMessage } from '../../src-shared/ipc/kept-notes.ts'
 import { Button } from '../ui/button.tsx'
 import { type Readable, useSelected, useStore } from '../ui/store.ts'
 import { useStatusModel } from './status-store.ts'
-import './trouble-strip.css'
+import './failure-strip.css'
 
-interface TroubleStripProps {
+interface FailureStripProps {
   /** Steps typed in this window that the main process has not taken. */
   readonly unsent: Readable<number>
   /** The name of another device for which this tab still stores unsent edits. */
@@ -19,7 +19,7 @@ interface TroubleStripProps {
  * Shows the current problem and what to do about it. The strip overlays the bottom of the window, so the layout does not shift,
  * and it is not modal, so the user can keep writing. A caution is shown only when there is no problem.
  */
-export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
+export function FailureStrip({ unsent, strangers }: FailureStripProps) {
   const model = useStatusModel()
   const status = useStore(model.status)
   const connection = useStore(model.connection)

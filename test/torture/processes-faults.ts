@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Random } from '../../src-shared/base/random.ts'
 import type { Box, Scene } from './processes-scene.ts'
 
-export interface Troubles {
+export interface FaultCounts {
   kills: number
   stops: number
   restarts: number
@@ -15,7 +15,7 @@ export interface Troubles {
 const startMsMax = 30_000
 const endMsMax = 20_000
 
-export interface TroubleOptions {
+export interface FaultOptions {
   readonly scene: Scene
   readonly random: Random
   readonly print: (line: string) => void
@@ -24,8 +24,8 @@ export interface TroubleOptions {
 }
 
 /** What befalls devices, one after the other: two series of it run side by side, of processes and of what is around them. */
-export class TroubleMaker {
-  readonly counts: Troubles = {
+export class FaultInjector {
+  readonly counts: FaultCounts = {
     kills: 0,
     stops: 0,
     restarts: 0,
@@ -33,9 +33,9 @@ export class TroubleMaker {
     silences: 0,
     'full disks': 0,
   }
-  readonly #options: TroubleOptions
+  readonly #options: FaultOptions
 
-  constructor(options: TroubleOptions) {
+  constructor(options: FaultOptions) {
     this.#options = options
   }
 
