@@ -10,16 +10,16 @@ import { asUndoGroup } from '../editor/undo-groups.ts'
 import { type Notes, useNotes } from '../notes.ts'
 import { difference } from '../session/difference.ts'
 import type { NoteSession } from '../session/session.ts'
-import type { Sitting } from './sittings.ts'
-import { namesOf } from './sittings-list.tsx'
+import { namesOf } from './version-group-list.tsx'
+import type { VersionGroup } from './version-groups.ts'
 import { VersionText } from './version-text.tsx'
 
 interface ChosenVersionProps {
   /** The note's id. */
   readonly note: string
   readonly session: NoteSession
-  readonly sitting: Sitting
-  /** A version within `sitting`. */
+  readonly versionGroup: VersionGroup
+  /** A version within `versionGroup`. */
   readonly version: NoteVersion
   /** Why parts cannot be restored now; null if they can. */
   readonly blocked: string | null
@@ -27,15 +27,15 @@ interface ChosenVersionProps {
   readonly onChoose: (version: NoteVersion) => void
 }
 
-/** Compares one version with the start of its sitting or with the current text. A slider selects the version. */
+/** Compares one version with the start of its version group or with the current text. A slider selects the version. */
 export function ChosenVersion(props: ChosenVersionProps) {
-  const { note, session, sitting, version, blocked, nameOf, onChoose } = props
+  const { note, session, versionGroup, version, blocked, nameOf, onChoose } = props
   const [isAgainstNow, compareNow] = useState(false)
   return (
     <>
       <div className="history-tools">
-        {sitting.versions.length === 1 ? null : (
-          <VersionSlider {...{ sitting, version, nameOf, onChoose }} />
+        {versionGroup.versions.length === 1 ? null : (
+          <VersionSlider {...{ versionGroup, version, nameOf, onChoose }} />
         )}
         <fieldset className="history-compare">
           <legend className="unseen">{t('Compare this version')}</legend>
@@ -50,18 +50,18 @@ export function ChosenVersion(props: ChosenVersionProps) {
       {isAgainstNow ? (
         <AgainstNow {...{ note, session, version, blocked }} />
       ) : (
-        <WhatChanged {...{ note, sitting, version }} />
+        <WhatChanged {...{ note, versionGroup, version }} />
       )}
     </>
   )
 }
 
-type SliderProps = Pick<ChosenVersionProps, 'sitting' | 'version' | 'nameOf' | 'onChoose'>
+type SliderProps = Pick<ChosenVersionProps, 'versionGroup' | 'version' | 'nameOf' | 'onChoose'>
 
-/** Selects a version of the sitting; the oldest is on the left. */
-function VersionSlider({ sitting, version, nameOf, onChoose }: SliderProps) {
+/** Selects a version of the version group; the oldest is on the left. */
+function VersionSlider({ versionGroup, version, nameOf, onChoose }: SliderProps) {
   const id = useId()
-  const { versions } = sitting
+  const { versions } = versionGroup
   const at = versions.length - versions.findIndex(({ rev }) => rev === version.rev)
   const label = t('Version {number, number} of {total, number}', {
     number: at,
@@ -92,11 +92,11 @@ function VersionSlider({ sitting, version, nameOf, onChoose }: SliderProps) {
   )
 }
 
-type WhatChangedProps = Pick<ChosenVersionProps, 'note' | 'sitting' | 'version'>
+type WhatChangedProps = Pick<ChosenVersionProps, 'note' | 'versionGroup' | 'version'>
 
-function WhatChanged({ note, sitting, version }: WhatChangedProps) {
+function WhatChanged({ note, versionGroup, version }: WhatChangedProps) {
   const notes = useNotes()
-  const before = useText(notes, note, sitting.oldest.rev - 1)
+  const before = useText(notes, note, versionGroup.oldest.rev - 1)
   const after = useText(notes, note, version.rev)
   if (after === null || before === null) return null
   if (!after.ok) return <p className="history-aside">{after.label}</p>

@@ -4,23 +4,31 @@ import type { NoteSummary, RetainedHistory } from '../../../src-shared/ipc/contr
 import { Confirm } from '../../ui/confirm.tsx'
 import { useNotes } from '../notes.ts'
 import { forgottenSentence, lossSentence } from './retained-history.ts'
-import type { Sitting } from './sittings.ts'
+import type { VersionGroup } from './version-groups.ts'
 
 interface ForgetDialogProps {
   readonly note: NoteSummary
-  /** The oldest sitting to keep. */
-  readonly sitting: Sitting
+  /** The oldest version group to keep. */
+  readonly versionGroup: VersionGroup
   readonly kept: RetainedHistory
   readonly onClose: () => void
   readonly onForgotten: () => void
 }
 
 /** Asks before older versions are forgotten, and names what is lost. */
-export function ForgetDialog({ note, sitting, kept, onClose, onForgotten }: ForgetDialogProps) {
+export function ForgetDialog({
+  note,
+  versionGroup,
+  kept,
+  onClose,
+  onForgotten,
+}: ForgetDialogProps) {
   const notes = useNotes()
   const forget = async (): Promise<void> => {
-    const forgotten = await notes.history.forget(note.id, sitting.oldest.rev)
-    notes.notices.notify(forgotten.ok ? forgottenSentence(sitting) : errorText(forgotten.error))
+    const forgotten = await notes.history.forget(note.id, versionGroup.oldest.rev)
+    notes.notices.notify(
+      forgotten.ok ? forgottenSentence(versionGroup) : errorText(forgotten.error),
+    )
   }
   return (
     <Confirm
@@ -33,7 +41,7 @@ export function ForgetDialog({ note, sitting, kept, onClose, onForgotten }: Forg
         onForgotten()
       }}
     >
-      <p>{lossSentence(note, { sitting, kept })}</p>
+      <p>{lossSentence(note, { versionGroup, kept })}</p>
       <p>{t('Newer versions and the current text are kept. This can’t be undone.')}</p>
     </Confirm>
   )

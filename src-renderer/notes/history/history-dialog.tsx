@@ -13,8 +13,8 @@ import type { NoteSession } from '../session/session.ts'
 import { ChosenVersion } from './chosen-version.tsx'
 import { ForgetDialog } from './forget-dialog.tsx'
 import { forgettingBlocked, keptSentence } from './retained-history.ts'
-import { sittingsOf } from './sittings.ts'
-import { SittingsList } from './sittings-list.tsx'
+import { VersionGroupList } from './version-group-list.tsx'
+import { groupVersions } from './version-groups.ts'
 import './history.css'
 
 interface HistoryDialogProps {
@@ -24,19 +24,20 @@ interface HistoryDialogProps {
   readonly onClose: () => void
 }
 
-/** Shows the sittings on the left, the chosen version on the right, and the restore button below. */
+/** Shows the version groups on the left, the chosen version on the right, and the restore button below. */
 export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: HistoryDialogProps) {
   const notes = useNotes()
   const { versions, isComplete, kept, cursor, problem, more } = useVersions(notes, note.id)
-  const sittings = useMemo(() => sittingsOf(versions ?? []), [versions])
+  const versionGroups = useMemo(() => groupVersions(versions ?? []), [versions])
   const nameOf = (device: string): string | null =>
     memberName(device) ?? versions?.find(({ deviceId }) => deviceId === device)?.deviceName ?? null
   const [chosen, choose] = useState(0)
   const [slid, slide] = useState<NoteVersion | null>(null)
-  const sitting = sittings[Math.min(chosen, sittings.length - 1)]
-  const version = sitting?.versions.find(({ rev }) => rev === slid?.rev) ?? sitting?.newest
-  // The oldest sitting that is loaded may go on in the next page.
-  const isCutOff = cursor !== null && problem === null && sitting === sittings.at(-1)
+  const versionGroup = versionGroups[Math.min(chosen, versionGroups.length - 1)]
+  const version =
+    versionGroup?.versions.find(({ rev }) => rev === slid?.rev) ?? versionGroup?.newest
+  // The oldest version group that is loaded may go on in the next page.
+  const isCutOff = cursor !== null && problem === null && versionGroup === versionGroups.at(-1)
   // biome-ignore lint/correctness/useExhaustiveDependencies: each cursor is asked for once.
   useEffect(() => {
     if (isCutOff) more()
@@ -51,9 +52,9 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
       <Dialog title={t('Version history')} place="wide" onClose={onClose}>
         <div className="history">
           <div className="history-list">
-            <SittingsList
-              {...{ sittings, nameOf, now }}
-              chosen={Math.min(chosen, sittings.length - 1)}
+            <VersionGroupList
+              {...{ versionGroups, nameOf, now }}
+              chosen={Math.min(chosen, versionGroups.length - 1)}
               newest={note.rev}
               onChoose={choose}
             />
@@ -70,9 +71,9 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
           </div>
           <div className="history-text">
             {problem === null ? null : <p className="history-aside">{problem}</p>}
-            {session === null || sitting === undefined || version === undefined ? null : (
+            {session === null || versionGroup === undefined || version === undefined ? null : (
               <ChosenVersion
-                {...{ session, sitting, version, blocked, nameOf }}
+                {...{ session, versionGroup, version, blocked, nameOf }}
                 note={note.id}
                 onChoose={slide}
               />
@@ -83,7 +84,7 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
           <p className="history-kept">{keptSentence(kept)}</p>
           <Button
             variant="quiet"
-            blocked={forgettingBlocked(sitting, kept, closed)}
+            blocked={forgettingBlocked(versionGroup, kept, closed)}
             onClick={() => setForgetting(true)}
           >
             {t('Delete older versions…')}
@@ -104,9 +105,9 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
           </Button>
         </DialogActions>
       </Dialog>
-      {!isForgetting || sitting === undefined || kept === null ? null : (
+      {!isForgetting || versionGroup === undefined || kept === null ? null : (
         <ForgetDialog
-          {...{ note, sitting, kept }}
+          {...{ note, versionGroup, kept }}
           onClose={() => setForgetting(false)}
           onForgotten={onClose}
         />

@@ -4,7 +4,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { calendarDate, clockTime } from '../../ui/time.ts'
-import type { Sitting } from './sittings.ts'
+import type { VersionGroup } from './version-groups.ts'
 
 /** Says which versions are kept; empty while that is unknown. */
 export function keptSentence(kept: RetainedHistory | null): string {
@@ -18,23 +18,23 @@ export function keptSentence(kept: RetainedHistory | null): string {
 
 /** Why the versions before the chosen ones cannot be forgotten now; null: they can. */
 export function forgettingBlocked(
-  sitting: Sitting | undefined,
+  versionGroup: VersionGroup | undefined,
   kept: RetainedHistory | null,
   closed: string | null,
 ): string | null {
   if (closed !== null) return closed
-  if (sitting === undefined || kept === null) return t('Select a version first.')
-  return sitting.oldest.rev <= kept.from ? t('There are no older versions.') : null
+  if (versionGroup === undefined || kept === null) return t('Select a version first.')
+  return versionGroup.oldest.rev <= kept.from ? t('There are no older versions.') : null
 }
 
 /** The confirmation text: which versions will be deleted. */
 export function lossSentence(
   note: Pick<NoteSummary, 'title'>,
-  { sitting, kept }: { readonly sitting: Sitting; readonly kept: RetainedHistory },
+  { versionGroup, kept }: { readonly versionGroup: VersionGroup; readonly kept: RetainedHistory },
 ): string {
-  const count = sitting.oldest.rev - kept.from
+  const count = versionGroup.oldest.rev - kept.from
   const title = note.title === '' ? t('Empty note') : plainly(note.title)
-  const before = dateAndTime(sitting.oldest.at)
+  const before = dateAndTime(versionGroup.oldest.at)
   return kept.at === null
     ? t(
         '{count, plural, one {# version} other {# versions}} of “{title}” saved before {before} will be deleted from all your devices.',
@@ -46,7 +46,7 @@ export function lossSentence(
       )
 }
 
-export function forgottenSentence({ oldest }: Sitting): string {
+export function forgottenSentence({ oldest }: VersionGroup): string {
   return t(
     'Deleted the versions from before {date}. Your other devices will delete them when they sync.',
     { date: dateAndTime(oldest.at) },

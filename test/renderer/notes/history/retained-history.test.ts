@@ -4,7 +4,7 @@ import {
   keptSentence,
   lossSentence,
 } from '../../../../src-renderer/notes/history/retained-history.ts'
-import type { Sitting } from '../../../../src-renderer/notes/history/sittings.ts'
+import type { VersionGroup } from '../../../../src-renderer/notes/history/version-groups.ts'
 import type { RetainedHistory } from '../../../../src-shared/ipc/contract.ts'
 
 const everything: RetainedHistory = {
@@ -14,7 +14,7 @@ const everything: RetainedHistory = {
 }
 const since: RetainedHistory = { from: 4, at: '2026-03-03T12:00:00.000Z', policy: 'since' }
 
-function sittingAt(rev: number): Sitting {
+function versionGroupAt(rev: number): VersionGroup {
   const metadata = { index: rev, term: 1, deviceId: '1', at: '2026-11-20T11:55:00.000Z', shrank: 0 }
   const [newest, oldest] = [
     { rev: rev + 2, ...metadata },
@@ -37,19 +37,22 @@ test('retained history is summarised in one line, with the date since which it i
 })
 
 test('only versions older than the selected one can be deleted', () => {
-  expect(forgettingBlocked(sittingAt(5), since, null)).toBeNull()
-  expect(forgettingBlocked(sittingAt(4), since, null)).toMatch(/no older versions/)
-  expect(forgettingBlocked(sittingAt(1), everything, null)).toMatch(/no older versions/)
+  expect(forgettingBlocked(versionGroupAt(5), since, null)).toBeNull()
+  expect(forgettingBlocked(versionGroupAt(4), since, null)).toMatch(/no older versions/)
+  expect(forgettingBlocked(versionGroupAt(1), everything, null)).toMatch(/no older versions/)
   expect(forgettingBlocked(undefined, since, null)).not.toBeNull()
-  expect(forgettingBlocked(sittingAt(5), null, null)).not.toBeNull()
-  expect(forgettingBlocked(sittingAt(5), since, 'Updating')).toBe('Updating')
+  expect(forgettingBlocked(versionGroupAt(5), null, null)).not.toBeNull()
+  expect(forgettingBlocked(versionGroupAt(5), since, 'Updating')).toBe('Updating')
 })
 
 test('the confirmation names the number of versions, the note, the dates and the devices', () => {
-  const said = lossSentence({ title: 'Market' }, { sitting: sittingAt(6), kept: since })
+  const said = lossSentence({ title: 'Market' }, { versionGroup: versionGroupAt(6), kept: since })
   expect(said).toMatch(
     /^2 versions of “Market” saved between .*Mar.* and .*Nov.* will be deleted from all your devices/,
   )
-  const one = lossSentence({ title: '' }, { sitting: sittingAt(5), kept: { ...since, at: null } })
+  const one = lossSentence(
+    { title: '' },
+    { versionGroup: versionGroupAt(5), kept: { ...since, at: null } },
+  )
   expect(one).toMatch(/^1 version of “Empty note” saved before .*Nov.* will be deleted/)
 })

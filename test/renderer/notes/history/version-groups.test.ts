@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import {
+  groupVersions,
   largeDeletionMin,
   pauseMs,
-  sittingsOf,
   togetherMs,
-} from '../../../../src-renderer/notes/history/sittings.ts'
+} from '../../../../src-renderer/notes/history/version-groups.ts'
 import type { NoteVersion } from '../../../../src-shared/ipc/contract.ts'
 
 const start = Date.parse('2026-01-01T10:00:00.000Z')
@@ -28,7 +28,7 @@ function history(...written: readonly Written[]): readonly NoteVersion[] {
 }
 
 const revs = (versions: readonly NoteVersion[]) =>
-  sittingsOf(versions).map(({ newest, oldest }) => [oldest.rev, newest.rev])
+  groupVersions(versions).map(({ newest, oldest }) => [oldest.rev, newest.rev])
 
 test('an hour of writing with short breaks is one version group, and a long pause ends it', () => {
   const hour = Array.from({ length: 60 }, () => ({ after: 60_000 }))
@@ -47,8 +47,8 @@ test('another device starts a new group, and simultaneous writers share one', ()
   const typing = Array.from({ length: 25 }, (_, n) => ({ after: 700, by: String(1 + (n % 2)) }))
   const versions = history(...typing)
   // The very first words were one device's alone.
-  expect(sittingsOf(versions).length).toBeLessThanOrEqual(2)
-  expect(sittingsOf(versions)[0]?.devices).toEqual(['1', '2'])
+  expect(groupVersions(versions).length).toBeLessThanOrEqual(2)
+  expect(groupVersions(versions)[0]?.devices).toEqual(['1', '2'])
   const turns = history({ after: 0 }, { after: togetherMs, by: '2' }, { after: togetherMs })
   expect(revs(turns)).toHaveLength(3)
 })
@@ -71,7 +71,7 @@ test('a large deletion starts a new group, whether made at once or key by key', 
 
 test('a missing version ends a group', () => {
   const [newest, , oldest] = history({ after: 0 }, { after: 1 }, { after: 1 })
-  expect(sittingsOf([newest, oldest] as NoteVersion[])).toHaveLength(2)
+  expect(groupVersions([newest, oldest] as NoteVersion[])).toHaveLength(2)
 })
 
 test('a clock set back does not join distant versions', () => {

@@ -2,7 +2,7 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/contract.ts'
 
 /** A run of versions written without a long pause, by one device or by several at the same time. */
-export interface Sitting {
+export interface VersionGroup {
   /** Newest first, without a gap. */
   readonly versions: readonly [NoteVersion, ...NoteVersion[]]
   readonly newest: NoteVersion
@@ -11,34 +11,34 @@ export interface Sitting {
   readonly devices: readonly DeviceId[]
 }
 
-/** A longer pause ends a sitting. Measured by the authors' clocks, which affect only this grouping for display. */
+/** A longer pause ends a version group. Measured by the authors' clocks, which affect only this grouping for display. */
 export const pauseMs = 5 * 60_000
 /** Devices that alternate within this time count as editing simultaneously. */
 export const togetherMs = 60_000
-/** Consecutive deletions of this many UTF-16 units start a new sitting, so that the text before them is easy to find. */
+/** Consecutive deletions of this many UTF-16 units start a new version group, so that the text before them is easy to find. */
 export const largeDeletionMin = 100
 
-/** `versions`, newest first, as sittings in the same order. */
-export function sittingsOf(versions: readonly NoteVersion[]): readonly Sitting[] {
-  const sittings: Sitting[] = []
+/** `versions`, newest first, as version groups in the same order. */
+export function groupVersions(versions: readonly NoteVersion[]): readonly VersionGroup[] {
+  const versionGroups: VersionGroup[] = []
   let run: NoteVersion[] = []
   /** Units removed by the consecutive deletions at the oldest end of the run. */
   let deleted = 0
   versions.forEach((version, at) => {
     const later = run.at(-1)
     if (later !== undefined && isBoundary(versions, at, later, deleted)) {
-      sittings.push(sittingOf(run))
+      versionGroups.push(versionGroupOf(run))
       run = []
     }
     run.push(version)
     deleted = version.shrank > 0 ? deleted + version.shrank : 0
     if (run.length === 1) deleted = version.shrank
   })
-  if (run.length > 0) sittings.push(sittingOf(run))
-  return sittings
+  if (run.length > 0) versionGroups.push(versionGroupOf(run))
+  return versionGroups
 }
 
-/** Whether a sitting ends between `versions[at]` and `later`. */
+/** Whether a version group ends between `versions[at]` and `later`. */
 function isBoundary(
   versions: readonly NoteVersion[],
   at: number,
@@ -65,8 +65,8 @@ function gap(one: NoteVersion, other: NoteVersion): number {
   return Math.abs(Date.parse(other.at) - Date.parse(one.at))
 }
 
-function sittingOf(run: readonly NoteVersion[]): Sitting {
-  const versions = run as Sitting['versions']
+function versionGroupOf(run: readonly NoteVersion[]): VersionGroup {
+  const versions = run as VersionGroup['versions']
   const devices = [...new Set(versions.map(({ deviceId }) => deviceId))]
   return { versions, newest: versions[0], oldest: versions.at(-1) ?? versions[0], devices }
 }

@@ -4,10 +4,10 @@ import { classes } from '../../ui/button.tsx'
 import { first } from '../../ui/first-focus.ts'
 import { listed } from '../../ui/number-format.ts'
 import { clockTime, exactTime, relativeTimePhrase } from '../../ui/time.ts'
-import type { Sitting } from './sittings.ts'
+import type { VersionGroup } from './version-groups.ts'
 
-interface SittingsListProps {
-  readonly sittings: readonly Sitting[]
+interface VersionGroupListProps {
+  readonly versionGroups: readonly VersionGroup[]
   readonly chosen: number
   /** The note's current revision. */
   readonly newest: number
@@ -16,55 +16,58 @@ interface SittingsListProps {
   readonly onChoose: (at: number) => void
 }
 
-/** Lists the sittings with their time, devices and number of edits. */
-export function SittingsList(props: SittingsListProps) {
-  const { sittings, chosen, newest, now, nameOf, onChoose } = props
+/** Lists the version groups with their time, devices and number of edits. */
+export function VersionGroupList(props: VersionGroupListProps) {
+  const { versionGroups, chosen, newest, now, nameOf, onChoose } = props
   const id = useId()
   const list = useRef<HTMLDivElement>(null)
   useEffect(() => {
     list.current?.children[chosen]?.scrollIntoView({ block: 'nearest' })
   }, [chosen])
   const keys = (event: KeyboardEvent): void => {
-    const next = { ArrowDown: chosen + 1, ArrowUp: chosen - 1, Home: 0, End: sittings.length - 1 }[
-      event.key
-    ]
+    const next = {
+      ArrowDown: chosen + 1,
+      ArrowUp: chosen - 1,
+      Home: 0,
+      End: versionGroups.length - 1,
+    }[event.key]
     if (next === undefined) return
     event.preventDefault()
-    onChoose(Math.max(0, Math.min(sittings.length - 1, next)))
+    onChoose(Math.max(0, Math.min(versionGroups.length - 1, next)))
   }
   return (
     <div
       ref={list}
       role="listbox"
       aria-label={t('Versions')}
-      aria-activedescendant={sittings.length === 0 ? undefined : `${id}-${chosen}`}
+      aria-activedescendant={versionGroups.length === 0 ? undefined : `${id}-${chosen}`}
       tabIndex={0}
       className="versions"
       onKeyDown={keys}
       {...first}
     >
-      {sittings.map((sitting, at) => {
-        const when = relativeTimePhrase(sitting.newest.at, now)
+      {versionGroups.map((versionGroup, at) => {
+        const when = relativeTimePhrase(versionGroup.newest.at, now)
         return (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys, as a listbox does.
           // biome-ignore lint/a11y/useFocusableInteractive: the focus stays on the list; aria-activedescendant points here.
           <div
-            key={sitting.newest.rev}
+            key={versionGroup.newest.rev}
             id={`${id}-${at}`}
             role="option"
             aria-selected={at === chosen}
             className={classes('version', at === chosen && 'is-chosen')}
-            title={exactTime(sitting.newest.at)}
+            title={exactTime(versionGroup.newest.at)}
             onClick={() => onChoose(at)}
           >
             <span className="version-when">
-              {sitting.newest.rev === newest ? t('Current version') : when}
-              <span className="version-clock">{clockTimes(sitting)}</span>
+              {versionGroup.newest.rev === newest ? t('Current version') : when}
+              <span className="version-clock">{clockTimes(versionGroup)}</span>
             </span>
             <span className="version-who">
-              {namesOf(sitting, nameOf)},{' '}
+              {namesOf(versionGroup, nameOf)},{' '}
               {t('{count, plural, one {# edit} other {# edits}}', {
-                count: sitting.versions.length,
+                count: versionGroup.versions.length,
               })}
             </span>
           </div>
@@ -74,13 +77,13 @@ export function SittingsList(props: SittingsListProps) {
   )
 }
 
-function clockTimes({ oldest, newest }: Sitting): string {
+function clockTimes({ oldest, newest }: VersionGroup): string {
   const [from, to] = [clockTime(oldest.at), clockTime(newest.at)]
   return from === to ? to : `${from}–${to}`
 }
 
 export function namesOf(
-  { devices }: Pick<Sitting, 'devices'>,
+  { devices }: Pick<VersionGroup, 'devices'>,
   nameOf: (device: string) => string | null,
 ): string {
   const names = devices.map((device) => nameOf(device) ?? t('Removed device'))
