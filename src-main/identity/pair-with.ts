@@ -2,7 +2,6 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, type Text, userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
-import { Conversation, type Silence } from './conversation.ts'
 import { pairingErrorMessages, updateFirst } from './error-messages.ts'
 import {
   type CodeCheck,
@@ -18,6 +17,7 @@ import {
   stepMs,
 } from './pairing.ts'
 import type { PairingMessage } from './pairing-message.ts'
+import { PairingSession, type Silence } from './pairing-session.ts'
 
 export interface PairWith {
   /** "HOST:PORT" of the joiner's peer listener. */
@@ -42,85 +42,85 @@ export async function pairWith(request: PairWith): Promise<Outcome<PairedJoiner,
   }
   const dialled = await request.dial(request.address)
   if (!dialled.ok) return reject(dialled.error.kind, causeOf(dialled.error))
-  const talk = new Conversation(dialled.value, request.clock)
-  const proven = await prove(talk, request, code)
-  if (!proven.ok) talk.close()
+  const session = new PairingSession(dialled.value, request.clock)
+  const proven = await prove(session, request, code)
+  if (!proven.ok) session.close()
   return proven
 }
 
 async function prove(
-  talk: Conversation,
+  session: PairingSession,
   request: PairWith,
   code: string,
 ): Promise<Outcome<PairedJoiner, PairingError>> {
-  const { link } = talk
+  const { link } = session
   const typed = request.check.typed(code, {
     typedPin: request.pin,
     shownPin: link.pin,
     exported: (label, length) => link.exported(label, length),
   })
-  talk.send({ kind: 'try', share: typed.share })
-  const shared = await expectReply(talk, 'share', stepMs)
+  session.send({ kind: 'try', share: typed.share })
+  const shared = await expectReply(session, 'share', stepMs)
   if (!shared.ok) return shared
   const proof = typed.prove(shared.value.share)
   if (proof === null) return reject('malformed', notOurs)
-  talk.send({ kind: 'proof', proof })
-  const welcome = await expectReply(talk, 'welcome', stepMs)
+  session.send({ kind: 'proof', proof })
+  const welcome = await expectReply(session, 'welcome', stepMs)
   if (!welcome.ok) return welcome
   const { newcomer, proof: theirs } = welcome.value
   // The peer must prove the code too: an impostor could simply accept any code.
   if (!typed.accepts(theirs)) return reject('malformed', notOurs)
   if (newcomer.pin !== link.pin) return reject('malformed', notOurs)
   if (link.isPeerOutdated()) {
-    talk.send({ kind: 'abandon' })
+    session.send({ kind: 'abandon' })
     return reject('not-allowed', updateFirst(newcomer.name))
   }
   return ok({
     newcomer,
     confirm: async (host) => {
-      talk.send({ kind: 'confirm', host })
-      return settled(talk, await expectReply(talk, 'confirmed', stepMs))
+      session.send({ kind: 'confirm', host })
+      return settled(session, await expectReply(session, 'confirmed', stepMs))
     },
-    complete: (invitation) => invited(talk, invitation),
+    complete: (invitation) => invited(session, invitation),
     abandon: () => {
-      talk.send({ kind: 'abandon' })
-      talk.close()
+      session.send({ kind: 'abandon' })
+      session.close()
     },
     linked: (host) => {
-      talk.send({ kind: 'linked', host })
-      talk.close()
+      session.send({ kind: 'linked', host })
+      session.close()
     },
     requestJoin: async (request) => {
-      talk.send({ kind: 'ask-in', ...request })
-      const received = await talk.next(joinRequestTimeoutMs)
+      session.send({ kind: 'ask-in', ...request })
+      const received = await session.next(joinRequestTimeoutMs)
       if (
         received.ok &&
         (received.value.kind === 'invitation' || received.value.kind === 'linked')
       ) {
         return ok(received.value)
       }
-      talk.close()
+      session.close()
       if (!received.ok) return reject(...silence(received.error))
       const { value } = received
       if (value.kind !== 'refused') return reject('malformed', notOurs)
       return fail({ kind: value.refused, message: value.message, triesLeft: null })
     },
     joined: (error) => {
-      if (error === null) talk.send({ kind: 'joined' })
-      else talk.send({ kind: 'refused', refused: 'failed', message: error, triesLeft: null })
-      talk.close()
+      if (error === null) session.send({ kind: 'joined' })
+      else session.send({ kind: 'refused', refused: 'failed', message: error, triesLeft: null })
+      session.close()
     },
   })
 }
 
 /** Sends the invitation. Fails only if the joiner refuses: without a response it may still have joined. */
 export async function invited(
-  talk: Conversation,
+  session: PairingSession,
   invitation: Invitation,
 ): Promise<Outcome<null, PairingError>> {
-  talk.send({ kind: 'invitation', invitation })
-  const received = await talk.next(joiningMs)
-  talk.close()
+  session.send({ kind: 'invitation', invitation })
+  const received = await session.next(joiningMs)
+  session.close()
   if (!received.ok || received.value.kind !== 'refused') return ok(null)
   const { refused, message, triesLeft } = received.value
   return fail({ kind: refused, message, triesLeft })
@@ -129,11 +129,11 @@ export async function invited(
 type Reply<K extends PairingMessage['kind']> = Extract<PairingMessage, { kind: K }>
 
 async function expectReply<K extends PairingMessage['kind']>(
-  talk: Conversation,
+  session: PairingSession,
   kind: K,
   ms: number,
 ): Promise<Outcome<Reply<K>, PairingError>> {
-  const received = await talk.next(ms)
+  const received = await session.next(ms)
   if (!received.ok) return reject(...silence(received.error))
   const response = received.value
   if (response.kind === kind) return ok(response as Reply<K>)
@@ -142,11 +142,11 @@ async function expectReply<K extends PairingMessage['kind']>(
 }
 
 function settled(
-  talk: Conversation,
+  session: PairingSession,
   outcome: Outcome<unknown, PairingError>,
 ): Outcome<null, PairingError> {
   if (outcome.ok) return ok(null)
-  talk.close()
+  session.close()
   return outcome
 }
 

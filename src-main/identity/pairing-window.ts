@@ -2,8 +2,6 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { englishOf, type Text } from '../../src-shared/i18n/fields.ts'
-
-import { Conversation } from './conversation.ts'
 import { pairingErrorMessages, unfinished, updateFirst, wrongInvitation } from './error-messages.ts'
 import { Turns } from './fair-turns.ts'
 import { invited } from './pair-with.ts'
@@ -26,6 +24,7 @@ import {
   triesMax,
   windowMs,
 } from './pairing.ts'
+import { PairingSession } from './pairing-session.ts'
 
 export interface OpenPairing {
   readonly random: Random
@@ -55,7 +54,7 @@ export class PairingWindow {
   readonly #code: string
   readonly #expiresAt: string
   readonly #stopExpiry: () => void
-  readonly #talks = new Set<Conversation>()
+  readonly #sessions = new Set<PairingSession>()
   readonly #turns: Turns
   #state: PairingWindowState
   /** Incremented when a try starts, decremented if its code was correct. */
@@ -63,7 +62,7 @@ export class PairingWindow {
   /** Hosts whose tries count. */
   readonly #hosts = new Set<string>()
   /** Exchanges that are being checked, or had the correct code and wait for the confirmation. */
-  readonly #current = new Set<Conversation>()
+  readonly #current = new Set<PairingSession>()
   #isPastTime = false
   #outdated: string | null = null
 
@@ -94,13 +93,13 @@ export class PairingWindow {
   }
 
   accept(link: PairingLink): void {
-    const talk = new Conversation(link, this.#options.clock)
-    this.#talks.add(talk)
-    void this.#serve(talk).finally(() => {
-      this.#current.delete(talk)
-      this.#talks.delete(talk)
+    const session = new PairingSession(link, this.#options.clock)
+    this.#sessions.add(session)
+    void this.#serve(session).finally(() => {
+      this.#current.delete(session)
+      this.#sessions.delete(session)
       this.#settleWaiting()
-      talk.close()
+      session.close()
     })
   }
 
@@ -109,56 +108,56 @@ export class PairingWindow {
     if (this.#state.kind === 'waiting') this.#become({ kind: 'closed' })
   }
 
-  async #serve(talk: Conversation): Promise<void> {
-    const attempt = await talk.next(stepMs)
+  async #serve(session: PairingSession): Promise<void> {
+    const attempt = await session.next(stepMs)
     if (!attempt.ok || attempt.value.kind !== 'try') return
-    const host = hostOf(talk)
-    if (this.#options.isLong) await this.#turns.next(host, talk.closed)
-    if (talk.isOver) return // it has learned nothing, and may not have waited for its turn
+    const host = hostOf(session)
+    if (this.#options.isLong) await this.#turns.next(host, session.closed)
+    if (session.isOver) return // it has learned nothing, and may not have waited for its turn
     const error = this.#pairingBlocker()
-    if (error !== null) return this.#reject(talk, error)
+    if (error !== null) return this.#reject(session, error)
     // Count before responding, so that disconnecting after our share costs a try like a wrong guess.
     this.#tries += 1
     const wasWrong = this.#hosts.has(host)
     this.#hosts.add(host)
-    this.#current.add(talk)
+    this.#current.add(session)
     this.#notify()
     const { check, pin } = this.#options
     const responder = check.responder(this.#code, {
-      typedPin: talk.link.pin,
+      typedPin: session.link.pin,
       shownPin: pin,
-      exported: (label, length) => talk.link.exported(label, length),
+      exported: (label, length) => session.link.exported(label, length),
     })
     const share = responder.respond(attempt.value.share)
-    if (share === null) return this.#reject(talk, 'wrong-code')
-    talk.send({ kind: 'share', share })
-    const response = await talk.next(stepMs)
+    if (share === null) return this.#reject(session, 'wrong-code')
+    session.send({ kind: 'share', share })
+    const response = await session.next(stepMs)
     if (!response.ok || response.value.kind !== 'proof') return
     const proof = responder.check(response.value.proof)
-    if (proof === null) return this.#reject(talk, 'wrong-code')
+    if (proof === null) return this.#reject(session, 'wrong-code')
     this.#tries -= 1 // A correct code does not use up a try.
     if (!wasWrong) this.#hosts.delete(host)
-    talk.link.proven()
+    session.link.proven()
     this.#notify()
-    if (this.#rejectIfBlocked(talk)) return
+    if (this.#rejectIfBlocked(session)) return
     const joiner = this.#options.describe()
-    talk.send({ kind: 'welcome', proof, newcomer: joiner })
-    await this.#confirmed(talk, joiner)
+    session.send({ kind: 'welcome', proof, newcomer: joiner })
+    await this.#confirmed(session, joiner)
   }
 
-  async #confirmed(talk: Conversation, joiner: JoinerInfo): Promise<void> {
-    const response = await talk.next(provenMs)
-    if (!response.ok || this.#rejectIfBlocked(talk)) return
-    if (talk.link.isPeerOutdated()) {
+  async #confirmed(session: PairingSession, joiner: JoinerInfo): Promise<void> {
+    const response = await session.next(provenMs)
+    if (!response.ok || this.#rejectIfBlocked(session)) return
+    if (session.link.isPeerOutdated()) {
       // The confirmation is its first message with a name, and it changes its group only after our response.
       if (response.value.kind !== 'confirm') return
       this.#outdated = response.value.host.name
-      this.#reject(talk, 'not-allowed', updateFirst(this.#outdated).text)
+      this.#reject(session, 'not-allowed', updateFirst(this.#outdated).text)
       return this.#notify()
     }
     const { admit } = this.#options
     if (response.value.kind === 'ask-in' && admit !== undefined) {
-      return this.#onJoinRequest(talk, response.value, admit)
+      return this.#onJoinRequest(session, response.value, admit)
     }
     if (admit !== undefined) return
     if (response.value.kind === 'linked') {
@@ -167,60 +166,60 @@ export class PairingWindow {
     if (response.value.kind !== 'confirm') return
     const { host } = response.value
     this.#become({ kind: 'joining', host })
-    talk.send({ kind: 'confirmed' })
-    const invited = await talk.next(joiningMs)
+    session.send({ kind: 'confirmed' })
+    const invited = await session.next(joiningMs)
     if (!invited.ok || invited.value.kind !== 'invitation') {
       return this.#become({ kind: 'failed', reason: unfinished(host.name) })
     }
-    await this.#join(talk, { host, newcomer: joiner, invitation: invited.value.invitation })
+    await this.#join(session, { host, newcomer: joiner, invitation: invited.value.invitation })
   }
 
   async #onJoinRequest(
-    talk: Conversation,
+    session: PairingSession,
     { newcomer, bring }: JoinRequest,
     admit: NonNullable<OpenPairing['admit']>,
   ): Promise<void> {
     // The joiner must join with the key that it proved on this connection.
-    if (newcomer.pin !== talk.link.pin) return this.#reject(talk, 'malformed')
+    if (newcomer.pin !== session.link.pin) return this.#reject(session, 'malformed')
     this.#become({ kind: 'asked', newcomer })
     await admit({
       newcomer,
       bring,
-      complete: (invitation) => invited(talk, invitation),
-      linked: (host) => talk.send({ kind: 'linked', host }),
-      reject: (message) => this.#reject(talk, 'not-allowed', message),
+      complete: (invitation) => invited(session, invitation),
+      linked: (host) => session.send({ kind: 'linked', host }),
+      reject: (message) => this.#reject(session, 'not-allowed', message),
     })
   }
 
   async #join(
-    talk: Conversation,
+    session: PairingSession,
     proven: { host: Host; newcomer: JoinerInfo; invitation: Invitation },
   ): Promise<void> {
     const { host, newcomer, invitation } = proven
     if (invitation.id !== newcomer.id || invitation.bring !== host.bring) {
       this.#become({ kind: 'failed', reason: wrongInvitation(host.name) })
-      return this.#reject(talk, 'malformed')
+      return this.#reject(session, 'malformed')
     }
     const joined = await this.#options.join(invitation, host)
     if (joined.ok) {
       this.#become({ kind: 'joined', host })
-      talk.send({ kind: 'joined' })
+      session.send({ kind: 'joined' })
       return
     }
-    this.#reject(talk, 'failed', englishOf(joined.error))
+    this.#reject(session, 'failed', englishOf(joined.error))
     // The state change may close the port, so first wait until the peer has read the refusal and disconnects.
-    await talk.next(stepMs)
+    await session.next(stepMs)
     this.#become({ kind: 'failed', reason: joined.error })
   }
 
   /** After a correct code: tells the peer the reason if pairing is not possible now. */
-  #rejectIfBlocked(talk: Conversation): boolean {
+  #rejectIfBlocked(session: PairingSession): boolean {
     if (this.#state.kind !== 'waiting') {
-      this.#reject(talk, this.#pairingBlocker() ?? 'closed')
+      this.#reject(session, this.#pairingBlocker() ?? 'closed')
       return true
     }
     const reason = this.#options.pairingBlocker()
-    if (reason !== null) this.#reject(talk, 'not-allowed', reason)
+    if (reason !== null) this.#reject(session, 'not-allowed', reason)
     return reason !== null
   }
 
@@ -244,12 +243,12 @@ export class PairingWindow {
   }
 
   #reject(
-    talk: Conversation,
+    session: PairingSession,
     error: PairingErrorKind,
     text = pairingErrorMessages[error].text,
   ): void {
     const triesLeft = error === 'wrong-code' ? this.#triesLeft() : null
-    talk.send({ kind: 'refused', refused: error, message: text, triesLeft })
+    session.send({ kind: 'refused', refused: error, message: text, triesLeft })
   }
 
   /** Null: wrong tries do not use the code up. */
@@ -278,15 +277,15 @@ export class PairingWindow {
     this.#state = state
     if (state.kind !== 'waiting') this.#stopExpiry()
     if (state.kind === 'closed' || state.kind === 'burnt' || state.kind === 'expired') {
-      for (const talk of this.#talks) {
-        if (!this.#current.has(talk)) talk.close()
+      for (const session of this.#sessions) {
+        if (!this.#current.has(session)) session.close()
       }
     }
     this.#options.changed(state)
   }
 }
 
-function hostOf({ link: { address } }: Conversation): string {
+function hostOf({ link: { address } }: PairingSession): string {
   return address.slice(0, address.lastIndexOf(':'))
 }
 

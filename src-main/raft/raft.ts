@@ -56,7 +56,7 @@ type Fields = { -readonly [F in keyof MessageFields]?: MessageFields[F] }
  */
 export function send(raft: Raft, type: MessageType, fields: Fields): void {
   fields.from ??= raft.id
-  if (isVoteTalk(type)) {
+  if (isVoteMessage(type)) {
     assert((fields.term ?? 0) > 0, '[M1] talk of votes names its term')
   } else {
     assert(fields.term === undefined, '[M1] what is no talk of votes is stamped with our term')
@@ -122,7 +122,7 @@ export function describeLog(raft: Raft): string {
   return `${hex(raft.id)} [logterm: ${term}, index: ${index}`
 }
 
-function isVoteTalk(type: MessageType): boolean {
+function isVoteMessage(type: MessageType): boolean {
   return (
     type === 'MsgVote' ||
     type === 'MsgVoteResp' ||

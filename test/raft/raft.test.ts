@@ -26,12 +26,12 @@ function raftInTerm(term: number): Raft {
   return raft
 }
 
-const talkOfVotes = ['MsgVote', 'MsgVoteResp', 'MsgPreVote', 'MsgPreVoteResp']
+const voteMessages = ['MsgVote', 'MsgVoteResp', 'MsgPreVote', 'MsgPreVoteResp']
 const withoutTerm = ['MsgProp', 'MsgReadIndex']
 
 test.each(messageTypes)('[B7] a %s is sent with the right term', (type) => {
   const raft = raftInTerm(7)
-  if (talkOfVotes.includes(type)) {
+  if (voteMessages.includes(type)) {
     expect(() => send(raft, type, { to: 2n })).toThrow('[M1]')
     expect(() => send(raft, type, { to: 2n, term: 0 })).toThrow('[M1]')
     send(raft, type, { to: 2n, term: 9 })
@@ -40,7 +40,7 @@ test.each(messageTypes)('[B7] a %s is sent with the right term', (type) => {
     send(raft, type, { to: 2n })
   }
   const [sent] = [...raft.messages, ...raft.promises]
-  expect(sent?.term).toBe(talkOfVotes.includes(type) ? 9 : withoutTerm.includes(type) ? 0 : 7)
+  expect(sent?.term).toBe(voteMessages.includes(type) ? 9 : withoutTerm.includes(type) ? 0 : 7)
 })
 
 test.each(['MsgProp', 'MsgReadIndex'] as const)(

@@ -72,8 +72,8 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'the port closes before a refusal is said',
     file: 'src-main/identity/pairing-window.ts',
-    from: "    this.#reject(talk, 'failed'",
-    to: "    this.#become({ kind: 'failed', reason: joined.error })\n    this.#reject(talk, 'failed'",
+    from: "    this.#reject(session, 'failed'",
+    to: "    this.#become({ kind: 'failed', reason: joined.error })\n    this.#reject(session, 'failed'",
     tests,
   },
   {

@@ -9,7 +9,7 @@ export const unreadMax = 4
 export type Silence = 'gone' | 'timed-out' | 'malformed'
 
 /** One side of a pairing exchange: sends messages, and receives them with a timeout. */
-export class Conversation {
+export class PairingSession {
   readonly link: PairingLink
   readonly #clock: Clock
   readonly #unread: PairingMessage[] = []
