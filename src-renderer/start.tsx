@@ -50,10 +50,10 @@ const facesMsMax = 400
 /** How long menus and Settings may wait for an idle moment to load, in ms. */
 const deferredMsMax = 1_000
 
-const place = document.getElementById('page')
-if (place !== null) {
+const container = document.getElementById('page')
+if (container !== null) {
   await facesLoaded()
-  createRoot(place).render(
+  createRoot(container).render(
     <App
       models={{
         bridge,

@@ -147,7 +147,7 @@ export async function hashOf(chunks: AsyncIterable<Uint8Array>): Promise<string>
 }
 
 /** Writes the chunks under a temporary name, syncs and renames. The caller syncs the directory. */
-export async function placeChunks(
+export async function writeChunksAtomically(
   disk: Disk,
   name: string,
   chunks: AsyncIterable<Uint8Array>,

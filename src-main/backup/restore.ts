@@ -24,7 +24,7 @@ import { openJournal } from '../journal/open.ts'
 import { openOutbox } from '../outbox/outbox.ts'
 import { allAwake } from '../state/frozen-records.ts'
 import { pendingUnder } from '../upgrade/pending-edits.ts'
-import { chunksOf, hashOf, placeChunks } from './data-file.ts'
+import { chunksOf, hashOf, writeChunksAtomically } from './data-file.ts'
 import { BackupError, explained } from './errors.ts'
 import { backupsIn, partialSuffix } from './folder.ts'
 import { SetHash } from './manifest.ts'
@@ -66,7 +66,7 @@ async function restoreDirectory(disk: HostDisk, path: string, ports: RestorePort
     await withBackup(path, async (backup) => {
       await makeDurableDir(disk, contentsDir)
       for (const { hash } of backup.manifest.files)
-        await placeChunks(disk, fileOf(hash), backup.content(hash))
+        await writeChunksAtomically(disk, fileOf(hash), backup.content(hash))
       await syncDirOrFail(disk, contentsDir)
       await makeDurableDir(disk, joiningDir)
       await writeGroup(diskUnder(disk, joiningDir), backup, ports)
@@ -90,7 +90,7 @@ export function verifyBackup(
     const { files, hashes } = backup.manifest
     await disk.makeDir(contentsDir)
     for (const { hash } of files) {
-      await placeChunks(disk, fileOf(hash), backup.content(hash))
+      await writeChunksAtomically(disk, fileOf(hash), backup.content(hash))
       expectSame(
         message('backup.part-attachment', 'an attachment'),
         await hashOf(chunksOf(disk, fileOf(hash))),

@@ -7,7 +7,7 @@ import { makeDurableDir, replaceFile, syncDirOrFail } from '../disk/durable.ts'
 import type { HistoryFrame } from '../history/storage/frames.ts'
 import { encodeFile } from '../history/storage/history-file.ts'
 import type { FrozenState } from '../replica/ports.ts'
-import { type DataRecord, dataFile, placeChunks, writeData } from './data-file.ts'
+import { type DataRecord, dataFile, writeChunksAtomically, writeData } from './data-file.ts'
 import { backupVersion, encodeManifest, type Manifest, manifestFile, SetHash } from './manifest.ts'
 
 /** Beside the backups of one device: each attachment once, named by its hash. */
@@ -89,7 +89,7 @@ async function fillPool(
     signal.throwIfAborted()
     const { hash, size } = file
     const chunks = stored.has(hash) ? null : await source.content(file)
-    if (chunks !== null) await placeChunks(disk, `${poolDir}/${hash}`, chunks)
+    if (chunks !== null) await writeChunksAtomically(disk, `${poolDir}/${hash}`, chunks)
     if (chunks !== null || stored.has(hash)) files.push({ hash, size })
     else missingFiles++
   }

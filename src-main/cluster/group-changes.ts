@@ -243,16 +243,16 @@ export class GroupChanges {
   }
 
   #replace(how: Exchange): Promise<PeerReply> {
-    return this.#inPlaceOf(how, 'ConfChangeRemoveNode', () => !this.#isMember(how.id))
+    return this.#replaceVoter(how, 'ConfChangeRemoveNode', () => !this.#isMember(how.id))
   }
 
   /** The replaced voter stays in the group as a learner. */
   #exchange(how: Exchange): Promise<PeerReply> {
-    return this.#inPlaceOf(how, 'ConfChangeAddLearnerNode', () => !this.#votes(how.id))
+    return this.#replaceVoter(how, 'ConfChangeAddLearnerNode', () => !this.#votes(how.id))
   }
 
   /** One joint change (thesis §4.3): at no moment are there fewer voters than before. */
-  #inPlaceOf(
+  #replaceVoter(
     { id, next, by }: Exchange,
     type: ConfChangeType,
     isRemoved: () => boolean,

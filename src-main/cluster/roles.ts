@@ -70,7 +70,9 @@ export function changeToVote(group: GroupRoles, id: DeviceId): RoleChange | null
   if (voters.length < targetVoterCount(group.members.length, group.voterLimit ?? undefined)) {
     return mayVote(copy, voters, group.commit) ? { kind: 'promote', id } : null
   }
-  const going = firstToGo(group, voters).find((voter) => inPlaceOf(group, voter.id, id) !== null)
+  const going = firstToGo(group, voters).find(
+    (voter) => replacementFor(group, voter.id, id) !== null,
+  )
   return going === undefined ? null : { kind: 'exchange', id: going.id, by: id }
 }
 
@@ -108,14 +110,18 @@ export function stepsIn(
 ): DeviceId | null {
   const staying = votersOf(group).filter(({ id }) => id !== going)
   const targetCount = targetVoterCount(group.members.length - 1, group.voterLimit ?? undefined)
-  return staying.length >= targetCount ? null : inPlaceOf(group, going, chosen)
+  return staying.length >= targetCount ? null : replacementFor(group, going, chosen)
 }
 
 /**
  * The learner that may replace a voter in one joint change. The remaining active voters must be a majority of the old
  * configuration, because leaving the joint configuration depends on their votes.
  */
-function inPlaceOf(group: GroupRoles, going: DeviceId, chosen: DeviceId | null): DeviceId | null {
+function replacementFor(
+  group: GroupRoles,
+  going: DeviceId,
+  chosen: DeviceId | null,
+): DeviceId | null {
   const voters = votersOf(group)
   const staying = voters.filter(({ id }) => id !== going)
   if (staying.length === voters.length) return null
@@ -131,7 +137,7 @@ function inPlaceOf(group: GroupRoles, going: DeviceId, chosen: DeviceId | null):
 function exchange(group: GroupRoles, voters: readonly RoleView[]): RoleChange | null {
   if (!group.isSettled) return null
   const gone = firstToGo(group, voters).find(({ active, away }) => !active && away >= dayHours)
-  const by = gone === undefined ? null : inPlaceOf(group, gone.id, null)
+  const by = gone === undefined ? null : replacementFor(group, gone.id, null)
   return gone === undefined || by === null ? null : { kind: 'exchange', id: gone.id, by }
 }
 

@@ -6,7 +6,7 @@ import {
   type MemberEntry,
   type MemberTable,
 } from '../../src-shared/members/member.ts'
-import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
+import type { LogPosition } from '../../src-shared/notes/replicated/chain.ts'
 import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
 import { freeze, putMembers } from '../../src-shared/notes/replicated/state.ts'
 import type { Disk } from '../disk/disk.ts'
@@ -23,7 +23,7 @@ export interface Founding {
     readonly state: NotesState
     /** The last index known to be committed. */
     readonly committedIndex: number
-    readonly logEnd: LogPlace
+    readonly logEnd: LogPosition
   }
   /** The founder's identity in the new group. */
   readonly identity: Identity

@@ -117,19 +117,23 @@ export async function ifThere(verb: Promise<void>): Promise<void> {
 
 /** Atomic: a crash leaves the old file or the new one. Durable when it resolves. */
 export async function replaceFile(disk: Disk, name: string, bytes: Uint8Array): Promise<void> {
-  await placeFile(disk, name, bytes)
+  await writeAtomically(disk, name, bytes)
   await syncDirOrFail(disk, directoryOf(name))
 }
 
 /** Like `replaceFile`, but the caller syncs the directory, once for many files. Until then a crash may restore the old file. */
-export async function placeFile(disk: Disk, name: string, bytes: Uint8Array): Promise<void> {
+export async function writeAtomically(disk: Disk, name: string, bytes: Uint8Array): Promise<void> {
   // Durably, so that no crash can put the remains of an earlier attempt in place.
   await removeForGood(disk, `${name}${temporarySuffix}`)
-  await placeInTidyDir(disk, name, bytes)
+  await writeAtomicallyInCleanDir(disk, name, bytes)
 }
 
-/** Like `placeFile`, for a caller that has removed the temporary files of earlier attempts for good. */
-export async function placeInTidyDir(disk: Disk, name: string, bytes: Uint8Array): Promise<void> {
+/** Like `writeAtomically`, for a caller that has removed the temporary files of earlier attempts for good. */
+export async function writeAtomicallyInCleanDir(
+  disk: Disk,
+  name: string,
+  bytes: Uint8Array,
+): Promise<void> {
   const fresh = `${name}${temporarySuffix}`
   await writeAll(disk, fresh, 0, bytes)
   await syncOrFail(disk, fresh)

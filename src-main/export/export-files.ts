@@ -26,26 +26,26 @@ export function exportFiles(
 ): readonly ExportedFile[] {
   const files = [...records].filter(({ state }) => state === 'kept').sort(byAddress)
   if (files.length === 0) return []
-  const places = new Places(notes.map(({ path }) => path))
+  const locations = new AssignedPaths(notes.map(({ path }) => path))
   const [imported, added] = [files.filter(isImported), files.filter((file) => !isImported(file))]
-  const displaced = imported.filter((file) => !places.put(file.path, file))
-  for (const file of displaced) places.putSomewhere(file)
+  const displaced = imported.filter((file) => !locations.put(file.path, file))
+  for (const file of displaced) locations.putSomewhere(file)
   const names = new FileNames(files)
   for (const { path, note } of notes) {
     for (const { link, path: written, file } of filesIn(note, names)) {
       if (hasOriginalPaths(path, note, file) || (isImported(file) && names.isUniqueName(link)))
         continue
-      const place = joinedPath(
+      const location = joinedPath(
         path.slice(0, Math.max(0, path.lastIndexOf('/'))),
         written.normalize(),
       )
-      if (place !== null) places.put(place, file)
+      if (location !== null) locations.put(location, file)
     }
   }
   for (const file of added) {
-    if (!places.has(file)) places.putSomewhere(file)
+    if (!locations.has(file)) locations.putSomewhere(file)
   }
-  return places.all
+  return locations.all
 }
 
 /** The files that these notes link to, for a partial export. */
@@ -79,7 +79,7 @@ function filesIn(note: Linking, names: FileNames): readonly (FileMatch & { link:
 }
 
 /** The paths assigned so far in the export. */
-class Places {
+class AssignedPaths {
   readonly #taken: Set<string>
   readonly #folders: Set<string>
   readonly #files = new Map<string, ExportedFile>()

@@ -62,9 +62,9 @@ export function remerged(
   result: string | null,
 ): Remerged {
   const mine = splice(base, changes)
-  const { text, places } = merge(base, theirs, mine)
+  const { text, conflicts: positions } = merge(base, theirs, mine)
   const isSame = text === result
-  const conflicts = places.map(({ merged, committed, own }) => ({
+  const conflicts = positions.map(({ merged, committed, own }) => ({
     ...(isSame ? merged : committed),
     mine: mine.slice(own.from, own.to),
     theirs: theirs.slice(committed.from, committed.to),

@@ -3,10 +3,10 @@ import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
-import type { PlaceChoice, Review, ReviewPlace } from '../../src-shared/ipc/contract.ts'
+import type { ConflictChoice, Review, ReviewConflict } from '../../src-shared/ipc/contract.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
+import { mapRange } from '../../src-shared/notes/editing/map-range.ts'
 import type { Span } from '../../src-shared/notes/editing/merging/merged-text.ts'
-import { placeAfter } from '../../src-shared/notes/editing/places.ts'
 import { resolve } from '../../src-shared/notes/editing/resolving.ts'
 import type { ReviewChoice } from '../../src-shared/notes/replicated/command.ts'
 import type { ConflictRecord, TextConflictRecord } from '../../src-shared/notes/replicated/note.ts'
@@ -29,7 +29,7 @@ export interface ResolveReview {
   readonly review: string
   readonly as: ReviewChoice
   /** One for each place, in order; absent: the same for all. */
-  readonly places?: readonly PlaceChoice[] | undefined
+  readonly places?: readonly ConflictChoice[] | undefined
 }
 
 /** Context shown on each side of a conflict, within its line, in UTF-16 units. */
@@ -53,9 +53,9 @@ export function reviewsOf(history: ReviewedHistory, document: Document): readonl
     const { text } = document
     const { base, over } = record
     const others = authorsOf(history, record)
-    const places =
-      conflicts === null ? null : conflicts.map((place) => toReviewConflict(place, text))
-    return { kind: 'text', ...common, base, over, others, places }
+    const reviewConflicts =
+      conflicts === null ? null : conflicts.map((conflict) => toReviewConflict(conflict, text))
+    return { kind: 'text', ...common, base, over, others, places: reviewConflicts }
   })
 }
 
@@ -71,7 +71,7 @@ function authorsOf(
   return [...authors].sort()
 }
 
-function toReviewConflict({ from, to, mine, theirs }: Conflict, text: string): ReviewPlace {
+function toReviewConflict({ from, to, mine, theirs }: Conflict, text: string): ReviewConflict {
   const start = Math.max(text.lastIndexOf('\n', from - 1) + 1, from - contextLengthMax, 0)
   const newline = text.indexOf('\n', to)
   const end = Math.min(newline < 0 ? text.length : newline, to + contextLengthMax)
@@ -97,7 +97,7 @@ function currentConflicts(
   if (since === null) return null
   const found: Conflict[] = []
   for (const conflict of merged.conflicts) {
-    const now = since.reduce<Span>(placeAfter, conflict)
+    const now = since.reduce<Span>(mapRange, conflict)
     if (now.from < (found.at(-1)?.to ?? 0)) continue // later edits have joined two conflicts
     found.push({ ...conflict, ...now })
   }
@@ -122,7 +122,7 @@ export interface ReviewRequest {
   readonly id: string
   readonly as: ReviewChoice
   /** What is chosen for each place, in order; absent: the same for all. */
-  readonly places?: readonly PlaceChoice[] | undefined
+  readonly places?: readonly ConflictChoice[] | undefined
 }
 
 /** Ends the review of a merge; `history` is the note's. */
@@ -159,17 +159,17 @@ function chosen(
   history: ReviewedHistory,
   document: Document,
   record: TextConflictRecord,
-  as: ReviewChoice | readonly PlaceChoice[],
+  as: ReviewChoice | readonly ConflictChoice[],
 ): Changes | null {
   const conflicts = currentConflicts(history, document, record)
   if (conflicts === null || (typeof as !== 'string' && as.length !== conflicts.length)) return null
   const { text } = document
   const sections: Section[] = []
   let done = 0
-  for (const [at, place] of conflicts.entries()) {
-    const { from, to } = place
+  for (const [at, conflict] of conflicts.entries()) {
+    const { from, to } = conflict
     const now = text.slice(from, to)
-    const requested = chosenText(place, now, typeof as === 'string' ? as : as[at])
+    const requested = chosenText(conflict, now, typeof as === 'string' ? as : as[at])
     if (now === requested) continue
     sections.push(from - done, [to - from, requested])
     done = to
@@ -180,11 +180,11 @@ function chosen(
 }
 
 function chosenText(
-  place: Conflict,
+  conflict: Conflict,
   now: string,
-  as: PlaceChoice | ReviewChoice | undefined,
+  as: ConflictChoice | ReviewChoice | undefined,
 ): string {
-  if (as === 'mine' || as === 'theirs') return place[as]
+  if (as === 'mine' || as === 'theirs') return conflict[as]
   return typeof as === 'object' ? as.text : now
 }
 

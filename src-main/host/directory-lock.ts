@@ -10,7 +10,7 @@ import { ownRecord, readOwnerRecord, writeOwnerRecord } from './owner-record.ts'
 import {
   type DirectoryInUse,
   type DirectoryLock,
-  type SharedPlace,
+  type SharedDirectory,
   takeOwnership,
 } from './ownership.ts'
 import { privateDirectory } from './private-directory.ts'
@@ -22,11 +22,11 @@ export async function lockDirectory(
   lost: (pid: number | null) => void = endAtOnce,
 ): Promise<Outcome<DirectoryLock, DirectoryInUse>> {
   await privateDirectory(path)
-  return takeOwnership(placeAt(path), lost)
+  return takeOwnership(sharedDirectoryAt(path), lost)
 }
 
 /** The file `lock` names the owner. Another process creates `lock.ask` to request a heartbeat. */
-function placeAt(path: string): SharedPlace {
+function sharedDirectoryAt(path: string): SharedDirectory {
   const note = join(path, 'lock')
   const heartbeatFile = join(path, 'lock.ask')
   return {

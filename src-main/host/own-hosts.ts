@@ -4,7 +4,7 @@ import { networkInterfaces } from 'node:os'
 /** Addresses advertised to peers. More would only make dialling slower. */
 export const hostsMax = 8
 /** Interfaces used for discovery; each takes two sockets. */
-export const placesMax = 8
+export const interfacesMax = 8
 
 export type Interfaces = ReturnType<typeof networkInterfaces>
 
@@ -22,7 +22,7 @@ export interface OwnNetwork {
 export type NetworkKind = 'lan' | 'inner' | 'tunnel'
 
 /** One interface, and its addresses. */
-export interface OwnPlace {
+export interface LocalInterface {
   readonly name: string
   readonly zone: string
   readonly addresses: readonly string[]
@@ -88,15 +88,17 @@ export function nearHosts(interfaces: Interfaces = presentInterfaces()): readonl
  * The interfaces for discovery. Tunnels are left out, so that the device's name is not announced over a VPN. Falls back to
  * loopback, which reaches other devices on this machine.
  */
-export function ownPlaces(interfaces: Interfaces = presentInterfaces()): readonly OwnPlace[] {
+export function localInterfaces(
+  interfaces: Interfaces = presentInterfaces(),
+): readonly LocalInterface[] {
   const near = ownNetworks(interfaces).filter(({ kind }) => kind !== 'tunnel')
-  const byName = new Map<string, OwnPlace>()
+  const byName = new Map<string, LocalInterface>()
   for (const { name, zone, address } of [...near].sort((a, b) => rank(a) - rank(b))) {
     const addresses = [...(byName.get(name)?.addresses ?? []), address]
     byName.set(name, { name, zone, addresses })
   }
   if (byName.size === 0) return [{ name: 'loopback', zone: '', addresses: ['127.0.0.1'] }]
-  return [...byName.values()].slice(0, placesMax)
+  return [...byName.values()].slice(0, interfacesMax)
 }
 
 const kinds: readonly NetworkKind[] = ['lan', 'inner', 'tunnel']

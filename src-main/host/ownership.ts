@@ -32,7 +32,7 @@ export interface DirectoryInUse {
 }
 
 /** Access to the data directory, its system lock and the time. The simulator has its own implementation. */
-export interface SharedPlace {
+export interface SharedDirectory {
   guard(): Promise<LockAttempt>
   /** Null if the record is missing or unreadable. */
   record(): OwnerRecord | null
@@ -57,11 +57,11 @@ export interface SharedPlace {
 
 /** `lost` is called if another process takes the directory over; with null if that one has ended since. */
 export async function takeOwnership(
-  place: SharedPlace,
+  directory: SharedDirectory,
   lost: (pid: number | null) => void,
 ): Promise<Outcome<DirectoryLock, DirectoryInUse>> {
-  const guard = await place.guard()
-  const before = place.record()
+  const guard = await directory.guard()
+  const before = directory.record()
   if (guard === 'taken') return fail({ kind: 'in-use', pid: before?.pid ?? null })
   const isLocked = guard !== 'none'
   const release = async (): Promise<void> => {
@@ -72,28 +72,28 @@ export async function takeOwnership(
   // Older versions held other locks than this one.
   if (
     before !== null &&
-    ((await place.isRunning(before)) || (isInDoubt && (await givesSign(place, before))))
+    ((await directory.isRunning(before)) || (isInDoubt && (await givesSign(directory, before))))
   ) {
     await release()
     return fail({ kind: 'in-use', pid: before.pid })
   }
-  const own = await place.own(isLocked)
+  const own = await directory.own(isLocked)
   // On a full or read-only disk the last record stays, and the notes can still be read.
-  const written = (await place.write(own)) ? own : before
+  const written = (await directory.write(own)) ? own : before
   const isOurs = ({ owner }: OwnerRecord) => owner === own.owner || owner === written?.owner
   if (!isLocked || isInDoubt) {
     // An owner that woke up just before this record has seen it by then.
-    await place.wait(isInDoubt ? pausedMsMax + pollMs : settleMs)
-    const now = place.record()
+    await directory.wait(isInDoubt ? pausedMsMax + pollMs : settleMs)
+    const now = directory.record()
     if (now !== null && now.owner !== own.owner) {
       await release()
       return fail({ kind: 'in-use', pid: now.pid })
     }
   }
-  const lock = held(place, own, { release, lost, isOurs, hasRecord: written !== null })
+  const lock = held(directory, own, { release, lost, isOurs, hasRecord: written !== null })
   // Last, because it takes long: only one process may do it, and the old owner must not write meanwhile.
   if (isInDoubt) {
-    await place.renewFiles().catch(async (error: unknown) => {
+    await directory.renewFiles().catch(async (error: unknown) => {
       await lock.release()
       throw error
     })
@@ -110,55 +110,55 @@ interface Holding {
 }
 
 function held(
-  place: SharedPlace,
+  directory: SharedDirectory,
   own: OwnerRecord,
   { release, lost, isOurs, hasRecord }: Holding,
 ): DirectoryLock {
-  let seenAt = place.now()
+  let seenAt = directory.now()
   /** Like `seenAt`, but only when the share answered. */
   let readAt = seenAt
   let { beat } = own
   const isOwner = (): boolean => {
-    seenAt = place.now()
-    const record = place.record()
-    if (record === null && !(hasRecord && place.isRecordMissing())) return true
+    seenAt = directory.now()
+    const record = directory.record()
+    if (record === null && !(hasRecord && directory.isRecordMissing())) return true
     // A successor removes the record when it ends. If there was no time for a takeover, somebody has deleted it by hand.
     const isKept = record === null ? seenAt - readAt < signMsMax : isOurs(record)
     readAt = seenAt
     if (!isKept) lost(record?.pid ?? null)
-    else if (record === null) void place.write({ ...own, beat })
+    else if (record === null) void directory.write({ ...own, beat })
     return isKept
   }
   let isReleased = false
   const check = (): void => {
-    if (!isReleased && Math.abs(place.now() - seenAt) > pausedMsMax) isOwner()
+    if (!isReleased && Math.abs(directory.now() - seenAt) > pausedMsMax) isOwner()
   }
   // Also without a pause: the share may have been out of reach.
-  const stop = place.every(pollMs, () => {
-    if (!isOwner() || !place.isHeartbeatRequested()) return
+  const stop = directory.every(pollMs, () => {
+    if (!isOwner() || !directory.isHeartbeatRequested()) return
     beat += 1
-    void place.requestHeartbeat(false).then(() => place.write({ ...own, beat }))
+    void directory.requestHeartbeat(false).then(() => directory.write({ ...own, beat }))
   })
   return {
     check,
     release: async () => {
       isReleased = true
       stop()
-      await place.remove()
+      await directory.remove()
       await release()
     },
   }
 }
 
-async function givesSign(place: SharedPlace, before: OwnerRecord): Promise<boolean> {
-  await place.requestHeartbeat(true)
-  const until = place.now() + signMsMax
-  while (place.now() < until) {
-    await place.wait(pollMs / 4)
-    const now = place.record()
+async function givesSign(directory: SharedDirectory, before: OwnerRecord): Promise<boolean> {
+  await directory.requestHeartbeat(true)
+  const until = directory.now() + signMsMax
+  while (directory.now() < until) {
+    await directory.wait(pollMs / 4)
+    const now = directory.record()
     if (now === null) break // the owner has exited cleanly
     if (now.owner !== before.owner || now.beat !== before.beat) return true
   }
-  await place.requestHeartbeat(false)
+  await directory.requestHeartbeat(false)
   return false
 }

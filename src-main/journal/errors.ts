@@ -71,9 +71,9 @@ export interface ErrorLocation {
 
 export function journalError(
   kind: JournalError['kind'],
-  place: ErrorLocation,
+  location: ErrorLocation,
   message: string,
 ): JournalError {
-  const { file, offset = null, entryIndex = null } = place
+  const { file, offset = null, entryIndex = null } = location
   return { kind, file, offset, entryIndex, message, advice: advices[kind].text }
 }

@@ -20,10 +20,10 @@ export class SnapshotDamaged extends Error {
   readonly offset: number
   readonly kind: 'damaged' | 'newer-format'
 
-  constructor(place: { file: string; offset: number }, message: string, isNewer = false) {
+  constructor(location: { file: string; offset: number }, message: string, isNewer = false) {
     super(message)
-    this.file = place.file
-    this.offset = place.offset
+    this.file = location.file
+    this.offset = location.offset
     this.kind = isNewer ? 'newer-format' : 'damaged'
   }
 }

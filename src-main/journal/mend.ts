@@ -117,8 +117,8 @@ export async function clean(disk: Disk, files: readonly string[]): Promise<void>
 async function cutTail(disk: Disk, { log, tornBytes, isReserveWhole }: JournalScan): Promise<void> {
   const bytes = await disk.read(log.last.name, log.end, log.end + tornBytes)
   // Padded, so that the oldest copy is the first by name.
-  const place = String(log.end).padStart(10, '0')
-  const copy = `${quarantineDir}/${log.last.name.slice('wal/'.length)}-${place}`
+  const location = String(log.end).padStart(10, '0')
+  const copy = `${quarantineDir}/${log.last.name.slice('wal/'.length)}-${location}`
   // Without a reserve, a half-made copy could take the last space, of which the next start needs some before it gets here.
   const isCopied = isReserveWhole && (await quarantineIfFits(disk, copy, bytes))
   await withRoom(disk, () => disk.truncate(log.last.name, log.end))

@@ -117,16 +117,16 @@ function checkHeader(
   before: { header: SegmentHeader; cursor: Cursor } | null,
 ): Outcome<SegmentHeader, JournalError> {
   const read = readSegmentHeader(bytes)
-  const place = { file: file.name, offset: 0, entryIndex: file.firstIndex }
+  const location = { file: file.name, offset: 0, entryIndex: file.firstIndex }
   if (!read.ok && read.error.kind === 'newer-format') {
     const message = `It has format ${read.error.version}, which this version does not know.`
-    return fail(journalError('newer-format', place, message))
+    return fail(journalError('newer-format', location, message))
   }
   if (!read.ok)
-    return fail(journalError('damaged', place, 'Its header does not match its checksum.'))
+    return fail(journalError('damaged', location, 'Its header does not match its checksum.'))
   const header = read.value
   if (header.number !== file.number || header.firstIndex !== file.firstIndex) {
-    return fail(journalError('damaged', place, 'Its name and its header do not agree.'))
+    return fail(journalError('damaged', location, 'Its name and its header do not agree.'))
   }
   if (before === null) return read
   const { cursor } = before
@@ -136,14 +136,14 @@ function checkHeader(
     header.link.sequence === cursor.link.sequence &&
     header.link.checksum === cursor.link.checksum
   if (isNext) return read
-  return fail(journalError('damaged', place, `It does not continue ${cursor.file.name}.`))
+  return fail(journalError('damaged', location, `It does not continue ${cursor.file.name}.`))
 }
 
 function readSegment(cursor: Cursor, replay: Replay, durable: number): JournalError | null {
   const { bytes, file } = cursor
   for (let isFirst = true; cursor.at < bytes.length; isFirst = false) {
     const head = readHead(bytes, cursor.at)
-    const payload = head !== null && isInPlace(cursor, head) ? readPayload(bytes, head) : null
+    const payload = head !== null && isInSequence(cursor, head) ? readPayload(bytes, head) : null
     if (head === null || payload === null) {
       return judgeTail(cursor, replay, { head, isFirst, durable })
     }
@@ -166,13 +166,13 @@ function readSegment(cursor: Cursor, replay: Replay, durable: number): JournalEr
   return damaged(cursor, replay, `an end without a seal (a later segment than ${file.name} exists)`)
 }
 
-function isInPlace({ link }: Cursor, head: RecordHead): boolean {
+function isInSequence({ link }: Cursor, head: RecordHead): boolean {
   return head.sequence === link.sequence && head.previous === link.checksum
 }
 
 function describeRecord(cursor: Cursor, head: RecordHead | null): string {
   if (head === null) return 'a record whose header does not match its checksum'
-  if (!isInPlace(cursor, head)) return 'a record that does not follow the one before it'
+  if (!isInSequence(cursor, head)) return 'a record that does not follow the one before it'
   return 'a record whose payload does not match its checksum'
 }
 
@@ -185,9 +185,9 @@ function judgeTail(
   const { bytes, at, link } = cursor
   const description = describeRecord(cursor, head)
   if (!cursor.isLast) return damaged(cursor, replay, description)
-  const inPlace = head !== null && isInPlace(cursor, head) ? head : null
+  const inSequence = head !== null && isInSequence(cursor, head) ? head : null
   if (durable >= link.sequence) {
-    const isCut = isCutShort(bytes, at, inPlace)
+    const isCut = isCutShort(bytes, at, inSequence)
     return isCut
       ? cutOff(cursor, replay)
       : damaged(cursor, replay, `${description}, ${knownToMark}`)
@@ -201,7 +201,7 @@ function judgeTail(
       `${description}, though the record at ${witness} knows it was durable`,
     )
   }
-  if (isTorn(bytes, at, inPlace)) return null
+  if (isTorn(bytes, at, inSequence)) return null
   return damaged(
     cursor,
     replay,
@@ -213,10 +213,10 @@ const knownToMark = 'though wal/mark knows it was durable'
 
 function cutOff(cursor: Cursor, replay: Replay): JournalError {
   const last = lastIndexOf(replay)
-  const place = { file: cursor.file.name, offset: cursor.at, entryIndex: last + 1 }
+  const location = { file: cursor.file.name, offset: cursor.at, entryIndex: last + 1 }
   return journalError(
     'behind-its-mark',
-    place,
+    location,
     `The file ends within the record after entry ${last}, ${knownToMark}.`,
   )
 }
@@ -237,6 +237,6 @@ function findWitness(bytes: Buffer, from: number, sequence: number): number | nu
 
 function damaged(cursor: Cursor, replay: Replay, description: string): JournalError {
   const entryIndex = lastIndexOf(replay) + 1
-  const place = { file: cursor.file.name, offset: cursor.at, entryIndex }
-  return journalError('damaged', place, `There is ${description}.`)
+  const location = { file: cursor.file.name, offset: cursor.at, entryIndex }
+  return journalError('damaged', location, `There is ${description}.`)
 }

@@ -135,8 +135,8 @@ function judgeMark(log: JournalRead, { mark }: MarkRead): JournalError | null {
   if (mark.sequence < log.link.sequence) return null
   const last = lastIndexOf(log.replay)
   const message = `The log ends in good order after entry ${last}, but wal/mark knows that it once reached entry ${mark.lastIndex} (record ${mark.sequence}).`
-  const place = { file: log.last.name, offset: log.end, entryIndex: last + 1 }
-  return journalError('behind-its-mark', place, message)
+  const location = { file: log.last.name, offset: log.end, entryIndex: last + 1 }
+  return journalError('behind-its-mark', location, message)
 }
 
 /** Checks that the log is consistent with the snapshot that is restored. */
@@ -144,7 +144,7 @@ function judgeLog(log: JournalRead, snapshot: SnapshotMetadata | null): JournalE
   const { replay } = log
   const last = lastIndexOf(replay)
   const start = snapshot?.index ?? 0
-  const place = { file: log.last.name, entryIndex: last }
+  const location = { file: log.last.name, entryIndex: last }
   if (replay.base > start) {
     const message = `The log begins after entry ${replay.base}, the snapshot ends at ${start}.`
     return journalError('damaged', { file: 'wal', entryIndex: start + 1 }, message)
@@ -152,9 +152,9 @@ function judgeLog(log: JournalRead, snapshot: SnapshotMetadata | null): JournalE
   const atStart = replay.entries[start - replay.base - 1]
   if (atStart !== undefined && atStart.term !== snapshot?.term) {
     const message = `Entry ${start} has another term than the snapshot that ends with it.`
-    return journalError('damaged', { ...place, entryIndex: start }, message)
+    return journalError('damaged', { ...location, entryIndex: start }, message)
   }
   if (replay.hardState.commit <= Math.max(last, start)) return null
   const message = `Entries up to ${replay.hardState.commit} are committed, the log ends at ${last}.`
-  return journalError('damaged', place, message)
+  return journalError('damaged', location, message)
 }

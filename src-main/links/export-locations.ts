@@ -9,7 +9,7 @@ import { type ExportedNote, type ExportPath, exportPaths } from '../export/expor
 import { homeOfNote } from '../notes/note-home.ts'
 import type { LinkIndex } from './link-index.ts'
 import type { NoteReader } from './note-reader.ts'
-import type { ExportPlaces } from './outgoing-links.ts'
+import type { ExportLocations } from './outgoing-links.ts'
 
 interface Ports {
   readonly index: LinkIndex
@@ -21,7 +21,7 @@ interface Ports {
 const cache = new WeakMap<LinkIndex, { version: number; paths: ReadonlyMap<NoteId, string> }>()
 
 /** For the links in `text`, which is the note `from`. The index must be current. */
-export function exportPlaces(ports: Ports, from: NoteId, text: string): ExportPlaces {
+export function exportLocations(ports: Ports, from: NoteId, text: string): ExportLocations {
   const { notes, attachments } = ports
   const paths = notePaths(ports)
   // A note in the trash is exported alone.

@@ -76,11 +76,11 @@ export async function linkGraph(
     }
   }
   const notes = [...ids].flatMap((each) => index.names.get(each) ?? [])
-  const places = new Map(notes.map((note, at) => [note.id, at]))
+  const positions = new Map(notes.map((note, at) => [note.id, at]))
   const edges: number[] = []
-  for (const [source, from] of places) {
+  for (const [source, from] of positions) {
     for (const target of targetsOf(index, source)) {
-      const to = places.get(target)
+      const to = positions.get(target)
       if (to !== undefined) edges.push(from, to)
     }
     await slice()

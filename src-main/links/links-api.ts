@@ -12,7 +12,7 @@ import { noSuchNote, notNow } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
 import type { RestingTexts } from '../state/text-eviction.ts'
 import { findBacklinks, findMentions, mentionEdits, withSentences } from './backlinks.ts'
-import { exportPlaces } from './export-locations.ts'
+import { exportLocations } from './export-locations.ts'
 import {
   linkGraph,
   matchNames,
@@ -47,8 +47,8 @@ export class LinksApi {
 
   async of(id: NoteId): Promise<Outcome<NoteLinks, ApiError>> {
     const { links, attachments } = await this.#parts()
-    const places = (text: string) => exportPlaces({ ...links, attachments }, id, text)
-    const listed = await listLinks(links, id, places)
+    const locations = (text: string) => exportLocations({ ...links, attachments }, id, text)
+    const listed = await listLinks(links, id, locations)
     return listed === null ? fail(noSuchNote) : ok(listed)
   }
 

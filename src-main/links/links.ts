@@ -91,12 +91,17 @@ export function createLinks(member: LinksPorts): Links {
       const reviews = await member.historyView.reviews(id)
       return reviews.ok ? reviews.value.filter(({ deviceId }) => deviceId === member.selfId) : []
     },
-    resolve: async (id, review, places) => {
+    resolve: async (id, review, positions) => {
       const note = await texts.note(id)
       const history = note && (await member.historyView.forReview(note))
       return (
         history &&
-        resolveReview(member.writes(), history, { review, as: 'mine', places }, { ms: 0 })
+        resolveReview(
+          member.writes(),
+          history,
+          { review, as: 'mine', places: positions },
+          { ms: 0 },
+        )
       )
     },
     committed: async (ids) => {

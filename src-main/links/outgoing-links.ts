@@ -31,7 +31,7 @@ export interface NoteLinks {
 }
 
 /** Where an export puts things. */
-export interface ExportPlaces {
+export interface ExportLocations {
   note(id: NoteId): string | null
   /** The attachment that a link of the note means, if any. */
   file(link: MarkdownLink): string | null
@@ -41,7 +41,7 @@ export interface ExportPlaces {
 export async function listLinks(
   ports: BacklinkPorts,
   id: NoteId,
-  placesNow: (text: string) => ExportPlaces,
+  currentLocations: (text: string) => ExportLocations,
 ): Promise<NoteLinks | null> {
   const { index, notes, offload } = ports
   const backlinks = await findBacklinks(ports, { id, limit: Number.POSITIVE_INFINITY }, (found) => {
@@ -52,21 +52,21 @@ export async function listLinks(
   const text = await notes.text(id)
   if (text === null) return null
   const found = await offloadFor(offload, text.length).run(linksOf, text)
-  const places = placesNow(text)
-  const path = places.note(id)
+  const locations = currentLocations(text)
+  const path = locations.note(id)
   if (path === null) return null
   const links = found.flatMap((link): ListedLink | [] => {
     const name = linkNameOf(link)
     const noteId = (name && index.names.resolve(baseOf(index, id), name)?.note.id) ?? null
     const isNote = noteId !== null && (link.path === '' || splitEnding(link.path).ending !== '')
-    const file = link.isExternal || isNote || link.kind === 'html' ? null : places.file(link)
+    const file = link.isExternal || isNote || link.kind === 'html' ? null : locations.file(link)
     const source = { text: text.slice(link.from, link.to) }
     const embed = link.isEmbed
     if (file !== null) {
       return { ...source, target: file, noteId: null, heading: null, block: null, embed }
     }
     if (name === null) return []
-    const target = noteId === null ? null : places.note(noteId)
+    const target = noteId === null ? null : locations.note(noteId)
     return { ...source, target, noteId, ...anchorOf(link), embed }
   })
   return { path, links, backlinks: backlinks.notes }

@@ -4,7 +4,7 @@
  */
 
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { PlaceChoice, Review } from '../../src-shared/ipc/contract.ts'
+import type { ConflictChoice, Review } from '../../src-shared/ipc/contract.ts'
 import type { LinkBase, NameTable } from '../../src-shared/links/name-table.ts'
 import { linkNameOf } from '../../src-shared/links/note-links.ts'
 import { applyEdits } from '../../src-shared/markdown/edits.ts'
@@ -15,7 +15,7 @@ export interface ReviewPorts {
   readonly index: LinkIndex
   /** The unreviewed merges of this device's edits in the note. */
   ownReviews(id: NoteId): Promise<readonly Review[]>
-  resolve(id: NoteId, review: string, places: readonly PlaceChoice[]): Promise<unknown>
+  resolve(id: NoteId, review: string, choices: readonly ConflictChoice[]): Promise<unknown>
 }
 
 /** Takes this device's side, whose rename is the later one, in each merge that has no other conflict. */

@@ -147,7 +147,7 @@ export class MirrorFolder {
   }
 
   /** Puts the staged file in place. False if the file there no longer has the stamp `expected` (null: there is none). */
-  async place({ file }: Staged, path: string, expected: string | null): Promise<boolean> {
+  async install({ file }: Staged, path: string, expected: string | null): Promise<boolean> {
     const target = join(this.root, path)
     await this.#makeFolders(posix.dirname(path))
     return this.#ifStill(target, expected, () => renameSync(file, target))

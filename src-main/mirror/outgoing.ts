@@ -74,7 +74,7 @@ async function replace(
   await records.put(path, { ...entry, stamp: staged.stamp }, before)
   let isPlaced = false
   try {
-    isPlaced = await folder.place(staged, path, before?.stamp ?? null)
+    isPlaced = await folder.install(staged, path, before?.stamp ?? null)
   } finally {
     if (!isPlaced) {
       await (before === null ? records.remove(path) : records.put(path, before))

@@ -6,10 +6,10 @@ import { mirrorDir } from '../data-dir/layout.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
   makeDurableDir,
-  placeFile,
   readIfThere,
   removeIfThere,
   syncDirOrFail,
+  writeAtomically,
 } from '../disk/durable.ts'
 
 export const mirrorVersion = 1
@@ -84,7 +84,7 @@ export class Records {
 
   async put(path: string, now: Entry, before: Entry | null = null): Promise<void> {
     const record: MirrorRecord = { version: mirrorVersion, path, now, before }
-    await placeFile(this.#disk, fileOf(path), Buffer.from(JSON.stringify(record)))
+    await writeAtomically(this.#disk, fileOf(path), Buffer.from(JSON.stringify(record)))
     await syncDirOrFail(this.#disk, mirrorDir)
     this.#remember(path, now)
   }

@@ -29,14 +29,14 @@ export interface NetworkInterface {
  * and misses address changes. So every query uses a new browser, and the caller replaces its session regularly.
  */
 export function bonjourMulticast(
-  places: () => readonly NetworkInterface[],
+  interfaces: () => readonly NetworkInterface[],
   clock: Clock,
 ): Multicast {
   return {
     open: (failed) => {
-      const sessions = places().flatMap((place) =>
-        socketsOn(place).map((options) =>
-          session(instanceOn(place, guarded(options, clock), failed)),
+      const sessions = interfaces().flatMap((networkInterface) =>
+        socketsOn(networkInterface).map((options) =>
+          session(instanceOn(networkInterface, guarded(options, clock), failed)),
         ),
       )
       return {

@@ -190,7 +190,7 @@ export class PeerListener {
     if (protocol === memberProtocol && this.#gate?.knows(proof.value.pin) === false) {
       return this.#reject(stream, 403, 'its key is no member’s')
     }
-    const error = this.#noPlaceFor(protocol)
+    const error = this.#capacityError(protocol)
     if (error !== null) return this.#reject(stream, 503, error)
     this.#knocking.delete(remoteAddress(stream))
     this.#upgraders[protocol].handleUpgrade(request, stream, head, (socket) => {
@@ -207,7 +207,7 @@ export class PeerListener {
     this.#strangers.delete(from)
   }
 
-  #noPlaceFor(protocol: Protocol): string | null {
+  #capacityError(protocol: Protocol): string | null {
     if (protocol === memberProtocol) return this.#gate === null ? 'no membership yet' : null
     if (this.#takePairing === null) return 'no code is shown'
     return null

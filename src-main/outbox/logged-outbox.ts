@@ -47,12 +47,12 @@ export class LoggedOutbox {
 
   constructor(
     disk: Disk,
-    place: { dir: string; garbageBytesMax: number; offload: Offload },
+    location: { dir: string; garbageBytesMax: number; offload: Offload },
     found: FoundPending,
   ) {
-    this.#offload = place.offload
-    this.#writer = new OutboxWriter(disk, place.dir, found)
-    this.#garbageBytesMax = place.garbageBytesMax
+    this.#offload = location.offload
+    this.#writer = new OutboxWriter(disk, location.dir, found)
+    this.#garbageBytesMax = location.garbageBytesMax
     for (const pending of found.pending) this.#known.put(pending, 0)
     this.#committed = found.agreed
   }

@@ -89,27 +89,27 @@ export async function openOutbox(
 
 async function open(
   disk: Disk,
-  place: Required<OutboxOptions>,
+  location: Required<OutboxOptions>,
 ): Promise<Outcome<OutboxOpened, OutboxError>> {
-  const files = await listLogs(disk, place.dir)
+  const files = await listLogs(disk, location.dir)
   const [newest] = files.logs
   const { highestGeneration } = files
   if (newest === undefined) {
     const found = { current: null, size: 0, leftovers: leftoversOf(files, 'sound') }
     const replay = { pending: [], agreed: nowhere }
-    const outbox = new LoggedOutbox(disk, place, { ...found, ...replay, highestGeneration })
+    const outbox = new LoggedOutbox(disk, location, { ...found, ...replay, highestGeneration })
     return ok({ outbox, ...replay, notices: [] })
   }
-  if (place.isSynced) await syncFound(disk, place.dir, newest.name)
+  if (location.isSynced) await syncFound(disk, location.dir, newest.name)
   const read = await readLog(disk, newest)
   if ('version' in read) return fail({ kind: 'newer', file: newest.name, version: read.version })
   const { pending, agreed, state } = read
-  if (place.isSynced && pending.length > 0) {
+  if (location.isSynced && pending.length > 0) {
     await rewrite(disk, newest.name, ...read.lastFrame).catch((cause: unknown) => {
       if (!isTransient(cause)) throw cause // a full or read-only disk must open
     })
   }
-  const outbox = new LoggedOutbox(disk, place, {
+  const outbox = new LoggedOutbox(disk, location, {
     current: { name: newest.name, state },
     size: newest.size,
     leftovers: leftoversOf(files, state === 'damaged' ? 'damaged' : read.before),

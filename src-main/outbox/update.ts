@@ -2,12 +2,12 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { commonEnd, commonStart } from '../../src-shared/notes/editing/common-ends.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { spliceAll } from '../../src-shared/notes/editing/text.ts'
-import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
+import type { LogPosition } from '../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { type Changes, weightOf } from '../../src-shared/notes/replicated/splice.ts'
 
 /** An entry that is known to be committed. */
-export interface CommitPosition extends LogPlace {
+export interface CommitPosition extends LogPosition {
   /** This member's term when it applied the entry, which the journal may not have stored yet. */
   readonly reporterTerm?: number
 }

@@ -25,7 +25,7 @@ export interface HostingPorts {
   readonly listener: PeerListener
   name(): string
   /** "HOST:PORT" where a neighbour can reach this device, best first. */
-  places(): readonly string[]
+  addresses(): readonly string[]
   member(): PairingMember
   inviting(): InvitingPorts
   /** Runs `work` unless this device is joining another one, and keeps it from joining one meanwhile. */
@@ -142,10 +142,10 @@ export class Hosting {
 
   /** Describes only this device, not the group, because the user has not approved the joiner yet. */
   #card(): JoinerInfo {
-    const { name, places, member } = this.#ports
+    const { name, addresses: positions, member } = this.#ports
     const { selfId, identity } = member()
     const { pin } = identity.credential
-    const addresses = [...places()]
+    const addresses = [...positions()]
     return { id: selfId, name: name(), addresses, pin, hasNotes: false, isHost: true }
   }
 
@@ -231,7 +231,7 @@ export class Hosting {
       case 'waiting': {
         const { code, expiresAt, outdated } = state
         const detail = outdated === undefined ? null : updateFirst(outdated)
-        const [address = null, ...otherAddresses] = this.#ports.places()
+        const [address = null, ...otherAddresses] = this.#ports.addresses()
         this.#show({
           ...closed,
           state: 'waiting',

@@ -45,7 +45,7 @@ export interface JoinerPorts {
   readonly listener: PeerListener
   name(): string
   /** "HOST:PORT" where a neighbour can reach this device, best first. */
-  places(): readonly string[]
+  addresses(): readonly string[]
   /** The command that lets others in through the firewall of this machine; null: none is known to be on. */
   opening(): string | null
   /** The current membership. */
@@ -346,8 +346,8 @@ export class Joiner {
   }
 
   #toPairingState(state: PairingWindowState): PairingState {
-    const { places, opening } = this.#ports
-    const [address = null, ...otherAddresses] = places()
+    const { addresses, opening } = this.#ports
+    const [address = null, ...otherAddresses] = addresses()
     const shown = { ...closed, state: stateOf(state), address }
     switch (state.kind) {
       case 'waiting': {

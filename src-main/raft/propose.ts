@@ -32,8 +32,8 @@ export function propose(raft: Raft, leader: Leader, entries: readonly Entry[]): 
     changes.push(decoded.value)
   }
   const pendingBefore = leader.pendingConfIndex
-  const admitted = entries.map((entry, place) =>
-    admit(raft, leader, { entry, change: changes[place] ?? null, place }),
+  const admitted = entries.map((entry, position) =>
+    admit(raft, leader, { entry, change: changes[position] ?? null, position }),
   )
   if (!appendEntries(raft, leader, admitted)) {
     leader.pendingConfIndex = pendingBefore
@@ -51,11 +51,11 @@ export function proposeLeaveJoint(raft: Raft, leader: Leader): Stepped {
 interface Candidacy {
   readonly entry: Entry
   readonly change: ConfChangeV2 | null
-  readonly place: number
+  readonly position: number
 }
 
 /** Replaces a configuration change that is not allowed now by an empty entry. */
-function admit(raft: Raft, leader: Leader, { entry, change, place }: Candidacy): Entry {
+function admit(raft: Raft, leader: Leader, { entry, change, position }: Candidacy): Entry {
   if (change === null) return entry
   const objection = objectionTo(raft, leader, change)
   if (objection !== null && !raft.settings.disableConfChangeValidation) {
@@ -66,7 +66,7 @@ function admit(raft: Raft, leader: Leader, { entry, change, place }: Candidacy):
     )
     return { type: 'EntryNormal', term: 0, index: 0, data: null }
   }
-  leader.pendingConfIndex = raft.log.lastIndex() + place + 1
+  leader.pendingConfIndex = raft.log.lastIndex() + position + 1
   return entry
 }
 

@@ -189,9 +189,9 @@ export class RawNode {
     if (stored > 0 && !isFoundingCutShort(raft, peers)) return fail('log-not-empty')
     if (raft.term === 0) becomeFollower(raft, 1, 0n)
     const type = 'ConfChangeAddNode'
-    const entries = peers.map(({ id, context }, place): Entry => {
+    const entries = peers.map(({ id, context }, position): Entry => {
       const data = encodeConfChange({ kind: 'v1', id: 0n, type, nodeId: id, context })
-      return { type: 'EntryConfChange', term: 1, index: place + 1, data }
+      return { type: 'EntryConfChange', term: 1, index: position + 1, data }
     })
     raft.log.append(entries.slice(stored))
     raft.log.commitTo(entries.length)
@@ -236,9 +236,9 @@ export class RawNode {
 function isFoundingCutShort({ log }: Raft, peers: readonly Peer[]): boolean {
   if (log.committed > 0 || log.lastIndex() > peers.length) return false
   const stored = log.entries(1, Number.POSITIVE_INFINITY)
-  const adds = ({ type, term, data }: Entry, place: number): boolean => {
+  const adds = ({ type, term, data }: Entry, position: number): boolean => {
     const change = type === 'EntryConfChange' && data !== null ? decodeConfChange(data) : null
-    return term === 1 && change?.ok === true && change.value.nodeId === peers[place]?.id
+    return term === 1 && change?.ok === true && change.value.nodeId === peers[position]?.id
   }
   return stored.ok && stored.value.every(adds)
 }

@@ -56,9 +56,9 @@ export class ReadOnly {
 
   /** Records a heartbeat response. A context that we did not issue is ignored. */
   acknowledge(id: NodeId, context: Uint8Array): void {
-    const place = placeIn(context)
-    if (place === null || place > this.#issued) return
-    if (place > (this.#acked.get(id) ?? 0)) this.#acked.set(id, place)
+    const position = positionIn(context)
+    if (position === null || position > this.#issued) return
+    if (position > (this.#acked.get(id) ?? 0)) this.#acked.set(id, position)
   }
 
   /** Dequeues the reads that a quorum has confirmed, in order. The leader counts as confirming all of them. */
@@ -74,13 +74,13 @@ export class ReadOnly {
 
 const contextLength = 8
 
-function contextOf(place: number): Uint8Array {
+function contextOf(position: number): Uint8Array {
   const context = new Uint8Array(contextLength)
-  new DataView(context.buffer).setBigUint64(0, BigInt(place), true)
+  new DataView(context.buffer).setBigUint64(0, BigInt(position), true)
   return context
 }
 
-function placeIn(context: Uint8Array): number | null {
+function positionIn(context: Uint8Array): number | null {
   if (context.length !== contextLength) return null
   const view = new DataView(context.buffer, context.byteOffset, contextLength)
   return Number(view.getBigUint64(0, true))

@@ -26,7 +26,7 @@ export function appendEntries(raft: Raft, leader: Leader, entries: readonly Entr
   const first = raft.log.lastIndex() + 1
   const { term } = raft
   const index = raft.log.append(
-    entries.map(({ type, data }, place) => ({ type, term, index: first + place, data })),
+    entries.map(({ type, data }, position) => ({ type, term, index: first + position, data })),
   )
   // The leader counts towards the quorum only once the entries are on its own disk (thesis §10.2.1).
   send(raft, 'MsgAppResp', { to: raft.id, index })

@@ -1,7 +1,7 @@
 import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toUtf8 } from '../../src-shared/base/utf8.ts'
-import { placeFile } from '../disk/durable.ts'
+import { writeAtomically } from '../disk/durable.ts'
 import { retryWhileBusy } from '../host/busy-retry.ts'
 import { withDisk } from '../host/node-disk.ts'
 
@@ -21,7 +21,7 @@ export const apiFileVersion = 1
 /** Replaces the file atomically. Only the owner may read it, because it holds the token. */
 export async function writeApiFile(dataDir: string, content: ApiFile): Promise<void> {
   const text = `${JSON.stringify({ version: apiFileVersion, ...content })}\n`
-  await withDisk(dataDir, (disk) => placeFile(disk, name, toUtf8(text)))
+  await withDisk(dataDir, (disk) => writeAtomically(disk, name, toUtf8(text)))
 }
 
 export async function readApiFile(dataDir: string): Promise<ApiFile | null> {

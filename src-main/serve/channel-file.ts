@@ -1,7 +1,7 @@
 import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toUtf8 } from '../../src-shared/base/utf8.ts'
-import { placeFile } from '../disk/durable.ts'
+import { writeAtomically } from '../disk/durable.ts'
 import { retryWhileBusy } from '../host/busy-retry.ts'
 import { withDisk } from '../host/node-disk.ts'
 
@@ -20,7 +20,7 @@ export const channelFileVersion = 1
 /** Replaces the file atomically. Only the owner may read it, because it holds the token. */
 export async function writeChannelFile(dataDir: string, address: ChannelAddress): Promise<void> {
   const text = `${JSON.stringify({ version: channelFileVersion, ...address })}\n`
-  await withDisk(dataDir, (disk) => placeFile(disk, name, toUtf8(text)))
+  await withDisk(dataDir, (disk) => writeAtomically(disk, name, toUtf8(text)))
 }
 
 /** Null if the file is missing, damaged or of a newer version. */

@@ -22,12 +22,12 @@ const paper = { light: '#fffefb', dark: '#1c1b19' } as const
 /** Sets all options of Electron's security checklist (1-12) explicitly, defaults included, so that a test can check them. */
 export function windowOptions(
   preload: string,
-  place: Partial<Rectangle> | null,
+  bounds: Partial<Rectangle> | null,
   dark: boolean,
 ): BrowserWindowConstructorOptions {
   return {
     ...usual,
-    ...place,
+    ...bounds,
     minWidth: smallest.width,
     minHeight: smallest.height,
     show: false,
@@ -54,7 +54,7 @@ export function windowOptions(
 const gripSize = { width: 100, height: 30 } as const
 
 /** The saved bounds, or only the size if the current screens would not show enough of the window. */
-export function placeOn(
+export function boundsOn(
   screens: readonly Rectangle[],
   { x, y, width, height }: Rectangle,
 ): Partial<Rectangle> {

@@ -4,7 +4,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import { commandChannel } from './channels.ts'
 import { addressOf, mayNavigate, noteAt, quickNoteAddress } from './navigation.ts'
-import { noteSize, type Placement, placeOn, quickSize, windowOptions } from './window-options.ts'
+import { boundsOn, noteSize, type Placement, quickSize, windowOptions } from './window-options.ts'
 
 export interface WindowsPorts {
   readonly preload: string
@@ -84,7 +84,7 @@ export class Windows {
       const isFront = placement === (remembered.at(-1) ?? null)
       const address = addressOf((isFront ? note : null) ?? placement?.note ?? null)
       const window = this.#make(
-        placement && placeOn(screens, placement.bounds),
+        placement && boundsOn(screens, placement.bounds),
         address,
         isMinimised,
       )
@@ -149,13 +149,13 @@ export class Windows {
   }
 
   #make(
-    place: Partial<Electron.Rectangle> | null,
+    bounds: Partial<Electron.Rectangle> | null,
     address: string,
     isMinimised = false,
   ): BrowserWindow {
     const dark = nativeTheme.shouldUseDarkColors
     const window = new BrowserWindow({
-      ...windowOptions(this.#ports.preload, place, dark),
+      ...windowOptions(this.#ports.preload, bounds, dark),
       icon: this.#ports.icon,
     })
     const { id } = window.webContents

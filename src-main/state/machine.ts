@@ -12,7 +12,7 @@ import {
   assemblyAt,
 } from '../../src-shared/notes/replicated/apply-entry.ts'
 import type { MovedNote } from '../../src-shared/notes/replicated/apply-rename.ts'
-import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
+import type { LogPosition } from '../../src-shared/notes/replicated/chain.ts'
 import { digestHex } from '../../src-shared/notes/replicated/digest.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import {
@@ -37,7 +37,7 @@ import { type StateHash, StateHashes } from './state-hashes.ts'
 
 export interface MachineEvents {
   /** One committed entry was applied. */
-  applied(applied: Applied, at: LogPlace): void
+  applied(applied: Applied, at: LogPosition): void
   /** All entries that were committed together are applied. */
   settled(): void
   /** A configuration took effect; the member table is already updated. */
@@ -215,7 +215,7 @@ export class StateMachine implements Machine {
   }
 
   /** To listeners, each note that a rename has moved looks like an applied command. */
-  #reportMoves(moved: readonly MovedNote[], at: LogPlace): void {
+  #reportMoves(moved: readonly MovedNote[], at: LogPosition): void {
     for (const { command, note } of moved) {
       const result = { kind: 'applied', rev: note.rev, index: at.index } as const
       this.#events.applied(

@@ -16,8 +16,8 @@ const listName = 'list.json'
  */
 export async function readListFile<Row>(disk: Disk, dir: string): Promise<readonly Row[] | null> {
   try {
-    const place = { disk, name: `${dir}/${listName}`, size: smallFileBytesMax }
-    const low = new Low<readonly Row[] | null>(new DurableFile('list', place), null)
+    const location = { disk, name: `${dir}/${listName}`, size: smallFileBytesMax }
+    const low = new Low<readonly Row[] | null>(new DurableFile('list', location), null)
     await low.read()
     return low.data
   } catch (cause) {
@@ -33,7 +33,7 @@ export async function writeListFile<Row>(
   rows: readonly Row[],
 ): Promise<void> {
   await makeDurableDir(disk, dir)
-  const place = { disk, name: `${dir}/${listName}` }
-  await removeForGood(disk, place.name + temporarySuffix)
-  await new Low(new DurableFile<readonly Row[]>('list', place), rows).write()
+  const location = { disk, name: `${dir}/${listName}` }
+  await removeForGood(disk, location.name + temporarySuffix)
+  await new Low(new DurableFile<readonly Row[]>('list', location), rows).write()
 }

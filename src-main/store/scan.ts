@@ -38,7 +38,7 @@ export async function scan(disk: Disk, dir: string): Promise<Scan> {
   })
   return {
     files,
-    damaged: await withPlaces(disk, dir, errors),
+    damaged: await withQuarantinePaths(disk, dir, errors),
     litter: entries.filter(isHalf).map(({ name }) => `${dir}/${name}`),
   }
 }
@@ -69,7 +69,7 @@ function isHalf({ name }: DiskEntry): boolean {
   return name.endsWith('.json.tmp')
 }
 
-async function withPlaces(
+async function withQuarantinePaths(
   disk: Disk,
   dir: string,
   errors: readonly { noteId: NoteId; file: string; reason: string }[],

@@ -135,10 +135,10 @@ export class StoreDirectory {
 
   async #writeNote(note: Note): Promise<Imprint> {
     const { index, chain } = note
-    const place = { disk: this.#disk, name: this.#fileOf(note.id) }
+    const location = { disk: this.#disk, name: this.#fileOf(note.id) }
     const file = new DurableFile<StoredNote>(
       'note',
-      place,
+      location,
       offloadFor(this.#offload, note.body.length),
     )
     await new Low<StoredNote>(file, { note, index }).write()

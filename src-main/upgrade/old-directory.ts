@@ -6,7 +6,7 @@ import { applyDeviceCommand } from '../../src-shared/members/table.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { applyNote } from '../../src-shared/notes/replicated/apply.ts'
 import { applyMembers } from '../../src-shared/notes/replicated/apply-entry.ts'
-import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
+import type { LogPosition } from '../../src-shared/notes/replicated/chain.ts'
 import { isNoteCommand } from '../../src-shared/notes/replicated/command-tuple.ts'
 import {
   type NotesState,
@@ -46,7 +46,7 @@ export interface OldDirectory extends OldNotes {
   readonly selfId: DeviceId
   /** The last index known to be committed. */
   readonly committedIndex: number
-  readonly logEnd: LogPlace
+  readonly logEnd: LogPosition
   /** The log ends before entries that it once had. */
   readonly isLogCut: boolean
 }

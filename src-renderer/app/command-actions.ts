@@ -12,7 +12,7 @@ import { followAtCursor } from '../notes/editor/preview/following.ts'
 import { toggleReading, toggleSource } from '../notes/editor/preview/mode-switch.ts'
 import { inOneGo, redoWithGroups, undoWithGroups } from '../notes/editor/undo-groups.ts'
 import type { FilePickers } from '../notes/import/import-drop.tsx'
-import { placesOf } from '../notes/list/browse.ts'
+import { sidebarCountsOf } from '../notes/list/browse.ts'
 import type { NoteDialog, Notes } from '../notes/notes.ts'
 import { expectExtraWindow } from '../notes/workspace/stored-tabs.ts'
 import type { SettingsPage } from '../settings/pages.ts'
@@ -191,7 +191,7 @@ export function disabledReason(command: CommandId, { notes, layout }: WindowPart
     if (notes.visibleIds().length === 0) return t('There are no notes to move.')
   }
   if (command === 'list.export' && notes.listed().length === 0) return t('This list is empty.')
-  if (command === 'trash.empty' && placesOf(byId).trash === 0) return t('Trash is empty.')
+  if (command === 'trash.empty' && sidebarCountsOf(byId).trash === 0) return t('Trash is empty.')
   if (command === 'note.attach' && note?.trashed === true) return t('This note is in Trash.')
   const needsTrashed = command === 'note.restore' || command === 'note.purge'
   if (needsTrashed && note?.trashed === false) return t('This note isn’t in Trash.')

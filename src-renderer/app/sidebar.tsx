@@ -2,7 +2,7 @@ import { Archive, Download, PanelLeftClose, Settings, Upload } from 'lucide-reac
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandId, labelOf } from '../../src-shared/ipc/commands.ts'
 import { BackupLine, MirrorLine } from '../backup/backup-line.tsx'
-import { PlacesNav } from '../notes/list/places-nav.tsx'
+import { SidebarNav } from '../notes/list/sidebar-nav.tsx'
 import { useNotes } from '../notes/notes.ts'
 import { GroupPanel } from '../status/group-panel.tsx'
 import { useStatus } from '../status/status-store.ts'
@@ -10,7 +10,7 @@ import { IconButton } from '../ui/button.tsx'
 import { MenuButton } from '../ui/menu-button.tsx'
 import { useStore } from '../ui/store.ts'
 import type { Layout } from './layout-store.ts'
-import { PagePlaces } from './page-places.tsx'
+import { PageRows } from './page-rows.tsx'
 import './sidebar.css'
 
 interface SidebarProps {
@@ -48,15 +48,15 @@ export function Sidebar({ layout, run, keysOf }: SidebarProps) {
           onDetails={() => run('status.details')}
           notSaved={unconfirmed.notSaved}
         />
-        <PlacesNav
+        <SidebarNav
           isElsewhere={screen === 'devices'}
           onChosen={() => {
             layout.show('notes')
             layout.reveal('list')
           }}
         >
-          <PagePlaces run={run} />
-        </PlacesNav>
+          <PageRows run={run} />
+        </SidebarNav>
       </section>
       <SidebarBackup run={run} />
       <footer className="sidebar-foot">

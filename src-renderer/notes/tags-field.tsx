@@ -14,7 +14,7 @@ import { tagLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { isSameName } from '../../src-shared/notes/scope.ts'
 import { classes } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
-import { placesOf } from './list/browse.ts'
+import { sidebarCountsOf } from './list/browse.ts'
 import { useNotes } from './notes.ts'
 import './tags-field.css'
 import { plainly } from '../ui/number-format.ts'
@@ -158,13 +158,13 @@ interface TagInputProps {
 /** Enter adds the tag and closes the input; a comma adds it and starts the next tag. */
 function TagInput({ taken, onAdd, onEnd }: TagInputProps) {
   const notes = useNotes()
-  const places = placesOf(useStore(notes.store).byId)
+  const counts = sidebarCountsOf(useStore(notes.store).byId)
   const [typed, setTyped] = useState('')
   const known = useId()
   const isEnded = useRef(false)
   const add = (): void => {
     const name = typed.trim().replace(/^#+/, '').trim()
-    const known = places.tags.find(({ tag }) => isSameName(tag, name))
+    const known = counts.tags.find(({ tag }) => isSameName(tag, name))
     if (name !== '') onAdd(known?.tag ?? name)
     setTyped('')
   }
@@ -198,7 +198,7 @@ function TagInput({ taken, onAdd, onEnd }: TagInputProps) {
         onKeyDown={keys}
       />
       <datalist id={known}>
-        {places.tags
+        {counts.tags
           .filter(({ tag }) => !taken.includes(tag) && plainly(tag) === tag)
           .map(({ tag }) => (
             <option key={tag} value={tag} />

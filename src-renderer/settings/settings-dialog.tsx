@@ -80,7 +80,7 @@ export function SettingsDialog({
     ])
   }
   return (
-    <Dialog title={t('Settings')} place="wide" onClose={onClose}>
+    <Dialog title={t('Settings')} placement="wide" onClose={onClose}>
       <Tabs.Root
         className="settings"
         value={page}

@@ -29,7 +29,7 @@ export function Details({ onClose }: { readonly onClose: () => void }) {
     setTimeout(() => setCopied(false), 2_000)
   }
   return (
-    <Dialog title={t('Details')} place="side" onClose={onClose}>
+    <Dialog title={t('Details')} placement="side" onClose={onClose}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
       <section className="dialog-body details" tabIndex={0} {...first} aria-label={t('Details')}>
         {sections.map(({ key, title, rows }) => (

@@ -9,7 +9,7 @@ import './dialog.css'
 interface DialogProps {
   readonly title: string
   /** Position and width: `top` for pickers, `side` for reading beside the note, `wide` for comparisons. */
-  readonly place?: 'middle' | 'top' | 'side' | 'wide'
+  readonly placement?: 'middle' | 'top' | 'side' | 'wide'
   readonly onClose: () => void
   readonly children: ReactNode
   /** Keeps the title for screen readers only. */
@@ -17,7 +17,13 @@ interface DialogProps {
 }
 
 /** A native modal dialog: it traps the focus, closes on Escape and restores the focus. */
-export function Dialog({ title, place = 'middle', onClose, children, bare = false }: DialogProps) {
+export function Dialog({
+  title,
+  placement = 'middle',
+  onClose,
+  children,
+  bare = false,
+}: DialogProps) {
   const box = useRef<HTMLDialogElement>(null)
   const heading = useId()
   useEffect(() => {
@@ -34,7 +40,7 @@ export function Dialog({ title, place = 'middle', onClose, children, bare = fals
   return (
     <dialog
       ref={box}
-      className={classes('dialog', place)}
+      className={classes('dialog', placement)}
       aria-labelledby={heading}
       onCancel={(event) => {
         // React passes it on from a dialog or a file picker inside this one.

@@ -3,7 +3,7 @@ const focusable =
 /** How many recently focused elements are remembered. */
 const trailMax = 8
 
-interface Place {
+interface FocusPosition {
   readonly element: HTMLElement
   /** The element's ancestors, nearest first, each with the element's index among its focusable descendants. */
   readonly around: readonly { readonly box: HTMLElement; readonly at: number }[]
@@ -14,10 +14,10 @@ interface Place {
  * `within`: a selector for the outermost ancestor to consider, such as a pane.
  */
 export function keepFocus(root: HTMLElement, within: string): () => void {
-  let trail: Place[] = []
+  let trail: FocusPosition[] = []
   const remember = ({ target }: FocusEvent): void => {
     if (!(target instanceof HTMLElement)) return
-    trail = [placeOf(target, within), ...trail].slice(0, trailMax)
+    trail = [focusPositionOf(target, within), ...trail].slice(0, trailMax)
   }
   const check = (changes: readonly MutationRecord[]): void => {
     const focused = document.activeElement
@@ -27,8 +27,8 @@ export function keepFocus(root: HTMLElement, within: string): () => void {
     const [last] = trail
     // The element is still visible, so the user removed the focus on purpose by clicking the background.
     if (last !== undefined && isVisible(last.element)) return
-    for (const place of trail) {
-      const next = isVisible(place.element) ? place.element : successor(place)
+    for (const position of trail) {
+      const next = isVisible(position.element) ? position.element : successor(position)
       if (next === undefined) continue
       return next.focus()
     }
@@ -42,7 +42,7 @@ export function keepFocus(root: HTMLElement, within: string): () => void {
   }
 }
 
-function placeOf(element: HTMLElement, within: string): Place {
+function focusPositionOf(element: HTMLElement, within: string): FocusPosition {
   const around: { box: HTMLElement; at: number }[] = []
   const outermost = element.closest(within)
   for (
@@ -56,7 +56,7 @@ function placeOf(element: HTMLElement, within: string): Place {
   return { element, around }
 }
 
-function successor({ around }: Place): HTMLElement | undefined {
+function successor({ around }: FocusPosition): HTMLElement | undefined {
   for (const { box, at } of around) {
     if (!isVisible(box)) continue
     const all = [...box.querySelectorAll<HTMLElement>(focusable)].filter(isVisible)

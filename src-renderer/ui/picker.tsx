@@ -65,7 +65,7 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
     }
   }
   return (
-    <Dialog title={title} place="top" bare onClose={onClose}>
+    <Dialog title={title} placement="top" bare onClose={onClose}>
       <input
         className="picker-field"
         role="combobox"

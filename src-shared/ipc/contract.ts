@@ -129,7 +129,7 @@ export interface VersionWithText extends NoteVersion {
 }
 
 /** One conflict in a merge. `before` and `after` are the surrounding text on the same lines. */
-export interface ReviewPlace {
+export interface ReviewConflict {
   readonly mine: string
   readonly theirs: string
   readonly now: string
@@ -138,7 +138,7 @@ export interface ReviewPlace {
 }
 
 /** The user's choice for one conflict; `both` keeps the merged text. */
-export type PlaceChoice = 'mine' | 'theirs' | 'both' | { readonly text: string }
+export type ConflictChoice = 'mine' | 'theirs' | 'both' | { readonly text: string }
 
 interface Reviewable {
   /** The id for `notes/resolve`: the revision, or "title". */
@@ -160,7 +160,7 @@ export type Review =
       readonly over: readonly [number, number]
       readonly others: readonly DeviceId[]
       /** Null: this device cannot show the two edits side by side. The text contains both. */
-      readonly places: readonly ReviewPlace[] | null
+      readonly places: readonly ReviewConflict[] | null
     })
   | (Reviewable & {
       readonly kind: 'title'

@@ -100,6 +100,6 @@ export const conflictChoicesSchema = z
 export function describeIssues(error: z.ZodError): string {
   const first = error.issues[0]
   if (first === undefined) return 'the request is invalid'
-  const place = first.path.map(String).join('.')
-  return place === '' ? first.message : `${place}: ${first.message}`
+  const location = first.path.map(String).join('.')
+  return location === '' ? first.message : `${location}: ${first.message}`
 }

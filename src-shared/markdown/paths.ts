@@ -4,7 +4,7 @@ import { compareLength } from '../base/compare.ts'
 import { folded } from '../base/fold.ts'
 
 /** Where a note or a file lies. `source` is the import that it came from, or "" if it was made in Quire. */
-export interface Place {
+export interface VaultPath {
   readonly source: string
   readonly path: string
 }
@@ -18,7 +18,7 @@ export interface LinkHome {
 /** Wiki links try the root first, Markdown links the note's folder. */
 export type SearchOrder = 'root-first' | 'folder-first'
 
-export interface Placed<T> extends Place {
+export interface Placed<T> extends VaultPath {
   readonly item: T
 }
 
@@ -75,7 +75,7 @@ export class PathIndex<T> {
   /** By the key of the file name; each list in order of preference. In one place, the item added first wins. */
   readonly #byName = new Map<string, Entry<T>[]>()
 
-  add({ source, path }: Place, item: T): void {
+  add({ source, path }: VaultPath, item: T): void {
     const entry = { source, path, item, key: nameKey(path) }
     const name = fileNameOf(entry.key)
     const entries = this.#byName.get(name)

@@ -5,7 +5,7 @@ export interface Age {
   readonly updatedAt: string
 }
 
-interface ListPlace extends Age {
+interface ListPosition extends Age {
   readonly pinned: boolean
 }
 
@@ -19,20 +19,20 @@ export function byAge(a: Age, b: Age): number {
 }
 
 /** As the window lists all notes: pinned ones first. */
-export function inListOrder(a: ListPlace, b: ListPlace): number {
+export function inListOrder(a: ListPosition, b: ListPosition): number {
   return a.pinned === b.pinned ? byAge(a, b) : a.pinned ? -1 : 1
 }
 
 /** The first `firstRowsMax` rows in list order, without trashed notes. */
-export function topOf<P extends ListPlace & { readonly trashed: boolean }>(
+export function topOf<P extends ListPosition & { readonly trashed: boolean }>(
   places: Iterable<P>,
 ): P[] {
   const top: P[] = []
-  for (const place of places) {
+  for (const position of places) {
     const last = top[firstRowsMax - 1]
-    if (place.trashed || (last !== undefined && inListOrder(last, place) < 0)) continue
-    const above = top.findLastIndex((other) => inListOrder(other, place) < 0)
-    top.splice(above + 1, 0, place)
+    if (position.trashed || (last !== undefined && inListOrder(last, position) < 0)) continue
+    const above = top.findLastIndex((other) => inListOrder(other, position) < 0)
+    top.splice(above + 1, 0, position)
     top.length = Math.min(top.length, firstRowsMax)
   }
   return top

@@ -124,8 +124,8 @@ function forEachRun(text: string, take: (hash: number) => void): void {
     if (unit > 0x7f) forEachAccent(unit, take)
     plain[unit] ??= plainLetters(text.charAt(at))
     const letters = plain[unit]
-    for (let place = 0; place < letters.length; place++) {
-      const letter = letters.charCodeAt(place)
+    for (let position = 0; position < letters.length; position++) {
+      const letter = letters.charCodeAt(position)
       const three = two && mixed(two, letter)
       two = one && mixed(one, letter)
       one = mixed(0, letter)
@@ -139,9 +139,9 @@ function forEachRun(text: string, take: (hash: number) => void): void {
 function forEachAccent(unit: number, take: (hash: number) => void): void {
   const accents = strict.get(unit) ?? strictLetters(String.fromCharCode(unit))
   strict.set(unit, accents)
-  for (let place = 0; place < accents.length; place++) {
+  for (let position = 0; position < accents.length; position++) {
     for (let hash = 0, bits = 0; bits < bitsPerAccent; bits++) {
-      hash = mixed(hash, accents.charCodeAt(place))
+      hash = mixed(hash, accents.charCodeAt(position))
       take(hash)
     }
   }

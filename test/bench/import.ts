@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import { type Place, type StatusBody, startGroup, until } from '../support/headless-device.ts'
+import { type DeviceHost, type StatusBody, startGroup, until } from '../support/headless-device.ts'
 import { formatsAndSizes } from './speed/import-formats.ts'
 import { builds, inTurns } from './speed/turns.ts'
 import { meter } from './speed/usage.ts'
@@ -37,8 +37,8 @@ async function floor(packed: readonly Buffer[]) {
   return { seconds }
 }
 
-async function imported(zip: Buffer, names: readonly string[], place: Place) {
-  const { devices, device, close } = await startGroup(names, place)
+async function imported(zip: Buffer, names: readonly string[], host: DeviceHost) {
+  const { devices, device, close } = await startGroup(names, host)
   try {
     const used = meter(devices.map(({ pid }) => pid))
     await importVault(device(0), zip)

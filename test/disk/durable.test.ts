@@ -3,13 +3,13 @@ import type { Disk, DiskFailure } from '../../src-main/disk/disk.ts'
 import {
   isTransient,
   makeDurableDir,
-  placeFile,
   readSmallFile,
   removeForGood,
   replaceFile,
   syncDirOrFail,
   syncOrFail,
   writeAll,
+  writeAtomically,
 } from '../../src-main/disk/durable.ts'
 import { RewrittenFile } from '../../src-main/disk/rewritten-file.ts'
 import { LyingDisk, luck } from '../support/lying-disk.ts'
@@ -26,7 +26,7 @@ const operations: Readonly<Record<string, (disk: Disk) => Promise<void>>> = {
   'the sync of a file': (disk) => syncOrFail(disk, 'd/file'),
   'the sync of a directory': (disk) => syncDirOrFail(disk, 'd'),
   'replacing a file': (disk) => replaceFile(disk, 'd/file', bytes('new')),
-  'placing one of many files': (disk) => placeFile(disk, 'd/file', bytes('new')),
+  'placing one of many files': (disk) => writeAtomically(disk, 'd/file', bytes('new')),
   'making a directory': (disk) => makeDurableDir(disk, 'd/e'),
   'removing a file': (disk) => removeForGood(disk, 'd/file'),
 }
@@ -97,7 +97,7 @@ test('seed 801771821: no crash puts the temporary file of an earlier attempt in 
   const disk = new LyingDisk()
   disk.tamper('file', Buffer.from('old'))
   disk.tamper('file.tmp', Buffer.from('half'))
-  await placeFile(disk, 'file', Buffer.from('new'))
+  await writeAtomically(disk, 'file', Buffer.from('new'))
   const found = Array.from({ length: 2 ** disk.pending }, (_, kept) => {
     const after = disk.crash((nth) => (kept >> nth) % 2 === 1)
     return String(after.files().get('file'))

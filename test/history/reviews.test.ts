@@ -5,7 +5,7 @@ import { reviewsOf, withChoice } from '../../src-main/history/reviews.ts'
 import { historyOf } from '../../src-main/history/storage/note-history.ts'
 import { reviewedElsewhere } from '../../src-main/notes/writes/write-requests.ts'
 import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
-import type { PlaceChoice, Review } from '../../src-shared/ipc/contract.ts'
+import type { ConflictChoice, Review } from '../../src-shared/ipc/contract.ts'
 import { advance } from '../../src-shared/notes/editing/advance.ts'
 import type { ReviewChoice } from '../../src-shared/notes/replicated/command.ts'
 import { conflictRecordLengthMax } from '../../src-shared/notes/replicated/limits.ts'
@@ -105,8 +105,8 @@ test('later local and remote edits shift the conflicts and are preserved', async
 test('each conflict has its own choice, and all are applied as one change', async () => {
   const { log, mine, theirs } = merged()
   const history = await historyAt(log.note)
-  const chooseEach = (desk: Desk, places: readonly PlaceChoice[]) =>
-    withChoice(history, desk.document, { id: '3', as: 'done', places }, desk.now)
+  const chooseEach = (desk: Desk, choices: readonly ConflictChoice[]) =>
+    withChoice(history, desk.document, { id: '3', as: 'done', places: choices }, desk.now)
   expect(chooseEach(mine, ['mine'])).toMatchObject({ ok: false, error: { kind: 'not-now' } })
   const chosen = chooseEach(mine, ['theirs', { text: 'sea salt, coarse' }])
   if (!chosen.ok) throw new Error(chosen.error.message)

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import {
   hostsMax,
   type Interfaces,
+  interfacesMax,
   isOwnAddress,
+  localInterfaces,
   ownHosts,
   ownNetworks,
-  ownPlaces,
-  placesMax,
 } from '../../src-main/host/own-hosts.ts'
 
 function at(address: string, internal = false, mac = '02:00:00:00:00:01') {
@@ -53,7 +53,7 @@ test('the number of advertised addresses is limited', () => {
 })
 
 test('discovery uses every interface but tunnels, each with its own addresses', () => {
-  expect(ownPlaces(busy)).toEqual([
+  expect(localInterfaces(busy)).toEqual([
     { name: 'wlan0', zone: 'wlan0', addresses: ['192.168.1.7', 'fe80::1', '2001:db8::7'] },
     { name: 'docker0', zone: 'docker0', addresses: ['172.17.0.1'] },
   ])
@@ -61,13 +61,13 @@ test('discovery uses every interface but tunnels, each with its own addresses', 
 
 test('with only a tunnel, discovery uses loopback', () => {
   const { tun0, lo } = busy
-  const places = ownPlaces({ tun0, lo } as Interfaces)
+  const places = localInterfaces({ tun0, lo } as Interfaces)
   expect(places.map(({ addresses }) => addresses)).toEqual([['127.0.0.1']])
 })
 
 test('the number of discovery interfaces is limited', () => {
   const many = Array.from({ length: 20 }, (_, byte) => [`eth${byte}`, [at(`10.0.${byte}.1`)]])
-  expect(ownPlaces(Object.fromEntries(many))).toHaveLength(placesMax)
+  expect(localInterfaces(Object.fromEntries(many))).toHaveLength(interfacesMax)
 })
 
 test('a tunnel is known by its name where it has a hardware address', () => {
@@ -96,7 +96,7 @@ test('VPNs and virtual adapters of Windows, and the AirDrop links of macOS, are 
   expect(ownNetworks(adapters).map(({ kind }) => kind)).toEqual([
     ...['tunnel', 'tunnel', 'inner', 'tunnel', 'tunnel', 'lan'],
   ])
-  expect(ownPlaces(adapters).map(({ name }) => name)).toEqual(['Ethernet 5', 'Ethernet 4'])
+  expect(localInterfaces(adapters).map(({ name }) => name)).toEqual(['Ethernet 5', 'Ethernet 4'])
 })
 
 test('an address of this machine is recognised in every spelling', () => {

@@ -1,7 +1,7 @@
 /** The order of a takeover on a share without locks. Real processes are in directory-lock.test.ts. */
 
 import { expect, test } from 'vitest'
-import { type SharedPlace, signMsMax, takeOwnership } from '../../src-main/host/ownership.ts'
+import { type SharedDirectory, signMsMax, takeOwnership } from '../../src-main/host/ownership.ts'
 import { turns } from '../app/support/desk.ts'
 import { value } from '../app/support/devices.ts'
 import { HandClock } from '../net/hand-clock.ts'
@@ -20,9 +20,9 @@ async function scene() {
     await turns()
   }
   const start = (name: string, of = clock) => {
-    const renewFiles: SharedPlace['renewFiles'] = async () => void did.push(`${name} renews`)
-    const place = { ...share.seenBy(new Machine(1), of), renewFiles }
-    return takeOwnership(place, () => did.push(`${name} ends`))
+    const renewFiles: SharedDirectory['renewFiles'] = async () => void did.push(`${name} renews`)
+    const directory = { ...share.seenBy(new Machine(1), of), renewFiles }
+    return takeOwnership(directory, () => did.push(`${name} ends`))
   }
   const owning = start('the owner', ownersClock)
   await pass(1_000, ownersClock)
@@ -50,26 +50,26 @@ test('of two that start together one renews the files', async () => {
 test('a process that has the system lock and cannot write its record is not ended by the record of a dead one', async () => {
   const clock = new HandClock()
   const dead = { pid: 9, mark: '-', owner: 'dead', isLocked: true, beat: 0 }
-  const place: SharedPlace = {
+  const directory: SharedDirectory = {
     ...new Share().seenBy(new Machine(1), clock),
     guard: async () => ({ release: async () => undefined }),
     record: () => dead,
     write: async () => false,
   }
   const lost: unknown[] = []
-  const owned = await takeOwnership(place, (pid) => lost.push(pid))
+  const owned = await takeOwnership(directory, (pid) => lost.push(pid))
   clock.advance(signMsMax)
   expect([owned.ok, lost]).toEqual([true, []])
 })
 
 test('an owner whose successor has come and gone during its pause ends too', async () => {
-  const place = new Share().seenBy(new Machine(1), new HandClock())
+  const directory = new Share().seenBy(new Machine(1), new HandClock())
   const lost: unknown[] = []
   let pausedMs = 0
-  const paused = { ...place, now: () => pausedMs, wait: async () => null }
+  const paused = { ...directory, now: () => pausedMs, wait: async () => null }
   const owned = value(await takeOwnership(paused, (pid) => lost.push(pid)))
   pausedMs = signMsMax
-  await place.remove()
+  await directory.remove()
   owned.check()
   expect(lost).toEqual([null])
 })
@@ -83,12 +83,12 @@ test('a record that somebody deletes under a running owner is written again', as
 })
 
 test('a process that released the directory neither reclaims it nor exits', async () => {
-  const place = new Share().seenBy(new Machine(1), new HandClock())
+  const directory = new Share().seenBy(new Machine(1), new HandClock())
   const lost: unknown[] = []
   let now = 0
-  const timed = { ...place, now: () => now, wait: async () => null }
+  const timed = { ...directory, now: () => now, wait: async () => null }
   const owned = value(await takeOwnership(timed, (pid) => lost.push(pid)))
   await owned.release()
   for (now of [signMsMax / 2, 2 * signMsMax]) owned.check()
-  expect([lost, place.record()]).toEqual([[], null])
+  expect([lost, directory.record()]).toEqual([[], null])
 })

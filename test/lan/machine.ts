@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { request } from 'node:http'
 import { join } from 'node:path'
-import { HeadlessDevice, type Place } from '../support/headless-device.ts'
+import { type DeviceHost, HeadlessDevice } from '../support/headless-device.ts'
 import type { Lan } from './namespaces.ts'
 
 /** Every machine has a loopback of its own, so all local APIs can have the same port. */
@@ -30,12 +30,12 @@ export class Machine {
     const socket = join(of.folder, `${at}.sock`)
     const doorway = lan.run(at, 'test/lan/doorway.ts', [socket, String(apiPort)])
     if (doorway.stdout !== null) await once(doorway.stdout, 'data')
-    const place: Place = {
+    const host: DeviceHost = {
       args: ['--api-port', String(apiPort)],
       spawn: (program, args) => lan.node(at, [program, ...args]),
       reach: (url, init) => reach(socket, url, init),
     }
-    const device = new HeadlessDevice(of.name, join(of.folder, of.name), [], place)
+    const device = new HeadlessDevice(of.name, join(of.folder, of.name), [], host)
     return new Machine(lan, at, device, doorway)
   }
 

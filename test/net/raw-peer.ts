@@ -83,7 +83,7 @@ export async function rawExchange(
   text: string,
   id: string = usual,
 ): Promise<string> {
-  const socket = connectSecurely({ ...placeOf(address), ...keyOf(id) })
+  const socket = connectSecurely({ ...splitAddress(address), ...keyOf(id) })
   socket.on('error', () => undefined)
   socket.write(text)
   const response = await new Promise<string>((settle) => {
@@ -94,14 +94,14 @@ export async function rawExchange(
   return response
 }
 
-function placeOf(address: string): { host: string; port: number } {
+function splitAddress(address: string): { host: string; port: number } {
   const [host = '', port] = address.split(':')
   return { host, port: Number(port) }
 }
 
 /** As far as a handshake with a member's key. */
 export async function rawSecure(address: string, id: string = usual): Promise<Socket> {
-  const socket = connectSecurely({ ...placeOf(address), ...keyOf(id) })
+  const socket = connectSecurely({ ...splitAddress(address), ...keyOf(id) })
   socket.on('error', () => undefined)
   await once(socket, 'secureConnect')
   return socket
@@ -109,7 +109,7 @@ export async function rawSecure(address: string, id: string = usual): Promise<So
 
 /** As far as TCP, and not a byte further. */
 export async function rawSocket(address: string): Promise<Socket> {
-  const socket = connect(placeOf(address))
+  const socket = connect(splitAddress(address))
   socket.on('error', () => undefined)
   await once(socket, 'connect')
   return socket

@@ -36,11 +36,11 @@ async function work(disk: WatchedDisk, seed: number, expected: Expected): Promis
       const states = expected.get(id) ?? [null]
       expected.set(id, states)
       states.push(next)
-      const place = states.length - 1
+      const position = states.length - 1
       const done = next === null ? outbox.put(nothingOf(id)) : outbox.put(next)
       // Acknowledged: nothing before it may come back.
       return done.then(() => {
-        const last = mayStay ? place - 1 : place
+        const last = mayStay ? position - 1 : position
         for (let at = 0; at < last; at++) states[at] = states[last] ?? null
       })
     })

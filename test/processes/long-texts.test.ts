@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { liveMs } from '../../src-main/notes/editing/group-contact.ts'
 import { longMerge } from '../bench/editing/long-merge.ts'
 import { longNote } from '../bench/editing/long-note.ts'
-import { here, type Place, startGroup, until } from '../support/headless-device.ts'
+import { type DeviceHost, here, startGroup, until } from '../support/headless-device.ts'
 
 test('a long note that both changed in every line is merged in a thread of its own', {
   timeout: 600_000,
@@ -34,7 +34,7 @@ test('a long note is compared, merged, encoded, applied and stored in a thread',
 test('a long note is saved also after an update has replaced the files of the program', async () => {
   const copy = mkdtempSync(join(tmpdir(), 'quire-program-'))
   onTestFinished(() => rmSync(copy, { recursive: true, force: true }))
-  const spawn: Place['spawn'] = (program, args) => {
+  const spawn: DeviceHost['spawn'] = (program, args) => {
     cpSync(dirname(program), copy, { recursive: true })
     cpSync(join(dirname(program), '../package.json'), join(copy, 'package.json'))
     return here.spawn(join(copy, 'serve.js'), args)

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect } from 'vitest'
-import { HeadlessDevice, type Place, until } from '../support/headless-device.ts'
+import { type DeviceHost, HeadlessDevice, until } from '../support/headless-device.ts'
 import { testIf } from '../support/skipping.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-owner-'))
@@ -16,14 +16,14 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-function at(dir: string, place?: Place): HeadlessDevice {
-  const device = new HeadlessDevice('Laptop', join(folder, dir), [], place)
+function at(dir: string, host?: DeviceHost): HeadlessDevice {
+  const device = new HeadlessDevice('Laptop', join(folder, dir), [], host)
   started.push(device)
   return device
 }
 
 const args = ['--peer-host', '127.0.0.1', '--no-discovery']
-const reach: Place['reach'] = (url, init) => fetch(url, init)
+const reach: DeviceHost['reach'] = (url, init) => fetch(url, init)
 const stdio: ['ignore', 'pipe', 'pipe'] = ['ignore', 'pipe', 'pipe']
 
 /** As in a container of its own: other processes, the same file system. */
@@ -31,7 +31,7 @@ const contained = ['-p', '-f', '--mount-proc', '--kill-child', process.execPath]
 const unshare = '/usr/bin/unshare'
 const hasContainers = spawnSync(unshare, [...contained, '--version']).status === 0
 const testInContainers = testIf(hasContainers, '`unshare` cannot make a container here')
-const container: Place = {
+const container: DeviceHost = {
   args,
   reach,
   spawn: (program, own) => spawn(unshare, [...contained, program, ...own], { stdio }),
@@ -39,12 +39,12 @@ const container: Place = {
 
 /** As on a share that knows no locks: there is no command that could take one. */
 const env = { ...process.env, PATH: '' }
-const lockless: Place = {
+const lockless: DeviceHost = {
   args,
   reach,
   spawn: (program, own) => spawn(process.execPath, [program, ...own], { stdio, env }),
 }
-const locklessContainer: Place = {
+const locklessContainer: DeviceHost = {
   args,
   reach,
   spawn: (program, own) => spawn(unshare, [...contained, program, ...own], { stdio, env }),

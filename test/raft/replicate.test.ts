@@ -128,8 +128,8 @@ test.each<[string, readonly number[], readonly number[], number, number]>([
     config: { maxSizePerMsg: 0 },
   })
   elect(leader)
-  matches.forEach((match, place) => {
-    if (match > 0) leader.receive(acked(match, BigInt(place + 2), term))
+  matches.forEach((match, position) => {
+    if (match > 0) leader.receive(acked(match, BigInt(position + 2), term))
   })
   expect(leader.commit).toBe(commit)
 })

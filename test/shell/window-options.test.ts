@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { parsePlacement, placeOn, windowOptions } from '../../src-main/shell/window-options.ts'
+import { boundsOn, parsePlacement, windowOptions } from '../../src-main/shell/window-options.ts'
 
 const usual = { maximised: false, fullScreen: false, note: null } as const
 
@@ -31,7 +31,7 @@ test('a window comes back where it was left', () => {
 test('an off-screen position is discarded, and the size is kept', () => {
   const screens = [{ x: 0, y: 0, width: 1920, height: 1080 }]
   const size = { width: 800, height: 600 }
-  const places = (x: number, y = 0) => placeOn(screens, { x, y, ...size })
+  const places = (x: number, y = 0) => boundsOn(screens, { x, y, ...size })
   for (const x of [100, -700, 1820]) expect(places(x)).toEqual({ x, y: 0, ...size })
   for (const x of [-701, 1821, 3000]) expect(places(x)).toEqual(size)
   expect(places(0, -10)).toEqual({ x: 0, y: -10, ...size })

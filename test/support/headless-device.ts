@@ -21,14 +21,14 @@ export interface ApiResponse<T = unknown> {
 }
 
 /** Where a device runs, and how it is asked from here. */
-export interface Place {
+export interface DeviceHost {
   readonly args: readonly string[]
   spawn(program: string, args: readonly string[]): ChildProcess
   reach(url: string, init: RequestInit): Promise<Response>
 }
 
 /** This machine, and of it only loopback. */
-export const here: Place = {
+export const here: DeviceHost = {
   args: ['--peer-host', '127.0.0.1', '--no-discovery'],
   spawn: (file, args) =>
     spawn(process.execPath, [file, ...args], { stdio: ['ignore', 'pipe', 'pipe'] }),
@@ -39,7 +39,7 @@ export class HeadlessDevice {
   readonly dataDir: string
   readonly name: string
   readonly #extra: readonly string[]
-  readonly #place: Place
+  readonly #host: DeviceHost
   #process: ChildProcess | null = null
   ready: Ready = { api: '', peer: '', deviceId: '', open: '' }
   errors = ''
@@ -49,7 +49,7 @@ export class HeadlessDevice {
     this.name = name
     this.dataDir = dataDir
     this.#extra = extra
-    this.#place = place
+    this.#host = place
   }
 
   /** Chooses the build for the next starts: a release's (see releases.ts) or, by default, the current one. */
@@ -60,8 +60,8 @@ export class HeadlessDevice {
 
   async start(): Promise<this> {
     const own = ['--data-dir', this.dataDir, '--name', this.name]
-    const args = [...own, ...this.#place.args, ...this.#extra]
-    const child = this.#place.spawn(this.#program, args)
+    const args = [...own, ...this.#host.args, ...this.#extra]
+    const child = this.#host.spawn(this.#program, args)
     const { stdout, stderr } = child
     if (stdout === null || stderr === null) throw new Error('a device is heard through pipes')
     this.#process = child
@@ -116,7 +116,7 @@ export class HeadlessDevice {
     init: RequestInit = {},
   ): Promise<ApiResponse<T>> {
     const { api, token } = this.apiFile()
-    const response = await this.#place.reach(api + path, {
+    const response = await this.#host.reach(api + path, {
       method,
       headers: {
         authorization: `Bearer ${token}`,
@@ -132,7 +132,7 @@ export class HeadlessDevice {
   async bytes(path: string): Promise<Buffer> {
     const { api, token } = this.apiFile()
     const headers = { authorization: `Bearer ${token}` }
-    const response = await this.#place.reach(api + path, { headers })
+    const response = await this.#host.reach(api + path, { headers })
     if (!response.ok) throw new Error(`GET ${path}: ${response.status}`)
     return Buffer.from(await response.arrayBuffer())
   }

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import {
+  type DeviceHost,
   HeadlessDevice,
-  type Place,
   pair,
   type StatusBody,
   until,
@@ -90,7 +90,7 @@ export class Scene {
       }
       const disk = disks[from] ?? folder
       const peerPort = String(ports[from])
-      const place = placeWith(detours(turns))
+      const place = hostWith(detours(turns))
       const device = new HeadlessDevice(name, join(disk, 'data'), ['--peer-port', peerPort], place)
       boxes.push(new Box(device, disk))
     }
@@ -148,7 +148,7 @@ export class Scene {
   }
 }
 
-function placeWith(options: readonly string[]): Place {
+function hostWith(options: readonly string[]): DeviceHost {
   return {
     args: ['--peer-host', '127.0.0.1', '--no-discovery'],
     spawn: (program, args) =>

@@ -13,7 +13,7 @@ import {
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
-import { here, type Place, until } from '../support/headless-device.ts'
+import { type DeviceHost, here, until } from '../support/headless-device.ts'
 
 const cache = process.env.QUIRE_WINDOWS_CACHE ?? join(homedir(), '.cache/quire-windows')
 const prefix = join(cache, 'prefix')
@@ -107,7 +107,7 @@ function spawnNode(args: readonly string[]): ChildProcess {
   return Object.assign(child, { stdout, stderr })
 }
 
-export const onWindows: Place = {
+export const onWindows: DeviceHost = {
   args: here.args,
   spawn: (program, args) =>
     spawnNode([program, ...args].map((arg) => (arg.startsWith('/') ? windowsPath(arg) : arg))),

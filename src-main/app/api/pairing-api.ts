@@ -74,7 +74,7 @@ export class PairingApi {
       void this.#listening.refresh()
       announce()
     }
-    const places = () => neighbourhood.ownAddresses()
+    const addresses = () => neighbourhood.ownAddresses()
     const member = () => memberships.current
     this.#joiner = new Joiner({
       clock,
@@ -82,7 +82,7 @@ export class PairingApi {
       log,
       listener,
       name,
-      places,
+      addresses,
       opening: () => neighbourhood.firewall()?.command ?? null,
       member,
       hasNotes: () => hasNotes(member()),
@@ -100,7 +100,7 @@ export class PairingApi {
       random,
       listener,
       name,
-      places,
+      addresses,
       member,
       inviting: () => this.#inviting(member()),
       asAdding: (work) => this.#asAdding(work),

@@ -4,7 +4,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { OpenedNote, Presence, StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
-import type { WindowPlace } from '../../notes/editing/presence.ts'
+import type { WindowPresence } from '../../notes/editing/presence.ts'
 import { tooLarge } from '../../notes/writes/based-edit.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import { noSuchNote } from '../../requests/errors.ts'
@@ -111,7 +111,7 @@ export class WindowsApi {
   }
 
   /** Sets the window's note and cursors; null: it has no note open. */
-  reportPresence(where: WindowPlace | null, window: WindowId): void {
+  reportPresence(where: WindowPresence | null, window: WindowId): void {
     this.#ports.current().presence.report(window, where)
   }
 

@@ -19,7 +19,7 @@ import { DiskFailed } from '../../disk/disk.ts'
 import { lockDirectory } from '../../host/directory-lock.ts'
 import { openFileLog } from '../../host/file-log.ts'
 import { NodeDisk, slowSyncMs } from '../../host/node-disk.ts'
-import { ownHosts, ownPlaces } from '../../host/own-hosts.ts'
+import { localInterfaces, ownHosts } from '../../host/own-hosts.ts'
 import type { DirectoryLock } from '../../host/ownership.ts'
 import { systemClock } from '../../host/system-clock.ts'
 import { systemRandom } from '../../host/system-random.ts'
@@ -172,7 +172,7 @@ export async function openLocked(own: {
       new PeerListener({
         listen,
         hosts: () => ownHosts(),
-        zones: () => ownPlaces().flatMap(({ zone }) => (zone === '' ? [] : [zone])),
+        zones: () => localInterfaces().flatMap(({ zone }) => (zone === '' ? [] : [zone])),
         clock,
         log,
       }),

@@ -1,5 +1,5 @@
 import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
-import type { LogPlace } from '../../../src-shared/notes/replicated/chain.ts'
+import type { LogPosition } from '../../../src-shared/notes/replicated/chain.ts'
 import { isDifference } from '../../cluster/failure.ts'
 import { snapshotScanMs } from '../../history/history-fetcher.ts'
 import type { NoteObserver } from '../../notes/note-observer.ts'
@@ -53,7 +53,7 @@ export function machineEvents(
   }
 }
 
-function emitApplied(applied: Applied, at: LogPlace, member: Parts, views: NoteObserver): void {
+function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: NoteObserver): void {
   const { events } = member.options
   const { outbox, store } = member.files
   const { attachments, documents, history } = member

@@ -8,7 +8,7 @@ interface ArrivingPorts {
   readonly hash: string
   readonly size: number
   begun(): NewFile
-  place(): Promise<void>
+  commit(): Promise<void>
   letGo(): void
 }
 
@@ -37,13 +37,13 @@ export class Arriving {
 
   /** Returns false and discards the bytes if size or hash is wrong. */
   async finish(): Promise<boolean> {
-    const { disk, temporary, hash, size, place } = this.#ports
+    const { disk, temporary, hash, size, commit } = this.#ports
     if (size === 0) await writeAll(disk, temporary, 0, new Uint8Array(0))
     if (this.at !== size || this.#file.hash() !== hash) {
       await this.forget()
       return false
     }
-    await place()
+    await commit()
     return true
   }
 

@@ -99,7 +99,7 @@ export class Contents {
       if (!written.ok) return written
       const { hash } = written.value
       this.#unnamed.set(hash, (this.#unnamed.get(hash) ?? 0) + 1)
-      await this.#place(temporary, hash).catch((cause: unknown) => {
+      await this.#commitFile(temporary, hash).catch((cause: unknown) => {
         this.named(hash) // the caller never learns the hash
         throw cause
       })
@@ -137,10 +137,10 @@ export class Contents {
       }
       this.#written.add(hash)
       const place = async () => {
-        await this.#place(temporary, hash)
+        await this.#commitFile(temporary, hash)
         this.#written.delete(hash)
       }
-      const ports = { disk: this.#disk, temporary, hash, size, begun, place, letGo }
+      const ports = { disk: this.#disk, temporary, hash, size, begun, commit: place, letGo }
       return new Arriving(ports, file)
     } catch (cause) {
       if (cause instanceof DiskFailed && cause.failure === 'full')
@@ -232,7 +232,7 @@ export class Contents {
   }
 
   /** Turns the temporary file into a content [P1]. An existing content is replaced by the same bytes. */
-  async #place(temporary: string, hash: string): Promise<void> {
+  async #commitFile(temporary: string, hash: string): Promise<void> {
     const held = await this.#list()
     await this.#synced(syncOrFail(this.#disk, temporary))
     await this.#inTurn(hash, async () => {

@@ -7,7 +7,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { ownFirewall } from '../../host/own-firewall.ts'
-import { nearHosts, ownNetworks, ownPlaces } from '../../host/own-hosts.ts'
+import { localInterfaces, nearHosts, ownNetworks } from '../../host/own-hosts.ts'
 import type { Identity } from '../../identity/identity.ts'
 import { onOurLinks, parseAddress } from '../../net/address.ts'
 import { bonjourMulticast } from '../../net/bonjour.ts'
@@ -219,7 +219,7 @@ export class Neighbourhood {
   #makeDiscovery(): Discovery {
     const { clock, random, log, changed } = this.#ports
     return new Discovery({
-      multicast: bonjourMulticast(() => ownPlaces(), clock),
+      multicast: bonjourMulticast(() => localInterfaces(), clock),
       clock,
       random,
       log,

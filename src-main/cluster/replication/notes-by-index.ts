@@ -5,7 +5,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 const outdatedRatioMax = 2
 const outdatedMin = 1_024
 
-interface Place {
+interface IndexedNote {
   readonly id: NoteId
   readonly index: number
 }
@@ -16,7 +16,7 @@ interface Place {
  */
 export class NotesByIndex {
   readonly #index = new Map<NoteId, number>()
-  #places: Place[] = []
+  #entries: IndexedNote[] = []
 
   get total(): number {
     return this.#index.size
@@ -28,11 +28,11 @@ export class NotesByIndex {
   }
 
   touch(id: NoteId, index: number): void {
-    const last = this.#places.at(-1)
+    const last = this.#entries.at(-1)
     assert(last === undefined || index >= last.index, 'a note is touched by a later entry only')
     if (this.#index.get(id) === index) return
     this.#index.set(id, index)
-    this.#places.push({ id, index })
+    this.#entries.push({ id, index })
     this.#tidy()
   }
 
@@ -42,19 +42,19 @@ export class NotesByIndex {
   }
 
   /** `notes` may be in any order. */
-  reset(notes: Iterable<Place>): void {
+  reset(notes: Iterable<IndexedNote>): void {
     // Copy only id and index, so that replaced notes can be garbage-collected.
-    const places = Array.from(notes, ({ id, index }) => ({ id, index }))
-    this.#places = places.sort((a, b) => a.index - b.index)
+    const entries = Array.from(notes, ({ id, index }) => ({ id, index }))
+    this.#entries = entries.sort((a, b) => a.index - b.index)
     this.#index.clear()
-    for (const { id, index } of this.#places) this.#index.set(id, index)
+    for (const { id, index } of this.#entries) this.#index.set(id, index)
   }
 
   /** The newest index of any note; 0 when there are none. */
   newest(): number {
-    for (let at = this.#places.length - 1; at >= 0; at--) {
-      const place = this.#places[at]
-      if (place !== undefined && this.#isCurrent(place)) return place.index
+    for (let at = this.#entries.length - 1; at >= 0; at--) {
+      const entry = this.#entries[at]
+      if (entry !== undefined && this.#isCurrent(entry)) return entry.index
     }
     return 0
   }
@@ -62,10 +62,10 @@ export class NotesByIndex {
   /** Ids of the notes whose last command has an index in (after, upTo], newest first. */
   between(after: number, upTo: number): readonly NoteId[] {
     const found: NoteId[] = []
-    for (let at = this.#places.length - 1; at >= 0; at--) {
-      const place = this.#places[at]
-      if (place === undefined || place.index <= after) break
-      if (place.index <= upTo && this.#isCurrent(place)) found.push(place.id)
+    for (let at = this.#entries.length - 1; at >= 0; at--) {
+      const entry = this.#entries[at]
+      if (entry === undefined || entry.index <= after) break
+      if (entry.index <= upTo && this.#isCurrent(entry)) found.push(entry.id)
     }
     return found
   }
@@ -75,13 +75,13 @@ export class NotesByIndex {
     return this.total - this.between(index, Number.POSITIVE_INFINITY).length
   }
 
-  #isCurrent(place: Place): boolean {
-    return this.#index.get(place.id) === place.index
+  #isCurrent(entry: IndexedNote): boolean {
+    return this.#index.get(entry.id) === entry.index
   }
 
   #tidy(): void {
     const bound = outdatedMin + outdatedRatioMax * this.#index.size
-    if (this.#places.length - this.#index.size <= bound) return
-    this.#places = this.#places.filter((place) => this.#isCurrent(place))
+    if (this.#entries.length - this.#index.size <= bound) return
+    this.#entries = this.#entries.filter((entry) => this.#isCurrent(entry))
   }
 }

@@ -6,12 +6,12 @@ import type { Disk } from '../../disk/disk.ts'
 import {
   ifThere,
   makeDurableDir,
-  placeFile,
   readIfThere,
   removeIfThere,
   syncDirOrFail,
   syncOrFail,
   writeAll,
+  writeAtomically,
 } from '../../disk/durable.ts'
 import { beginsAt, firstFrameBytes } from './forgotten.ts'
 import { encodeHeader, frameBytesMax, type HistoryFrame } from './frames.ts'
@@ -113,7 +113,7 @@ export class HistoryFiles {
     const [complete, part] = this.#namesOf(id)
     const [name, other] = frames.some(isGap) ? [part, complete] : [complete, part]
     this.#files.delete(id)
-    await placeFile(this.#disk, name, encodeFile(frames))
+    await writeAtomically(this.#disk, name, encodeFile(frames))
     await removeIfThere(this.#disk, other)
     this.#dirty.delete(other)
     await syncDirOrFail(this.#disk, this.#dir)

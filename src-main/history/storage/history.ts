@@ -8,7 +8,7 @@ import {
   offloadFor,
   turnLengthMax,
 } from '../../../src-shared/base/offload.ts'
-import type { LogPlace } from '../../../src-shared/notes/replicated/chain.ts'
+import type { LogPosition } from '../../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { AppliedChange, Kept, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { type Disk, DiskFailed } from '../../disk/disk.ts'
@@ -125,7 +125,7 @@ export class History {
   }
 
   /** A command was applied. Returns at once. */
-  applied({ command, note, change }: AppliedStep, { index, term }: LogPlace): void {
+  applied({ command, note, change }: AppliedStep, { index, term }: LogPosition): void {
     const before = this.#known.get(note.id) ?? beginning
     if (before.chain === note.chain) return // the command had no effect
     const mark = { rev: note.rev, index, chain: note.chain }

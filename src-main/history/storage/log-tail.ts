@@ -1,6 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { AppliedNote } from '../../../src-shared/notes/replicated/apply.ts'
-import type { LogPlace } from '../../../src-shared/notes/replicated/chain.ts'
+import type { LogPosition } from '../../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { encodeFrames, type HistoryMark, type StepFrame } from './frames.ts'
@@ -19,7 +19,10 @@ export class LogTail {
     for (const { id, rev, index, chain } of notes) this.#marks.set(id, { rev, index, chain })
   }
 
-  add(applied: AppliedNote & { readonly command: NoteCommand }, { index, term }: LogPlace): void {
+  add(
+    applied: AppliedNote & { readonly command: NoteCommand },
+    { index, term }: LogPosition,
+  ): void {
     const { command, result, note, change } = applied
     const id = command.noteId
     if (result.kind !== 'applied') return

@@ -50,18 +50,18 @@ export interface PresencePorts {
 }
 
 /** Where a window of this device is: its note, and its cursors in the text at its version. */
-export interface WindowPlace {
+export interface WindowPresence {
   readonly id: NoteId
   readonly version: number
   readonly cursors: readonly Cursor[]
 }
 
-interface Place extends CommittedCursors {
+interface NotePresence extends CommittedCursors {
   readonly note: NoteId
 }
 
 interface PeerPresence {
-  readonly places: readonly Place[]
+  readonly places: readonly NotePresence[]
   readonly at: number
 }
 
@@ -73,7 +73,7 @@ interface PeerPresence {
 export class PresenceExchange {
   readonly #ports: PresencePorts
   /** In order of last update. */
-  readonly #own = new Map<WindowId, Place>()
+  readonly #own = new Map<WindowId, NotePresence>()
   readonly #peerPresence = new Map<DeviceId, PeerPresence>()
   readonly #speaking = new Set<DeviceId>()
   readonly #owed = new Set<DeviceId>()
@@ -91,7 +91,7 @@ export class PresenceExchange {
   }
 
   /** Sets a window's note and cursors; null: it has no note open. */
-  report(window: WindowId, where: WindowPlace | null): void {
+  report(window: WindowId, where: WindowPresence | null): void {
     const document = where === null ? undefined : this.#ports.document(where.id)
     const committed =
       where === null || document === undefined
@@ -133,7 +133,8 @@ export class PresenceExchange {
 
   /** The note's text changed: a cursor at a revision that was missing here may be placeable now. */
   moved(note: NoteId): void {
-    const isIn = (place: Place): boolean => place.note === note && place.cursors.length > 0
+    const isIn = (presence: NotePresence): boolean =>
+      presence.note === note && presence.cursors.length > 0
     if ([...this.#peerPresence.values()].some(({ places }) => places.some(isIn)))
       this.#moved.request()
   }
@@ -189,7 +190,7 @@ export class PresenceExchange {
     const owed = [...this.#owed].filter((id) => !this.#speaking.has(id))
     if (owed.length === 0) return
     this.#spokeAt = this.#ports.clock.now()
-    const body = { places: this.#ports.isOn() ? this.#ownPlaces() : [] }
+    const body = { places: this.#ports.isOn() ? this.#localPresence() : [] }
     for (const id of owed) {
       this.#owed.delete(id)
       this.#speaking.add(id)
@@ -201,7 +202,7 @@ export class PresenceExchange {
     }
   }
 
-  #ownPlaces() {
+  #localPresence() {
     const newest = [...this.#own.values()].slice(-presentNotesMax)
     return newest.map(({ note, rev, cursors }) => ({
       note,

@@ -2,7 +2,7 @@ import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { openDocument } from '../../../src-shared/notes/editing/opening.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
-import type { LogPlace } from '../../../src-shared/notes/replicated/chain.ts'
+import type { LogPosition } from '../../../src-shared/notes/replicated/chain.ts'
 import {
   noteKey,
   readRecord,
@@ -77,7 +77,7 @@ export async function readOneText(
 async function stateWith(
   disk: Disk,
   id: NoteId,
-  commitPosition: LogPlace,
+  commitPosition: LogPosition,
 ): Promise<NotesState | null> {
   let records: Uint8Array[] = []
   const take = ({ key, bytes }: StateRecord): void => {

@@ -118,7 +118,7 @@ export class NotesView {
   /** The top of the list as a window shows it first, of these notes or of all: pinned ones, then the newest. */
   first(among: Iterable<NoteId> = this.#ids()): FirstRow[] {
     const group = this.#ports.group()
-    return topOf(this.#places(among)).flatMap(({ id }) => {
+    return topOf(this.#listKeys(among)).flatMap(({ id }) => {
       const { durability: _, inlineTags: _tags, ...row } = this.summary(id, group) ?? {}
       return 'id' in row ? [row] : []
     })
@@ -147,18 +147,18 @@ export class NotesView {
     }
     const conditions = readQuery(request.query ?? '')
     const { tag, notebook = null } = request
-    const matches = (place: Place) =>
-      place.trashed === (request.trashed ?? false) &&
+    const matches = (key: ListKey) =>
+      key.trashed === (request.trashed ?? false) &&
       (tag === null ||
-        hasTag({ tags: place.tags, inlineTags: this.#ports.inlineTags(place.id) }, tag)) &&
-      (notebook === null || isInNotebook(place.notebook, notebook))
+        hasTag({ tags: key.tags, inlineTags: this.#ports.inlineTags(key.id) }, tag)) &&
+      (notebook === null || isInNotebook(key.notebook, notebook))
     // Title, preview and durability are worked out for the notes of this page alone: there may be ten thousand others.
     const group = this.#ports.group()
     const notes: NoteSummary[] = []
     const places =
       conditions.length > 0
         ? this.searchIndex.matches(conditions, after, matches)
-        : this.#placesAfter(after, matches)
+        : this.#listKeysAfter(after, matches)
     for (const { id } of places) {
       const note = this.summary(id, group)
       if (note === null) continue
@@ -189,26 +189,26 @@ export class NotesView {
   }
 
   /** Unsorted; includes pending edits. */
-  *#places(among = this.#ids()): Iterable<Place> {
+  *#listKeys(among = this.#ids()): Iterable<ListKey> {
     const { state, documents } = this.#ports
     for (const id of among) {
       const document = documents.get(id)
       const isPending = document !== undefined && document.pending.commands.length > 0
       const draft = isPending ? draftOfDocument(document) : null
-      const place = (isPending ? draft : state().notes.get(id)) ?? null
-      if (place === null || draft?.purged) continue
-      const { trashed, tags, fields, updatedAt } = place
+      const key = (isPending ? draft : state().notes.get(id)) ?? null
+      if (key === null || draft?.purged) continue
+      const { trashed, tags, fields, updatedAt } = key
       const { notebook, pinned } = fieldsWithDefaults(fields)
       yield { id, trashed, tags, notebook, pinned, updatedAt }
     }
   }
 
   /** Newest first. */
-  *#placesAfter(after: Age | null, matches: (place: Place) => boolean): Iterable<Place> {
+  *#listKeysAfter(after: Age | null, matches: (key: ListKey) => boolean): Iterable<ListKey> {
     const { state, documents, group } = this.#ports
-    const drafts = [...this.#places(Array.from(documents.withPending(), ({ noteId }) => noteId))]
+    const drafts = [...this.#listKeys(Array.from(documents.withPending(), ({ noteId }) => noteId))]
     for (const { id } of this.#byAge.after(after, state(), group().applied, drafts)) {
-      yield* [...this.#places([id])].filter(matches)
+      yield* [...this.#listKeys([id])].filter(matches)
     }
   }
 
@@ -278,7 +278,7 @@ export class NotesView {
 }
 
 /** The fields that a page is filtered and sorted by. */
-type Place = Pick<NoteSummary, 'id' | 'trashed' | 'tags' | 'notebook' | 'pinned' | 'updatedAt'>
+type ListKey = Pick<NoteSummary, 'id' | 'trashed' | 'tags' | 'notebook' | 'pinned' | 'updatedAt'>
 
 /** Where the next page begins; null after an empty one. */
 function cursorAfter(notes: readonly NoteSummary[]): string | null {

@@ -4,7 +4,7 @@ import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { openDocument } from '../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
-import type { LogPlace } from '../../../src-shared/notes/replicated/chain.ts'
+import type { LogPosition } from '../../../src-shared/notes/replicated/chain.ts'
 import {
   awakeNote,
   type NotesState,
@@ -48,7 +48,7 @@ export interface LastState {
   /** The last index known to be committed. */
   readonly committedIndex: number
   /** The end of the old log; all zeros if the log is lost. */
-  readonly logEnd: LogPlace
+  readonly logEnd: LogPosition
   /** False if the log has an entry that only a newer version of the app can read. */
   readonly isWhole: boolean
   /** The history of the entries after `committedIndex`. */

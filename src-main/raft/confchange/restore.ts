@@ -65,7 +65,7 @@ function configurationOf(state: ConfState): Configuration {
 function isSameList(one: readonly NodeId[], other: readonly NodeId[]): boolean {
   if (one.length !== other.length) return false
   const sorted = inOrder(other)
-  return inOrder(one).every((id, place) => id === sorted[place])
+  return inOrder(one).every((id, position) => id === sorted[position])
 }
 
 function inOrder(ids: readonly NodeId[]): readonly NodeId[] {

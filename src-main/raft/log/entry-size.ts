@@ -32,10 +32,10 @@ export function countWithin(
 ): number {
   if (sizeMax === Number.POSITIVE_INFINITY) return to - from
   let size = 0
-  for (let place = from; place < to; place++) {
-    const entry = entries[place]
+  for (let position = from; position < to; position++) {
+    const entry = entries[position]
     if (entry !== undefined) size += encodedEntrySize(entry)
-    if (size > sizeMax) return Math.max(1, place - from)
+    if (size > sizeMax) return Math.max(1, position - from)
   }
   return to - from
 }

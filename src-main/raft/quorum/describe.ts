@@ -29,9 +29,9 @@ function barsOf(rows: readonly Row[]): ReadonlyMap<NodeId, number> {
   const behindFirst = [...rows].sort((one, other) => (one.acked ?? 0) - (other.acked ?? 0))
   const bars = new Map<NodeId, number>()
   let bar = 0
-  behindFirst.forEach(({ voter, acked }, place) => {
-    const before = behindFirst[place - 1]
-    if (before !== undefined && (acked ?? 0) > (before.acked ?? 0)) bar = place
+  behindFirst.forEach(({ voter, acked }, position) => {
+    const before = behindFirst[position - 1]
+    if (before !== undefined && (acked ?? 0) > (before.acked ?? 0)) bar = position
     bars.set(voter, bar)
   })
   return bars

@@ -71,8 +71,8 @@ export class Inflights {
   /** A deep copy. */
   copy(): Inflights {
     const copy = new Inflights(this.#limit)
-    for (let place = 0; place < this.#count; place++) {
-      const at = (this.#start + place) % this.#indexes.length
+    for (let position = 0; position < this.#count; position++) {
+      const at = (this.#start + position) % this.#indexes.length
       copy.#indexes.push(this.#indexes[at] ?? 0)
       copy.#sizes.push(this.#sizes[at] ?? 0)
     }
@@ -85,10 +85,10 @@ export class Inflights {
     const capacity = Math.min(Math.max(firstCapacity, this.#count * 2), this.#limit.messages)
     const indexes: number[] = []
     const sizes: number[] = []
-    for (let place = 0; place < capacity; place++) {
-      const at = (this.#start + place) % Math.max(1, this.#count)
-      indexes.push(place < this.#count ? (this.#indexes[at] ?? 0) : 0)
-      sizes.push(place < this.#count ? (this.#sizes[at] ?? 0) : 0)
+    for (let position = 0; position < capacity; position++) {
+      const at = (this.#start + position) % Math.max(1, this.#count)
+      indexes.push(position < this.#count ? (this.#indexes[at] ?? 0) : 0)
+      sizes.push(position < this.#count ? (this.#sizes[at] ?? 0) : 0)
     }
     this.#indexes = indexes
     this.#sizes = sizes

@@ -64,8 +64,8 @@ function scalarsSize(message: AnyMessage): number {
 }
 
 function writeMessage(writer: Writer, message: AnyMessage): void {
-  for (let place = message.responses.length - 1; place >= 0; place--) {
-    writeNested(writer, 0x72, message.responses[place], writeMessage)
+  for (let position = message.responses.length - 1; position >= 0; position--) {
+    writeNested(writer, 0x72, message.responses[position], writeMessage)
   }
   writer.id(0x68, message.vote)
   writer.bytes(0x62, message.context)
@@ -73,8 +73,8 @@ function writeMessage(writer: Writer, message: AnyMessage): void {
   writer.flag(0x50, message.reject)
   if (message.snapshot !== null) writeNested(writer, 0x4a, message.snapshot, writeSnapshot)
   writer.number(0x40, message.commit)
-  for (let place = message.entries.length - 1; place >= 0; place--) {
-    writeNested(writer, 0x3a, message.entries[place], writeEntry)
+  for (let position = message.entries.length - 1; position >= 0; position--) {
+    writeNested(writer, 0x3a, message.entries[position], writeEntry)
   }
   writer.number(0x30, message.index)
   writer.number(0x28, message.logTerm)

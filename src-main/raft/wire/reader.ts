@@ -189,8 +189,8 @@ export class Reader {
     let scale = 1
     for (let at = first; at < this.#end; at++) {
       const byte = this.#bytes[at] ?? 0
-      const place = at - first
-      if (place === varintBytesMax - 1 && byte > 1) {
+      const position = at - first
+      if (position === varintBytesMax - 1 && byte > 1) {
         return this.#malformed('a varint has more than 64 bits', first)
       }
       value += (byte & 0x7f) * scale
@@ -206,9 +206,9 @@ export class Reader {
   /** The varint at `at`, which `#varint` has already validated. */
   #wide(at: number): bigint {
     let value = 0n
-    for (let place = 0; place < varintBytesMax; place++) {
-      const byte = this.#bytes[at + place] ?? 0
-      value |= BigInt(byte & 0x7f) << BigInt(7 * place)
+    for (let position = 0; position < varintBytesMax; position++) {
+      const byte = this.#bytes[at + position] ?? 0
+      value |= BigInt(byte & 0x7f) << BigInt(7 * position)
       if (byte < 0x80) break
     }
     return value

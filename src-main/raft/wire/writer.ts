@@ -66,7 +66,7 @@ export class Writer {
   }
 
   ids(tag: number, ids: readonly bigint[]): void {
-    for (let place = ids.length - 1; place >= 0; place--) this.id(tag, ids[place] ?? 0n)
+    for (let position = ids.length - 1; position >= 0; position--) this.id(tag, ids[position] ?? 0n)
   }
 
   type(tag: number, number: number): void {

@@ -56,12 +56,12 @@ export function applyTemplate(notes: Notes, template: NoteId): Promise<void> {
 export function createFromTemplate(
   notes: Notes,
   template: NoteId,
-  place: { readonly title: string; readonly notebook: string | null },
+  location: { readonly title: string; readonly notebook: string | null },
 ): Promise<void> {
   return reporting(notes, async () => {
-    const body = await filled(notes, template, place.title)
+    const body = await filled(notes, template, location.title)
     const tags = notes.store.get().byId.get(template)?.tags ?? []
-    const created = await notes.device.call('notes/create', { ...place, body, tags })
+    const created = await notes.device.call('notes/create', { ...location, body, tags })
     if (created.ok) notes.openAt(created.value.id, { at: atEnd })
     else notes.notices.notify(errorText(created.error))
   })

@@ -2,28 +2,32 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { storedArray, tryToStore } from '../../ui/storage.ts'
 
 /** Cursor and scroll position of a note. Stored locally, never replicated. */
-export interface KeptPlace {
+export interface SavedPosition {
   readonly anchor: number
   readonly head: number
   /** Position of the first line on the screen. */
   readonly top: number
 }
 
-export const keptPlacesMax = 100
+export const savedPositionsMax = 100
 const key = 'quire.places'
 
-export function placeOf(id: NoteId, storage: Storage = localStorage): KeptPlace | null {
+export function savedPositionOf(id: NoteId, storage: Storage = localStorage): SavedPosition | null {
   return read(storage).find(([kept]) => kept === id)?.[1] ?? null
 }
 
-export function keepPlace(id: NoteId, place: KeptPlace, storage: Storage = localStorage): void {
+export function savePosition(
+  id: NoteId,
+  position: SavedPosition,
+  storage: Storage = localStorage,
+): void {
   const others = read(storage).filter(([kept]) => kept !== id)
-  const newest: Kept = [id, place]
-  const places = [newest, ...others].slice(0, keptPlacesMax)
-  tryToStore(storage, key, JSON.stringify(places))
+  const newest: Kept = [id, position]
+  const positions = [newest, ...others].slice(0, savedPositionsMax)
+  tryToStore(storage, key, JSON.stringify(positions))
 }
 
-type Kept = readonly [NoteId, KeptPlace]
+type Kept = readonly [NoteId, SavedPosition]
 
 function read(storage: Storage): readonly Kept[] {
   return storedArray(storage, key) as readonly Kept[]

@@ -1,7 +1,7 @@
 import { EditorView } from '@codemirror/view'
 import { type PresenceStore, typingReportGapMs } from '../session/presence-store.ts'
 import type { NoteSession } from '../session/session.ts'
-import { type KeptPlace, keepPlace, placeOf } from './cursor-memory.ts'
+import { type SavedPosition, savedPositionOf, savePosition } from './cursor-memory.ts'
 import { busyWith, watchHangs } from './hang-mark.ts'
 import { inMainText, onScreen, otherCursors, setOthers } from './other-cursors.ts'
 
@@ -15,7 +15,7 @@ export function showEditor(
   parent: HTMLElement,
   onView: (view: EditorView | null) => void,
 ): () => void {
-  const kept = session.id === null ? null : placeOf(session.id)
+  const kept = session.id === null ? null : savedPositionOf(session.id)
   const busy = (): void => {
     if (session.id !== null) busyWith(session.id)
   }
@@ -50,7 +50,7 @@ export function showEditor(
   report()
   onView(view)
   return () => {
-    if (session.id !== null) keepPlace(session.id, placeIn(view))
+    if (session.id !== null) savePosition(session.id, positionIn(view))
     view.contentDOM.removeEventListener('compositionend', ended)
     unsubscribe()
     unwatch()
@@ -80,13 +80,13 @@ function showOthers(session: NoteSession, presence: PresenceStore, view: EditorV
   view.dispatch({ effects: setOthers.of(cursors) })
 }
 
-function topAt(session: NoteSession, { top }: KeptPlace) {
+function topAt(session: NoteSession, { top }: SavedPosition) {
   const at = Math.min(top, session.state.doc.length)
   return EditorView.scrollIntoView(at, { y: 'start', yMargin: 0 })
 }
 
 /** Applies only to a newly opened session; an existing session has its own selection. */
-function restoreCursor(view: EditorView, kept: KeptPlace | null): void {
+function restoreCursor(view: EditorView, kept: SavedPosition | null): void {
   const { main } = view.state.selection
   if (kept === null || main.anchor !== 0 || main.head !== 0) return
   const end = view.state.doc.length
@@ -95,7 +95,7 @@ function restoreCursor(view: EditorView, kept: KeptPlace | null): void {
   })
 }
 
-export function placeIn(view: EditorView): KeptPlace {
+export function positionIn(view: EditorView): SavedPosition {
   const { anchor, head } = view.state.selection.main
   const top = view.lineBlockAtHeight(view.scrollDOM.scrollTop - view.documentPadding.top).from
   return { anchor, head, top: view.scrollDOM.scrollTop < 4 ? 0 : top }

@@ -130,15 +130,15 @@ function endsInPairs(doc: Text, at: number): boolean {
 
 function pairedLines(inserted: Text, at: number, shifts: Shift[]): Text {
   const lines: string[] = []
-  let place = at
+  let position = at
   let number = 0
   for (const line of inserted.iterLines()) {
     number += 1
     const isLast = number === inserted.lines
     const needs = !isLast && !line.endsWith('\r')
     lines.push(needs ? `${line}\r` : line)
-    if (needs) shifts.push({ at: place + line.length, by: 1 })
-    place += line.length + 1
+    if (needs) shifts.push({ at: position + line.length, by: 1 })
+    position += line.length + 1
   }
   return Text.of(lines)
 }

@@ -145,7 +145,7 @@ export async function addFiles(
         continue
       }
       session.change((state) => {
-        const from = placeOf(state, id)
+        const from = placeholderPosition(state, id)
         const insert = padLink(state, from, separator + markdownFor(response))
         const effects = [
           end.of(id),
@@ -177,7 +177,7 @@ function clamp(state: EditorState, at: number): number {
 }
 
 /** The placeholder's current position, or the end of the text if the note was reopened meanwhile. */
-function placeOf(state: EditorState, id: string): number {
+function placeholderPosition(state: EditorState, id: string): number {
   for (const each = state.field(waitingFiles).iter(); each.value !== null; each.next()) {
     if (each.value.spec.id === id) return each.from
   }

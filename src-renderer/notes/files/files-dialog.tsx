@@ -48,7 +48,7 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
   const visible =
     typeof files === 'string' || files === null ? [] : files.filter(among[choice]).filter(isSought)
   return (
-    <Dialog title={t('Attachments')} place="wide" onClose={onClose}>
+    <Dialog title={t('Attachments')} placement="wide" onClose={onClose}>
       <div className="dialog-body">
         <fieldset className="file-choices" aria-label={t('Filter attachments')}>
           {(Object.keys(choices) as Choice[]).map((each) => (

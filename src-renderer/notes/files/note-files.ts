@@ -92,8 +92,8 @@ export function createNoteFiles(
   const attach = async (files: readonly File[], at?: number): Promise<void> => {
     const session = open()
     if (session === null || files.length === 0) return
-    const place = at ?? session.state.selection.main.head
-    const error = await track(session, addFiles(session, store, { files, at: place }))
+    const position = at ?? session.state.selection.main.head
+    const error = await track(session, addFiles(session, store, { files, at: position }))
     if (error !== null) notices.notify(error)
   }
   const inText = [

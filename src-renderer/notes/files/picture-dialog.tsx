@@ -19,7 +19,7 @@ export function PictureDialog() {
   const url = files.store.url(file)
   const close = () => files.enlarged.set(null)
   return (
-    <Dialog title={nameOf(file)} place="wide" onClose={close}>
+    <Dialog title={nameOf(file)} placement="wide" onClose={close}>
       <div className="dialog-body">
         {url === null ? (
           <p>{t('This image can’t be displayed on this device.')}</p>

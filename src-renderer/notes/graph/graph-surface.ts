@@ -69,10 +69,10 @@ export class GraphSurface {
     this.#matches = matches
     this.#redraw()
     if (model === before || hasSameShape(model, before)) return
-    const places = new Map(before.nodes.map(({ id }, at) => [id, 2 * at]))
+    const indexes = new Map(before.nodes.map(({ id }, at) => [id, 2 * at]))
     const positions = new Float32Array(2 * model.nodes.length).fill(Number.NaN)
     for (const [node, { id }] of model.nodes.entries()) {
-      const at = places.get(id)
+      const at = indexes.get(id)
       if (at !== undefined) positions.set(this.#positions.subarray(at, at + 2), 2 * node)
     }
     this.#positions = positions

@@ -4,8 +4,8 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CallName, Calls } from '../../../src-shared/ipc/calls.ts'
 import type {
   CallError,
+  ConflictChoice,
   HistoryPage,
-  PlaceChoice,
   Review,
   VersionWithText,
 } from '../../../src-shared/ipc/contract.ts'
@@ -19,12 +19,12 @@ export interface HistoryCalls {
   version(id: NoteId, rev: number): Promise<Outcome<VersionWithText, CallError>>
   forget(id: NoteId, before: number): Promise<Outcome<null, CallError>>
   reviews(id: NoteId): Promise<Outcome<readonly Review[], CallError>>
-  /** `places`: one choice per merged place. If absent, `as` applies to all places. */
+  /** `choices`: one choice per merged place. If absent, `as` applies to all places. */
   resolve(
     id: NoteId,
     review: string,
     as: ResolvedAs,
-    places?: readonly PlaceChoice[],
+    choices?: readonly ConflictChoice[],
   ): Promise<Outcome<null, CallError>>
 }
 

@@ -49,7 +49,7 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
   const now = useNow()
   return (
     <>
-      <Dialog title={t('Version history')} place="wide" onClose={onClose}>
+      <Dialog title={t('Version history')} placement="wide" onClose={onClose}>
         <div className="history">
           <div className="history-list">
             <VersionGroupList

@@ -1,6 +1,6 @@
 import { useId, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { PlaceChoice, Review, ReviewPlace } from '../../../src-shared/ipc/contract.ts'
+import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/contract.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
@@ -16,7 +16,7 @@ interface ReviewDialogProps {
   readonly left: number
   readonly closed: string | null
   readonly nameOf: (device: string) => string | null
-  readonly onChoose: (as: ResolvedAs, places?: readonly PlaceChoice[]) => void
+  readonly onChoose: (as: ResolvedAs, choices?: readonly ConflictChoice[]) => void
   readonly onEdit: () => void
   readonly onClose: () => void
 }
@@ -26,15 +26,15 @@ export function ReviewDialog(props: ReviewDialogProps) {
   const { review, left, closed, nameOf, onChoose, onEdit, onClose } = props
   const now = useNow()
   const { mine, theirs } = sidesOf(review, nameOf)
-  const places = review.kind === 'title' ? null : review.places
-  const isVisible = review.kind === 'title' || places !== null
-  const [choices, setChoices] = useState<readonly PlaceChoice[]>(() =>
-    (places ?? []).map(() => 'both'),
+  const conflicts = review.kind === 'title' ? null : review.places
+  const isVisible = review.kind === 'title' || conflicts !== null
+  const [choices, setChoices] = useState<readonly ConflictChoice[]>(() =>
+    (conflicts ?? []).map(() => 'both'),
   )
   const isMixed = choices.some((choice) => choice !== 'both')
-  const choose = (at: number, choice: PlaceChoice) => setChoices(choices.with(at, choice))
+  const choose = (at: number, choice: ConflictChoice) => setChoices(choices.with(at, choice))
   return (
-    <Dialog title={t('Review conflict')} place="wide" onClose={onClose}>
+    <Dialog title={t('Review conflict')} placement="wide" onClose={onClose}>
       <div className="dialog-body review">
         <p title={exactTime(review.at)}>
           {review.kind === 'title'
@@ -99,13 +99,13 @@ interface Names {
 
 interface SidesProps extends Names {
   readonly review: Review
-  readonly choices: readonly PlaceChoice[]
-  readonly choose: (at: number, choice: PlaceChoice) => void
+  readonly choices: readonly ConflictChoice[]
+  readonly choose: (at: number, choice: ConflictChoice) => void
 }
 
 function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
   if (review.kind === 'title') {
-    const place = {
+    const conflict = {
       mine: plainly(review.title ?? ''),
       theirs: plainly(review.lost),
       before: '',
@@ -114,10 +114,10 @@ function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
     return (
       <div className="review-place is-title">
         <div className="review-option">
-          <Side name={mine} text={place.mine} place={place} />
+          <Side name={mine} text={conflict.mine} conflict={conflict} />
         </div>
         <div className="review-option">
-          <Side name={theirs} text={place.theirs} place={place} />
+          <Side name={theirs} text={conflict.theirs} conflict={conflict} />
         </div>
       </div>
     )
@@ -133,11 +133,11 @@ function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
   }
   return (
     <ol className="review-places">
-      {review.places.map((place, at) => (
+      {review.places.map((conflict, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: places have no other name, and never change their order.
         <li key={at}>
-          <Place
-            {...{ place, mine, theirs }}
+          <ConflictChooser
+            {...{ conflict, mine, theirs }}
             number={at + 1}
             choice={choices[at] ?? 'both'}
             onChoose={(choice) => choose(at, choice)}
@@ -148,35 +148,42 @@ function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
   )
 }
 
-interface PlaceProps extends Names {
-  readonly place: ReviewPlace
+interface ConflictChooserProps extends Names {
+  readonly conflict: ReviewConflict
   readonly number: number
-  readonly choice: PlaceChoice
-  readonly onChoose: (choice: PlaceChoice) => void
+  readonly choice: ConflictChoice
+  readonly onChoose: (choice: ConflictChoice) => void
 }
 
 /** Offers either side's text, the merged text, or a text that the user types. */
-function Place({ place, number, mine, theirs, choice, onChoose }: PlaceProps) {
+function ConflictChooser({
+  conflict,
+  number,
+  mine,
+  theirs,
+  choice,
+  onChoose,
+}: ConflictChooserProps) {
   const name = useId()
   const isEdited = typeof choice === 'object'
   const option = (as: 'mine' | 'theirs' | 'both', label: string, text: string) => (
     <label className="review-option">
       <input type="radio" name={name} checked={choice === as} onChange={() => onChoose(as)} />
-      <Side name={label} text={text} place={place} />
+      <Side name={label} text={text} conflict={conflict} />
     </label>
   )
   return (
     <fieldset className="review-place">
       <legend className="unseen">{t('Conflict {number}', { number })}</legend>
-      {option('mine', mine, place.mine)}
-      {option('theirs', theirs, place.theirs)}
-      {option('both', t('Both (current text)'), place.now)}
+      {option('mine', mine, conflict.mine)}
+      {option('theirs', theirs, conflict.theirs)}
+      {option('both', t('Both (current text)'), conflict.now)}
       <label className="review-option is-edit">
         <input
           type="radio"
           name={name}
           checked={isEdited}
-          onChange={() => onChoose({ text: place.now })}
+          onChange={() => onChoose({ text: conflict.now })}
         />
         <span className="review-name">{t('Edit')}</span>
       </label>
@@ -196,7 +203,7 @@ function Place({ place, number, mine, theirs, choice, onChoose }: PlaceProps) {
 interface SideProps {
   readonly name: string
   readonly text: string
-  readonly place: Pick<ReviewPlace, 'before' | 'after'>
+  readonly conflict: Pick<ReviewConflict, 'before' | 'after'>
 }
 
 /** In UTF-16 units. A side can be megabytes on one line, which would hold up the window. */
@@ -207,18 +214,18 @@ function shortened(label: string): string {
   return `${label.slice(0, visibleLengthMax - Number(isInsidePair(label, visibleLengthMax)))}…`
 }
 
-function Side({ name, text, place }: SideProps) {
+function Side({ name, text, conflict }: SideProps) {
   return (
     <span className="review-side">
       <span className="review-name">{name}</span>
       <span className="review-words">
-        {place.before}
-        {`${place.before}${text}${place.after}` === '' ? (
+        {conflict.before}
+        {`${conflict.before}${text}${conflict.after}` === '' ? (
           <i>{t('Empty')}</i>
         ) : (
           <mark>{shortened(text)}</mark>
         )}
-        {place.after}
+        {conflict.after}
       </span>
     </span>
   )

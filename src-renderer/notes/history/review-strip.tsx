@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { flushSync } from 'react-dom'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary, PlaceChoice } from '../../../src-shared/ipc/contract.ts'
+import type { ConflictChoice, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
@@ -27,8 +27,8 @@ export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
   const close = () => notes.openDialog.set(null)
   if (review === undefined || reviews === null) return null
   const isByHand = edited === review.id
-  const resolve = async (as: ResolvedAs, places?: readonly PlaceChoice[]): Promise<void> => {
-    const resolved = await notes.history.resolve(note.id, review.id, as, places)
+  const resolve = async (as: ResolvedAs, choices?: readonly ConflictChoice[]): Promise<void> => {
+    const resolved = await notes.history.resolve(note.id, review.id, as, choices)
     if (!resolved.ok) notes.notices.notify(errorText(resolved.error))
     setEdited(null)
   }

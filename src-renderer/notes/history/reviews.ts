@@ -27,15 +27,15 @@ export function useReviews(notes: Notes, note: NoteSummary): readonly Review[] |
 export function reviewSentence(reviews: readonly Review[]): string {
   const texts = reviews.filter((review) => review.kind === 'text')
   if (texts.length === 0) return t('This note was renamed on two devices.')
-  const places = texts.reduce((sum, { places: met }) => sum + Math.max(1, met?.length ?? 1), 0)
+  const positions = texts.reduce((sum, { places: met }) => sum + Math.max(1, met?.length ?? 1), 0)
   const devices = new Set(texts.flatMap(({ deviceId, others }) => [deviceId, ...others]))
   return devices.size > 2
     ? t(
         '{count, plural, one {# conflict} other {# conflicts}} between {devices} devices. All edits were kept.',
-        { count: places, devices: devices.size },
+        { count: positions, devices: devices.size },
       )
     : t(
         '{count, plural, one {# conflict} other {# conflicts}} between two devices. Both edits were kept.',
-        { count: places },
+        { count: positions },
       )
 }

@@ -29,7 +29,7 @@ export function isComparable(before: string, after: string): boolean {
 
 /** A read-only diff view that can be navigated by keyboard. */
 export function VersionText({ before, after, nonce, onPart = null }: VersionTextProps) {
-  const place = useRef<HTMLDivElement>(null)
+  const container = useRef<HTMLDivElement>(null)
   const shown = useRef<EditorView | null>(null)
   const take = useRef(onPart)
   take.current = onPart
@@ -37,7 +37,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
   const isCompared = useMemo(() => isComparable(before, after), [before, after])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the comparison is not rebuilt each time the current text changes.
   useEffect(() => {
-    if (place.current === null) return
+    if (container.current === null) return
     const state = EditorState.create({
       doc: textOf(after),
       extensions: [
@@ -67,7 +67,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
         }),
       ],
     })
-    const view = new EditorView({ state, parent: place.current })
+    const view = new EditorView({ state, parent: container.current })
     shown.current = view
     return () => {
       shown.current = null
@@ -85,7 +85,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
       {isCompared ? null : (
         <p className="history-aside">{t('There are too many changes to highlight.')}</p>
       )}
-      <div className="version-text" ref={place} />
+      <div className="version-text" ref={container} />
     </>
   )
 }

@@ -34,7 +34,7 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
   useEffect(
     () =>
       listenForDrops(setOver, (event, items) => {
-        const into = placeFor(event, notes.editor.get())
+        const into = dropTargetOf(event, notes.editor.get())
         if (into === null) return void fromDrop(items).then(notes.imports.take)
         void notes.files.attach(into.files, into.at)
         const imported = into.imported.flatMap((file) => chosen(file.name, file))
@@ -101,7 +101,7 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
  * Files dropped on the editor are attached at the drop position, and plain texts and exports among them are imported.
  * Null if all is one import: a folder or a Markdown note may link to the files that come with it.
  */
-function placeFor(
+function dropTargetOf(
   event: DragEvent,
   view: EditorView | null,
 ): {

@@ -4,7 +4,7 @@ import type { FirstRow, NoteSummary, SearchHit } from '../../../src-shared/ipc/c
 import { hasQuery, isFound, readQuery } from '../../../src-shared/notes/query.ts'
 import { folded, isInScope, type Scope, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { byName, type Sort, sortedNotes } from './list-sort.ts'
-import type { TreeRow } from './place-tree.ts'
+import type { TreeRow } from './sidebar-tree.ts'
 
 /** Which notes the list shows. */
 export type Filter = Scope
@@ -59,7 +59,7 @@ function plainRow(note: NoteSummary): Row<NoteSummary> {
   return row
 }
 
-export interface Places {
+export interface SidebarCounts {
   readonly all: number
   readonly pinned: number
   readonly trash: number
@@ -70,11 +70,11 @@ export interface Places {
   readonly tags: readonly { readonly tag: string; readonly notes: number }[]
 }
 
-const placesKnown = new WeakMap<ReadonlyMap<NoteId, NoteSummary>, Places>()
+const countsCache = new WeakMap<ReadonlyMap<NoteId, NoteSummary>, SidebarCounts>()
 
 /** Note counts for the sidebar, cached per state. */
-export function placesOf(byId: ReadonlyMap<NoteId, NoteSummary>): Places {
-  const known = placesKnown.get(byId)
+export function sidebarCountsOf(byId: ReadonlyMap<NoteId, NoteSummary>): SidebarCounts {
+  const known = countsCache.get(byId)
   if (known !== undefined) return known
   let [all, pinned, trash, review] = [0, 0, 0, 0]
   const tags = new Names()
@@ -90,7 +90,7 @@ export function placesOf(byId: ReadonlyMap<NoteId, NoteSummary>): Places {
     if (note.notebook !== null) notebooks.add(note.notebook)
     for (const tag of withParents(tagsOf(note))) tags.add(tag)
   }
-  const places: Places = {
+  const counts: SidebarCounts = {
     all,
     pinned,
     trash,
@@ -98,8 +98,8 @@ export function placesOf(byId: ReadonlyMap<NoteId, NoteSummary>): Places {
     notebooks: notebooks.sorted,
     tags: tags.sorted.map(({ name: tag, notes }) => ({ tag, notes })),
   }
-  placesKnown.set(byId, places)
-  return places
+  countsCache.set(byId, counts)
+  return counts
 }
 
 /** Counts names ignoring case, and reports the most common spelling of each. */
@@ -122,7 +122,7 @@ class Names {
 }
 
 /** The tags in tree order. */
-export function tagRowsOf({ tags }: Places): readonly TreeRow[] {
+export function tagRowsOf({ tags }: SidebarCounts): readonly TreeRow[] {
   return tags
     .map(({ tag, notes }) => ({ path: tag, parts: segmentsOf(tag), notes }))
     .sort((a, b) => byParts(a.parts, b.parts))
@@ -159,9 +159,12 @@ export interface NotebookRow {
 }
 
 /** The notebooks in tree order, including parents that have no notes of their own. */
-export function notebookRows(places: Places, empty: readonly string[]): readonly NotebookRow[] {
+export function notebookRows(
+  counts: SidebarCounts,
+  empty: readonly string[],
+): readonly NotebookRow[] {
   const notebooks = new Map<string, { notebook: string; notes: number }>()
-  const named = [...places.notebooks, ...empty.map((name) => ({ name, notes: 0 }))]
+  const named = [...counts.notebooks, ...empty.map((name) => ({ name, notes: 0 }))]
   for (const { name, notes } of named) {
     const parts = name.split('/')
     for (let depth = 1; depth <= parts.length; depth++) {

@@ -6,7 +6,7 @@ import { hasQuery, queryLengthMax } from '../../../src-shared/notes/query.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
-import { type Filter, placesOf } from './browse.ts'
+import { type Filter, sidebarCountsOf } from './browse.ts'
 import { NoteList, titleOf } from './note-list.tsx'
 import { SortButton } from './sort-button.tsx'
 import './list-pane.css'
@@ -23,7 +23,7 @@ interface ListPaneProps {
 export function ListPane({ before, newKeys, searchField, onChosen }: ListPaneProps) {
   const notes = useNotes()
   const { filter } = useStore(notes.browse)
-  const hasTrash = useSelected(notes.store, ({ byId }) => placesOf(byId).trash > 0)
+  const hasTrash = useSelected(notes.store, ({ byId }) => sidebarCountsOf(byId).trash > 0)
   return (
     <>
       <header className="pane-bar list-bar">
@@ -109,10 +109,13 @@ function foundText({ total: count, isComplete }: SearchResult, filter: Filter): 
       ? t('{count, plural, one {# note} other {# notes}}', { count })
       : t('At least {count, plural, one {# note} other {# notes}}', { count })
   }
-  const place = titleOf(filter)
+  const position = titleOf(filter)
   return isComplete
-    ? t('{count, plural, one {# note} other {# notes}} in “{place}”', { count, place })
-    : t('At least {count, plural, one {# note} other {# notes}} in “{place}”', { count, place })
+    ? t('{count, plural, one {# note} other {# notes}} in “{place}”', { count, place: position })
+    : t('At least {count, plural, one {# note} other {# notes}} in “{place}”', {
+        count,
+        place: position,
+      })
 }
 
 /** Shows the number of hits, and a button for the hits outside the current filter. */

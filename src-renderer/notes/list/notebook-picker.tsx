@@ -4,7 +4,7 @@ import { plainly } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
-import { notebookRows, placesOf } from './browse.ts'
+import { notebookRows, sidebarCountsOf } from './browse.ts'
 
 const noneKey = 'none'
 const makeKey = 'make'
@@ -19,7 +19,7 @@ export function NotebookPicker() {
   const empty = useStore(notes.organise.empty)
   const choices = (typed: string): readonly PickerItem[] => {
     const entered = typed.trim()
-    const all = notebookRows(placesOf(byId), empty).map(({ notebook: name, notes }) => ({
+    const all = notebookRows(sidebarCountsOf(byId), empty).map(({ notebook: name, notes }) => ({
       name,
       notes,
     }))

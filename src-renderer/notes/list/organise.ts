@@ -44,18 +44,18 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     tryToStore(localStorage, key, JSON.stringify(empty.get()))
   }
 
-  /** `place`: the filter to show afterwards, if the edits remove the current notebook or tag. */
-  const action = async (edits: readonly NoteEdit[], done: string, place?: Scope): Promise<void> => {
+  /** `scope`: the filter to show afterwards, if the edits remove the current notebook or tag. */
+  const action = async (edits: readonly NoteEdit[], done: string, scope?: Scope): Promise<void> => {
     const before = edits.map((edit) => undoing(edit, store.get().byId.get(edit.id)))
     const [was, names] = [browse.get().filter, empty.get()]
     const error = edits.length === 0 ? null : await store.editAll(edits)
     if (error !== null) return notices.notify(error)
-    if (place !== undefined) browse.show(place)
+    if (scope !== undefined) browse.show(scope)
     notices.notify(
       done,
       undoAction(() => {
         keep(names)
-        if (place !== undefined) browse.show(was)
+        if (scope !== undefined) browse.show(was)
         if (before.length === 0) return
         void store.editAll(before).then((again) => again !== null && notices.notify(again))
       }),

@@ -66,8 +66,8 @@ function extended(
   const ids = rows.map(({ note }) => note.id)
   const from = Math.max(0, ids.indexOf(browse.get().current ?? ''))
   const picked = organise.picked.get()
-  const places = ids.flatMap((id, at) => (picked.has(id) ? [at] : []))
-  const [first = from, last = from] = [places[0], places.at(-1)]
+  const positions = ids.flatMap((id, at) => (picked.has(id) ? [at] : []))
+  const [first = from, last = from] = [positions[0], positions.at(-1)]
   const end = Math.max(0, Math.min(ids.length - 1, (first < from ? first : last) + step))
   return new Set(ids.slice(Math.min(from, end), Math.max(from, end) + 1))
 }

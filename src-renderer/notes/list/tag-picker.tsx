@@ -5,7 +5,7 @@ import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { tagProblem } from '../name-problems.ts'
 import { useNotes } from '../notes.ts'
-import { placesOf } from './browse.ts'
+import { sidebarCountsOf } from './browse.ts'
 
 /** Adds a tag to all selected notes, or removes it from all. */
 export function TagPicker() {
@@ -14,7 +14,7 @@ export function TagPicker() {
   const ids = notes.organise.chosen()
   const choices = (typed: string): readonly PickerItem[] => {
     const name = typed.trim().replace(/^#+/, '')
-    const known = placesOf(byId).tags
+    const known = sidebarCountsOf(byId).tags
     const found = known.filter(({ tag }) => tag.toLowerCase().includes(name.toLowerCase()))
     const hasAll = (tag: string) =>
       ids.every((id) => byId.get(id)?.tags.some((other) => isSameName(other, tag)))

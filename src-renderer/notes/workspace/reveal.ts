@@ -1,7 +1,7 @@
 /** Moves an editor's cursor and scroll position to a target, or to where the user was before. */
 import { EditorView } from '@codemirror/view'
 import { findBlock, findSection } from '../../../src-shared/links/anchors.ts'
-import type { KeptPlace } from '../editor/cursor-memory.ts'
+import type { SavedPosition } from '../editor/cursor-memory.ts'
 import type { Target } from './open-options.ts'
 
 /** Room above a heading that was scrolled to, in pixels. */
@@ -28,7 +28,7 @@ function offsetOf(text: string, target: Exclude<Target, { offset: number }>): nu
   return findBlock(text, target.block)?.from ?? null
 }
 
-export function restorePlace(view: EditorView, { anchor, head, top }: KeptPlace): void {
+export function restorePosition(view: EditorView, { anchor, head, top }: SavedPosition): void {
   const within = (offset: number): number => Math.min(offset, view.state.doc.length)
   const yMargin = top === 0 ? view.documentPadding.top : 0
   view.dispatch({

@@ -1,10 +1,10 @@
 /** Panes, their tabs and each tab's history, as plain data. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { KeptPlace } from '../editor/cursor-memory.ts'
+import type { SavedPosition } from '../editor/cursor-memory.ts'
 
 /** What a tab shows. A note's `place` is where the user was on leaving it. */
 export type Page =
-  | { readonly kind: 'note'; readonly id: NoteId; readonly place?: KeptPlace }
+  | { readonly kind: 'note'; readonly id: NoteId; readonly place?: SavedPosition }
   | { readonly kind: 'draft'; readonly draft: number }
   | { readonly kind: 'tasks' }
   /** `around`: the note whose neighbours are shown; null: all notes. */

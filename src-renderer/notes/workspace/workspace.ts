@@ -5,12 +5,12 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
-import { placeIn } from '../editor/editor-view.ts'
+import { positionIn } from '../editor/editor-view.ts'
 import { calm, hungOn } from '../editor/hang-mark.ts'
 import type { Sessions } from '../session/sessions.ts'
 import type { OpenOptions, Target, Where } from './open-options.ts'
 import { createPaneEditors, type PaneEditors } from './pane-editors.ts'
-import { restorePlace, revealTarget } from './reveal.ts'
+import { restorePosition, revealTarget } from './reveal.ts'
 import { loadTabs, saveTabs } from './stored-tabs.ts'
 import {
   activePage,
@@ -105,7 +105,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
       const view = editors.viewOf(key)
       if (view === null || !isVisible(view)) return state
       return changeTab(state, active, (tab) =>
-        tab.page.kind === 'note' ? { ...tab, page: { ...tab.page, place: placeIn(view) } } : tab,
+        tab.page.kind === 'note' ? { ...tab, page: { ...tab.page, place: positionIn(view) } } : tab,
       )
     }, store.get())
   /** Commits, and returns each pane whose tab or history step changed to the place stored for it. */
@@ -116,9 +116,9 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
       const isSame = before?.panes.some(
         (old) => old.key === pane.key && activeTab(old).page === page,
       )
-      const place = page.kind === 'note' ? page.place : undefined
-      if (isSame || place === undefined) continue
-      editors.whenVisible(pane.key, (view) => restorePlace(view, place))
+      const position = page.kind === 'note' ? page.place : undefined
+      if (isSame || position === undefined) continue
+      editors.whenVisible(pane.key, (view) => restorePosition(view, position))
     }
   }
   const change = (make: (state: Tabs) => Tabs): void => {

@@ -117,24 +117,24 @@ function anchors(
   other: readonly number[],
   range: Hunk,
 ): readonly (readonly [number, number])[] {
-  const inOne = places(one, range.from, range.to)
-  const inOther = places(other, range.otherFrom, range.otherTo)
+  const inOne = positions(one, range.from, range.to)
+  const inOther = positions(other, range.otherFrom, range.otherTo)
   const pairs: [number, number][] = []
-  for (const [item, place] of inOne) {
-    const otherPlace = inOther.get(item)
-    if (place !== null && otherPlace !== null && otherPlace !== undefined) {
-      pairs.push([place, otherPlace])
+  for (const [item, position] of inOne) {
+    const otherPosition = inOther.get(item)
+    if (position !== null && otherPosition !== null && otherPosition !== undefined) {
+      pairs.push([position, otherPosition])
     }
   }
   return longestRising(pairs.sort(([a], [b]) => a - b))
 }
 
 /** The index of each item; null if it occurs more than once. */
-function places(items: readonly number[], from: number, to: number): Map<number, number | null> {
+function positions(items: readonly number[], from: number, to: number): Map<number, number | null> {
   const found = new Map<number, number | null>()
-  for (let place = from; place < to; place++) {
-    const item = items[place] as number
-    found.set(item, found.has(item) ? null : place)
+  for (let position = from; position < to; position++) {
+    const item = items[position] as number
+    found.set(item, found.has(item) ? null : position)
   }
   return found
 }
@@ -166,12 +166,12 @@ function longestRising(pairs: readonly Pair[]): readonly Pair[] {
 function gaps(range: Hunk, pairs: readonly Pair[]): readonly Hunk[] {
   const found: Hunk[] = []
   let { from, otherFrom } = range
-  for (const [place, otherPlace] of [...pairs, [range.to, range.otherTo] as const]) {
-    if (from < place || otherFrom < otherPlace) {
-      found.push({ from, to: place, otherFrom, otherTo: otherPlace })
+  for (const [position, otherPosition] of [...pairs, [range.to, range.otherTo] as const]) {
+    if (from < position || otherFrom < otherPosition) {
+      found.push({ from, to: position, otherFrom, otherTo: otherPosition })
     }
-    from = place + 1
-    otherFrom = otherPlace + 1
+    from = position + 1
+    otherFrom = otherPosition + 1
   }
   return found
 }

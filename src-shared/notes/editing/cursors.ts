@@ -29,10 +29,10 @@ export function toCommitted(
   if (missed === null) return null
   const pending = changesOf(document.pending.commands).toReversed()
   const carried = each(cursors, (at) => {
-    let place = at
-    for (const { changes } of missed) place = mapPosition(changes, place, -1)
-    for (const changes of pending) place = positionBefore(changes, place)
-    return place
+    let position = at
+    for (const { changes } of missed) position = mapPosition(changes, position, -1)
+    for (const changes of pending) position = positionBefore(changes, position)
+    return position
   })
   return { rev: document.pending.base, cursors: carried }
 }
@@ -49,13 +49,13 @@ export function toScreen(
   if (since.length !== pending.base - rev) return null
   const waiting = changesOf(pending.commands)
   return each(cursors, (at) => {
-    let place = at
+    let position = at
     // A cursor moves past its owner's insertions, and stays before the insertions of other devices.
     for (const change of since) {
-      place = mapPosition(change.changes, place, change.client === client ? 1 : -1)
+      position = mapPosition(change.changes, position, change.client === client ? 1 : -1)
     }
-    for (const changes of waiting) place = mapPosition(changes, place, -1)
-    return Math.min(place, text.length)
+    for (const changes of waiting) position = mapPosition(changes, position, -1)
+    return Math.min(position, text.length)
   })
 }
 

@@ -76,16 +76,16 @@ function lineRemovals(text: string, changes: Changes): { from: number; to: numbe
  * last line would be joined to their first. So such a replacement is split, and its text goes below them.
  */
 function belowNewLines(text: string, changes: Changes, other: Changes): Changes {
-  const places = lineInsertions(other)
+  const positions = lineInsertions(other)
     .filter((at) => isLineStart(text, at))
     .reverse()
-  if (places.length === 0) return changes
+  if (positions.length === 0) return changes
   let to = 0
   return changes.flatMap((section): Section[] => {
     const from = to
     to += typeof section === 'number' ? section : section[0]
     let last = from
-    while ((places.at(-1) ?? to) < to) last = places.pop() as number
+    while ((positions.at(-1) ?? to) < to) last = positions.pop() as number
     if (typeof section === 'number' || last === from || !isLineStart(text, from)) return [section]
     const [, ...lines] = section
     return lines.at(-1) ? [[last - from], [to - last, ...lines]] : [section]

@@ -126,7 +126,7 @@ function mergedSpell(
   const before = knownParts(kept, known)
   const parts = before ?? partsOf(kept, sent, remote)
   const theirs = splice(text, foreign)
-  let merged: MergedText = { text: theirs, places: [] }
+  let merged: MergedText = { text: theirs, conflicts: [] }
   const results = new Map<NoteCommand, Part & EarlierMerge>()
   for (const part of parts) {
     const earlier = merged.text
@@ -137,7 +137,7 @@ function mergedSpell(
   }
   const receipt =
     (before === null ? extended(edits, over) : null) ??
-    (merged.places.length > 0 ? conflictRecordOf(parts.at(-1), over) : null)
+    (merged.conflicts.length > 0 ? conflictRecordOf(parts.at(-1), over) : null)
   // An unsent command that became empty will be dropped, so it cannot carry the receipt.
   const carrier = [...results.values()].findLast(
     ({ command, result }) => sent.has(command) || !isIdle(result),

@@ -40,9 +40,9 @@ export function addChanges(
     if (joined !== null) return withCommands(pending, [...pending.commands.slice(0, -1), joined])
   }
   const chunks = split(changes, splitSectionsMax)
-  const added = chunks.map((chunk, place): ChangeNote => {
+  const added = chunks.map((chunk, position): ChangeNote => {
     const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes: chunk }
-    return merged === undefined || place < chunks.length - 1
+    return merged === undefined || position < chunks.length - 1
       ? command
       : { ...command, receipt: merged }
   })

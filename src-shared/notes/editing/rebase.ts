@@ -45,8 +45,8 @@ export function rebased(screen: string, edit: string | Changes, since: SinceBase
   const changes = changesOf(base)
   if (kind !== 'apart')
     return { changes: mapBoth(base, composeAll(since.changes), changes).foreign }
-  const { text, places } = merge(base, screen, splice(base, changes))
-  const merged = places.length > 0 ? trimConflictRecord({ ...revs, changes }) : undefined
+  const { text, conflicts } = merge(base, screen, splice(base, changes))
+  const merged = conflicts.length > 0 ? trimConflictRecord({ ...revs, changes }) : undefined
   return { changes: diff(screen, text), merged }
 }
 

@@ -16,7 +16,7 @@ import {
 import { isAwake } from '../resting.ts'
 import { type AppliedNote, applyNote } from './apply.ts'
 import { type AppliedRename, applyRename } from './apply-rename.ts'
-import { type ChainLink, chainAfter, chainStart, type LogPlace, rememberLink } from './chain.ts'
+import { type ChainLink, chainAfter, chainStart, type LogPosition, rememberLink } from './chain.ts'
 import type { NoteCommand } from './command.ts'
 import {
   type CommandPart,
@@ -60,7 +60,7 @@ export type Applied =
 export function applyEntry(
   state: NotesState,
   data: Uint8Array | null,
-  at: LogPlace,
+  at: LogPosition,
   assembled?: Assembled,
 ): Applied {
   if (data === null || data.length === 0) return { kind: 'empty' }
@@ -74,7 +74,7 @@ export function applyEntry(
 function applyDecoded(
   state: NotesState,
   decoded: Decoded,
-  at: LogPlace,
+  at: LogPosition,
   assembled?: Assembled,
 ): Applied {
   if (decoded.kind === 'rename') return applyRename(state, decoded.command, decoded.seen, at)
@@ -103,7 +103,12 @@ function needsEvictedText(state: NotesState, { noteId }: NoteCommand): Applied |
 }
 
 /** The author of a command in format 1 knew of no rename: it would have used format 2. */
-function applyCommand(state: NotesState, sent: NoteCommand, at: LogPlace, seen?: number): Applied {
+function applyCommand(
+  state: NotesState,
+  sent: NoteCommand,
+  at: LogPosition,
+  seen?: number,
+): Applied {
   const command = redirected(sent, unseenRenames(state.renames, sent.client, seen ?? 0))
   return { kind: 'note', command, ...applyNote(state, command, at, seen) }
 }
@@ -126,7 +131,7 @@ export function applyMembers(
 function applyPart(
   state: NotesState,
   { part, seen }: Extract<Decoded, { kind: 'part' }>,
-  at: LogPlace,
+  at: LogPosition,
   ahead?: Assembled,
 ): Applied {
   const { client } = part
@@ -165,20 +170,20 @@ export type Assembled = Outcome<
 >
 
 /** The slow half of applying a long command: verifying, decoding and hashing it. Needs no state, so any thread may run it. */
-export function assemble({ series, bytes, ...place }: Assembly): Assembled {
+export function assemble({ series, bytes, ...position }: Assembly): Assembled {
   if (seriesOf(bytes) !== series) return fail({ kind: 'malformed', reason: 'not one series' })
   const decoded = decodeLongForm(bytes)
   if (!decoded.ok) return decoded
   const command = decoded.value
-  const chain = chainAfter(place.previous, command, place)
-  return ok({ command, link: { ...place, chain } })
+  const chain = chainAfter(position.previous, command, position)
+  return ok({ command, link: { ...position, chain } })
 }
 
 /** The input of `assemble` if this entry completes a series of several parts; otherwise null. Changes nothing. */
 export function assemblyAt(
   state: NotesState,
   data: Uint8Array | null,
-  at: LogPlace,
+  at: LogPosition,
 ): Assembly | null {
   const lacksOne = ({ parts, of }: Series) => parts.length === of - 1
   if (data === null || state.series.size === 0) return null
@@ -190,7 +195,11 @@ export function assemblyAt(
   return isLast ? assemblyFor(state, withPart(before, part), at) : null
 }
 
-function assemblyFor(state: NotesState, { noteId, series, parts }: Series, at: LogPlace): Assembly {
+function assemblyFor(
+  state: NotesState,
+  { noteId, series, parts }: Series,
+  at: LogPosition,
+): Assembly {
   const previous = state.notes.get(noteId)?.chain ?? chainStart
   return { series, bytes: joined(parts), previous, index: at.index, term: at.term }
 }

@@ -2,7 +2,7 @@ import type { NoteId } from '../../base/ids.ts'
 import { isTombstoned } from '../../members/table.ts'
 import { awake, isAwake } from '../resting.ts'
 import { editedTags } from './apply.ts'
-import { chainAfter, type LogPlace } from './chain.ts'
+import { chainAfter, type LogPosition } from './chain.ts'
 import type { EditTags, SetField } from './command.ts'
 import { withField } from './field-map.ts'
 import { renamesMax } from './limits.ts'
@@ -32,7 +32,7 @@ export function applyRename(
   state: NotesState,
   command: RenameNames,
   seen: number,
-  at: LogPlace,
+  at: LogPosition,
 ): AppliedRename {
   const { id, client } = command
   const isDuplicate = state.renames.some((rename) => rename.id === id)
@@ -57,7 +57,7 @@ export function applyRename(
   return { kind: 'rename', moved }
 }
 
-function afterMove(note: Note, move: SetField | EditTags, at: LogPlace): Note {
+function afterMove(note: Note, move: SetField | EditTags, at: LogPosition): Note {
   const patch =
     move.kind === 'note.set'
       ? { fields: withField(note.fields, move) }

@@ -10,7 +10,7 @@
 import { assert } from '../../base/assert.ts'
 import { fitsInBytes } from '../../base/utf8.ts'
 import { isTombstoned } from '../../members/table.ts'
-import { chainAfter, chainStart, type LogPlace } from './chain.ts'
+import { chainAfter, chainStart, type LogPosition } from './chain.ts'
 import type {
   ChangeNote,
   CreateNote,
@@ -50,7 +50,7 @@ export interface AppliedNote {
 export function applyNote(
   state: NotesState,
   command: NoteCommand,
-  at: LogPlace,
+  at: LogPosition,
   seen?: number,
 ): AppliedNote {
   const note = awakeNote(state, command.noteId) ?? null
@@ -105,7 +105,7 @@ function invalid(reason: string): Extract<Result, { readonly kind: 'invalid' }> 
   return { kind: 'invalid', reason }
 }
 
-function effectOf(note: Note | null, command: NoteCommand, at: LogPlace): Effect {
+function effectOf(note: Note | null, command: NoteCommand, at: LogPosition): Effect {
   if (command.kind === 'note.create') return done(created(command, at))
   assert(note !== null, 'only a creation meets no note')
   switch (command.kind) {
@@ -139,7 +139,7 @@ function done(note: Note): Effect {
   return { kind: 'done', note, change: null }
 }
 
-function created(command: CreateNote, at: LogPlace): Note {
+function created(command: CreateNote, at: LogPosition): Note {
   return {
     id: command.noteId,
     rev: 1,
@@ -162,7 +162,7 @@ function created(command: CreateNote, at: LogPlace): Note {
 /** The first resolution in the log wins; later ones are refused with this reason. */
 export const reviewedAlready = 'it was reviewed already'
 
-function changeText(note: Note, command: ChangeNote, at: LogPlace): Effect {
+function changeText(note: Note, command: ChangeNote, at: LogPosition): Effect {
   if (command.resolves !== undefined && conflictRecordOf(note, command.resolves) === undefined) {
     return invalid(reviewedAlready)
   }
@@ -197,7 +197,7 @@ function changeText(note: Note, command: ChangeNote, at: LogPlace): Effect {
 }
 
 /** Applies a metadata patch. A command that changes nothing only consumes its seq. */
-function counted(note: Note, command: NoteCommand, at: LogPlace, patch: Partial<Note>): Note {
+function counted(note: Note, command: NoteCommand, at: LogPosition, patch: Partial<Note>): Note {
   const seqs = { ...note.seqs, [command.client]: lastOf(command, note.rev, at) }
   const isChanged = (Object.keys(patch) as (keyof Note)[]).some(
     (field) => field !== 'updatedAt' && patch[field] !== note[field],
@@ -207,7 +207,7 @@ function counted(note: Note, command: NoteCommand, at: LogPlace, patch: Partial<
 }
 
 /** Overwriting a title that the command's author had not seen creates a receipt. */
-function retitled(note: Note, command: SetTitle, at: LogPlace): Note {
+function retitled(note: Note, command: SetTitle, at: LogPosition): Note {
   const { title, before, client } = command
   const patch = { title, updatedAt: command.at }
   const isSeen = note.title === before || note.title === title
@@ -218,7 +218,7 @@ function retitled(note: Note, command: SetTitle, at: LogPlace): Note {
   return counted(note, command, at, { ...patch, receipts: bounded([...others, receipt]) })
 }
 
-function resolve(note: Note, command: ResolveConflict, at: LogPlace): Effect {
+function resolve(note: Note, command: ResolveConflict, at: LogPosition): Effect {
   const receipt = conflictRecordOf(note, command)
   if (receipt === undefined) return invalid(reviewedAlready)
   const receipts = note.receipts.filter((each) => each !== receipt)
@@ -234,7 +234,7 @@ function conflictRecordOf(note: Note, resolution: Resolution): ConflictRecord | 
 function conflictRecordsAfter(
   note: Note,
   command: ChangeNote,
-  at: LogPlace,
+  at: LogPosition,
 ): readonly ConflictRecord[] {
   const { receipt, resolves, client } = command
   if (receipt === undefined && resolves === undefined) return note.receipts
@@ -258,7 +258,7 @@ function bounded(receipts: readonly ConflictRecord[]): readonly ConflictRecord[]
 }
 
 /** Unlike in other commands, a change of `updatedAt` alone counts, and the command's own time is not used for it. */
-function dated(note: Note, command: DateNote, at: LogPlace): Note {
+function dated(note: Note, command: DateNote, at: LogPosition): Note {
   const { createdAt = note.createdAt, updatedAt = note.updatedAt } = command
   const isChanged = createdAt !== note.createdAt || updatedAt !== note.updatedAt
   const same = counted(note, command, at, {})
@@ -268,7 +268,7 @@ function dated(note: Note, command: DateNote, at: LogPlace): Note {
 }
 
 /** Tags are a set, so concurrent additions and removals all apply. Within one command, adding wins. */
-function editTags(note: Note, command: EditTags, at: LogPlace): Effect {
+function editTags(note: Note, command: EditTags, at: LogPosition): Effect {
   const tags = editedTags(note.tags, command)
   if (tags.length > mergedTagsMax) return invalid('too many tags')
   if (areSame(tags, note.tags)) return done(counted(note, command, at, {}))
@@ -294,7 +294,7 @@ function areSame(one: readonly string[], other: readonly string[]): boolean {
   return one.length === other.length && one.every((tag, at) => tag === other[at])
 }
 
-function lastOf(command: NoteCommand, rev: number, at: LogPlace): LastSeq {
+function lastOf(command: NoteCommand, rev: number, at: LogPosition): LastSeq {
   return { seq: command.seq, at: command.at, rev, index: at.index }
 }
 

@@ -2,7 +2,7 @@ import type { NoteCommand } from './command.ts'
 import { commandToTuple } from './command-tuple.ts'
 import { sha256Hex } from './sha256.ts'
 
-export interface LogPlace {
+export interface LogPosition {
   readonly index: number
   readonly term: number
 }
@@ -14,7 +14,7 @@ export const chainStart = ''
  * The next hash of the chain: SHA-256 over the previous hash, the log position and the command. With a note's newest hash a
  * device can verify a history from any source.
  */
-export function chainAfter(previous: string, command: NoteCommand, at: LogPlace): string {
+export function chainAfter(previous: string, command: NoteCommand, at: LogPosition): string {
   const { index, term } = at
   const known = links.get(command)
   if (known?.previous === previous && known.index === index && known.term === term)
@@ -25,7 +25,7 @@ export function chainAfter(previous: string, command: NoteCommand, at: LogPlace)
 }
 
 /** The arguments and the result of one `chainAfter`. */
-export interface ChainLink extends LogPlace {
+export interface ChainLink extends LogPosition {
   readonly previous: string
   readonly chain: string
 }

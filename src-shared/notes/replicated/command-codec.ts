@@ -182,7 +182,7 @@ function toLongForm(command: NoteCommand): Uint8Array {
 }
 
 /** Tuple index of the body or the changes. */
-const textPlace = 6
+const textIndex = 6
 
 function longTuple(command: NoteCommand): {
   readonly tuple: readonly unknown[]
@@ -193,7 +193,7 @@ function longTuple(command: NoteCommand): {
   }
   if (command.kind !== 'note.change') return { tuple: commandToTuple(command), text: '' }
   const tuple: unknown[] = [...commandToTuple({ ...command, changes: [] })]
-  tuple[textPlace] = command.changes.map((section) =>
+  tuple[textIndex] = command.changes.map((section) =>
     typeof section === 'number' || section.length === 1
       ? section
       : [section[0], insertedLength(section)],
@@ -207,11 +207,11 @@ function longTuple(command: NoteCommand): {
 /** Puts the texts back into the tuple. Inconsistent input gives a value that `commandFromTuple` refuses. */
 function withTexts(value: unknown, text: string): unknown {
   if (!Array.isArray(value)) return null
-  const place: unknown = value[textPlace]
-  if (value[0] === 'create') return place === '' ? value.with(textPlace, text) : null
-  if (value[0] !== 'change' || !Array.isArray(place)) return null
+  const field: unknown = value[textIndex]
+  if (value[0] === 'create') return field === '' ? value.with(textIndex, text) : null
+  if (value[0] !== 'change' || !Array.isArray(field)) return null
   let at = 0
-  const sections: (Section | null)[] = place.map((section: unknown) => {
+  const sections: (Section | null)[] = field.map((section: unknown) => {
     if (typeof section === 'number') return section
     if (!Array.isArray(section) || section.some((count) => !isCount(count))) return null
     if (section.length === 1) return section as [number]
@@ -220,7 +220,7 @@ function withTexts(value: unknown, text: string): unknown {
     at += length
     return section.length === 2 ? [removed, ...lines] : null
   })
-  return at === text.length ? value.with(textPlace, sections) : null
+  return at === text.length ? value.with(textIndex, sections) : null
 }
 
 function malformed(reason: string): { readonly ok: false; readonly error: EntryError } {

@@ -128,7 +128,8 @@ export function areEqual(one: Changes, other: Changes): boolean {
       const match = other[at]
       if (typeof section === 'number' || typeof match === 'number') return section === match
       return (
-        section.length === match?.length && section.every((part, place) => part === match[place])
+        section.length === match?.length &&
+        section.every((part, position) => part === match[position])
       )
     })
   )

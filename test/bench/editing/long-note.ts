@@ -5,8 +5,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import { liveMs } from '../../../src-main/notes/editing/group-contact.ts'
 import {
+  type DeviceHost,
   type HeadlessDevice,
-  type Place,
   type StatusBody,
   startGroup,
   until,
@@ -20,8 +20,8 @@ export interface LongNote {
 }
 
 /** A long note is created on one of two devices, edited, rewritten, merged and imported, while both are asked for their status. */
-export async function longNote(bytes: number, place?: Place): Promise<LongNote> {
-  const { devices, device, close } = await startGroup(['Laptop', 'Desktop'], place)
+export async function longNote(bytes: number, host?: DeviceHost): Promise<LongNote> {
+  const { devices, device, close } = await startGroup(['Laptop', 'Desktop'], host)
   const id = '1'.repeat(32)
   const path = `/v1/notes/${id}`
   const arrived = async () => {

@@ -6,7 +6,7 @@ import { Agent, request } from 'node:http'
 import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { leaderOf, type Place, startGroup, until } from '../../support/headless-device.ts'
+import { type DeviceHost, leaderOf, startGroup, until } from '../../support/headless-device.ts'
 
 export interface Contender {
   readonly pids: readonly number[]
@@ -19,10 +19,10 @@ const editBytes = 256
 const agent = new Agent({ keepAlive: true, maxSockets: 128 })
 
 export async function quire(
-  place: Place,
+  host: DeviceHost,
   at: 'leader' | 'follower' = 'leader',
 ): Promise<Contender> {
-  const { devices, close } = await startGroup(['Laptop', 'Desktop', 'NAS'], place)
+  const { devices, close } = await startGroup(['Laptop', 'Desktop', 'NAS'], host)
   const leader = await leaderOf(devices)
   const asked = at === 'leader' ? leader : (devices.find((each) => each !== leader) ?? leader)
   const { api, token } = asked.apiFile()

@@ -1,7 +1,7 @@
 /** Contenders are measured in turns, so that whatever else the machine does hits all of them alike. */
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { here, type Place } from '../../support/headless-device.ts'
+import { type DeviceHost, here } from '../../support/headless-device.ts'
 import { figuresOf, rounded } from '../editing/figures.ts'
 
 /** `NAME… [--against DIR] [--turns N]` */
@@ -13,7 +13,7 @@ export const commandLine = parseArgs({
 export type Named<T> = Readonly<Record<string, T>>
 
 /** `quire`: this build. `against`: the one in the `dist` of another checkout, if one was named. */
-export function builds(): Named<Place> {
+export function builds(): Named<DeviceHost> {
   const { against } = commandLine.values
   if (against === undefined) return { quire: here }
   const program = join(resolve(against), 'dist/serve.js')

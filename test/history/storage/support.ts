@@ -37,15 +37,15 @@ export class Author {
 
   /** One more command; told to those who listen. */
   do(command: NoteCommand, ...listening: readonly History[]): void {
-    const place = { index: ++this.index, term: this.#term }
-    const { result, note, change } = applyNote(this.state, command, place)
+    const position = { index: ++this.index, term: this.#term }
+    const { result, note, change } = applyNote(this.state, command, position)
     if (result.kind !== 'applied') throw new Error(JSON.stringify(result))
     if (note === null) {
       for (const history of listening) history.purged(noteId)
       return
     }
     if (note.rev === this.texts.length) this.texts.push(note.body)
-    for (const history of listening) history.applied({ command, note, change }, place)
+    for (const history of listening) history.applied({ command, note, change }, position)
   }
 
   seq(): number {
@@ -87,11 +87,11 @@ export class Author {
 /** Creates a note for each text, at the log indexes from `first` on. */
 export function createAll(history: History, bodies: readonly string[], first: number): void {
   for (const [n, body] of bodies.entries()) {
-    const place = { index: first + n, term: 1 }
-    const command = create({ noteId: String(place.index).padStart(32, '0'), seq: 1, body })
-    const { note, change } = applyNote(newState(), command, place)
+    const position = { index: first + n, term: 1 }
+    const command = create({ noteId: String(position.index).padStart(32, '0'), seq: 1, body })
+    const { note, change } = applyNote(newState(), command, position)
     if (note === null) throw new Error('no note')
-    history.applied({ command, note, change }, place)
+    history.applied({ command, note, change }, position)
   }
 }
 

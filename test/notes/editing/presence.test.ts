@@ -174,12 +174,12 @@ test('turning presence off clears it, sends nothing more and shows nobody', asyn
 
 test('presence with too many notes or cursors is rejected', async () => {
   const { hear } = scene()
-  const place = said(1).places[0]
-  const many = (count: number) => ({ places: Array.from({ length: count }, () => place) })
+  const position = said(1).places[0]
+  const many = (count: number) => ({ places: Array.from({ length: count }, () => position) })
   expect((await hear(many(presentNotesMax))).ok).toBe(true)
   expect((await hear(many(presentNotesMax + 1))).ok).toBe(false)
   const cursors = (count: number) => ({
-    places: [{ ...place, cursors: Array.from({ length: count }, () => [0, 0]) }],
+    places: [{ ...position, cursors: Array.from({ length: count }, () => [0, 0]) }],
   })
   expect((await hear(cursors(cursorsMax))).ok).toBe(true)
   expect((await hear(cursors(cursorsMax + 1))).ok).toBe(false)

@@ -39,8 +39,8 @@ const confState: fc.Arbitrary<ConfState> = fc
       votersOutgoing: [] as NodeId[],
       learnersNext: [] as NodeId[],
     }
-    ids.forEach((id, place) => {
-      const role = place === 0 ? (joint ? 'both' : 'voter') : roles.next().value
+    ids.forEach((id, position) => {
+      const role = position === 0 ? (joint ? 'both' : 'voter') : roles.next().value
       if (role === 'learner') state.learners.push(id)
       if (role === 'voter' || role === 'both') state.voters.push(id)
       if (!joint && (role === 'outgoing' || role === 'next')) state.voters.push(id)

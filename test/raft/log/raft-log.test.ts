@@ -96,9 +96,9 @@ test('[B50] a slice that goes back, or beyond the end, is a bug', () => {
 function modelSlice(entries: readonly Entry[], low: number, high: number, sizeMax: number) {
   const expected = entries.filter(({ index }) => index >= low && index < high)
   let size = 0
-  const fitting = expected.filter((entry, place) => {
+  const fitting = expected.filter((entry, position) => {
     size += encodedEntrySize(entry)
-    return place === 0 || size <= sizeMax
+    return position === 0 || size <= sizeMax
   })
   return fitting
 }
@@ -111,8 +111,8 @@ test('[B50] slices, their limits and the scan in pages are those of a plain arra
       fc.record({ after: fc.nat({ max: 5 }), stable: texts, unstable: texts, from: cut, to: cut }),
       fc.oneof(fc.nat({ max: 120 }), fc.constant(unlimited)),
       ({ after, stable, unstable, from, to }, sizeMax) => {
-        const entries = [...stable, ...unstable].map((text, place) =>
-          entryOf(1, after + 1 + place, text),
+        const entries = [...stable, ...unstable].map((text, position) =>
+          entryOf(1, after + 1 + position, text),
         )
         const storage = new MemoryStorage()
         if (after > 0) storage.applySnapshot(snapshotOf(1, after))

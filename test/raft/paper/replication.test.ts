@@ -126,13 +126,13 @@ test('(§5.3) a leader never changes or removes an entry of its own', () => {
     group.propose(2n, text)
   }
   seen.push(leader.log)
-  for (const [place, log] of seen.entries())
-    expect(seen[place + 1] ?? log).toMatch(new RegExp(`^${log}`))
+  for (const [position, log] of seen.entries())
+    expect(seen[position + 1] ?? log).toMatch(new RegExp(`^${log}`))
 })
 
 /** The longest stretch from the front in which two logs agree. */
 function agreement(one: readonly Entry[], other: readonly Entry[]): number {
-  const at = one.findIndex((entry, place) => entry.term !== other[place]?.term)
+  const at = one.findIndex((entry, position) => entry.term !== other[position]?.term)
   return at === -1 ? one.length : at
 }
 
@@ -165,8 +165,8 @@ test('(§5.3) Log Matching: equal index and term means equal logs up to there, w
         for (const one of logs) {
           for (const other of logs) {
             const agreed = agreement(one, other)
-            const later = one.slice(agreed).filter((entry, place) => {
-              return other[agreed + place]?.term === entry.term
+            const later = one.slice(agreed).filter((entry, position) => {
+              return other[agreed + position]?.term === entry.term
             })
             expect(later).toEqual([])
           }

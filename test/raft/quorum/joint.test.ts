@@ -47,7 +47,7 @@ test('a joint vote is settled exactly when no open vote can change it', () => {
         })
       const outcomes: boolean[] = []
       for (let choice = 0; choice < 2 ** open.length; choice++) {
-        outcomes.push(wins(new Set(open.filter((_, place) => (choice >> place) & 1))))
+        outcomes.push(wins(new Set(open.filter((_, position) => (choice >> position) & 1))))
       }
       const settled = outcomes.every((won) => won) ? 'won' : 'lost'
       const isOpen = outcomes.some((won) => won) && !outcomes.every((won) => won)

@@ -53,8 +53,8 @@ function outcome(applied: Applied): unknown {
 
 function sameOnAll(entry: Uint8Array): unknown {
   const [witness, late] = devices()
-  const place = { index: 2, term: 1 }
-  const results = [witness, late].map((state) => outcome(applyEntry(state, entry, place)))
+  const position = { index: 2, term: 1 }
+  const results = [witness, late].map((state) => outcome(applyEntry(state, entry, position)))
   expect(results[1]).toEqual(results[0])
   expect(digestHex(late.digest)).toBe(digestHex(witness.digest))
   expect(deepDigest(freeze(late))).toBe(deepDigest(freeze(witness)))
@@ -140,8 +140,8 @@ test('commands with arbitrary field values get the same result on all devices an
     fc.constantFrom(null, -1, 1.5, 2 ** 53, '', '\u0000', '\ud800', [], {}, [[]], '__proto__'),
   )
   fc.assert(
-    fc.property(fc.nat(sound.length - 1), odd, fc.boolean(), (place, value, isCut) => {
-      const fields = isCut ? sound.slice(0, place) : sound.with(place, value)
+    fc.property(fc.nat(sound.length - 1), odd, fc.boolean(), (position, value, isCut) => {
+      const fields = isCut ? sound.slice(0, position) : sound.with(position, value)
       sameOnAll(tuple(...fields))
     }),
     { numRuns: 500 },

@@ -41,9 +41,9 @@ test('a chain link covers the index and term of its command', () => {
     { index: 2, term: 1 },
     { index: 1, term: 2 },
   ]
-  const chains = places.map((place) => {
+  const chains = places.map((position) => {
     const state = newState()
-    applyNote(state, create(), place)
+    applyNote(state, create(), position)
     return state.notes.get(noteId)?.chain
   })
   expect(new Set(chains).size).toBe(places.length)

@@ -151,9 +151,9 @@ function rewritten(): fc.Arbitrary<{ readonly before: string; readonly after: st
     for (const { length, fate: what, at } of words) {
       const old = String.fromCharCode(...Array.from({ length }, () => letter++))
       const added = String.fromCharCode(fresh++)
-      const place = Math.min(at, length)
-      const grown = old.slice(0, place) + added + old.slice(place)
-      const shrunk = old.slice(0, place) + old.slice(place + 1)
+      const position = Math.min(at, length)
+      const grown = old.slice(0, position) + added + old.slice(position)
+      const shrunk = old.slice(0, position) + old.slice(position + 1)
       const now = { stays: old, grows: grown, shrinks: shrunk, 'becomes another': added }[what]
       // Signs of a script without spaces: each is a word of its own, and stays.
       const between = String.fromCharCode(sign++)

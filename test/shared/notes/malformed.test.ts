@@ -32,8 +32,8 @@ function* spoiled(value: unknown): Iterable<unknown> {
   // A number that reads like a device's id is none; neither is any other word where an id or a time stands.
   if (typeof value === 'string' && /^(\d+|[0-9a-f]{32}|\d{4}-.*Z)$/.test(value)) yield* [1001, 'x']
   if (Array.isArray(value)) {
-    for (const [place, item] of value.entries()) {
-      for (const wrong of spoiled(item)) yield value.with(place, wrong)
+    for (const [position, item] of value.entries()) {
+      for (const wrong of spoiled(item)) yield value.with(position, wrong)
     }
   } else if (typeof value === 'object' && value !== null) {
     for (const [key, item] of Object.entries(value)) {

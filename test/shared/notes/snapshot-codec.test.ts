@@ -162,9 +162,9 @@ test('a note whose ring of changes has a gap or ends at another revision is reje
 test('any byte that is wrong in a header is noticed or harmless, never an exception', () => {
   const whole = bytesOf(fullState())
   fc.assert(
-    fc.property(fc.nat(whole.length - 1), fc.nat(), fc.nat(255), (at, place, byte) => {
+    fc.property(fc.nat(whole.length - 1), fc.nat(), fc.nat(255), (at, position, byte) => {
       const record = (whole[at] as Uint8Array).slice()
-      record[place % record.length] = byte
+      record[position % record.length] = byte
       expect(() => read(whole.with(at, record))).not.toThrow()
     }),
     { numRuns: 500 },

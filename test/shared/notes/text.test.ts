@@ -220,8 +220,8 @@ test('`spliceAll` gives the text of single splices, below and above `splicedLeng
   const property = fc.property(lengths, steps, (length, edits) => {
     const first = 'ab\r\n'.repeat(10).padEnd(length, 'x')
     let last = first
-    const all = edits.map(([place, deleted, inserted]) => {
-      const from = Math.min(place, last.length)
+    const all = edits.map(([position, deleted, inserted]) => {
+      const from = Math.min(position, last.length)
       const changes = replacing(last.length, from, Math.min(from + deleted, last.length), inserted)
       last = splice(last, changes)
       return changes

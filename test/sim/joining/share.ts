@@ -1,5 +1,5 @@
 import type { OwnerRecord } from '../../../src-main/host/owner-record.ts'
-import type { SharedPlace } from '../../../src-main/host/ownership.ts'
+import type { SharedDirectory } from '../../../src-main/host/ownership.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Machine } from './machine.ts'
 
@@ -10,7 +10,7 @@ export class Share {
   #owners = 0
 
   /** The directory as one process sees it, whose time is its own. */
-  seenBy(machine: Machine, clock: Clock): SharedPlace {
+  seenBy(machine: Machine, clock: Clock): SharedDirectory {
     return {
       guard: async () => 'none',
       record: () => this.#record,

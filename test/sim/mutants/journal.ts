@@ -12,8 +12,8 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'a new name is not synced with its directory',
     file: 'src-main/disk/durable.ts',
-    from: '  await placeFile(disk, name, bytes)\n  await syncDirOrFail(disk, directoryOf(name))\n',
-    to: '  await placeFile(disk, name, bytes)\n',
+    from: '  await writeAtomically(disk, name, bytes)\n  await syncDirOrFail(disk, directoryOf(name))\n',
+    to: '  await writeAtomically(disk, name, bytes)\n',
   },
   {
     name: 'a new file is not synced before it has its name',

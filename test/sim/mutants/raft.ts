@@ -277,7 +277,7 @@ const reads: readonly Mutant[] = [
   {
     name: 'an old answer confirms a new read',
     file: 'src-main/raft/read-only.ts',
-    from: 'this.#acked.set(id, place)',
+    from: 'this.#acked.set(id, position)',
     to: 'this.#acked.set(id, this.#issued)',
     tests: ['test/raft/reads.test.ts', 'test/raft/paper/reads.test.ts'],
   },

@@ -17,8 +17,8 @@ export const votersMutants: readonly Mutant[] = [
   {
     name: 'who was away for a day is removed from the group',
     file: changes,
-    from: "return this.#inPlaceOf(how, 'ConfChangeAddLearnerNode', () => !this.#votes(how.id))",
-    to: "return this.#inPlaceOf(how, 'ConfChangeRemoveNode', () => !this.#votes(how.id))",
+    from: "return this.#replaceVoter(how, 'ConfChangeAddLearnerNode', () => !this.#votes(how.id))",
+    to: "return this.#replaceVoter(how, 'ConfChangeRemoveNode', () => !this.#votes(how.id))",
     tests: stories,
   },
   {

@@ -74,19 +74,19 @@ class Pasting {
   }
 
   async #convert(html: string, text: string): Promise<void> {
-    const place = { range: this.#view.state.selection.main }
-    this.#waiting.add(place)
+    const position = { range: this.#view.state.selection.main }
+    this.#waiting.add(position)
     // If the device is unreachable the converter cannot load, and the words are pasted without their formatting.
     const markdown = await loadConverter().then(
       ({ htmlToMarkdown }) => htmlToMarkdown(withoutInlineStyles(html)),
       () => '',
     )
-    if (!this.#waiting.delete(place) || this.#view.state.readOnly) return
+    if (!this.#waiting.delete(position) || this.#view.state.readOnly) return
     const values = activeCell(this.#view.state) === null ? null : markdownCellsIn(markdown)
     if (values !== null) return void tableCommand(fillCells(values))(this.#view)
     const isInline = !markdown.includes('\n') && !text.includes('\n')
     const [lead, tail] = [/^ /, / $/].map((edge) => (isInline && edge.test(text) ? ' ' : ''))
-    this.#insert(place.range, markdown === '' ? text : lead + markdown + tail)
+    this.#insert(position.range, markdown === '' ? text : lead + markdown + tail)
   }
 
   #insert(range: SelectionRange, markdown: string): void {

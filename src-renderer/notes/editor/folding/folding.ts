@@ -52,14 +52,14 @@ class FoldArrow {
     this.#view.requestMeasure({
       key: this,
       read: () => this.#measure(),
-      write: (place) => {
+      write: (position) => {
         const button = this.#button
-        button.hidden = place === null
-        if (place === null) return
-        button.style.translate = `${place.left}px ${place.top}px`
-        button.title = place.isFolded ? t('Unfold') : t('Fold')
+        button.hidden = position === null
+        if (position === null) return
+        button.style.translate = `${position.left}px ${position.top}px`
+        button.title = position.isFolded ? t('Unfold') : t('Fold')
         button.setAttribute('aria-label', button.title)
-        button.classList.toggle('is-folded', place.isFolded)
+        button.classList.toggle('is-folded', position.isFolded)
       },
     })
   }

@@ -44,12 +44,12 @@ function withCursorInCell(transaction: Transaction): TransactionSpec | readonly 
   const table = gridAt(startState, head)
   if (table === null) return transaction
   const before = transaction.isUserEvent('select.pointer') ? head : startState.selection.main.head
-  const at = cursorPlace(table, head, before)
+  const at = cursorPosition(table, head, before)
   return at === head ? transaction : [transaction, { selection: EditorSelection.cursor(at) }]
 }
 
 /** Where a cursor that has moved from `before` to `at` comes to rest. */
-export function cursorPlace(table: Table, at: number, before: number): number {
+export function cursorPosition(table: Table, at: number, before: number): number {
   const index = rowIndexAt(table, at)
   const isForward = at > before
   const firstOf = (row: number) => rowOf(table, row).cells[0]?.start ?? at

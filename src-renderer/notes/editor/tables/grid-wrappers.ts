@@ -12,7 +12,7 @@ const widths: Readonly<Record<string, number>> = { Blockquote: 1.1, ListItem: 1.
 export function wrappersOf(table: Table, node: SyntaxNode): readonly BlockWrapper[] {
   const dir = isRightToLeft(table.doc.line(table.firstLine).text.slice(0, 1_000)) ? 'rtl' : 'ltr'
   const layers: readonly Record<string, string>[] = [
-    { ...placeOf(table, node), dir },
+    { ...containerStyle(table, node), dir },
     { class: 'grid-scroller' },
     { class: 'grid', role: 'table' },
   ]
@@ -22,7 +22,7 @@ export function wrappersOf(table: Table, node: SyntaxNode): readonly BlockWrappe
 }
 
 /** Rows cannot carry the indent, bar or tint of the blocks around the table, so its box does. */
-function placeOf({ doc }: Table, table: SyntaxNode): { class: string; style: string } {
+function containerStyle({ doc }: Table, table: SyntaxNode): { class: string; style: string } {
   const containers: SyntaxNode[] = []
   for (let node = table.parent; node !== null; node = node.parent) containers.unshift(node)
   const classes = new Set(['grid-box'])

@@ -74,22 +74,22 @@ class Handles {
     this.#layer.hidden = true
     this.#layer.append(...this.#parts)
     view.scrollDOM.append(this.#layer)
-    view.contentDOM.addEventListener('scroll', this.#place, { capture: true, passive: true })
+    view.contentDOM.addEventListener('scroll', this.#reposition, { capture: true, passive: true })
   }
 
   update({ transactions, geometryChanged, focusChanged, state }: ViewUpdate): void {
     if (transactions.length === 0 && !geometryChanged && !focusChanged) return
     if (this.#layer.hidden && activeCell(state) === null) return
     this.#followsCursor ||= transactions.some((each) => each.scrollIntoView)
-    this.#place()
+    this.#reposition()
   }
 
   destroy(): void {
-    this.#view.contentDOM.removeEventListener('scroll', this.#place, { capture: true })
+    this.#view.contentDOM.removeEventListener('scroll', this.#reposition, { capture: true })
     this.#layer.remove()
   }
 
-  readonly #place = (): void => {
+  readonly #reposition = (): void => {
     this.#view.requestMeasure({
       key: this,
       read: () => this.#measure(),

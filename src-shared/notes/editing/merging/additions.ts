@@ -228,7 +228,7 @@ export interface Lists {
 
 export interface Placed extends Addition {
   /** Twice the index of the following block, plus one if the addition is a version of that block. */
-  readonly place: number
+  readonly position: number
 }
 
 type BySide = Readonly<Record<'committed' | 'own', readonly Placed[]>>
@@ -245,8 +245,8 @@ export function putInTwice(
 ): ReadonlySet<Placed> {
   const twice = new Set<Placed>()
   const known = new Map<string, Placed[]>()
-  const nameOf = ({ line, isLine, place }: Placed) => {
-    const { list, stretch } = lists[place >> 1] as Lists
+  const nameOf = ({ line, isLine, position }: Placed) => {
+    const { list, stretch } = lists[position >> 1] as Lists
     return line === null || (isLine && list < 0) ? null : `${isLine ? list : stretch} ${line}`
   }
   const isDone = ({ pieces }: Addition) => isTicked(pieces[0]?.text ?? '')
@@ -272,7 +272,7 @@ export function putInTwice(
   for (const { addition, name } of lines('own')) {
     const same = known.get(name) ?? []
     // `together` removes duplicates at the same position.
-    if (same.some(({ place }) => place === addition.place)) continue
+    if (same.some(({ position }) => position === addition.position)) continue
     const other = same.shift()
     if (other === undefined) continue
     twice.add(isDone(addition) && !isDone(other) ? other : addition)

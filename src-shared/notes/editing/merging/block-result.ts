@@ -3,15 +3,15 @@ import { type Addition, additionOf } from './additions.ts'
 import type { Block } from './blocks.ts'
 import { mergeRows } from './columns.ts'
 import { mergeWords } from './merge-words.ts'
-import type { MergedPlace, Span } from './merged-text.ts'
+import type { MergeConflict, Span } from './merged-text.ts'
 import type { Range } from './pieces.ts'
 import { type Piece, type TextVersion, type TextVersions, textOfRange } from './pieces.ts'
 import { isHeadOfTable, levelOf, type Segment } from './segments.ts'
 
-/** Consecutive pieces of the result. `place` is null if they are not a conflict. */
+/** Consecutive pieces of the result. `conflict` is null if they are not a conflict. */
 export interface Stretch {
   readonly pieces: readonly Piece[]
-  readonly place: Omit<MergedPlace, 'merged'> | null
+  readonly conflict: Omit<MergeConflict, 'merged'> | null
 }
 
 /** Whether one side deleted the block and the other deleted or changed it. New segments beside it may then be versions of it. */
@@ -35,10 +35,10 @@ export type Result =
 export function resultOf(versions: TextVersions, block: Block, isKept: boolean): Result {
   const { committed, own } = block
   const piece = { base: block, committed, own, isVersion: false }
-  const stands = (text: string, place: Stretch['place'] = null): Result => ({
+  const stands = (text: string, conflict: Stretch['conflict'] = null): Result => ({
     kind: 'stands',
     pieces: [{ ...piece, text }],
-    place,
+    conflict,
   })
   if (committed === null || own === null) {
     const left = committed ?? own
@@ -52,7 +52,7 @@ export function resultOf(versions: TextVersions, block: Block, isKept: boolean):
   ]
   if (text === ownText || ownText === before) return stands(text)
   if (text === before) return stands(ownText)
-  const place = {
+  const conflict = {
     base: spanOf(versions.base, block),
     committed: spanOf(versions.committed, committed),
     own: spanOf(versions.own, own),
@@ -66,10 +66,10 @@ export function resultOf(versions: TextVersions, block: Block, isKept: boolean):
   if (merged !== null) {
     // A header is always reported, because an own column name may have replaced the committed one.
     const isOfOne = !isNamed && (merged === text || merged === ownText)
-    return stands(merged, isOfOne ? null : place)
+    return stands(merged, isOfOne ? null : conflict)
   }
   // Front matter keys are unique, so the later value wins.
-  if (versions.base.segments[block.from]?.form === 'field') return stands(ownText, place)
+  if (versions.base.segments[block.from]?.form === 'field') return stands(ownText, conflict)
   return { kind: 'versions' }
 }
 

@@ -146,22 +146,22 @@ function withMoves(
   const newOnes = new Map<string, number[]>()
   words.forEach((key, at) => {
     if (key === '') return
-    const places = newOnes.get(key)
-    if (places === undefined) newOnes.set(key, [at])
-    else places.push(at)
+    const positions = newOnes.get(key)
+    if (positions === undefined) newOnes.set(key, [at])
+    else positions.push(at)
   })
   const found = ranges.map(({ from, to }, at) => {
     const known = became[at] ?? null
     if (known !== null) return known
     const key = base.slice(from, to).map(wordsIn)
-    const places = newOnes.get(key[0] ?? '') ?? []
-    while (isTaken[places[0] ?? -1] === 1) places.shift()
-    const place = places[0]
+    const positions = newOnes.get(key[0] ?? '') ?? []
+    while (isTaken[positions[0] ?? -1] === 1) positions.shift()
+    const position = positions[0]
     const isThere = (each: string, index: number) =>
-      isTaken[(place ?? 0) + index] === 0 && each === words[(place ?? 0) + index]
-    if (place === undefined || !key.every(isThere)) return null
-    isTaken.fill(1, place, place + to - from)
-    return { from: place, to: place + to - from, isMoved: true }
+      isTaken[(position ?? 0) + index] === 0 && each === words[(position ?? 0) + index]
+    if (position === undefined || !key.every(isThere)) return null
+    isTaken.fill(1, position, position + to - from)
+    return { from: position, to: position + to - from, isMoved: true }
   })
   const free = words.flatMap((key, at) => (key === '' || isTaken[at] === 1 ? [] : at))
   if (free.length * found.filter((each) => each === null).length > movedPairsMax) return found
@@ -169,15 +169,15 @@ function withMoves(
     const [known = null, segment] = [found[at], base[from] as Segment]
     if (known !== null || to - from > 1) return known
     const key = wordsIn(segment)
-    const [place, rival] = free.filter(
+    const [position, rival] = free.filter(
       (each) =>
         isTaken[each] === 0 &&
         side[each]?.form === segment.form &&
         isWrittenInto(key, words[each] as string),
     )
-    if (place === undefined || rival !== undefined) return null
-    isTaken[place] = 1
-    return { from: place, to: place + 1, isMoved: true }
+    if (position === undefined || rival !== undefined) return null
+    isTaken[position] = 1
+    return { from: position, to: position + 1, isMoved: true }
   })
 }
 

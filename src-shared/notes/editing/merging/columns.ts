@@ -148,14 +148,14 @@ function columnsOfBoth(base: Version, committed: Version, own: Version): readonl
   const isOwnOrder = isInOrder(committed) && !isInOrder(own)
   const [first, second] = isOwnOrder ? [own, committed] : [committed, own]
   const all = first.columns.filter(isKept)
-  let place = 0
+  let position = 0
   for (const column of second.columns) {
     const known = all.indexOf(column)
-    if (known >= 0) place = known + 1
+    if (known >= 0) position = known + 1
     else if (isKept(column)) {
-      while (typeof all[place] === 'string' && !second.columns.includes(all[place] as Column))
-        place++
-      all.splice(place++, 0, column)
+      while (typeof all[position] === 'string' && !second.columns.includes(all[position] as Column))
+        position++
+      all.splice(position++, 0, column)
     }
   }
   // Together the sides deleted every column, but a table needs at least one.

@@ -24,8 +24,8 @@ export function linksBetween(
   const same = match(all, others)
   const moved = movedAmong(all, others, same)
   const left = new Set(moved.old.size === 0 ? [] : rival.map(({ text }) => text))
-  const changedOf = (segments: readonly Segment[], places: ReadonlySet<number>) =>
-    new Set([...places].filter((place) => !left.has((segments[place] as Segment).text)))
+  const changedOf = (segments: readonly Segment[], positions: ReadonlySet<number>) =>
+    new Set([...positions].filter((position) => !left.has((segments[position] as Segment).text)))
   const contested = { old: changedOf(old, moved.old), other: changedOf(other, moved.other) }
   for (const [from, otherFrom] of [...same, [old.length, other.length] as const]) {
     const between = { from: at, to: from, otherFrom: otherAt, otherTo: otherFrom }
@@ -56,16 +56,16 @@ interface Moved {
 
 function movedAmong(old: readonly Item[], other: readonly Item[], same: readonly Pair[]): Moved {
   const [known, otherKnown] = [new Set(same.map(([at]) => at)), new Set(same.map(([, at]) => at))]
-  const places = new Map<number, number[]>()
+  const positions = new Map<number, number[]>()
   other.forEach(({ name }, at) => {
-    if (!otherKnown.has(at)) places.set(name, [...(places.get(name) ?? []), at])
+    if (!otherKnown.has(at)) positions.set(name, [...(positions.get(name) ?? []), at])
   })
   const moved = { old: new Set<number>(), other: new Set<number>() }
   old.forEach(({ name }, at) => {
-    const place = known.has(at) ? undefined : places.get(name)?.shift()
-    if (place === undefined) return
+    const position = known.has(at) ? undefined : positions.get(name)?.shift()
+    if (position === undefined) return
     moved.old.add(at)
-    moved.other.add(place)
+    moved.other.add(position)
   })
   return moved
 }
@@ -92,7 +92,7 @@ function reworded(
     ({ segment }) => !moved.other.has(segment),
   )
   const shared = new Map<string, SharedWords>()
-  for (const [at, otherAt] of samePlaces(words, otherWords)) {
+  for (const [at, otherAt] of pairEqualWords(words, otherWords)) {
     const [word, otherWord] = [words[at] as Word, otherWords[otherAt] as Word]
     const key = `${word.segment} ${otherWord.segment}`
     const both = shared.get(key) ?? {
@@ -232,7 +232,7 @@ const uniqueWeight = 3
  * Pairs equal words, ignoring case. In gaps with the same number of words on both sides, it also pairs corrected words and
  * numbers: a changed price is still the price of the same thing. Likewise a new URL behind the same label.
  */
-function samePlaces(
+function pairEqualWords(
   words: readonly Word[],
   others: readonly Word[],
 ): readonly (readonly [number, number])[] {
@@ -245,7 +245,7 @@ function samePlaces(
       return itemFor(names, word, isUnique ? uniqueWeight * letters : letters)
     })
   const equal = match(items(words), items(others))
-  const places: (readonly [number, number])[] = []
+  const positions: (readonly [number, number])[] = []
   let [at, otherAt] = [0, 0]
   for (const [next, otherNext] of [...equal, [words.length, others.length] as const]) {
     // If the gaps differ in length, compare them only up to the end of the current segment.
@@ -254,17 +254,17 @@ function samePlaces(
     const otherEnd = isWhole ? otherNext : endOfUnit(others, otherAt, otherNext)
     for (; end - at === otherEnd - otherAt && at < end; at++, otherAt++) {
       const [one, other] = [words[at] as Word, others[otherAt] as Word]
-      const isLabelled = places.at(-1)?.[0] === at - 1 && words[at - 1]?.segment === one.segment
+      const isLabelled = positions.at(-1)?.[0] === at - 1 && words[at - 1]?.segment === one.segment
       const isRelinked = isLabelled && one.isAddress && other.isAddress
       const isRecounted = isNumber(one.text) && isNumber(other.text)
       if (isRelinked || isRecounted || isCorrection(one.text, other.text))
-        places.push([at, otherAt])
+        positions.push([at, otherAt])
     }
-    if (next < words.length) places.push([next, otherNext])
+    if (next < words.length) positions.push([next, otherNext])
     at = next + 1
     otherAt = otherNext + 1
   }
-  return places
+  return positions
 }
 
 /** Where the segment of the word before ends. */

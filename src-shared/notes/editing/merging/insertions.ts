@@ -104,16 +104,21 @@ export function outdatedFields(
 }
 
 /** The merge result of a moved block, as an addition at its new position. */
-function movedTo(versions: TextVersions, place: Addition, block: Block, result: Result): Addition {
+function movedTo(
+  versions: TextVersions,
+  position: Addition,
+  block: Block,
+  result: Result,
+): Addition {
   switch (result.kind) {
     case 'gone':
-      return { ...place, pieces: [] }
+      return { ...position, pieces: [] }
     case 'stands':
-      return { ...place, pieces: result.pieces, isShared: result.place !== null }
+      return { ...position, pieces: result.pieces, isShared: result.conflict !== null }
     case 'versions': {
       const sides = ['committed', 'own'] as const
       const both = sides.flatMap((side) => versionsIn(versions, side, block))
-      return { ...place, pieces: both.flatMap(({ pieces }) => pieces), isShared: true }
+      return { ...position, pieces: both.flatMap(({ pieces }) => pieces), isShared: true }
     }
   }
 }

@@ -243,14 +243,14 @@ function additionsOf(
     }
   }
   const additions: Addition[] = []
-  let place = { above: -1, newLevel: Infinity }
+  let position = { above: -1, newLevel: Infinity }
   segments.forEach((segment, at) => {
     const [known, level] = [baseOf[at] as number, levelOf(segment)]
-    if (known >= 0) place = { above: known, newLevel: Infinity }
-    else if (level > 0) place = { ...place, newLevel: Math.min(place.newLevel, level) }
+    if (known >= 0) position = { above: known, newLevel: Infinity }
+    else if (level > 0) position = { ...position, newLevel: Math.min(position.newLevel, level) }
     else {
-      const isItem = isListed(segment) && baseOf[at - 1] === place.above
-      additions.push({ head: baseOf[segment.head] ?? -1, ...place, isItem })
+      const isItem = isListed(segment) && baseOf[at - 1] === position.above
+      additions.push({ head: baseOf[segment.head] ?? -1, ...position, isItem })
     }
   })
   return additions

@@ -77,9 +77,9 @@ function editsOf(
   other: readonly Token[],
   isCommitted: boolean,
 ): readonly Edit[] {
-  const places = (tokens: readonly Token[]) =>
+  const positions = (tokens: readonly Token[]) =>
     tokens.flatMap((token, at) => (isWord(token) || token.text === '|' ? [at] : []))
-  const [words, otherWords] = [places(old), places(other)]
+  const [words, otherWords] = [positions(old), positions(other)]
   const names = new Map<string, number>()
   const itemsAt = (tokens: readonly Token[], all: readonly number[]) =>
     all.map((at): Item => {
@@ -117,8 +117,8 @@ function editsIn(old: readonly Token[], whole: Stretch, isCommitted: boolean): r
   const { from, to, put } = trimmed(old, whole)
   if (from === to && put.length === 0) return []
   const before = old.slice(from, to)
-  const words = placesOf(before)
-  const newWords = placesOf(put)
+  const words = wordPositions(before)
+  const newWords = wordPositions(put)
   const common = { isCommitted, isWordForWord: words.length === 0 }
   if (put.length === 0) return byLine(old, from, to).map((line) => ({ ...line, put, ...common }))
   if (words.length !== newWords.length) return [{ from, to, put, ...common }]
@@ -164,7 +164,7 @@ function byLine(old: readonly Token[], from: number, to: number): readonly Range
   return lines
 }
 
-function placesOf(tokens: readonly Token[]): readonly number[] {
+function wordPositions(tokens: readonly Token[]): readonly number[] {
   return tokens.flatMap((token, at) => (isWord(token) ? [at] : []))
 }
 

@@ -38,8 +38,8 @@ import { written } from './write-text.ts'
  * other side.
  */
 export function merge(base: string, committed: string, own: string): MergedText {
-  if (committed === base || committed === own) return { text: own, places: [] }
-  if (own === base) return { text: committed, places: [] }
+  if (committed === base || committed === own) return { text: own, conflicts: [] }
+  if (own === base) return { text: committed, conflicts: [] }
   const version = (text: string) => ({ text, segments: withoutNumbers(segmentsOf(text)) })
   const versions = withSameColumns({
     base: version(base),
@@ -65,7 +65,7 @@ function settle(given: TextVersions): readonly Stretch[] {
   const [points, standing]: [Point[], Stretch[]] = [[], []]
   const restored = new Map<number, Block>()
   let point = newPoint()
-  const endPoint = (next: Point, between: Stretch = { pieces: [], place: null }) => {
+  const endPoint = (next: Point, between: Stretch = { pieces: [], conflict: null }) => {
     points.push(point)
     standing.push(between)
     point = next
@@ -73,8 +73,8 @@ function settle(given: TextVersions): readonly Stretch[] {
   for (let at = 0; at <= blocks.length; at++) {
     const current = committed[at]?.filter((addition) => !outdated.has(addition)) ?? []
     point.isShortened ||= current.length < (committed[at]?.length ?? 0)
-    for (const addition of current) point.committed.push({ ...addition, place: 2 * at })
-    for (const addition of own[at] ?? []) point.own.push({ ...addition, place: 2 * at })
+    for (const addition of current) point.committed.push({ ...addition, position: 2 * at })
+    for (const addition of own[at] ?? []) point.own.push({ ...addition, position: 2 * at })
     const [block, result] = [blocks[at], results[at]]
     // New paragraphs and sections stand before or after both versions of a conflict, never between them.
     const hasNew = current.length + (own[at]?.length ?? 0) > 0
@@ -92,7 +92,7 @@ function settle(given: TextVersions): readonly Stretch[] {
       const sides = rival === null ? (['committed', 'own'] as const) : [rival]
       for (const side of sides) {
         for (const addition of versionsIn(versions, side, block))
-          point[side].push({ ...addition, place: 2 * at + 1 })
+          point[side].push({ ...addition, position: 2 * at + 1 })
       }
       point.blocks.push(block)
       point.areVersions = true

@@ -99,13 +99,15 @@ function betweenVersions(
   const run = before.slice(before.findLastIndex(({ own }) => own !== null) + 1)
   const first = run.findIndex(({ isVersion }) => isVersion)
   if (first < 0) return null
-  const spaces = run.slice(first + 1).map((piece) => spaceBefore(committed, placeIn(piece).from))
+  const spaces = run
+    .slice(first + 1)
+    .map((piece) => spaceBefore(committed, sourceRange(piece).from))
   return spaces.find(hasBlankLine) ?? ''
 }
 
 /** The item spacing of either piece's list; null unless both pieces are list items. */
 function inOneList(versions: TextVersions, before: readonly Piece[], next: Piece): string | null {
-  const [one, other] = [placeIn(before.at(-1) as Piece), placeIn(next)]
+  const [one, other] = [sourceRange(before.at(-1) as Piece), sourceRange(next)]
   const [above, below] = [versions[one.side], versions[other.side]]
   const isItem = ({ segments }: TextVersion, at: number) => {
     const segment = segments[at]
@@ -145,7 +147,7 @@ function widthOf(space: string): number {
 /** Only sentences may share a line. Two newly adjacent sentences do so if either shared a line before. */
 function fitting(versions: TextVersions, last: Piece, next: Piece, space: string): string {
   if (space.includes('\n')) return space
-  const [one, other] = [placeIn(last), placeIn(next)]
+  const [one, other] = [sourceRange(last), sourceRange(next)]
   const [end, start] = [one.to - 1, other.from]
   const segments = [versions[one.side].segments[end], versions[other.side].segments[start]]
   const lineEnd =
@@ -166,7 +168,7 @@ function isBeforeOldEnd({ text, segments }: TextVersion, at: number): boolean {
   return text.startsWith('\r\n', segments[at]?.to)
 }
 
-function placeIn({ committed, own }: Piece): Range & { readonly side: 'committed' | 'own' } {
+function sourceRange({ committed, own }: Piece): Range & { readonly side: 'committed' | 'own' } {
   if (own !== null) return { ...own, side: 'own' }
   assert(committed !== null, 'what stands in the merged text was in one of the two')
   return { ...committed, side: 'committed' }

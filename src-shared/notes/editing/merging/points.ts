@@ -22,12 +22,12 @@ export function newPoint(): Point {
 }
 
 /**
- * Moves the paragraphs and sections that were inserted at `place` into a new point. Null if there are none, if each side wrote
+ * Moves the paragraphs and sections that were inserted at `position` into a new point. Null if there are none, if each side wrote
  * under its own version of a heading, or if the cut would part a line from its equal on the other side.
  */
-export function cutOffNew(point: Point, place: number, isUnderHeading: boolean): Point | null {
+export function cutOffNew(point: Point, position: number, isUnderHeading: boolean): Point | null {
   const split = (all: readonly Placed[]) => {
-    const first = all.findIndex((each) => each.place === place && each.isFirst)
+    const first = all.findIndex((each) => each.position === position && each.isFirst)
     const at = first < 0 ? all.length : first
     return { kept: all.slice(0, at), cut: all.slice(at) }
   }
@@ -69,11 +69,15 @@ export function rivalTo(point: Point, { committed, own }: Block): 'committed' | 
 
 export function stretchAt(versions: TextVersions, point: Point): Stretch {
   const pieces = together(point.committed, point.own, point.areVersions)
-  return { pieces, place: placeAt(versions, point, pieces) }
+  return { pieces, conflict: conflictAt(versions, point, pieces) }
 }
 
 /** Null if there is no conflict: the sides changed no common block here, or the result equals one side. */
-function placeAt(versions: TextVersions, point: Point, pieces: readonly Piece[]): Stretch['place'] {
+function conflictAt(
+  versions: TextVersions,
+  point: Point,
+  pieces: readonly Piece[],
+): Stretch['conflict'] {
   const isMoved = [...point.committed, ...point.own].some(({ isShared }) => isShared)
   const isShared = point.blocks.length > 0 || versions.base.segments.length === 0
   const areAllOf = (side: 'committed' | 'own') => pieces.every((piece) => piece[side] !== null)

@@ -22,10 +22,10 @@ export function restoredLines(
       if (line !== null) names.add(`${isOwnDeletion} ${lists[at]?.stretch} ${pieces[0]?.text}`)
     }
   }
-  return ({ line, isLine, place, pieces: [piece] }) =>
+  return ({ line, isLine, position, pieces: [piece] }) =>
     line !== null &&
     !isLine &&
-    names.has(`${piece?.own !== null} ${lists[place >> 1]?.stretch} ${piece?.text}`)
+    names.has(`${piece?.own !== null} ${lists[position >> 1]?.stretch} ${piece?.text}`)
 }
 
 /** The lines that one side made of lines which the other side left unchanged. A tick does not make another line. */
@@ -46,7 +46,7 @@ export function rewordedBy(
       old.add(lineOf(versions.base, segment))
     return versionsIn(versions, side, block)
       .filter(({ line }) => !old.has(line))
-      .map((addition) => ({ ...addition, place: 2 * at + 1 }))
+      .map((addition) => ({ ...addition, position: 2 * at + 1 }))
   })
 }
 

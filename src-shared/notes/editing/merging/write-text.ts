@@ -1,5 +1,5 @@
 import type { Stretch } from './block-result.ts'
-import type { MergedPlace, MergedText } from './merged-text.ts'
+import type { MergeConflict, MergedText } from './merged-text.ts'
 import { numbering } from './numbering.ts'
 import type { Range } from './pieces.ts'
 import {
@@ -15,14 +15,14 @@ import type { Segment } from './segments.ts'
 
 export function written(versions: TextVersions, stretches: readonly Stretch[]): MergedText {
   const before: Piece[] = []
-  const places: MergedPlace[] = []
+  const conflicts: MergeConflict[] = []
   const numbered = numbering()
   let text = spaceAt('start', versions)
-  for (const { pieces, place } of stretches) {
+  for (const { pieces, conflict } of stretches) {
     let from = text.length
     pieces.forEach((piece, at) => {
       const last = before.at(-1)
-      if (last !== undefined && isSameLine(versions, last, piece, at === 0 || place !== null)) {
+      if (last !== undefined && isSameLine(versions, last, piece, at === 0 || conflict !== null)) {
         const { committed, own } = piece
         before.splice(-1, 1, { ...last, ...(own === null ? { committed } : { own }) })
         return
@@ -33,10 +33,10 @@ export function written(versions: TextVersions, stretches: readonly Stretch[]): 
       text += numbered(piece.text, space.includes('\n'))
       before.push(piece)
     })
-    if (place !== null && text.length > from)
-      places.push({ ...place, merged: { from, to: text.length } })
+    if (conflict !== null && text.length > from)
+      conflicts.push({ ...conflict, merged: { from, to: text.length } })
   }
-  return { text: before.length === 0 ? '' : text + spaceAt('end', versions), places }
+  return { text: before.length === 0 ? '' : text + spaceAt('end', versions), conflicts }
 }
 
 /** Whether both sides inserted the same line, and the two end up adjacent. The first line of a new entry counts only if `mayBegin`. */

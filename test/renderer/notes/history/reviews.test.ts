@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { reviewSentence } from '../../../../src-renderer/notes/history/reviews.ts'
-import type { Review, ReviewPlace } from '../../../../src-shared/ipc/contract.ts'
+import type { Review, ReviewConflict } from '../../../../src-shared/ipc/contract.ts'
 
-const place: ReviewPlace = { mine: 'a', theirs: 'b', now: 'ab', before: '', after: '' }
+const place: ReviewConflict = { mine: 'a', theirs: 'b', now: 'ab', before: '', after: '' }
 
-function review(places: readonly ReviewPlace[] | null, others = ['2']): Review {
+function review(places: readonly ReviewConflict[] | null, others = ['2']): Review {
   const said = { id: '3', rev: 3, deviceId: '1', at: '2026-01-01T10:00:00.000Z' }
   return { kind: 'text', ...said, base: 1, over: [2, 2], others, places }
 }

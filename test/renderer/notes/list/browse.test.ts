@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import {
   notebookRows,
   notesNamed,
-  placesOf,
   rowsOf,
+  sidebarCountsOf,
 } from '../../../../src-renderer/notes/list/browse.ts'
 import type { NoteSummary } from '../../../../src-shared/ipc/contract.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
@@ -61,7 +61,7 @@ test('tags are counted over what is not in the trash', () => {
     note('b', { tags: ['b'], pinned: true, reviews: 2 }),
     note('c', { tags: ['b'], trashed: true, reviews: 1 }),
   )
-  expect(placesOf(all)).toEqual({
+  expect(sidebarCountsOf(all)).toEqual({
     all: 2,
     pinned: 1,
     notebooks: [],
@@ -87,7 +87,7 @@ test('a notebook shows its notes alone, and is counted over what is not in the t
     note('d'),
   )
   expect(ids(rowsOf(all, { kind: 'notebook', notebook: 'Kitchen' }, '', []))).toEqual(['a'])
-  expect(placesOf(all).notebooks).toEqual([
+  expect(sidebarCountsOf(all).notebooks).toEqual([
     { name: 'Kitchen', notes: 1 },
     { name: 'kitchen 2', notes: 1 },
   ])
@@ -99,14 +99,14 @@ test('spellings that differ only in case are one tag and one notebook, written a
     note('b', { tags: ['Food'], notebook: 'Work' }),
     note('c', { tags: ['Food'], notebook: 'Work/Old' }),
   )
-  expect(placesOf(all).tags).toEqual([{ tag: 'Food', notes: 3 }])
+  expect(sidebarCountsOf(all).tags).toEqual([{ tag: 'Food', notes: 3 }])
   expect(ids(rowsOf(all, { kind: 'tag', tag: 'food' }, '', []))).toHaveLength(3)
   expect(ids(rowsOf(all, { kind: 'notebook', notebook: 'Work' }, '', []))).toHaveLength(3)
 })
 
 test('notebooks stand below the one that they lie in, with those that hold nothing yet', () => {
   const all = map(note('a', { notebook: 'Work/Plans/2026' }), note('b', { notebook: 'Garden' }))
-  const notebooks = notebookRows(placesOf(all), ['Work 2', 'work/Ideas'])
+  const notebooks = notebookRows(sidebarCountsOf(all), ['Work 2', 'work/Ideas'])
   expect(notebooks.map(({ name, depth, notes }) => [depth, name, notes])).toEqual([
     [0, 'Garden', 1],
     [0, 'Work', 1],

@@ -73,9 +73,9 @@ test('the merged words do not depend on which side came first', () => {
 test('what both changed alike is changed once', () => {
   fc.assert(
     fc.property(editedOffline, ({ base, one }) => {
-      expect(merge(base, one, one)).toEqual({ text: one, places: [] })
-      expect(merge(base, one, base)).toEqual({ text: one, places: [] })
-      expect(merge(base, base, one)).toEqual({ text: one, places: [] })
+      expect(merge(base, one, one)).toEqual({ text: one, conflicts: [] })
+      expect(merge(base, one, base)).toEqual({ text: one, conflicts: [] })
+      expect(merge(base, base, one)).toEqual({ text: one, conflicts: [] })
     }),
   )
 })
@@ -83,9 +83,9 @@ test('what both changed alike is changed once', () => {
 test('conflicts list both sides’ text, in order', () => {
   fc.assert(
     fc.property(editedOffline, ({ base, one, other }) => {
-      const { text, places } = merge(base, one, other)
+      const { text, conflicts } = merge(base, one, other)
       let at = 0
-      for (const { merged } of places) {
+      for (const { merged } of conflicts) {
         expect(merged.from).toBeGreaterThanOrEqual(at)
         expect(merged.to).toBeLessThanOrEqual(text.length)
         at = merged.to

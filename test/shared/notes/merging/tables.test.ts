@@ -13,23 +13,23 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.tuple(share, share).map(
     ([row, column]): Step =>
       (table, fresh) => {
-        const place = at(table, row)
-        const cells = table[place] ?? []
-        return table.with(place, cells.with(at(cells, column), fresh()))
+        const position = at(table, row)
+        const cells = table[position] ?? []
+        return table.with(position, cells.with(at(cells, column), fresh()))
       },
   ),
   share.map(
     (column): Step =>
       (table, fresh) => {
-        const place = at(table[0], column) + 1
-        return table.map((cells) => cells.toSpliced(place, 0, fresh()))
+        const position = at(table[0], column) + 1
+        return table.map((cells) => cells.toSpliced(position, 0, fresh()))
       },
   ),
   share.map(
     (column): Step =>
       (table) => {
-        const place = at(table[0], column)
-        return table[0]?.length === 1 ? table : table.map((cells) => cells.toSpliced(place, 1))
+        const position = at(table[0], column)
+        return table[0]?.length === 1 ? table : table.map((cells) => cells.toSpliced(position, 1))
       },
   ),
   share.map(
@@ -116,9 +116,9 @@ test('rows whose cells are nearly alike stay rows, though both took out a column
 
 test('a column name that lost to a later one is listed as a conflict', () => {
   const table = (name: string) => `| who | ${name} |\n| --- | --- |\n| Ann | salad |\n`
-  const { text, places } = merge(table('what'), table('food'), table('dish'))
+  const { text, conflicts } = merge(table('what'), table('food'), table('dish'))
   expect(text).toBe(table('dish'))
-  expect(places).toHaveLength(1)
-  const { from, to } = places[0]?.committed ?? { from: 0, to: 0 }
+  expect(conflicts).toHaveLength(1)
+  const { from, to } = conflicts[0]?.committed ?? { from: 0, to: 0 }
   expect(table('food').slice(from, to)).toBe('| who | food |')
 })

@@ -28,60 +28,63 @@ const line = fc.oneof(
 type Step = (lines: readonly string[], fresh: () => string) => readonly string[]
 
 const share = fc.double({ min: 0, max: 0.999, noNaN: true })
-const placeIn = (all: readonly unknown[], at: number) => Math.floor(all.length * at)
+const positionIn = (all: readonly unknown[], at: number) => Math.floor(all.length * at)
 
 const step: fc.Arbitrary<Step> = fc.oneof(
   fc.tuple(share, share).map(
     ([at, within]): Step =>
       (lines, fresh) => {
-        const place = placeIn(lines, at)
-        const parts = (lines[place] ?? '').split(' ')
-        return lines.with(place, parts.with(placeIn(parts, within), fresh()).join(' '))
+        const position = positionIn(lines, at)
+        const parts = (lines[position] ?? '').split(' ')
+        return lines.with(position, parts.with(positionIn(parts, within), fresh()).join(' '))
       },
   ),
   fc.tuple(share, share).map(
     ([at, within]): Step =>
       (lines, fresh) => {
-        const place = placeIn(lines, at)
-        const parts = (lines[place] ?? '').split(' ')
-        return lines.with(place, parts.toSpliced(placeIn(parts, within) + 1, 0, fresh()).join(' '))
+        const position = positionIn(lines, at)
+        const parts = (lines[position] ?? '').split(' ')
+        return lines.with(
+          position,
+          parts.toSpliced(positionIn(parts, within) + 1, 0, fresh()).join(' '),
+        )
       },
   ),
   share.map(
     (at): Step =>
       (lines, fresh) =>
-        lines.toSpliced(placeIn(lines, at), 0, `- ${fresh()}`),
+        lines.toSpliced(positionIn(lines, at), 0, `- ${fresh()}`),
   ),
   share.map(
     (at): Step =>
       (lines, fresh) =>
-        lines.toSpliced(placeIn(lines, at), 0, `So ${fresh()} came.`),
+        lines.toSpliced(positionIn(lines, at), 0, `So ${fresh()} came.`),
   ),
   share.map(
     (at): Step =>
       (lines) =>
-        lines.length < 2 ? lines : lines.toSpliced(placeIn(lines, at), 1),
+        lines.length < 2 ? lines : lines.toSpliced(positionIn(lines, at), 1),
   ),
   fc.tuple(share, share).map(
     ([at, to]): Step =>
       (lines) => {
-        const [moved = ''] = lines.slice(placeIn(lines, at))
-        const rest = lines.toSpliced(placeIn(lines, at), 1)
-        return rest.toSpliced(placeIn(rest, to), 0, moved)
+        const [moved = ''] = lines.slice(positionIn(lines, at))
+        const rest = lines.toSpliced(positionIn(lines, at), 1)
+        return rest.toSpliced(positionIn(rest, to), 0, moved)
       },
   ),
   share.map(
     (at): Step =>
       (lines) => {
-        const place = placeIn(lines, at)
-        return lines.with(place, (lines[place] ?? '').replace('[ ]', '[x]'))
+        const position = positionIn(lines, at)
+        return lines.with(position, (lines[position] ?? '').replace('[ ]', '[x]'))
       },
   ),
   share.map(
     (at): Step =>
       (lines) => {
-        const place = placeIn(lines, at)
-        return lines.with(place, `# ${lines[place]}`)
+        const position = positionIn(lines, at)
+        return lines.with(position, `# ${lines[position]}`)
       },
   ),
 )

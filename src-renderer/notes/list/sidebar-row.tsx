@@ -10,7 +10,7 @@ export interface DropTarget {
   drop(data: DataTransfer): void
 }
 
-export interface PlaceProps {
+export interface SidebarRowProps {
   readonly label: string
   /** Shown instead of the label: the last segment of a path. */
   readonly name?: string
@@ -31,7 +31,7 @@ export interface PlaceProps {
 const indentMax = 5
 
 /** A row of the sidebar. Up and Down go from row to row; Left and Right collapse and expand. */
-export function Place(props: PlaceProps) {
+export function SidebarRow(props: SidebarRowProps) {
   const { label, name, depth = 0, icon, number = 0, branch, onShow, onMenu, onDrag } = props
   const { isOver, ...dropping } = useDrop(props.target)
   return (
@@ -58,7 +58,12 @@ export function Place(props: PlaceProps) {
         }}
         {...dropping}
       >
-        <PlaceLabel icon={icon} label={name ?? label} number={number} isOpen={branch?.isOpen} />
+        <SidebarRowLabel
+          icon={icon}
+          label={name ?? label}
+          number={number}
+          isOpen={branch?.isOpen}
+        />
       </button>
     </li>
   )
@@ -84,7 +89,7 @@ export function useDrop(target: DropTarget | undefined) {
   }
 }
 
-function moveByKey(event: KeyboardEvent<HTMLElement>, branch: PlaceProps['branch']): void {
+function moveByKey(event: KeyboardEvent<HTMLElement>, branch: SidebarRowProps['branch']): void {
   const { key, currentTarget: row } = event
   if (event.altKey || event.ctrlKey || event.metaKey || !/^(?:Arrow|Home|End)/.test(key)) return
   event.preventDefault()
@@ -106,7 +111,7 @@ function moveByKey(event: KeyboardEvent<HTMLElement>, branch: PlaceProps['branch
   next?.focus()
 }
 
-interface PlaceLabelProps {
+interface SidebarRowLabelProps {
   readonly icon: LucideIcon
   readonly label: string
   readonly number: number
@@ -114,7 +119,7 @@ interface PlaceLabelProps {
 }
 
 /** Memoised, because the notes change with every keystroke but the counts rarely do. */
-const PlaceLabel = memo(function PlaceLabel(props: PlaceLabelProps) {
+const SidebarRowLabel = memo(function SidebarRowLabel(props: SidebarRowLabelProps) {
   const { icon: Icon, label, number, isOpen } = props
   return (
     <>

@@ -19,13 +19,13 @@ import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored-list.ts'
 import { useNotes } from '../notes.ts'
-import { type Filter, notebookRows, placesOf, sameFilter, tagRowsOf } from './browse.ts'
+import { type Filter, notebookRows, sameFilter, sidebarCountsOf, tagRowsOf } from './browse.ts'
 import { draggedNotes, isNotes } from './drag-out.ts'
-import { type DropTarget, Place, type PlaceProps, useDrop } from './place.tsx'
-import { movedPath, type TreeRow, visibleRows } from './place-tree.ts'
-import './places-nav.css'
+import { type DropTarget, SidebarRow, type SidebarRowProps, useDrop } from './sidebar-row.tsx'
+import { movedPath, type TreeRow, visibleRows } from './sidebar-tree.ts'
+import './sidebar-nav.css'
 
-interface PlacesNavProps {
+interface SidebarNavProps {
   /** The notes screen is not shown, so no entry is highlighted. */
   readonly isElsewhere: boolean
   readonly onChosen: () => void
@@ -36,13 +36,13 @@ interface PlacesNavProps {
 const notebookType = 'application/x-quire-notebook'
 
 /** The sidebar's filters: all notes, pinned, trash, saved searches, notebooks and tags. Most are drop targets for notes. */
-export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
+export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps) {
   const notes = useNotes()
   const { organise, searches } = notes
   const { filter } = useStore(notes.browse)
   const { phase, byId } = useStore(notes.store)
-  const places = placesOf(byId)
-  const notebooks = notebookRows(places, useStore(organise.empty)).map((row) => {
+  const counts = sidebarCountsOf(byId)
+  const notebooks = notebookRows(counts, useStore(organise.empty)).map((row) => {
     return { ...row, path: row.notebook }
   })
   const saved = useStore(searches)
@@ -53,8 +53,8 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
     if (activeSearch !== undefined) notes.browse.search('')
     notes.browse.show(to)
   }
-  const item = (to: Filter, more: Omit<PlaceProps, 'onShow'>) => (
-    <Place
+  const item = (to: Filter, more: Omit<SidebarRowProps, 'onShow'>) => (
+    <SidebarRow
       key={more.label}
       {...more}
       isCurrent={!isElsewhere && activeSearch === undefined && sameFilter(filter, to)}
@@ -77,19 +77,19 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
   return (
     <nav className="places" aria-label={t('Notes')}>
       <ul>
-        {item({ kind: 'all' }, { label: t('All notes'), icon: NotebookText, number: places.all })}
-        {item({ kind: 'pinned' }, { label: t('Pinned'), icon: Pin, number: places.pinned })}
+        {item({ kind: 'all' }, { label: t('All notes'), icon: NotebookText, number: counts.all })}
+        {item({ kind: 'pinned' }, { label: t('Pinned'), icon: Pin, number: counts.pinned })}
         {children}
-        <Place label={t('Attachments')} icon={Paperclip} opensDialog onShow={showFiles} />
+        <SidebarRow label={t('Attachments')} icon={Paperclip} opensDialog onShow={showFiles} />
         {item(
           { kind: 'trash' },
-          { label: t('Trash'), icon: Trash2, number: places.trash, target: trash },
+          { label: t('Trash'), icon: Trash2, number: counts.trash, target: trash },
         )}
-        {places.review === 0 && filter.kind !== 'review'
+        {counts.review === 0 && filter.kind !== 'review'
           ? null
           : item(
               { kind: 'review' },
-              { label: t('Conflicts'), icon: GitMerge, number: places.review },
+              { label: t('Conflicts'), icon: GitMerge, number: counts.review },
             )}
       </ul>
       {saved.length === 0 ? null : (
@@ -97,7 +97,7 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
           <Heading label={t('Saved searches')} />
           <ul>
             {saved.map((search) => (
-              <Place
+              <SidebarRow
                 key={JSON.stringify([search.query, search.filter])}
                 label={plainly(search.query)}
                 name={plainly(search.name)}
@@ -137,11 +137,11 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
       {notebooks.length > 0 || phase === 'loading' ? null : (
         <p className="places-none">{t('No notebooks yet')}</p>
       )}
-      {places.tags.length === 0 ? null : (
+      {counts.tags.length === 0 ? null : (
         <>
           <Heading label={t('Tags')} />
           <ul>
-            {branches('tag', tagRowsOf(places)).map(({ path, ...row }) => {
+            {branches('tag', tagRowsOf(counts)).map(({ path, ...row }) => {
               const target = forNotes((ids) => organise.tag(ids, path))
               return item({ kind: 'tag', tag: path }, { ...row, icon: Hash, target })
             })}

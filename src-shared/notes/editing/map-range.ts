@@ -4,8 +4,8 @@ import { type Changes, insertedLength } from '../replicated/splice.ts'
 import type { Span } from './merging/merged-text.ts'
 
 /** The mapped range includes insertions at its edges, but not replacements of adjacent text. */
-export function placeAfter(place: Span, changes: Changes): Span {
-  return { from: startAfter(changes, place.from), to: endAfter(changes, place.to) }
+export function mapRange(range: Span, changes: Changes): Span {
+  return { from: startAfter(changes, range.from), to: endAfter(changes, range.to) }
 }
 
 function startAfter(changes: Changes, position: number): number {
