@@ -147,7 +147,7 @@ function browserBridge(): WindowBridge {
       )
     }
     token = found
-    keepToken(found)
+    saveToken(found)
     bridge.unlock(found)
     return null
   }
@@ -211,12 +211,12 @@ function browserBridge(): WindowBridge {
 function takeToken(): string | null {
   const found = tokenIn(location.hash)
   if (found === null) return sessionStorage.getItem(tokenKey)
-  keepToken(found)
+  saveToken(found)
   history.replaceState(null, '', location.pathname + location.search)
   return found
 }
 
-function keepToken(token: string): void {
+function saveToken(token: string): void {
   tryToStore(sessionStorage, tokenKey, token)
 }
 

@@ -33,15 +33,15 @@ followSettings(bridge, appearanceStore, notes)
 
 // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
 addEventListener('beforeunload', (event) => {
-  const isKept = notes.keeping.now()
+  const isSaved = notes.editRecovery.now()
   const mayLose = bridge.connection.get().kind !== 'elsewhere' && notes.unconfirmed.isAtRisk()
-  if (bridge.shell === 'browser' && (mayLose || !isKept)) event.preventDefault()
+  if (bridge.shell === 'browser' && (mayLose || !isSaved)) event.preventDefault()
 })
 // Reload if a different device answers. Unsent edits stay in the tab's storage for the original device.
 bridge.connection.subscribe(() => {
   if (bridge.connection.get().kind === 'elsewhere') location.reload()
 })
-addEventListener('pagehide', () => notes.keeping.now())
+addEventListener('pagehide', () => notes.editRecovery.now())
 bridge.hearLeaving(() => notes.unconfirmed.handOver())
 
 /** How long the first render waits for fonts, in ms. They are local, and a short wait is better than a layout shift. */

@@ -173,7 +173,7 @@ export class FileApi {
   }
 
   /** Fetches a web picture and stores it as an attachment of the note. */
-  async keepFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, ApiError>> {
+  async saveFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, ApiError>> {
     const picture = await this.fromWeb(address)
     return picture.ok ? this.#add(note, picture.value.name, picture.value.bytes) : picture
   }

@@ -84,7 +84,7 @@ export class Naming {
       const bytes = await readSmallFile(disk, file)
       const decoded = bytes === null ? null : decodeEntry(bytes)
       const command = decoded?.ok && decoded.value.kind === 'command' ? decoded.value.command : null
-      if (command?.kind === 'files.add') this.#keep(file, command)
+      if (command?.kind === 'files.add') this.#save(file, command)
       else log.error(`files: ${file} cannot be read; the names in it are missing`)
     }
   }
@@ -210,7 +210,7 @@ export class Naming {
     const file = `${namesDir}/${this.#next++}`
     await makeDurableDir(disk, namesDir)
     await replaceFile(disk, file, entries.value[0])
-    const pending = this.#keep(file, command)
+    const pending = this.#save(file, command)
     if (this.#ports.isLed()) {
       pending.proposedAt = clock.now()
       this.#propose(command)
@@ -218,7 +218,7 @@ export class Naming {
     return pending
   }
 
-  #keep(file: string, command: AddFiles): Pending {
+  #save(file: string, command: AddFiles): Pending {
     const { client, at } = command
     const metadata = { state: 'kept', client, at, changedAt: Number.POSITIVE_INFINITY } as const
     const records = command.files.map((named) => ({ ...named, ...metadata }))

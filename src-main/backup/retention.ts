@@ -1,5 +1,5 @@
 /** How many days, weeks and months keep their newest scheduled backup. Periods without a backup do not count. */
-export const keptPeriods = { days: 7, weeks: 4, months: 12 } as const
+export const retentionPeriods = { days: 7, weeks: 4, months: 12 } as const
 
 const dayMs = 86_400_000
 /** 1 January 1970 was a Thursday, and weeks begin on Monday. */
@@ -18,13 +18,13 @@ export function expired<B extends { readonly createdAt: string }>(
     }
     return [...newest.values()]
   }
-  const kept = new Set([
-    ...newestOf((time) => time.slice(0, 10), keptPeriods.days),
+  const retained = new Set([
+    ...newestOf((time) => time.slice(0, 10), retentionPeriods.days),
     ...newestOf(
       (time) => Math.floor((Date.parse(time) / dayMs + daysSinceMonday) / 7),
-      keptPeriods.weeks,
+      retentionPeriods.weeks,
     ),
-    ...newestOf((time) => time.slice(0, 7), keptPeriods.months),
+    ...newestOf((time) => time.slice(0, 7), retentionPeriods.months),
   ])
-  return newestFirst.filter((backup) => !kept.has(backup))
+  return newestFirst.filter((backup) => !retained.has(backup))
 }

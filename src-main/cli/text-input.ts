@@ -39,7 +39,7 @@ export async function readText(context: Context, words: readonly string[]): Prom
  * Keeps text that could not be saved, and returns its path; null if that fails too. The inbox survives a restart of the machine and
  * is wiped with the device. A file of this name is not turned into a note.
  */
-export async function keepUnsaved(
+export async function saveRecoveryCopy(
   dataDir: string,
   content: string | Uint8Array,
 ): Promise<string | null> {

@@ -9,7 +9,7 @@ const files = { clone: 'identity/refused-as-copy', forgetful: 'identity/refused-
 
 export type Disowned = keyof typeof files
 
-export function keepDisowned(disk: Disk, as: Disowned): Promise<void> {
+export function saveFenced(disk: Disk, as: Disowned): Promise<void> {
   return replaceFile(disk, files[as], new Uint8Array(0))
 }
 

@@ -12,7 +12,7 @@ import { dayHours } from './roles.ts'
 /** Stored with the identity, so that both move together. */
 export const hoursFile = 'identity/hours.json'
 /** One week, so that the record covers both workdays and the weekend. */
-export const hoursKept = 7 * 24
+export const hoursRetained = 7 * 24
 /** A peer counts as away only after this device has run for this many hours without it: after a weekend, peers may wake later. */
 export const noticedHoursMin = 3
 export const hourMs = 3_600_000
@@ -21,7 +21,7 @@ const hour = z.int()
 const schema = z.object({
   version: z.literal(1),
   began: hour,
-  on: z.array(hour).max(hoursKept),
+  on: z.array(hour).max(hoursRetained),
   heard: z.record(z.string(), hour),
   voters: z.array(z.string()),
   since: hour,
@@ -82,7 +82,7 @@ export class Hours {
     const sorted = [...voters].sort()
     const next: Counted = {
       began: past(began),
-      on: [...on.filter((at) => at < now && at > now - hoursKept), now],
+      on: [...on.filter((at) => at < now && at > now - hoursRetained), now],
       heard: Object.fromEntries(
         members.map((id) => [id, isHere(id) ? now : past(heard[id] ?? now)]),
       ),
@@ -96,7 +96,10 @@ export class Hours {
 
   get own(): HoursOn {
     const { began, on } = this.#counted
-    return { on: on.length, of: Math.min(hoursKept, Math.max(on.length, this.#now() - began + 1)) }
+    return {
+      on: on.length,
+      of: Math.min(hoursRetained, Math.max(on.length, this.#now() - began + 1)),
+    }
   }
 
   /** Records a member's reported uptime. */

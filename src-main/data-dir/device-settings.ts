@@ -10,7 +10,7 @@ export interface DeviceSettings {
   readonly install: string
   readonly name: string
   /** The member ids under which this device was removed, and by which device; it must not act as them again. */
-  readonly removals: readonly KeptRemoval[]
+  readonly removals: readonly StoredRemoval[]
   /** The last peer port. Reused if free, so that peers find this device again. 0: none yet. */
   readonly peerPort: number
   /** The last port of the local API, to which open browser pages reconnect. 0: none yet. */
@@ -23,7 +23,7 @@ export interface DeviceSettings {
   readonly isGuessedAt: boolean
 }
 
-export interface KeptRemoval {
+export interface StoredRemoval {
   readonly id: string
   /** Log index of the removal; 0 if this device learned of it only by being rejected by a member. */
   readonly index: number

@@ -88,7 +88,7 @@ export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath
   const late: { preferred: string; note: N }[] = []
   for (const note of sorted) {
     const preferred = preferredPath(note)
-    const isOwn = preferred === keptPath(note) && !folders.has(folded(preferred))
+    const isOwn = preferred === originalPath(note) && !folders.has(folded(preferred))
     if (isOwn && taken.add(preferred)) paths.push({ path: preferred, note })
     else late.push({ preferred, note })
   }
@@ -98,7 +98,7 @@ export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath
 }
 
 /** The original path; null if the note was not imported or has moved to another notebook. */
-function keptPath(note: NamedNote): string | null {
+function originalPath(note: NamedNote): string | null {
   const path = originPath(note)
   return path !== null && notebookOfPath(path) === note.notebook ? path : null
 }
@@ -110,8 +110,9 @@ function preferredPath(note: NamedNote): string {
   const name = isTitled
     ? fileNameOf(note) + (splitNoteEnding(own ?? '').ending || '.md')
     : portableName(own)
-  const kept = keptPath(note)
-  if (kept !== null) return [...kept.split('/').slice(0, -1).map(portableName), name].join('/')
+  const original = originalPath(note)
+  if (original !== null)
+    return [...original.split('/').slice(0, -1).map(portableName), name].join('/')
   const folders = note.notebook?.split('/').map((title) => fileNameOf({ title, body: '' })) ?? []
   return [...folders, name].join('/')
 }

@@ -12,7 +12,7 @@ import type {
 import type { MetadataEdit } from '../../src-shared/notes/editing/metadata-edits.ts'
 import {
   isNeededByReview,
-  keptFrom,
+  oldestRetainedRev,
   textHash,
 } from '../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
@@ -62,14 +62,14 @@ export class HistoryView {
     const isMore = all.length > versions.length && last !== undefined
     const { isComplete } = history
     const cursor = isMore ? String(last.rev) : null
-    return ok({ versions, cursor, isComplete, kept: keptOf(history) })
+    return ok({ versions, cursor, isComplete, kept: retainedOf(history) })
   }
 
   async version(id: NoteId, rev: number): Promise<Outcome<VersionWithText, ApiError>> {
     const note = await this.#ports.note(id)
     if (note === undefined) return fail(noSuchNote)
     if (rev < 1 || rev > note.rev) return fail(noSuchVersion(rev, note.rev))
-    if (rev < keptFrom(note)) return fail(forgotten)
+    if (rev < oldestRetainedRev(note)) return fail(forgotten)
     let history = await this.#ports.history.read(note)
     if (!hasTextAt(history, rev)) history = (await this.#whole(id)) ?? history
     const text = textAt(history, rev)
@@ -85,11 +85,11 @@ export class HistoryView {
     if (before < 1 || before > note.rev) {
       return fail({ ...noSuchVersion(before, note.rev), kind: 'does-not-fit' })
     }
-    if (before <= keptFrom(note)) return ok({ kind: 'forget', before, text: '' })
+    if (before <= oldestRetainedRev(note)) return ok({ kind: 'forget', before, text: '' })
     if (isNeededByReview(note, before)) return fail(reviewFirst)
-    const kept = await this.version(id, before)
-    if (!kept.ok) return kept
-    return ok({ kind: 'forget', before, text: textHash(kept.value.text) })
+    const historyStart = await this.version(id, before)
+    if (!historyStart.ok) return historyStart
+    return ok({ kind: 'forget', before, text: textHash(historyStart.value.text) })
   }
 
   async reviews(id: NoteId): Promise<Outcome<readonly Review[], ApiError>> {
@@ -126,8 +126,8 @@ export class HistoryView {
   }
 }
 
-function keptOf({ note, known }: NoteHistory): RetainedHistory {
-  const from = keptFrom(note)
+function retainedOf({ note, known }: NoteHistory): RetainedHistory {
+  const from = oldestRetainedRev(note)
   const at = known.get(from)?.version.at ?? null
   return { from, at, policy: from === 1 ? 'everything' : 'since' }
 }

@@ -2,9 +2,9 @@ import { appendFile, mkdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Log } from '../replica/ports.ts'
 
-/** The log file is rotated at this size; `keptLogs` older files are kept. */
+/** The log file is rotated at this size; `logFilesRetained` older files are kept. */
 export const logBytesMax = 5 * 1024 * 1024
-export const keptLogs = 2
+export const logFilesRetained = 2
 /** Lines queued for a slow disk. Further lines are dropped and counted, because logging must never block the app. */
 export const linesWaitingMax = 10_000
 
@@ -28,8 +28,8 @@ export async function openFileLog(dir: string): Promise<FileLog> {
   let writing: Promise<void> | null = null
 
   const rotate = async (): Promise<void> => {
-    await rm(name(keptLogs), { force: true })
-    for (let age = keptLogs; age > 0; age--) {
+    await rm(name(logFilesRetained), { force: true })
+    for (let age = logFilesRetained; age > 0; age--) {
       await rename(name(age - 1), name(age)).catch(() => undefined) // not that many yet
     }
     size = 0

@@ -90,13 +90,13 @@ export async function isFirstRelease(disk: Disk): Promise<boolean> {
 export async function readFirstIdentity(
   disk: Disk,
 ): Promise<Outcome<Omit<Identity, 'credential'>, IdentityError>> {
-  return keptIn((await readWhole(disk)) ?? new Uint8Array(0), first)
+  return parseIdentity((await readWhole(disk)) ?? new Uint8Array(0), first)
 }
 
 async function checkIdentityFile(disk: Disk): Promise<IdentityError | null> {
   const bytes = await readWhole(disk)
-  const kept = bytes === null ? null : keptIn(bytes)
-  return kept === null || kept.ok ? null : kept.error
+  const stored = bytes === null ? null : parseIdentity(bytes)
+  return stored === null || stored.ok ? null : stored.error
 }
 
 /** As of the last start; changes nothing. */
@@ -118,9 +118,9 @@ export async function identityWithoutKey(
 ): Promise<Outcome<Identity | null, IdentityError>> {
   const bytes = await readWhole(disk)
   if (bytes === null) return ok(null)
-  const kept = keptIn(bytes)
-  if (!kept.ok) return kept
-  const { key: _, ...fields } = kept.value
+  const stored = parseIdentity(bytes)
+  if (!stored.ok) return stored
+  const { key: _, ...fields } = stored.value
   return ok({ ...fields, credential: newCredential(random) })
 }
 
@@ -146,22 +146,22 @@ function readWhole(disk: Disk): Promise<Uint8Array | null> {
 async function replace(disk: Disk, vault: Vault, identity: Identity): Promise<void> {
   const { nodeId, name, clusterId, bootCounter, credential } = identity
   const sealed = Buffer.from(await vault.seal(credential.secret)).toString('base64')
-  const kept = { nodeId, name, clusterId, bootCounter, key: { vault: vault.name, sealed } }
-  const bytes = writeJson({ format, version, identity: kept, crc32: crc32(writeJson(kept)) })
+  const stored = { nodeId, name, clusterId, bootCounter, key: { vault: vault.name, sealed } }
+  const bytes = writeJson({ format, version, identity: stored, crc32: crc32(writeJson(stored)) })
   await makeDurableDir(disk, dir)
   await replaceFile(disk, identityFile, bytes)
 }
 
 async function parse(bytes: Uint8Array, vault: Vault): Promise<Outcome<Identity, IdentityError>> {
-  const kept = keptIn(bytes)
-  if (!kept.ok) return kept
-  const { key, ...fields } = kept.value
+  const stored = parseIdentity(bytes)
+  if (!stored.ok) return stored
+  const { key, ...fields } = stored.value
   const credential = await unseal(key, vault)
   return credential.ok ? ok({ ...fields, credential: credential.value }) : credential
 }
 
 /** The file's content, with the key still sealed. */
-type Kept = Omit<Identity, 'credential'> & { readonly key: unknown }
+type StoredIdentity = Omit<Identity, 'credential'> & { readonly key: unknown }
 
 const fieldsSchema = z.object({
   nodeId: deviceIdSchema,
@@ -174,7 +174,10 @@ const keySchema = z.object({
   sealed: textSchema(sealedLengthMax),
 })
 
-function keptIn(bytes: Uint8Array, known = { format, version }): Outcome<Kept, IdentityError> {
+function parseIdentity(
+  bytes: Uint8Array,
+  known = { format, version },
+): Outcome<StoredIdentity, IdentityError> {
   const value = readJson(bytes)
   if (!isFields(value)) return reject('damaged', 'it is not an identity file')
   if (value.format !== known.format) {

@@ -1,5 +1,5 @@
 import { assert } from '../../src-shared/base/assert.ts'
-import { batchBytesKept, recordBytesMax } from './limits.ts'
+import { recordBytesMax, reusedBatchBytesMax } from './limits.ts'
 import {
   type RecordLink,
   type RecordType,
@@ -19,7 +19,7 @@ export class Batch {
 
   /** Empties the batch. The next record continues `link`; all earlier records are durable. */
   begin(link: RecordLink): void {
-    if (this.#buffer.length > batchBytesKept) this.#buffer = Buffer.allocUnsafe(firstBytes)
+    if (this.#buffer.length > reusedBatchBytesMax) this.#buffer = Buffer.allocUnsafe(firstBytes)
     this.#length = 0
     this.#link = link
     this.#durable = link.sequence - 1

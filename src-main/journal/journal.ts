@@ -15,7 +15,7 @@ import type { JournalNotice } from './errors.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
 import type { JournalWriter } from './journal-writer.ts'
 import { spareCheckMs } from './limits.ts'
-import type { MarkKeeper } from './mark-keeper.ts'
+import type { MarkScheduler } from './mark-scheduler.ts'
 import { FileReceiver, StagedFile } from './snapshot-receiver.ts'
 import { snapshotName } from './snapshot-set.ts'
 import { type SnapshotStore, snapshotSetOf } from './snapshot-store.ts'
@@ -23,7 +23,7 @@ import { type SnapshotStore, snapshotSetOf } from './snapshot-store.ts'
 export interface JournalParts {
   readonly disk: Disk
   readonly log: JournalWriter
-  readonly mark: MarkKeeper
+  readonly mark: MarkScheduler
   readonly snapshotStore: SnapshotStore
   /** Oldest first; the last one grows. */
   readonly segments: LiveSegment[]

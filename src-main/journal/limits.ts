@@ -5,7 +5,7 @@ export const segmentBytesMax = 16 * 1024 * 1024
 /** Far above the largest command part, but small enough to hold in memory. */
 export const recordBytesMax = 256 * entryBytesMax
 /** A batch may be larger, but its buffer is then not reused. */
-export const batchBytesKept = 4 * 1024 * 1024
+export const reusedBatchBytesMax = 4 * 1024 * 1024
 /** After this many short writes of one batch the disk counts as full. */
 export const logWriteTriesMax = 4
 /** Delay from a durable batch to the unsynced write of the mark. More frequent writes would slow the log. */

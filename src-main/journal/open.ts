@@ -11,7 +11,7 @@ import { createSegment, JournalWriter } from './journal-writer.ts'
 import { segmentBytesMax } from './limits.ts'
 import { endOf, type LogEnd, markOf } from './log-end.ts'
 import { createMark, JournalMarkFile } from './mark-file.ts'
-import { MarkKeeper } from './mark-keeper.ts'
+import { MarkScheduler } from './mark-scheduler.ts'
 import { clean, mendDirectory, mendReserve, noticesOf } from './mend.ts'
 import type { Restore } from './read-snapshot-set.ts'
 import { recoveredFrom } from './recovered.ts'
@@ -174,7 +174,7 @@ function assemble(
     onDurable: () => mark.onDurable(),
     onSegment: ({ name, firstIndex }) => own.segments.push({ name, firstIndex }),
   })
-  const mark: MarkKeeper = new MarkKeeper({
+  const mark: MarkScheduler = new MarkScheduler({
     mark: new JournalMarkFile(disk),
     clock: options.clock,
     current: () => (writer.failed === null ? markOf(own.id, writer.end) : null),

@@ -120,9 +120,9 @@ async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | nu
     settings.push({ field: renamedField, value: naming.isRenamed || null })
   }
   const own = naming === undefined ? note.ownTitle : naming.title
-  const isKept = own === note.ownTitle && request.text === undefined
+  const isUnchanged = own === note.ownTitle && request.text === undefined
   const text = async () => request.text ?? (await ports.notes.text(id)) ?? ''
-  const title = isKept ? note.title : (own ?? derivedTitle(await text(), note.origin?.path))
+  const title = isUnchanged ? note.title : (own ?? derivedTitle(await text(), note.origin?.path))
   const fields = settings.reduce(withField, note.fields)
   const names = namesOf({ ...note, title, fields }, before.aliases)
   const isMoved = !isSameName(pathOf(before), pathOf(names))

@@ -99,10 +99,11 @@ export class Renames {
       const [note, names] = [notes.note(id), index.get(id)?.names]
       if (note === null || names === undefined) return fail(noSuchNote)
       const path = { folder: names.folder, name: title ?? '' }
-      const isKept = title === names.name
+      const isUnchanged = title === names.name
       const others = [...index.names.at(path), ...index.names.at(path, names.ending)]
-      if (!isKept && others.some((other) => other.id !== id)) return fail(nameTaken(path))
-      const isRenamed = title !== null && !(isKept && namesOf({ ...note, title: '' }).name !== '')
+      if (!isUnchanged && others.some((other) => other.id !== id)) return fail(nameTaken(path))
+      const isRenamed =
+        title !== null && !(isUnchanged && namesOf({ ...note, title: '' }).name !== '')
       return this.#run([{ id, naming: { title, isRenamed } }], {})
     })
   }
@@ -128,7 +129,7 @@ export class Renames {
   }
 
   /** Returns the token that `undo` takes. */
-  keepUndo(undo: () => Promise<Result>): string {
+  registerUndo(undo: () => Promise<Result>): string {
     const token = this.#ports.newToken()
     this.#undos.set(token, undo)
     for (const old of [...this.#undos.keys()].slice(0, -undosMax)) this.#undos.delete(old)
@@ -170,7 +171,10 @@ export class Renames {
       ? { reverse, preferred }
       : null
     const back = options.undo ?? ((undoing, precedents) => this.change(undoing, precedents))
-    return ok({ updated: updated.value, undo: this.keepUndo(() => back(reverse, { preferred })) })
+    return ok({
+      updated: updated.value,
+      undo: this.registerUndo(() => back(reverse, { preferred })),
+    })
   }
 
   /** `keepsDate`: another write has made the change, and has set the time of the note's last edit. */

@@ -7,7 +7,7 @@ import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { causeOf } from '../../src-shared/i18n/fields.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
 import { rebased } from '../../src-shared/notes/editing/rebase.ts'
-import { keptFields } from '../../src-shared/notes/fields.ts'
+import { toStoredFields } from '../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../src-shared/notes/file-names.ts'
 import { textHash } from '../../src-shared/notes/replicated/forgetting.ts'
 import type { Attachments } from '../attachments/attachments.ts'
@@ -60,7 +60,7 @@ export function mirroredNotes(ports: NotesPorts): MirroredNotes {
         title: null,
         body: text,
         tags,
-        fields: keptFields({ notebook: notebookOfPath(path) }),
+        fields: toStoredFields({ notebook: notebookOfPath(path) }),
         origin: { path, bom, taken: { source, text: textHash(text), rev: 1 } },
         ...datesOf(metadata, { modifiedAt }, clock.wall()),
       }

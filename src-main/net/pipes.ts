@@ -47,7 +47,7 @@ export class Pipes {
     if (!connected.ok) return null
     const { socket, proof } = connected.value
     pipe.begin(socket)
-    keep(this.#in, id, socket)
+    replacePipe(this.#in, id, socket)
     if (proof.pin !== pin) pipe.close()
     else socket.write(requestTo(address))
     const stopClock = clock.after(handshakeMs, () => pipe.close())
@@ -60,7 +60,7 @@ export class Pipes {
   }
 
   accept(id: DeviceId, stream: Duplex): void {
-    keep(this.#out, id, stream)
+    replacePipe(this.#out, id, stream)
     stream.resume() // otherwise the close event never fires
     stream.write(welcome)
   }
@@ -84,7 +84,7 @@ export class Pipes {
 }
 
 /** A new pipe replaces the member's previous one. */
-function keep(pipes: Map<DeviceId, Duplex>, id: DeviceId, stream: Duplex): void {
+function replacePipe(pipes: Map<DeviceId, Duplex>, id: DeviceId, stream: Duplex): void {
   pipes.get(id)?.destroy()
   pipes.set(id, stream)
   stream.on('error', () => stream.destroy())

@@ -6,10 +6,10 @@ import type { LogFile } from './outbox-reader.ts'
  *
  *   0000000007.log            the log; the highest generation is current, older ones await cleanup
  *   0000000007.log.tmp        a generation being written, ignored until it is renamed
- *   0000000007.log.torn       set aside: its last write was incomplete; the newest `tornKeptMax` are kept
+ *   0000000007.log.torn       set aside: its last write was incomplete; the newest `tornFilesMax` are kept
  *   0000000007.log.damaged    set aside: acknowledged bytes of it are unreadable; kept until a person removes it
  */
-export const tornKeptMax = 4
+export const tornFilesMax = 4
 
 const digits = 10
 const numberedName = /^(\d{10})\.log(.*)$/
@@ -43,6 +43,6 @@ export async function listLogs(disk: Disk, dir: string): Promise<LogFiles> {
   }
   logs.sort((a, b) => b.generation - a.generation)
   torn.sort()
-  litter.push(...torn.slice(0, Math.max(0, torn.length - tornKeptMax)))
+  litter.push(...torn.slice(0, Math.max(0, torn.length - tornFilesMax)))
   return { logs, litter, highestGeneration }
 }

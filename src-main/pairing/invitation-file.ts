@@ -11,7 +11,7 @@ import { deviceNameSchema, membersSchema } from '../identity/schemas.ts'
  *
  * {"version": 1, "host": NAME, "members": [as in a hello], "isHeard": BOOLEAN}
  */
-export interface KeptInvitation {
+export interface StoredInvitation {
   /** Name of the device that added this one. */
   readonly host: string
   /** The members to connect to. */
@@ -28,12 +28,12 @@ const schema = z.object({
   isHeard: z.boolean(),
 })
 
-export async function keepInvitation(disk: Disk, kept: KeptInvitation): Promise<void> {
-  await replaceFile(disk, invitationFile, writeJson({ version, ...kept }))
+export async function saveInvitation(disk: Disk, stored: StoredInvitation): Promise<void> {
+  await replaceFile(disk, invitationFile, writeJson({ version, ...stored }))
 }
 
 /** Null: there is none, or none that this version of the app can use. */
-export async function readInvitation(disk: Disk): Promise<KeptInvitation | null> {
+export async function readInvitation(disk: Disk): Promise<StoredInvitation | null> {
   const file = parseJson(await readSmallFile(disk, invitationFile), schema)
   return file && { host: file.host, members: file.members, isHeard: file.isHeard }
 }

@@ -90,11 +90,11 @@ const assets = new Map<string, ReturnType<typeof readOrNull>>()
  * All answers share one copy: no token is needed to ask for a file many times and never read it. An asset's name holds its hash,
  * so its copy is kept; the page changes with a build.
  */
-async function readOnce(file: string, isKept: boolean): ReturnType<typeof readOrNull> {
-  const key = isKept ? file.toLowerCase() : file
+async function readOnce(file: string, isCached: boolean): ReturnType<typeof readOrNull> {
+  const key = isCached ? file.toLowerCase() : file
   const reading = assets.get(key) ?? readOrNull(file)
   assets.set(key, reading)
-  if ((await reading.catch(() => null)) === null || !isKept) assets.delete(key)
+  if ((await reading.catch(() => null)) === null || !isCached) assets.delete(key)
   return reading
 }
 

@@ -5,9 +5,9 @@ import type { Peers } from '../net/peer-requests.ts'
 import {
   type HashesOf,
   type HashesVerdict,
-  hashesKept,
+  hashesRetained,
   judgeHashes,
-  newestKept,
+  newestRetained,
   type StateHash,
 } from './state-hashes.ts'
 
@@ -45,7 +45,7 @@ const responseSchema = z.strictObject({
   version: z.string().max(64),
   hashes: z
     .array(z.strictObject({ index: z.int().positive(), hash: z.string().length(64) }))
-    .max(hashesKept + newestKept + 1),
+    .max(hashesRetained + newestRetained + 1),
 })
 
 /**

@@ -1,11 +1,11 @@
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { type Digest, digestHex } from '../../src-shared/notes/replicated/digest.ts'
 
-/** The state hash is kept at the last `hashesKept` multiples of this index. */
+/** The state hash is kept at the last `hashesRetained` multiples of this index. */
 export const hashEvery = 128
-export const hashesKept = 64
+export const hashesRetained = 64
 /** It is also kept at this many of the newest indices: members of a quiet group are seldom further apart. */
-export const newestKept = 64
+export const newestRetained = 64
 
 /** Hash of the whole state after the entry at `index`. */
 export interface StateHash {
@@ -19,25 +19,25 @@ export interface HashesOf {
   readonly hashes: readonly StateHash[]
 }
 
-interface Kept {
+interface DigestAtIndex {
   readonly index: number
   readonly digest: Digest
 }
 
 /** Recent state hashes. All devices keep them at the same indices, so that two devices have one to compare. */
 export class StateHashes {
-  #sparse: Kept[] = []
-  #newest: Kept[] = []
+  #sparse: DigestAtIndex[] = []
+  #newest: DigestAtIndex[] = []
 
   /** Records the digest after the entry at `index`; idempotent. Copies the digest, because the state mutates it. */
   passed(index: number, digest: Digest): void {
     if (index === 0 || this.#newest.at(-1)?.index === index) return
     const kept = { index, digest: digest.slice() }
     this.#newest.push(kept)
-    if (this.#newest.length > newestKept) this.#newest.shift()
+    if (this.#newest.length > newestRetained) this.#newest.shift()
     if (index % hashEvery !== 0) return
     this.#sparse.push(kept)
-    if (this.#sparse.length > hashesKept) this.#sparse.shift()
+    if (this.#sparse.length > hashesRetained) this.#sparse.shift()
   }
 
   /** Called when the state is replaced. */

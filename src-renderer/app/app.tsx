@@ -132,7 +132,10 @@ function Shell({ bridge, notes, status, layout, appearanceStore }: Models) {
                   <FirstRun run={run} />
                 </>
               )}
-              <FailureStrip unsent={notes.sessions.unsent} strangers={notes.keeping.strangers} />
+              <FailureStrip
+                unsent={notes.sessions.unsent}
+                strangers={notes.editRecovery.strangers}
+              />
             </>
           }
         >

@@ -54,7 +54,7 @@ export function createLayout(): Layout {
     ...remembered(),
   })
   addEventListener('resize', () => store.merge({ mode: modeOf(innerWidth) }))
-  const keep = (part: Partial<LayoutState>): void => {
+  const save = (part: Partial<LayoutState>): void => {
     store.merge(part)
     const { sidebar, list, sidebarWidth, listWidth } = store.get()
     tryToStore(localStorage, key, JSON.stringify({ sidebar, list, sidebarWidth, listWidth }))
@@ -65,8 +65,8 @@ export function createLayout(): Layout {
     store.merge({ pane })
     if (mode === 'narrow') return
     store.merge({ isSidebarOver: pane === 'sidebar' && mode === 'middle' })
-    if (pane === 'list') keep({ list: true })
-    else if (pane === 'sidebar' && mode === 'wide') keep({ sidebar: true })
+    if (pane === 'list') save({ list: true })
+    else if (pane === 'sidebar' && mode === 'wide') save({ sidebar: true })
   }
   return {
     get: store.get,
@@ -76,18 +76,18 @@ export function createLayout(): Layout {
       const { mode, sidebar, isSidebarOver, pane } = store.get()
       if (mode === 'narrow') store.merge({ pane: pane === 'sidebar' ? 'list' : 'sidebar' })
       else if (mode === 'middle') store.merge({ isSidebarOver: !isSidebarOver })
-      else keep({ sidebar: !sidebar })
+      else save({ sidebar: !sidebar })
     },
     toggleList: () => {
       const { mode, list, pane } = store.get()
       if (mode === 'narrow') store.merge({ pane: pane === 'list' ? 'main' : 'list' })
-      else keep({ list: !list })
+      else save({ list: !list })
     },
     justMain: () => {
       const { mode, sidebar, list } = store.get()
       if (mode === 'narrow') return store.merge({ pane: 'main' })
       const isAlone = !list && (!sidebar || mode === 'middle')
-      keep({ sidebar: isAlone, list: isAlone })
+      save({ sidebar: isAlone, list: isAlone })
       store.merge({ isSidebarOver: false })
     },
     back: () =>
@@ -102,7 +102,7 @@ export function createLayout(): Layout {
     resize: (pane, width) => {
       const { min, max } = widths[pane]
       const bounded = Math.round(Math.min(max, Math.max(min, width)))
-      keep(pane === 'sidebar' ? { sidebarWidth: bounded } : { listWidth: bounded })
+      save(pane === 'sidebar' ? { sidebarWidth: bounded } : { listWidth: bounded })
     },
   }
 }
@@ -130,12 +130,12 @@ function modeOf(width: number): LayoutMode {
 
 function remembered(): Partial<LayoutState> {
   try {
-    const kept = JSON.parse(localStorage.getItem(key) ?? '{}') as Partial<LayoutState>
+    const stored = JSON.parse(localStorage.getItem(key) ?? '{}') as Partial<LayoutState>
     return {
-      ...(typeof kept.sidebar === 'boolean' ? { sidebar: kept.sidebar } : {}),
-      ...(typeof kept.list === 'boolean' ? { list: kept.list } : {}),
-      ...(isWidth('sidebar', kept.sidebarWidth) ? { sidebarWidth: kept.sidebarWidth } : {}),
-      ...(isWidth('list', kept.listWidth) ? { listWidth: kept.listWidth } : {}),
+      ...(typeof stored.sidebar === 'boolean' ? { sidebar: stored.sidebar } : {}),
+      ...(typeof stored.list === 'boolean' ? { list: stored.list } : {}),
+      ...(isWidth('sidebar', stored.sidebarWidth) ? { sidebarWidth: stored.sidebarWidth } : {}),
+      ...(isWidth('list', stored.listWidth) ? { listWidth: stored.listWidth } : {}),
     }
   } catch {
     return {} // corrupt value: use the defaults

@@ -133,13 +133,13 @@ interface RenameFieldProps {
 
 function RenameField({ name, onDone }: RenameFieldProps) {
   const [typed, setTyped] = useState(name)
-  const keep = (event: SubmitEvent): void => {
+  const save = (event: SubmitEvent): void => {
     event.preventDefault()
     const entered = typed.trim()
     onDone(entered === '' || entered === name ? null : entered)
   }
   return (
-    <form className="rename" onSubmit={keep}>
+    <form className="rename" onSubmit={save}>
       <input
         aria-label={t('New name for {name}', { name })}
         value={typed}

@@ -230,7 +230,7 @@ function NoteStrip({
     return (
       <div className="note-strip" role="status">
         <p>{t('This note was permanently deleted. You can still save its text.')}</p>
-        <Button onClick={() => void keepCopy(notes, session.text)}>
+        <Button onClick={() => void saveCopy(notes, session.text)}>
           {t('Save as a new note')}
         </Button>
       </div>
@@ -259,7 +259,7 @@ function NoteStrip({
   )
 }
 
-async function keepCopy(notes: ReturnType<typeof useNotes>, text: string): Promise<void> {
+async function saveCopy(notes: ReturnType<typeof useNotes>, text: string): Promise<void> {
   const error = await notes.store.create(text)
   if (typeof error === 'string') notes.notices.notify(error)
   else notes.open(error.id, 'text')

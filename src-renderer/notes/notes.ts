@@ -20,11 +20,11 @@ import { createOrganise, type Organise } from './list/organise.ts'
 import { createSavedSearches, type SavedSearches } from './list/saved-searches.ts'
 import { createNotesStore, type NotesStore } from './notes-store.ts'
 import { idsInList, neighbour, openSomething } from './open-note.ts'
-import { type Keeping, preserveUnsentEdits } from './session/keeping.ts'
+import { type EditRecovery, preserveUnsentEdits } from './session/edit-recovery.ts'
 import { createPresence, type PresenceStore } from './session/presence-store.ts'
 import type { NoteSession } from './session/session.ts'
 import { createSessions, type Sessions } from './session/sessions.ts'
-import { keeperIn } from './session/stored-edits.ts'
+import { editStorageIn } from './session/stored-edits.ts'
 import { followUnconfirmed, type UnconfirmedEdits } from './session/unconfirmed.ts'
 import type { OpenOptions, Where } from './workspace/open-options.ts'
 import { activePage, emptyPage } from './workspace/tabs.ts'
@@ -63,7 +63,7 @@ export interface Notes {
   readonly browse: BrowseStore
   readonly sessions: Sessions
   readonly unconfirmed: UnconfirmedEdits
-  readonly keeping: Keeping
+  readonly editRecovery: EditRecovery
   readonly imports: Imports
   readonly presence: PresenceStore
   readonly files: NoteFiles
@@ -190,12 +190,12 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     backlinks: createStoredChoice('quire.backlinks', ['closed', 'open']),
     session,
     unconfirmed: followUnconfirmed({ bridge, sessions, status, additions: files.additions }),
-    keeping: preserveUnsentEdits({
+    editRecovery: preserveUnsentEdits({
       bridge,
       sessions,
       status,
       notices,
-      keeper: keeperIn(sessionStorage),
+      editStorage: editStorageIn(sessionStorage),
       open: (id) => notes.open(id),
     }),
     editor,

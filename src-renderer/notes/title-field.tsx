@@ -54,7 +54,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
     notes.openDialog.set(null)
   }, [openDialog, notes])
 
-  const keep = async (): Promise<void> => {
+  const save = async (): Promise<void> => {
     setFocused(false)
     setTyped(null)
     const requested = isCancelled.current ? given : (typed ?? given).trim()
@@ -106,7 +106,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
       readOnly={!isWritable}
       onChange={(event) => setTyped(event.target.value)}
       onFocus={() => setFocused(true)}
-      onBlur={() => void keep()}
+      onBlur={() => void save()}
       onKeyDown={keys}
     />
   )

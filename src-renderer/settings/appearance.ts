@@ -51,11 +51,11 @@ export function createAppearanceStore(): AppearanceStore {
 
 function remembered(): Partial<Appearance> {
   try {
-    const kept = JSON.parse(localStorage.getItem(key) ?? '{}') as Partial<Appearance>
+    const stored = JSON.parse(localStorage.getItem(key) ?? '{}') as Partial<Appearance>
     return {
-      ...(themes.includes(kept.theme ?? '') ? { theme: kept.theme } : {}),
-      ...(faces.includes(kept.face ?? '') ? { face: kept.face } : {}),
-      ...(sizes.includes(kept.size ?? '') ? { size: kept.size } : {}),
+      ...(themes.includes(stored.theme ?? '') ? { theme: stored.theme } : {}),
+      ...(faces.includes(stored.face ?? '') ? { face: stored.face } : {}),
+      ...(sizes.includes(stored.size ?? '') ? { size: stored.size } : {}),
     } as Partial<Appearance>
   } catch {
     return {} // corrupt value: use the defaults

@@ -84,7 +84,7 @@ export function settingsOf(input: Partial<FieldValues>): readonly FieldSetting[]
 }
 
 /** The given fields in the form that a note stores. */
-export function keptFields(input: Partial<FieldValues>): FieldMap {
+export function toStoredFields(input: Partial<FieldValues>): FieldMap {
   return settingsOf(input).reduce(withField, {})
 }
 

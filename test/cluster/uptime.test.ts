@@ -4,7 +4,7 @@ import {
   Hours,
   hourMs,
   hoursFile,
-  hoursKept,
+  hoursRetained,
   isAlwaysOn,
   noticedHoursMin,
 } from '../../src-main/cluster/uptime.ts'
@@ -56,8 +56,8 @@ test('uptime hours are counted across restarts and dropped after a week', async 
   const second = await life.open()
   life.sample(second)
   expect(second.own).toEqual({ on: 11, of: 20 })
-  life.pass(second, hoursKept)
-  expect(second.own).toEqual({ on: hoursKept, of: hoursKept })
+  life.pass(second, hoursRetained)
+  expect(second.own).toEqual({ on: hoursRetained, of: hoursRetained })
 })
 
 test('a device counts as always on after nearly a full day of uptime', () => {

@@ -15,11 +15,11 @@ import type { Advertised, Multicast, Seen } from '../../src-main/net/multicast.t
 import { seededRandom } from '../support/seeded-random.ts'
 import { clusterA, clusterB } from './examples.ts'
 import { HandClock } from './hand-clock.ts'
-import { keptLog } from './kept-log.ts'
+import { recordingLog } from './recording-log.ts'
 
 function scene() {
   const clock = new HandClock()
-  const log = keptLog()
+  const log = recordingLog()
   const sessions: {
     advertised: (Advertised | null)[]
     questions: number

@@ -16,9 +16,9 @@ import { ok } from '../../src-shared/base/outcome.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { credentialFor, hello, member } from './examples.ts'
 import { HandClock } from './hand-clock.ts'
-import { keptLog } from './kept-log.ts'
 import { closeAll, type Device, device, pass, quiet, until } from './network-scene.ts'
 import { type RawPeer, rawPeer, rawSocket, upgradeStatus } from './raw-peer.ts'
+import { recordingLog } from './recording-log.ts'
 
 const listeners: PeerListener[] = []
 afterEach(async () => {
@@ -37,7 +37,7 @@ async function scene(): Promise<{ clock: HandClock; a: Device }> {
 
 async function openListener(id: string, clock: HandClock): Promise<PeerListener> {
   const listen = { host: '127.0.0.1', port: 0 }
-  const listener = new PeerListener({ listen, hosts: () => [], clock, log: keptLog() })
+  const listener = new PeerListener({ listen, hosts: () => [], clock, log: recordingLog() })
   listeners.push(listener)
   const started = await listener.start(tlsChannel(clock, credentialFor(id)))
   if (!started.ok) throw new Error(started.error.message)

@@ -12,7 +12,7 @@ import { seededRandom } from '../support/seeded-random.ts'
 import { ByteReceiver } from './byte-snapshot.ts'
 import { clusterA, credentialFor, member } from './examples.ts'
 import type { HandClock } from './hand-clock.ts'
-import { keptLog } from './kept-log.ts'
+import { recordingLog } from './recording-log.ts'
 
 export interface Device {
   readonly id: string
@@ -22,7 +22,7 @@ export interface Device {
   readonly address: string
   /** What its member table says; replace and call `network.membersChanged()`. */
   table: MemberRecord[]
-  readonly log: ReturnType<typeof keptLog>
+  readonly log: ReturnType<typeof recordingLog>
   readonly received: {
     readonly messages: Message[]
     readonly statuses: { from: string; table: StatusTable }[]
@@ -53,7 +53,7 @@ const open: Device[] = []
 /** A device on a loopback port of its own, with nobody in its table but itself. */
 export async function device(id: string, options: DeviceOptions): Promise<Device> {
   const { clock } = options
-  const log = keptLog()
+  const log = recordingLog()
   const channel = tlsChannel(clock, credentialFor(id))
   const listener = new PeerListener({
     listen: { host: '127.0.0.1', port: options.port ?? 0 },

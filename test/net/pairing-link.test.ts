@@ -15,9 +15,9 @@ import { fail, ok } from '../../src-shared/base/outcome.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { credentialFor } from './examples.ts'
 import { HandClock } from './hand-clock.ts'
-import { keptLog } from './kept-log.ts'
 import { quiet, until } from './network-scene.ts'
 import { type RawPeer, rawPeer, upgradeStatus } from './raw-peer.ts'
+import { recordingLog } from './recording-log.ts'
 
 const listeners: PeerListener[] = []
 afterEach(async () => {
@@ -28,7 +28,7 @@ async function joiner() {
   const clock = new HandClock()
   const { pin } = credentialFor('7')
   const listen = { host: '127.0.0.1', port: 0 }
-  const log = keptLog()
+  const log = recordingLog()
   const listener = new PeerListener({ listen, hosts: () => [], clock, log })
   listeners.push(listener)
   const started = await listener.start(tlsChannel(clock, credentialFor('7')))
@@ -136,7 +136,7 @@ test('a wildcard listener offers the machine’s current addresses', () => {
   let hosts = ['192.168.1.7', '2001:db8::7']
   const listen = { host: null, port: 4711 }
   const clock = new HandClock()
-  const listener = new PeerListener({ listen, hosts: () => hosts, clock, log: keptLog() })
+  const listener = new PeerListener({ listen, hosts: () => hosts, clock, log: recordingLog() })
   expect(listener.addresses).toEqual(['192.168.1.7:4711', '[2001:db8::7]:4711'])
   hosts = ['10.0.0.3']
   expect(listener.addresses).toEqual(['10.0.0.3:4711'])

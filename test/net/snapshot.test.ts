@@ -13,14 +13,14 @@ import { SnapshotSender } from '../../src-main/net/snapshot-sender.ts'
 import type { StagedSnapshot } from '../../src-main/replica/ports.ts'
 import { ByteReceiver, byteReader, pattern, snapshotMessage } from './byte-snapshot.ts'
 import { HandClock } from './hand-clock.ts'
-import { keptLog } from './kept-log.ts'
+import { recordingLog } from './recording-log.ts'
 
 type Direction = 'there' | 'back'
 
 /** A sender and an intake with a wire between them that the test may cut, or damage frame by frame. */
 function scene(size: number) {
   const clock = new HandClock()
-  const log = keptLog()
+  const log = recordingLog()
   const bytes = pattern(size)
   const { reader, reads, closed } = byteReader(bytes)
   const receivers: ByteReceiver[] = []
@@ -409,7 +409,7 @@ function slowScene() {
       },
     },
     clock: new HandClock(),
-    log: keptLog(),
+    log: recordingLog(),
     send: (frame) => sent.push(frame.kind),
     settled: () => undefined,
   })

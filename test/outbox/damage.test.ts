@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
 import { decodeFrameHeader, frameHeaderBytes, headerBytes } from '../../src-main/outbox/frame.ts'
-import { tornKeptMax } from '../../src-main/outbox/outbox-files.ts'
+import { tornFilesMax } from '../../src-main/outbox/outbox-files.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { WatchedDisk } from '../support/watched-disk.ts'
@@ -229,7 +229,7 @@ test('a damaged log is preserved through any power cut', async () => {
 
 test('torn logs are kept too, but only the newest few', async () => {
   let disk = new WatchedDisk()
-  for (let round = 0; round < tornKeptMax + 3; round++) {
+  for (let round = 0; round < tornFilesMax + 3; round++) {
     const { outbox } = await opened(disk)
     await outbox.put(pendingNote(noteId(1), { base: round }))
     await outbox.put(pendingNote(noteId(1), { base: round + 100, baseText: 'torn' }))
@@ -241,7 +241,7 @@ test('torn logs are kept too, but only the newest few', async () => {
   const { outbox } = await opened(disk)
   await outbox.put(pendingNote(noteId(1)))
   const torn = disk.fileNames().filter((name) => name.endsWith('.torn'))
-  expect(torn.length).toBe(tornKeptMax + 1)
+  expect(torn.length).toBe(tornFilesMax + 1)
   expect(torn.at(-1)).toBe(`${dir}/0000000007.log.torn`)
 })
 

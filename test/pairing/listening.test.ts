@@ -6,7 +6,7 @@ import { tlsChannel } from '../../src-main/net/tls-channel.ts'
 import { Listening, lingerMs, retryMs } from '../../src-main/pairing/listening.ts'
 import { Household, value } from '../app/support/devices.ts'
 import { HandClock } from '../net/hand-clock.ts'
-import { keptLog } from '../net/kept-log.ts'
+import { recordingLog } from '../net/recording-log.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 
 const ends: (() => Promise<void>)[] = []
@@ -19,7 +19,7 @@ const fresh = newCredential(seededRandom(32))
 
 function scene(port = 0) {
   const clock = new HandClock()
-  const log = keptLog()
+  const log = recordingLog()
   const listen = { host: '127.0.0.1', port }
   const listener = new PeerListener({ listen, hosts: () => [], clock, log })
   const made = { clock, log, listener, credential: null as Credential | null, moves: 0 }

@@ -6,7 +6,7 @@ import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
-import { keepInvitation } from '../../src-main/pairing/invitation-file.ts'
+import { saveInvitation } from '../../src-main/pairing/invitation-file.ts'
 import { toUtf8 } from '../../src-shared/base/utf8.ts'
 import { recentChangesMax, tagsMax } from '../../src-shared/notes/replicated/limits.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
@@ -77,7 +77,7 @@ test('a device starts although a full disk does not let its joining go on', asyn
   await house.stop(await house.start('B', dir))
   await cp(join(dir, 'identity'), join(dir, 'joining/identity'), { recursive: true })
   const disk = new NodeDisk(dir)
-  await keepInvitation(disk, { host: 'A', members: [member('1')], isHeard: false })
+  await saveInvitation(disk, { host: 'A', members: [member('1')], isHeard: false })
   await disk.close()
   const again = await house.start('B', dir, { disk: new FillingDisk(dir) })
   applied(await again.notes.create({ body: 'written meanwhile' }, wait))

@@ -10,9 +10,9 @@ import {
 import {
   type HashesVerdict,
   hashEvery,
-  hashesKept,
+  hashesRetained,
   judgeHashes,
-  newestKept,
+  newestRetained,
   type StateHash,
   StateHashes,
 } from '../../src-main/state/state-hashes.ts'
@@ -26,15 +26,15 @@ const of = (id: string, ...hashes: StateHash[]) => ({ id, hashes })
 
 test('hashes are kept of the newest indexes, and before them of those that all devices have', () => {
   const hashes = new StateHashes()
-  const last = hashEvery * (hashesKept + 3) + 5
+  const last = hashEvery * (hashesRetained + 3) + 5
   const digest = newDigest()
   for (let index = 0; index <= last; index++) {
     digest[7] = index
     hashes.passed(index, digest)
   }
   const indexes = hashes.all.map(({ index }) => index)
-  const newest = Array.from({ length: newestKept }, (_, n) => last - newestKept + 1 + n)
-  const older = Array.from({ length: hashesKept - 1 }, (_, n) => hashEvery * (n + 4))
+  const newest = Array.from({ length: newestRetained }, (_, n) => last - newestRetained + 1 + n)
+  const older = Array.from({ length: hashesRetained - 1 }, (_, n) => hashEvery * (n + 4))
   expect(indexes).toEqual([...older, ...newest])
   expect(hashes.all.at(-1)?.hash).toBe(last.toString(16).padStart(64, '0'))
   expect(hashes.all[0]?.hash).toBe((hashEvery * 4).toString(16).padStart(64, '0'))

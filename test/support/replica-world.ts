@@ -28,7 +28,7 @@ export const quiet: Log = {
   error: () => undefined,
 }
 
-interface Kept {
+interface StoredSnapshot {
   readonly metadata: SnapshotMetadata
   readonly records: readonly StateRecord[]
 }
@@ -37,7 +37,7 @@ interface Kept {
 export class MemoryJournal implements Journal {
   hardState: HardState = { term: 0, vote: 0n, commit: 0 }
   entries: Entry[] = []
-  snapshot: Kept | null = null
+  snapshot: StoredSnapshot | null = null
   saves = 0
   /** While held, saves wait. */
   #held: (() => void)[] | null = null
@@ -102,12 +102,12 @@ export class MemoryJournal implements Journal {
 }
 
 interface Staged extends StagedSnapshot {
-  readonly kept: Kept
+  readonly kept: StoredSnapshot
 }
 
 /** A snapshot that has arrived whole and is nobody's yet. */
 export function stagedOf(
-  kept: Kept,
+  kept: StoredSnapshot,
   discarded: (index: number) => void = () => undefined,
 ): StagedSnapshot {
   const { metadata } = kept
@@ -115,7 +115,10 @@ export function stagedOf(
   return staged
 }
 
-function readerOf({ metadata, records }: Kept): SnapshotReader & { kept: Kept } {
+function readerOf({
+  metadata,
+  records,
+}: StoredSnapshot): SnapshotReader & { kept: StoredSnapshot } {
   return {
     kept: { metadata, records },
     metadata,
@@ -338,7 +341,7 @@ export class ReplicaWorld {
 
   #carry(message: Message, reader: SnapshotReader, settled: (arrived: boolean) => void): void {
     if (this.#cut.has(message.from) || this.#cut.has(message.to)) return settled(false)
-    const { kept } = reader as SnapshotReader & { kept: Kept }
+    const { kept } = reader as SnapshotReader & { kept: StoredSnapshot }
     this.members.get(message.to)?.replica.receiveSnapshot(message, stagedOf(kept))
     settled(true)
   }

@@ -10,7 +10,7 @@ import type {
   SearchResult,
 } from '../../../src-shared/ipc/contract.ts'
 import type { MetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
-import { keptFields } from '../../../src-shared/notes/fields.ts'
+import { toStoredFields } from '../../../src-shared/notes/fields.ts'
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
@@ -122,7 +122,7 @@ export class NotesApi {
       title,
       body,
       tags: sortedTags(tags),
-      fields: keptFields(note),
+      fields: toStoredFields(note),
       origin: null,
       ...(begun === undefined ? {} : { createdAt: begun }),
       ...(updatedAt === undefined ? {} : { updatedAt }),

@@ -71,8 +71,8 @@ export class WindowsApi {
       if (before !== undefined && after !== undefined)
         member.links.titles.typed(before, after, window)
       // The window drops its steps when it gets the response, so they must be durable first.
-      const kept = await isKept(member, request.id)
-      return kept.ok ? pushed : kept
+      const saved = await waitUntilDurable(member, request.id)
+      return saved.ok ? pushed : saved
     }
     switch (pushed.error.kind) {
       case 'behind': {
@@ -94,8 +94,8 @@ export class WindowsApi {
   }
 
   /** Resolves when all that was typed into the note until now is durable. */
-  async kept(id: NoteId): Promise<Outcome<null, ApiError>> {
-    return isKept(await this.#ports.member(), id)
+  async whenDurable(id: NoteId): Promise<Outcome<null, ApiError>> {
+    return waitUntilDurable(await this.#ports.member(), id)
   }
 
   pull(id: NoteId, version: number): StepBatch | null {
@@ -130,8 +130,8 @@ export class WindowsApi {
   }
 }
 
-function isKept(member: Membership, id: NoteId): Promise<Outcome<null, ApiError>> {
-  return member.documents.kept(id).then(
+function waitUntilDurable(member: Membership, id: NoteId): Promise<Outcome<null, ApiError>> {
+  return member.documents.whenDurable(id).then(
     () => ok(null),
     () => fail(member.self.writeBlocker() ?? openAgain),
   )

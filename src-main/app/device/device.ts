@@ -166,7 +166,7 @@ export class Device {
       current,
       epoch: newEpoch(random),
       isPresenceOn: () => this.#settings.presence,
-      turnPresence: (presence) => this.#keep({ presence }),
+      turnPresence: (presence) => this.#saveSettings({ presence }),
     })
     this.#neighbourhood = new Neighbourhood({
       clock,
@@ -192,12 +192,12 @@ export class Device {
       name,
       isPortAutomatic: ports.isPortAutomatic,
       portChanged: () => {
-        this.#keep({ peerPort: listener.port })
+        this.#saveSettings({ peerPort: listener.port })
         this.#events.emit({ name: 'device', event: { id: this.id } })
       },
       isGuessedAt: () => this.#settings.isGuessedAt,
       guessedAt: (isGuessedAt) => {
-        if (this.#settings.isGuessedAt !== isGuessedAt) this.#keep({ isGuessedAt })
+        if (this.#settings.isGuessedAt !== isGuessedAt) this.#saveSettings({ isGuessedAt })
       },
       emit: (event) => this.#events.emit({ name: 'pairing', event }),
     })
@@ -226,7 +226,7 @@ export class Device {
     this.#memberships.begin()
     this.#events.begin()
     this.#startLinks(this.#memberships.current)
-    this.#keep({})
+    this.#saveSettings({})
     await this.pairing.start()
     this.#neighbourhood.start()
     if (this.#ports.requestedName !== null) void this.#takeName(this.#ports.requestedName)
@@ -269,7 +269,7 @@ export class Device {
   /** Resolves when the port is saved for the next start. */
   async apiListens(port: number): Promise<void> {
     if (port === this.#settings.apiPort) return
-    this.#keep({ apiPort: port })
+    this.#saveSettings({ apiPort: port })
     await this.#settingsFile.settled()
   }
 
@@ -319,7 +319,7 @@ export class Device {
   }
 
   dismiss(notice: 'caution' | 'loss' | 'upgrade' | 'keptNotes'): void {
-    if (notice === 'caution') this.#keep({ isCautionRead: true })
+    if (notice === 'caution') this.#saveSettings({ isCautionRead: true })
     else if (notice === 'upgrade') this.#memberships.dismissUpgrade()
     else if (notice === 'keptNotes') this.#memberships.current.keptNotes.dismiss()
     else this.#dismissedLoss = this.#loss()?.text ?? null
@@ -356,7 +356,8 @@ export class Device {
         applied: (id, rev) => this.#events.emit({ name: 'applied', event: { id, rev } }),
         presence: () => this.#events.presence(),
         files: () => this.#events.files(),
-        removed: (removal) => this.#keep({ removals: [...this.#settings.removals, removal] }),
+        removed: (removal) =>
+          this.#saveSettings({ removals: [...this.#settings.removals, removal] }),
         replaced: (before, now) => this.#replaced(before, now),
       },
     })
@@ -389,10 +390,10 @@ export class Device {
     this.pairing.refresh()
     if (this.#memberships.current.roster.memberIds().length > 1) this.#memberships.dismissUpgrade()
     const own = this.#memberships.current.machine.state.members.get(this.id)?.name
-    if (own !== undefined && own !== this.#settings.name) this.#keep({ name: own })
+    if (own !== undefined && own !== this.#settings.name) this.#saveSettings({ name: own })
   }
 
-  #keep(change: Partial<DeviceSettings>): void {
+  #saveSettings(change: Partial<DeviceSettings>): void {
     this.#settings = { ...this.#settings, ...change }
     this.#settingsFile.changed()
   }

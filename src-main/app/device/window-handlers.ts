@@ -44,7 +44,7 @@ function createCallHandlers(device: Device): CallHandlers {
       return null
     },
     'notes/push': (request, window) => device.windows.push(request, window),
-    'notes/kept': ({ id }) => device.windows.kept(id),
+    'notes/kept': ({ id }) => device.windows.whenDurable(id),
     'notes/pull': async (request) => device.windows.pull(request.id, request.version),
     'notes/create': async (request) => {
       const written = await device.notes.create(request, saved)
@@ -138,7 +138,7 @@ function createCallHandlers(device: Device): CallHandlers {
       device.files.requested.add(address)
       return null
     },
-    'files/keep': ({ note, address }) => device.files.keepFromWeb(note, address),
+    'files/keep': ({ note, address }) => device.files.saveFromWeb(note, address),
     'files/missing': ({ ids }) => device.transfer.missingFiles(ids),
     'files/list': async () => {
       const files = await device.files.list({ note: null, unused: null })

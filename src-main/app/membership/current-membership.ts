@@ -6,7 +6,7 @@ import type { Random } from '../../../src-shared/base/random.ts'
 import { TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Contents } from '../../attachments/storage/contents.ts'
-import type { KeptRemoval } from '../../data-dir/device-settings.ts'
+import type { StoredRemoval } from '../../data-dir/device-settings.ts'
 import { forgetJoining, joiningDir, takeOver } from '../../data-dir/layout.ts'
 import { type Parent, readParent } from '../../data-dir/parent-file.ts'
 import type { RecoverError } from '../../data-dir/recover.ts'
@@ -45,9 +45,9 @@ export interface MembershipsPorts {
   name(): string
   isPresenceOn(): boolean
   /** The ids under which this device was removed from a group. */
-  removals(): readonly KeptRemoval[]
+  removals(): readonly StoredRemoval[]
   readonly events: Omit<MemberEvents, 'removed'> & {
-    removed(removal: KeptRemoval): void
+    removed(removal: StoredRemoval): void
     /** Another membership has taken over. */
     replaced(before: Membership, now: Membership): void
   }

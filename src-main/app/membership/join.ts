@@ -11,8 +11,8 @@ import { readParent, writeParent } from '../../data-dir/parent-file.ts'
 import { diskUnder } from '../../disk/disk-under.ts'
 import { isTransient } from '../../disk/durable.ts'
 import { createIdentity, openIdentity } from '../../identity/identity.ts'
-import type { KeptInvitation } from '../../pairing/invitation-file.ts'
-import { keepInvitation, readInvitation } from '../../pairing/invitation-file.ts'
+import type { StoredInvitation } from '../../pairing/invitation-file.ts'
+import { readInvitation, saveInvitation } from '../../pairing/invitation-file.ts'
 import { noResponseMessage, takenBack } from '../../pairing/join-messages.ts'
 import { arrival, arrivedAt } from '../../pairing/join-progress.ts'
 import { migrateNotes } from '../../pairing/migration/migrate-notes.ts'
@@ -59,19 +59,19 @@ async function begin(
   const fields = { nodeId, clusterId, name: name(), credential }
   const identity = await createIdentity(joiningDisk, vault, fields)
   if (parent !== null) await writeParent(joiningDisk, { ...parent, at: clock.wall() })
-  const kept = { host, members, isHeard: false }
-  await keepInvitation(disk, kept)
+  const stored = { host, members, isHeard: false }
+  await saveInvitation(disk, stored)
   const opened = await memberships.openOn(joiningDisk, identity, { kind: 'join', members })
   if (!opened.ok) throw new Error(opened.error.message)
   await opened.value.lifecycle.start()
-  return enter(memberships, opened.value, kept)
+  return enter(memberships, opened.value, stored)
 }
 
 /** Resumes an interrupted join. If only the takeover was missing, waits for it. */
 export async function resumeJoin(memberships: CurrentMembership): Promise<void> {
   const { disk, vault, log } = memberships.ports
-  const kept = await readInvitation(disk)
-  if (kept === null) return forgetJoining(disk)
+  const stored = await readInvitation(disk)
+  if (stored === null) return forgetJoining(disk)
   const joiningDisk = diskUnder(disk, joiningDir)
   const identity = await openIdentity(joiningDisk, vault).catch((cause: unknown) => {
     if (!isTransient(cause)) throw cause
@@ -80,10 +80,10 @@ export async function resumeJoin(memberships: CurrentMembership): Promise<void> 
   })
   if (identity === null) {
     // Some notes may be in the new group already, and an edit to them here would stay behind.
-    memberships.current.self.isLeaving = kept.isHeard
+    memberships.current.self.isLeaving = stored.isHeard
     return
   }
-  const beginning = { kind: 'join', members: kept.members } as const
+  const beginning = { kind: 'join', members: stored.members } as const
   const opened =
     identity.ok && identity.value !== null
       ? await memberships.openOn(joiningDisk, identity.value, beginning)
@@ -93,16 +93,16 @@ export async function resumeJoin(memberships: CurrentMembership): Promise<void> 
     return forgetJoining(disk)
   }
   await opened.value.lifecycle.start()
-  const { ended } = enter(memberships, opened.value, kept)
-  if (kept.isHeard) await ended
+  const { ended } = enter(memberships, opened.value, stored)
+  if (stored.isHeard) await ended
 }
 
 function enter(
   memberships: CurrentMembership,
   joining: Membership,
-  kept: KeptInvitation,
+  stored: StoredInvitation,
 ): EnteringMembership {
-  const ended = awaitEntry(memberships, joining, kept).catch((error: unknown) => {
+  const ended = awaitEntry(memberships, joining, stored).catch((error: unknown) => {
     const reason = error instanceof Error ? error.message : String(error)
     memberships.ports.log.error(`app: joining: ${reason}`)
     return fail(
@@ -113,7 +113,7 @@ function enter(
       ),
     )
   })
-  memberships.entering = { member: joining, host: kept.host, ended }
+  memberships.entering = { member: joining, host: stored.host, ended }
   return memberships.entering
 }
 
@@ -121,17 +121,17 @@ function enter(
 async function awaitEntry(
   memberships: CurrentMembership,
   joining: Membership,
-  kept: KeptInvitation,
+  stored: StoredInvitation,
 ): Promise<Outcome<null, Text>> {
-  const { host } = kept
-  const isOver = () => kept.isHeard || isHeard(joining) || isTakenBack(joining)
+  const { host } = stored
+  const isOver = () => stored.isHeard || isHeard(joining) || isTakenBack(joining)
   const leftOff = fail(message('joining.abandoned', 'Joining {host} was canceled.', { host }))
   while (!(await joining.conditions.until(isOver, joinPollMs))) {
     if (joining.self.isClosed) return leftOff
   }
   if (memberships.entering?.member !== joining || memberships.isSwitching) return leftOff
   if (isTakenBack(joining)) return stay(memberships, joining, host)
-  return memberships.switch(moveIn(memberships, joining, kept))
+  return memberships.switch(moveIn(memberships, joining, stored))
 }
 
 /** The group does not have this device any more, so the current membership goes on. */
@@ -149,10 +149,10 @@ async function stay(
 async function moveIn(
   memberships: CurrentMembership,
   joining: Membership,
-  kept: KeptInvitation,
+  stored: StoredInvitation,
 ): Promise<Outcome<null, Text>> {
   const { disk, log } = memberships.ports
-  await keepInvitation(disk, { ...kept, isHeard: true })
+  await saveInvitation(disk, { ...stored, isHeard: true })
   if (memberships.isClosed)
     return fail(
       message('joining.closing', 'Quire is closing. Joining will continue at the next start.'),
@@ -166,7 +166,7 @@ async function moveIn(
     await memberships.takeOver(joining, { migrate, aside: memberships.current.selfId })
   } catch (error) {
     if (isTakenBack(joining) && !memberships.current.self.isClosed)
-      return stay(memberships, joining, kept.host)
+      return stay(memberships, joining, stored.host)
     throw error
   }
   return ok(null)

@@ -3,7 +3,7 @@ import type { Removal } from '../../cluster/conf-state.ts'
 import { removalIn } from '../../cluster/conf-state.ts'
 import { clone, forgetful, haltedBy } from '../../cluster/failure.ts'
 import type { Disowned } from '../../cluster/fenced-file.ts'
-import { keepDisowned, readDisowned } from '../../cluster/fenced-file.ts'
+import { readDisowned, saveFenced } from '../../cluster/fenced-file.ts'
 import { markUnsent } from '../../data-dir/unsent-mark.ts'
 import type { ConfState } from '../../raft/entry.ts'
 import { awakeNotes } from './derived-views.ts'
@@ -23,7 +23,7 @@ export class Lifecycle {
   readonly #parts: Parts
   readonly #leadership: Leadership
   #isJoint = false
-  #keepingDisowned: Promise<void> | null = null
+  #savingFenced: Promise<void> | null = null
 
   constructor(parts: Parts, leadership: Leadership) {
     this.#parts = parts
@@ -100,7 +100,7 @@ export class Lifecycle {
     await this.#disconnect()
     parts.fetcher.close()
     parts.attachments.close()
-    await this.#keepingDisowned
+    await this.#savingFenced
     await parts.links.renames.settled()
     await closeFiles(parts)
   }
@@ -162,9 +162,7 @@ export class Lifecycle {
   disownForGood(as: Disowned): void {
     this.disown(as)
     const { disk, log } = this.#parts.options
-    this.#keepingDisowned ??= keepDisowned(disk, as).catch((error: unknown) =>
-      log.warn(`app: ${error}`),
-    )
+    this.#savingFenced ??= saveFenced(disk, as).catch((error: unknown) => log.warn(`app: ${error}`))
   }
 
   /** The log lost entries that this member had acknowledged: stay read-only and offline. */

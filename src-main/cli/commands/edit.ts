@@ -7,7 +7,7 @@ import { type Connection, withDevice } from '../connection.ts'
 import { findEditor, runEditor } from '../editor.ts'
 import { findWritableNote, type Note, readNote, syncNotice, type Written } from '../notes.ts'
 import { quoted } from '../printable.ts'
-import { decodeUtf8, keepUnsaved } from '../text-input.ts'
+import { decodeUtf8, saveRecoveryCopy } from '../text-input.ts'
 
 /** An editor that ends sooner has probably handed the file to a window that is still open. */
 const detachedMsMax = 1_500
@@ -57,10 +57,12 @@ export async function editNote(context: Context, note: Note, editor: string): Pr
     context.out.result(saved.result, [saved.message])
     if (saved.notice !== null) context.out.notice(saved.notice)
   } catch (error) {
-    const kept = await keepUnsaved(context.dataDir, bytes)
-    if (kept !== null && exitCode !== null) await removeFolder()
+    const copyPath = await saveRecoveryCopy(context.dataDir, bytes)
+    if (copyPath !== null && exitCode !== null) await removeFolder()
     const reason = error instanceof Error ? error.message : String(error)
-    throw new CommandError(`${reason}\nYour edit wasn’t saved to the note. It’s in ${kept ?? file}`)
+    throw new CommandError(
+      `${reason}\nYour edit wasn’t saved to the note. It’s in ${copyPath ?? file}`,
+    )
   }
   await removeFolder()
 }

@@ -4,7 +4,7 @@ import { type Connection, hasNotes, withDevice } from '../connection.ts'
 import { findEditor } from '../editor.ts'
 import { displayId, findWritableNote, readNote, syncNotice, type Written } from '../notes.ts'
 import { formatTime, quoted } from '../printable.ts'
-import { keepUnsaved, readText } from '../text-input.ts'
+import { readText, saveRecoveryCopy } from '../text-input.ts'
 import { editNote } from './edit.ts'
 
 export const add: Command<{ title?: string; tag?: string[]; notebook?: string }> = {
@@ -118,8 +118,10 @@ async function write(
     async (error: unknown) => {
       // Unlike arguments, standard input is in no shell history.
       const isFromStdin = words.join(' ') !== text
-      const kept = isFromStdin && hasNotes(dataDir) ? await keepUnsaved(dataDir, text) : null
-      if (kept !== null && error instanceof Error) error.message += `\nYour text is in ${kept}`
+      const copyPath =
+        isFromStdin && hasNotes(dataDir) ? await saveRecoveryCopy(dataDir, text) : null
+      if (copyPath !== null && error instanceof Error)
+        error.message += `\nYour text is in ${copyPath}`
       throw error
     },
   )

@@ -2,7 +2,7 @@
 
 import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
-import type { Kept, Note } from '../../../src-shared/notes/replicated/note.ts'
+import type { HistoryStart, Note } from '../../../src-shared/notes/replicated/note.ts'
 import {
   type HistoryFrame,
   type HistoryMark,
@@ -18,14 +18,14 @@ import { after, beginning, type Walk } from './walk.ts'
 export const firstFrameBytes = 512
 
 /** Whether a file that starts with `bytes` holds no version before `kept`. An unreadable file holds none. */
-export function beginsAt(bytes: Uint8Array, kept: Kept): boolean {
+export function beginsAt(bytes: Uint8Array, historyStart: HistoryStart): boolean {
   if (versionIn(bytes) === null) return true
   const read = readFrame(bytes, headerBytes)
   if (read.kind !== 'frame') return read.kind === 'torn'
   const { frame } = read
   return frame.kind === 'kept'
-    ? frame.rev >= kept.rev - 1
-    : frame.kind === 'gap' && frame.rev >= kept.rev
+    ? frame.rev >= historyStart.rev - 1
+    : frame.kind === 'gap' && frame.rev >= historyStart.rev
 }
 
 /** The first frames of a trimmed file. `step` made the first kept version, and `text` is that version's verified text. */
@@ -50,14 +50,14 @@ export function beginningWith(
 export function without(
   frames: readonly HistoryFrame[],
   note: Note,
-  kept: Kept,
+  historyStart: HistoryStart,
 ): readonly HistoryFrame[] {
   let walk: Walk = beginning
   for (const [at, frame] of frames.entries()) {
     const next = after(walk, frame)
     if (next === null) return []
-    if (next.rev >= kept.rev)
-      return beginningAt(walk, next, { frames: frames.slice(at), note, kept })
+    if (next.rev >= historyStart.rev)
+      return beginningAt(walk, next, { frames: frames.slice(at), note, kept: historyStart })
     walk = next
   }
   return []
@@ -67,7 +67,7 @@ interface Rest {
   /** The first frame reaches or passes the kept version. */
   readonly frames: readonly HistoryFrame[]
   readonly note: Note
-  readonly kept: Kept
+  readonly kept: HistoryStart
 }
 
 function beginningAt(

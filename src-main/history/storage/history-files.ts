@@ -1,7 +1,7 @@
 import { joined } from '../../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
-import type { Kept } from '../../../src-shared/notes/replicated/note.ts'
+import type { HistoryStart } from '../../../src-shared/notes/replicated/note.ts'
 import type { Disk } from '../../disk/disk.ts'
 import {
   ifThere,
@@ -64,11 +64,11 @@ export class HistoryFiles {
     return state
   }
 
-  /** Whether the note's files hold no version before `kept`. Reads only their first frames. */
-  async isWithoutOlder(id: NoteId, kept: Kept): Promise<boolean> {
+  /** Whether the note's files hold no version before `historyStart`. Reads only their first frames. */
+  async isWithoutOlder(id: NoteId, historyStart: HistoryStart): Promise<boolean> {
     for (const name of this.#namesOf(id)) {
       const bytes = await readIfThere(this.#disk, name, 0, firstFrameBytes)
-      if (bytes !== null && !beginsAt(bytes, kept)) return false
+      if (bytes !== null && !beginsAt(bytes, historyStart)) return false
     }
     return true
   }

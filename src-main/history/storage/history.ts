@@ -10,7 +10,11 @@ import {
 } from '../../../src-shared/base/offload.ts'
 import type { LogPosition } from '../../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import type { AppliedChange, Kept, Note } from '../../../src-shared/notes/replicated/note.ts'
+import type {
+  AppliedChange,
+  HistoryStart,
+  Note,
+} from '../../../src-shared/notes/replicated/note.ts'
 import { type Disk, DiskFailed } from '../../disk/disk.ts'
 import { isTransient } from '../../disk/durable.ts'
 import { without } from './forgotten.ts'
@@ -74,7 +78,7 @@ export class History {
   #waitingLength = 0
   readonly #purged = new Set<NoteId>()
   /** The first kept version of each note whose older versions were forgotten. */
-  readonly #kept = new Map<NoteId, Kept>()
+  readonly #historyStarts = new Map<NoteId, HistoryStart>()
   /** Notes whose files may still hold forgotten versions. */
   readonly #forgetting = new Map<NoteId, Note>()
   /** Notes that a snapshot has changed, so their files lack commands. */
@@ -152,7 +156,7 @@ export class History {
     this.#known.delete(id)
     this.#behind.delete(id)
     this.#dropWaiting(id)
-    this.#kept.delete(id)
+    this.#historyStarts.delete(id)
     this.#forgetting.delete(id)
     this.#purged.add(id)
     this.#arm(flushMs)
@@ -208,11 +212,11 @@ export class History {
       const isBehind = state.walk.chain !== known.chain
       if (!isBehind && state.walk.isComplete) return this.#isWhole(id)
       // If our frames after the last gap reach the note's current state, only the part before the gap is needed.
-      const kept = this.#kept.get(id) ?? null
-      const gap = isBehind ? -1 : own.findLastIndex((frame) => isGapAfter(frame, kept))
+      const historyStart = this.#historyStarts.get(id) ?? null
+      const gap = isBehind ? -1 : own.findLastIndex((frame) => isGapAfter(frame, historyStart))
       const mark = gap < 0 ? known : (own[gap] as HistoryMark & HistoryFrame)
       const rest = () => new Promise<void>((done) => this.#options.clock.after(0, done))
-      const found = await verified(bytes, { mark, kept }, rest)
+      const found = await verified(bytes, { mark, kept: historyStart }, rest)
       if (found === null) return false
       await this.#files.replace(id, gap < 0 ? found : [...found, ...own.slice(gap + 1)])
       return this.#isWhole(id)
@@ -391,7 +395,7 @@ export class History {
 
   #forgetOlder(note: Note): void {
     if (note.kept === undefined) return
-    this.#kept.set(note.id, note.kept)
+    this.#historyStarts.set(note.id, note.kept)
     this.#forgetting.set(note.id, note)
     this.#arm(flushMs)
   }
@@ -403,6 +407,6 @@ export class History {
 }
 
 /** A gap at the first kept version does not count, because that version's text must be fetched as well. */
-function isGapAfter(frame: HistoryFrame, kept: Kept | null): boolean {
-  return frame.kind === 'gap' && (kept === null || frame.rev > kept.rev)
+function isGapAfter(frame: HistoryFrame, historyStart: HistoryStart | null): boolean {
+  return frame.kind === 'gap' && (historyStart === null || frame.rev > historyStart.rev)
 }

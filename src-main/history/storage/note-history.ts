@@ -2,7 +2,7 @@
 
 import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
 import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
-import { keptFrom } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { oldestRetainedRev } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import {
   type Changes,
@@ -66,12 +66,12 @@ export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHist
 export function historyWith(history: NoteHistory, note: Note): NoteHistory {
   const known = new Map(history.known)
   for (const { rev, index, term, client, at, changes, removed } of note.recent) {
-    if (known.get(rev)?.version.index === index && rev > keptFrom(note)) continue // the file also knows a replayed version's author
+    if (known.get(rev)?.version.index === index && rev > oldestRetainedRev(note)) continue // the file also knows a replayed version's author
     const version = { rev, index, term, deviceId: client, at, shrank: shrinkOf(changes) }
     known.set(rev, { version, changes, removed })
   }
   const texts = new Map(history.texts).set(note.rev, note.body)
-  const from = keptFrom(note)
+  const from = oldestRetainedRev(note)
   for (const rev of known.keys()) if (rev < from) known.delete(rev)
   for (const rev of texts.keys()) if (rev < from) texts.delete(rev)
   return { note, known, texts, isComplete: known.size === note.rev - from + 1 }
@@ -113,7 +113,7 @@ function reverseChangesTo(
   rev: number,
 ): { text: string; undoing: Changes[] } | null {
   if (rev === 0) return { text: '', undoing: [] }
-  if (rev < keptFrom(history.note)) return null
+  if (rev < oldestRetainedRev(history.note)) return null
   const undoing: Changes[] = []
   for (let at = rev; ; at++) {
     const text = history.texts.get(at)
@@ -127,7 +127,7 @@ function reverseChangesTo(
 /** Every older text that is known, newest first: each undone from the one after it. */
 export function* textsBefore(history: NoteHistory): Iterable<string> {
   let text: string | null = history.note.body
-  for (let rev = history.note.rev; rev > keptFrom(history.note); rev--) {
+  for (let rev = history.note.rev; rev > oldestRetainedRev(history.note); rev--) {
     const { changes = null, removed = '' }: Partial<Known> = history.known.get(rev) ?? {}
     const undone: string | null =
       text === null || changes === null ? null : splice(text, invert(changes, removed))

@@ -1,5 +1,5 @@
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
-import type { Kept } from '../../../src-shared/notes/replicated/note.ts'
+import type { HistoryStart } from '../../../src-shared/notes/replicated/note.ts'
 import { misfit, removedBy, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { beginningWith } from './forgotten.ts'
 import {
@@ -20,7 +20,7 @@ export const charsPerTurn = 4 * 1024 * 1024
 /** The state that a history must reach, and its first kept version. */
 export interface HistoryGoal {
   readonly mark: HistoryMark
-  readonly kept: Kept | null
+  readonly kept: HistoryStart | null
 }
 
 /** The reader's state after the opening frames of a file. */
@@ -66,7 +66,7 @@ export async function verified(
     const next = after(walk, frame)
     const own = remade(frame, text)
     if (next === null || own === null) return null
-    const begun = isFirstKept(walk, next, kept) ? provenBeginning(walk, own, kept) : undefined
+    const begun = isFirstRetained(walk, next, kept) ? provenBeginning(walk, own, kept) : undefined
     if (begun === null) return null
     if (begun === undefined) frames.push(own.step)
     else frames = [...begun]
@@ -78,7 +78,7 @@ export async function verified(
 }
 
 /** A file starts before the note's creation, or at the first version that its sender keeps. */
-function startOf(bytes: Uint8Array, kept: Kept | null): Start | null {
+function startOf(bytes: Uint8Array, historyStart: HistoryStart | null): Start | null {
   const first = readFrame(bytes, headerBytes)
   if (first.kind !== 'frame' || first.frame.kind !== 'kept') {
     return { walk: beginning, text: '', at: headerBytes, frames: [] }
@@ -92,25 +92,34 @@ function startOf(bytes: Uint8Array, kept: Kept | null): Start | null {
   if (walk === null || third.kind !== 'frame' || third.frame.kind !== 'text') return null
   const { rev, body: text } = third.frame
   // The sender may keep more versions than we do, but not fewer.
-  if (kept === null || walk.rev > kept.rev || rev !== walk.rev || rev !== before.rev + 1)
+  if (
+    historyStart === null ||
+    walk.rev > historyStart.rev ||
+    rev !== walk.rev ||
+    rev !== before.rev + 1
+  )
     return null
-  const frames = isFirstKept(before, walk, kept)
-    ? provenBeginning(before, { step, text }, kept)
+  const frames = isFirstRetained(before, walk, historyStart)
+    ? provenBeginning(before, { step, text }, historyStart)
     : []
   const at = headerBytes + first.length + second.length + third.length
   return frames === null ? null : { walk, text, at, frames }
 }
 
-function isFirstKept(before: HistoryMark, next: HistoryMark, kept: Kept | null): kept is Kept {
-  return next.rev === kept?.rev && before.rev < next.rev
+function isFirstRetained(
+  before: HistoryMark,
+  next: HistoryMark,
+  historyStart: HistoryStart | null,
+): historyStart is HistoryStart {
+  return next.rev === historyStart?.rev && before.rev < next.rev
 }
 
 function provenBeginning(
   before: HistoryMark,
   { step, text }: { readonly step: StepFrame; readonly text: string },
-  kept: Kept,
+  historyStart: HistoryStart,
 ): readonly HistoryFrame[] | null {
-  return textHash(text) === kept.text ? beginningWith(before, step, text) : null
+  return textHash(text) === historyStart.text ? beginningWith(before, step, text) : null
 }
 
 function remade(

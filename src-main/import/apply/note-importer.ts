@@ -14,7 +14,7 @@ import { causeOf, readField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import { namedSince } from '../../../src-shared/links/note-names.ts'
-import { keptFields } from '../../../src-shared/notes/fields.ts'
+import { toStoredFields } from '../../../src-shared/notes/fields.ts'
 import { isLeftOut, manifestName, notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { checkedName, folderOf } from '../../../src-shared/notes/file-path.ts'
 import { inOrder } from '../../../src-shared/notes/replicated/field-map.ts'
@@ -260,7 +260,7 @@ export class NoteImporter {
       const { id, title, tags, createdAt, updatedAt } = entry
       // A note that was written in Quire gets no origin, except to record a byte order mark.
       const origin = entry.origin === null && !bom ? null : from(entry.origin ?? { source, path })
-      const fields = inOrder({ ...entry.names, ...keptFields(entry) })
+      const fields = inOrder({ ...entry.names, ...toStoredFields(entry) })
       const note = { title, body: text, tags, fields, origin, createdAt, updatedAt }
       return this.#ports.writes.create(note, this.#wait(), id)
     }
@@ -278,7 +278,7 @@ export class NoteImporter {
       title: title === null || title === derivedTitle(text, path) ? null : title,
       body: text,
       tags,
-      fields: keptFields({
+      fields: toStoredFields({
         pinned,
         notebook: converted ? folderOf(path) || null : notebookOfPath(path),
       }),

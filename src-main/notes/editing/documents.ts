@@ -156,9 +156,9 @@ export class Documents {
   }
 
   /** Resolves when the note's edits so far are durable; rejects if the disk breaks or the proposer stops. */
-  async kept(id: NoteId): Promise<void> {
+  async whenDurable(id: NoteId): Promise<void> {
     const open = this.#notes.byId.get(id)
-    if (open !== undefined) await this.#ports.proposer.kept(open)
+    if (open !== undefined) await this.#ports.proposer.whenDurable(open)
   }
 
   /** Null: the steps since `version` are unknown, and the window must reopen the note. */
@@ -310,7 +310,7 @@ export class Documents {
     const wait = open.savedAt + burstMs - clock.now()
     const isBurst = open.stopBurst !== null || wait > 0
     if (isBurst) open.stopBurst ??= clock.after(wait, () => this.#flushBurst(open))
-    const saving = isBurst ? proposer.keep(open) : proposer.save(open)
+    const saving = isBurst ? proposer.persist(open) : proposer.save(open)
     saving.catch(() => undefined) // the proposer has reported the error
   }
 

@@ -89,7 +89,7 @@ export class Proposer {
     return this.#diskRetry.isOn && document.pending.commands !== durable?.commands
   }
 
-  /** From then on `save` and `keep` write nothing. */
+  /** From then on `save` and `persist` write nothing. */
   get isStopped(): boolean {
     return this.#isStopped
   }
@@ -111,11 +111,11 @@ export class Proposer {
     open.stopBurst = null
     open.document = markSent(open.document)
     if (open.document.pending !== open.handed) open.savedAt = this.#ports.clock.now()
-    return this.keep(open)
+    return this.persist(open)
   }
 
   /** Like `save`, but releases no further commands for sending, because the user is still typing. */
-  keep(open: OpenNote): Promise<void> {
+  persist(open: OpenNote): Promise<void> {
     const { noteId, pending } = open.document
     if (pending.commands.length > 0) this.#pending.set(noteId, open)
     else this.#landed(noteId)
@@ -127,7 +127,7 @@ export class Proposer {
   }
 
   /** Resolves when the current queue is durable, however long the disk is full. Rejects if the disk breaks or the proposer stops. */
-  async kept(open: OpenNote): Promise<void> {
+  async whenDurable(open: OpenNote): Promise<void> {
     for (let { saving } = open; ; { saving } = open) {
       try {
         return await saving

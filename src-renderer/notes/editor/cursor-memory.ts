@@ -13,7 +13,7 @@ export const savedPositionsMax = 100
 const key = 'quire.places'
 
 export function savedPositionOf(id: NoteId, storage: Storage = localStorage): SavedPosition | null {
-  return read(storage).find(([kept]) => kept === id)?.[1] ?? null
+  return read(storage).find(([stored]) => stored === id)?.[1] ?? null
 }
 
 export function savePosition(
@@ -21,14 +21,14 @@ export function savePosition(
   position: SavedPosition,
   storage: Storage = localStorage,
 ): void {
-  const others = read(storage).filter(([kept]) => kept !== id)
-  const newest: Kept = [id, position]
+  const others = read(storage).filter(([stored]) => stored !== id)
+  const newest: StoredEntry = [id, position]
   const positions = [newest, ...others].slice(0, savedPositionsMax)
   tryToStore(storage, key, JSON.stringify(positions))
 }
 
-type Kept = readonly [NoteId, SavedPosition]
+type StoredEntry = readonly [NoteId, SavedPosition]
 
-function read(storage: Storage): readonly Kept[] {
-  return storedArray(storage, key) as readonly Kept[]
+function read(storage: Storage): readonly StoredEntry[] {
+  return storedArray(storage, key) as readonly StoredEntry[]
 }

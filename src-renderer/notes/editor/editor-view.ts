@@ -15,7 +15,7 @@ export function showEditor(
   parent: HTMLElement,
   onView: (view: EditorView | null) => void,
 ): () => void {
-  const kept = session.id === null ? null : savedPositionOf(session.id)
+  const stored = session.id === null ? null : savedPositionOf(session.id)
   const busy = (): void => {
     if (session.id !== null) busyWith(session.id)
   }
@@ -24,7 +24,7 @@ export function showEditor(
   const view = new EditorView({
     parent,
     state: session.state,
-    ...(kept === null ? {} : { scrollTo: topAt(session, kept) }),
+    ...(stored === null ? {} : { scrollTo: topAt(session, stored) }),
     dispatchTransactions: (transactions, target) => {
       if (transactions.some((each) => each.docChanged || each.selection !== undefined)) busy()
       target.update(transactions)
@@ -38,7 +38,7 @@ export function showEditor(
   const moved = (): void => report()
   const unsubscribe = presence.subscribe(() => showOthers(session, presence, view))
   session.attach(view)
-  restoreCursor(view, kept)
+  restoreCursor(view, stored)
   const ended = (): void => {
     setTimeout(() => session.compositionEnded(), afterCompositionMs)
   }
@@ -86,12 +86,12 @@ function topAt(session: NoteSession, { top }: SavedPosition) {
 }
 
 /** Applies only to a newly opened session; an existing session has its own selection. */
-function restoreCursor(view: EditorView, kept: SavedPosition | null): void {
+function restoreCursor(view: EditorView, stored: SavedPosition | null): void {
   const { main } = view.state.selection
-  if (kept === null || main.anchor !== 0 || main.head !== 0) return
+  if (stored === null || main.anchor !== 0 || main.head !== 0) return
   const end = view.state.doc.length
   view.dispatch({
-    selection: { anchor: Math.min(kept.anchor, end), head: Math.min(kept.head, end) },
+    selection: { anchor: Math.min(stored.anchor, end), head: Math.min(stored.head, end) },
   })
 }
 

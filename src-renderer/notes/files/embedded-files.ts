@@ -21,7 +21,7 @@ import { isOnWeb, WebPictureWidget } from './web-picture-widget.ts'
 
 export interface EmbeddedFilesPorts extends FilePorts {
   /** Stores a web picture as a file of this note. */
-  keep(address: string): void
+  saveFromWeb(address: string): void
   notify(text: string): void
 }
 

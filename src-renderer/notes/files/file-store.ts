@@ -20,7 +20,7 @@ export interface FilesView extends Readable<number> {
   /** URLs of the web pictures that the user asked to see in this window. */
   readonly requested: Set<string>
   /** Stores a web picture as a file of the note. A string is an error message. */
-  keep(note: NoteId, address: string): Promise<AddedFile | string>
+  saveFromWeb(note: NoteId, address: string): Promise<AddedFile | string>
   /** Uploads a file to the device. A string is an error message. */
   add(note: NoteId, file: File): Promise<AddedFile | string>
   /** A string is an error message. */
@@ -101,10 +101,10 @@ export function createFileStore(bridge: WindowBridge): FilesView {
       await bridge.call('files/want', { address }).catch(() => null)
       return `${bridge.filesAt}web?address=${encodeURIComponent(address)}`
     },
-    keep: async (note, address) => {
+    saveFromWeb: async (note, address) => {
       try {
-        const kept = await bridge.call('files/keep', { note, address })
-        return kept.ok ? kept.value : errorText(kept.error)
+        const saved = await bridge.call('files/keep', { note, address })
+        return saved.ok ? saved.value : errorText(saved.error)
       } catch (error) {
         return errorMessage(error)
       }

@@ -73,7 +73,7 @@ export function createNoteFiles(
   }
   const keep = (address: string): void =>
     void relink(
-      (note) => store.keep(note, address),
+      (note) => store.saveFromWeb(note, address),
       (_note, link) => link === address,
     )
   const replace = (file: FileInfo, other: File): Promise<void> =>
@@ -103,7 +103,7 @@ export function createNoteFiles(
       enlarge: (file, alt) => enlarged.set({ file, alt }),
       save,
       open: openOutside,
-      keep,
+      saveFromWeb: keep,
       notify: (text) => notices.notify(text),
     }),
   ]

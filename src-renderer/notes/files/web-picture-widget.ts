@@ -10,7 +10,7 @@ import { limitHeight } from './picture-sizes.ts'
 
 export interface WebPicturePorts {
   readonly store: Pick<FilesView, 'webUrl' | 'requested'>
-  keep(address: string): void
+  saveFromWeb(address: string): void
 }
 
 export function isOnWeb(link: string): boolean {
@@ -56,7 +56,7 @@ export class WebPictureWidget extends WidgetType {
         this.#ports.store.requested.add(link)
         this.#show(box, view)
       }),
-      button(t('Save a copy'), () => this.#ports.keep(link)),
+      button(t('Save a copy'), () => this.#ports.saveFromWeb(link)),
     )
     box.replaceChildren(offer)
   }
@@ -78,7 +78,7 @@ export class WebPictureWidget extends WidgetType {
     })
     box.replaceChildren(
       picture,
-      button(t('Save a copy'), () => this.#ports.keep(link)),
+      button(t('Save a copy'), () => this.#ports.saveFromWeb(link)),
     )
   }
 }

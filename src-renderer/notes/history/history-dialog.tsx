@@ -12,7 +12,7 @@ import { difference, textOf } from '../session/difference.ts'
 import type { NoteSession } from '../session/session.ts'
 import { ChosenVersion } from './chosen-version.tsx'
 import { ForgetDialog } from './forget-dialog.tsx'
-import { forgettingBlocked, keptSentence } from './retained-history.ts'
+import { forgettingBlocked, retentionSentence } from './retained-history.ts'
 import { VersionGroupList } from './version-group-list.tsx'
 import { groupVersions } from './version-groups.ts'
 import './history.css'
@@ -81,7 +81,7 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
           </div>
         </div>
         <DialogActions>
-          <p className="history-kept">{keptSentence(kept)}</p>
+          <p className="history-kept">{retentionSentence(kept)}</p>
           <Button
             variant="quiet"
             blocked={forgettingBlocked(versionGroup, kept, closed)}

@@ -7,24 +7,24 @@ import { calendarDate, clockTime } from '../../ui/time.ts'
 import type { VersionGroup } from './version-groups.ts'
 
 /** Says which versions are kept; empty while that is unknown. */
-export function keptSentence(kept: RetainedHistory | null): string {
-  if (kept === null) return ''
-  if (kept.policy === 'everything') return t('All versions are kept on all your devices.')
-  if (kept.at === null) return t('Older versions were deleted from all your devices.')
+export function retentionSentence(retained: RetainedHistory | null): string {
+  if (retained === null) return ''
+  if (retained.policy === 'everything') return t('All versions are kept on all your devices.')
+  if (retained.at === null) return t('Older versions were deleted from all your devices.')
   return t('All versions since {date} are kept on all your devices.', {
-    date: dateAndTime(kept.at),
+    date: dateAndTime(retained.at),
   })
 }
 
 /** Why the versions before the chosen ones cannot be forgotten now; null: they can. */
 export function forgettingBlocked(
   versionGroup: VersionGroup | undefined,
-  kept: RetainedHistory | null,
+  retained: RetainedHistory | null,
   closed: string | null,
 ): string | null {
   if (closed !== null) return closed
-  if (versionGroup === undefined || kept === null) return t('Select a version first.')
-  return versionGroup.oldest.rev <= kept.from ? t('There are no older versions.') : null
+  if (versionGroup === undefined || retained === null) return t('Select a version first.')
+  return versionGroup.oldest.rev <= retained.from ? t('There are no older versions.') : null
 }
 
 /** The confirmation text: which versions will be deleted. */

@@ -39,7 +39,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
   const notesOf = (ids: readonly NoteId[]): readonly NoteSummary[] =>
     ids.flatMap((id) => store.get().byId.get(id) ?? [])
   const every = (): readonly NoteSummary[] => [...store.get().byId.values()]
-  const keep = (names: readonly string[]): void => {
+  const save = (names: readonly string[]): void => {
     empty.set([...new Set(names)])
     tryToStore(localStorage, key, JSON.stringify(empty.get()))
   }
@@ -54,7 +54,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     notices.notify(
       done,
       undoAction(() => {
-        keep(names)
+        save(names)
         if (scope !== undefined) browse.show(was)
         if (before.length === 0) return
         void store.editAll(before).then((again) => again !== null && notices.notify(again))
@@ -68,10 +68,10 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     const [was, names, notes] = [browse.get().filter, empty.get(), every()]
     const error = await store.renameAll(change)
     if (error !== null) return notices.notify(error)
-    if (what === 'notebook') keep(names.map(renamed))
+    if (what === 'notebook') save(names.map(renamed))
     browse.show(what === 'tag' ? { kind: 'tag', tag: to } : { kind: 'notebook', notebook: to })
     const undo = async (): Promise<void> => {
-      keep(names)
+      save(names)
       browse.show(was)
       const unrestored = what === 'tag' ? await store.restoreInlineTags() : null
       if (unrestored !== null) return notices.notify(unrestored)
@@ -96,7 +96,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
       to === null ? { kind: 'all' } : { kind: 'notebook', notebook: to },
     )
     const names = empty.get().map((name) => (isInNotebook(name, from) ? moved(name) : name))
-    keep(names.filter((name) => name !== ''))
+    save(names.filter((name) => name !== ''))
     return acting
   }
 
@@ -156,7 +156,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
       )
     },
     addNotebook: (name) => {
-      keep([...empty.get(), name])
+      save([...empty.get(), name])
       browse.show({ kind: 'notebook', notebook: name })
     },
     renameNotebook: (from, to) => rename({ what: 'notebook', from, to }),

@@ -313,8 +313,8 @@ export class NoteSession {
     const missed = opened.epoch === this.#epoch ? await this.#missed(id) : null
     if (this.#inDoubtCount > 0 || this.#isRestored) {
       // The text may include steps of ours that are not durable yet, so wait until they are.
-      const kept = await this.#ports.call('notes/kept', { id })
-      if (!kept.ok) return this.#onRejected(kept.error)
+      const saved = await this.#ports.call('notes/kept', { id })
+      if (!saved.ok) return this.#onRejected(saved.error)
     }
     this.#epoch = opened.epoch
     const known = this.#early?.text === opened.text ? this.#early.doc : null

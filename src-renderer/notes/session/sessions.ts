@@ -7,7 +7,7 @@ import { NoteSession } from './session.ts'
 import type { SessionPorts, UnsentEdits } from './session-ports.ts'
 
 /** How many sessions stay cached, with their undo history and selection, when the user switches notes. */
-export const keptSessionsMax = 12
+export const cachedSessionsMax = 12
 
 export interface Sessions {
   open(id: NoteId): NoteSession
@@ -29,7 +29,7 @@ export interface Sessions {
 
 export function createSessions(bridge: WindowBridge, extensions: Extension): Sessions {
   /** In the order of their last use, the newest last. A draft joins when it becomes a note. */
-  const kept = new Map<NoteId, NoteSession>()
+  const cached = new Map<NoteId, NoteSession>()
   /** Drafts and sessions outside the cache, kept while they have unsent edits. */
   const loose = new Set<NoteSession>()
   let retained: readonly NoteSession[] = []
@@ -39,7 +39,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
     ownName = (await bridge.call('status/alive', null)).window
   }
 
-  const all = (): readonly NoteSession[] => [...kept.values(), ...loose]
+  const all = (): readonly NoteSession[] => [...cached.values(), ...loose]
   const count = (): void => {
     unsent.set(all().reduce((sum, session) => sum + session.status.get().unsent, 0))
   }
@@ -63,15 +63,15 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   }
   const isInUse = (session: NoteSession): boolean =>
     isHolding(session) || retained.includes(session)
-  const keep = (id: NoteId, session: NoteSession): void => {
-    const before = kept.get(id)
+  const cache = (id: NoteId, session: NoteSession): void => {
+    const before = cached.get(id)
     if (before !== undefined && before !== session && isInUse(before)) loose.add(before)
-    kept.delete(id)
-    kept.set(id, session)
-    for (const [oldId, old] of kept) {
-      if (kept.size <= keptSessionsMax) break
+    cached.delete(id)
+    cached.set(id, session)
+    for (const [oldId, old] of cached) {
+      if (cached.size <= cachedSessionsMax) break
       if (old.isAttached || isInUse(old)) continue
-      kept.delete(oldId)
+      cached.delete(oldId)
       close(oldId)
     }
   }
@@ -84,7 +84,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   }
 
   bridge.hear('note', (steps) => {
-    kept.get(steps.id)?.receive(steps)
+    cached.get(steps.id)?.receive(steps)
     for (const session of loose) session.receive(steps)
   })
   const greet = (): void => {
@@ -105,9 +105,9 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
     unsent,
     unconfirmed: () => all().filter(isHolding),
     open: (id) => {
-      const known = kept.get(id)
+      const known = cached.get(id)
       if (known !== undefined && !isOver(known)) {
-        keep(id, known)
+        cache(id, known)
         return known
       }
       const session = new NoteSession(
@@ -115,7 +115,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
         id,
       )
       session.status.subscribe(count)
-      keep(id, session)
+      cache(id, session)
       connect(session)
       return session
     },
@@ -137,7 +137,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
       const session = new NoteSession(
         ports((id) => {
           loose.delete(session)
-          keep(id, session)
+          cache(id, session)
           created(id)
         }),
         null,

@@ -17,20 +17,20 @@ export interface StoredEdits extends UnsentEdits {
 export interface EditStorage {
   all(): readonly StoredEdits[]
   /** False if the storage is full; the previously stored entry then remains. */
-  keep(edits: StoredEdits): boolean
+  save(edits: StoredEdits): boolean
   drop(author: string): void
 }
 
 const prefix = 'quire.words.'
 const version = 1
 
-export function keeperIn(storage: Storage): EditStorage {
+export function editStorageIn(storage: Storage): EditStorage {
   return {
     all: () => {
       const keys = Object.keys(storage).filter((key) => key.startsWith(prefix))
       return keys.flatMap((key) => read(key.slice(prefix.length), storage.getItem(key)))
     },
-    keep: ({ author, ...edits }) => {
+    save: ({ author, ...edits }) => {
       const key = prefix + author
       const text = JSON.stringify({ format: version, ...edits })
       if (storage.getItem(key) === text) return true

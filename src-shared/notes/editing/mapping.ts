@@ -52,8 +52,8 @@ function withLineEnds(text: string, changes: Changes, other: Changes): Changes {
     const next = changes[at + 1]
     const isWholeLine = length > 0 && isLineStart(text, from)
     const isRemoved = (removed.at(-1)?.from ?? Number.POSITIVE_INFINITY) <= to
-    const isEndKept = typeof next === 'number' && next >= end.length
-    taken = isWholeLine && isRemoved && isEndKept && lines.at(-1) ? end.length : 0
+    const isEndRetained = typeof next === 'number' && next >= end.length
+    taken = isWholeLine && isRemoved && isEndRetained && lines.at(-1) ? end.length : 0
     return taken === 0 ? section : [length + taken, insertedBy(section) + end]
   })
   return normalise(sections)

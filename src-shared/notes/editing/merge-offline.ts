@@ -146,7 +146,7 @@ function mergedSpell(
   const commands = spell.map((command) => {
     if (command.kind !== 'note.change') return command
     const { receipt: _moved, ...plain } = command
-    const { at, result } = results.get(command) ?? { at: command.at, result: keeping(length) }
+    const { at, result } = results.get(command) ?? { at: command.at, result: retain(length) }
     length = lengthAfter(result)
     const carried = command === carrier && receipt !== null ? { receipt } : {}
     return { ...plain, at, changes: result, ...carried }
@@ -179,7 +179,7 @@ function movesLines(before: string, after: string): boolean {
   return shared(before, after) !== shared(after, before)
 }
 
-function keeping(length: number): Changes {
+function retain(length: number): Changes {
   return length === 0 ? [] : [length]
 }
 

@@ -5,7 +5,7 @@ import { editedTags } from '../replicated/apply.ts'
 import type { DateNote, NoteCommand } from '../replicated/command.ts'
 import { validateCommand } from '../replicated/command-check.ts'
 import { type FieldSetting, withField } from '../replicated/field-map.ts'
-import { forgetting, keptFrom } from '../replicated/forgetting.ts'
+import { forgetting, oldestRetainedRev } from '../replicated/forgetting.ts'
 import { tagsMax } from '../replicated/limits.ts'
 import type { Note, Origin } from '../replicated/note.ts'
 import { type Document, draftOfDocument, type EditError, isPurged, nextHeader } from './document.ts'
@@ -82,7 +82,7 @@ function changesNothing(draft: NoteDraft, edit: MetadataEdit, note: Note | null)
     case 'tags':
       return editedTags(draft.tags, edit).join('\n') === draft.tags.join('\n')
     case 'forget':
-      return note !== null && edit.before <= keptFrom(note)
+      return note !== null && edit.before <= oldestRetainedRev(note)
     case 'purge':
       return false
   }

@@ -4,7 +4,7 @@ import type { Note } from './note.ts'
 import { sha256Hex } from './sha256.ts'
 
 /** The oldest kept revision. */
-export function keptFrom(note: Pick<Note, 'kept'> | null): number {
+export function oldestRetainedRev(note: Pick<Note, 'kept'> | null): number {
   return note?.kept?.rev ?? 1
 }
 
@@ -20,7 +20,7 @@ export function isNeededByReview(note: Note, before: number): boolean {
 /** Returns the patch for the note (empty if these revisions are forgotten already), or the reason for a refusal. */
 export function forgetting(note: Note, { before, text }: ForgetHistory): Partial<Note> | string {
   if (before > note.rev) return 'the note has no such version yet'
-  if (before <= keptFrom(note)) return {}
+  if (before <= oldestRetainedRev(note)) return {}
   if (isNeededByReview(note, before))
     return 'a merge that waits for its review needs older versions'
   // Also drop the change that made revision `before`: it contains text removed from the previous revision.

@@ -78,7 +78,7 @@ export interface Note {
   readonly fields: FieldMap
   readonly trashed: boolean
   /** Absent: the whole history is kept. */
-  readonly kept?: Kept
+  readonly kept?: HistoryStart
   /** ISO 8601 UTC with milliseconds. */
   readonly createdAt: string
   readonly updatedAt: string
@@ -94,7 +94,7 @@ export interface Note {
 }
 
 /** The start of the history after a `note.forget`. */
-export interface Kept {
+export interface HistoryStart {
   /** The first version that is kept: 2 or later. */
   readonly rev: number
   /** SHA-256 (hex) of that revision's text in UTF-8. It verifies the start of a history, because the chain covers only changes. */

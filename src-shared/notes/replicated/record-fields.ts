@@ -7,7 +7,15 @@ import type { MemberEntry } from '../../members/member.ts'
 import { originFrom } from './command-tuple.ts'
 import { readFieldMap } from './field-map.ts'
 import { entryBytesMax, partsMax } from './limits.ts'
-import type { AppliedChange, ConflictRecord, Kept, LastSeq, Note, Purged, Series } from './note.ts'
+import type {
+  AppliedChange,
+  ConflictRecord,
+  HistoryStart,
+  LastSeq,
+  Note,
+  Purged,
+  Series,
+} from './note.ts'
 import { isDigestHex } from './sha256.ts'
 import { parseChanges } from './splice.ts'
 
@@ -26,8 +34,8 @@ export function readNote(fields: Fields, body: string): Note | null {
   const receipts = listOf(fields.receipts, readConflictRecord)
   if (receipts === null) return null
   const noteFields = readFieldMap(fields.fields)
-  const kept = fields.kept === undefined ? undefined : readKept(fields.kept, rev)
-  if (kept === null || noteFields === null) return null
+  const historyStart = fields.kept === undefined ? undefined : readHistoryStart(fields.kept, rev)
+  if (historyStart === null || noteFields === null) return null
   if (origin === undefined || seqs === null || recent === null || !isWellFormed(body)) return null
   return {
     id,
@@ -45,11 +53,11 @@ export function readNote(fields: Fields, body: string): Note | null {
     recent,
     receipts,
     chain,
-    ...(kept === undefined ? {} : { kept }),
+    ...(historyStart === undefined ? {} : { kept: historyStart }),
   }
 }
 
-function readKept(value: unknown, newest: number): Kept | null {
+function readHistoryStart(value: unknown, newest: number): HistoryStart | null {
   if (!isFields(value)) return null
   const { rev, text } = value
   if (!isCount(rev) || rev < 2 || rev > newest) return null

@@ -22,11 +22,12 @@ export type Section = Changes[number]
 /** Parses untrusted input. Null unless it is a canonical change set [X1] with at most `sectionsMax` sections. */
 export function parseChanges(value: unknown): Changes | null {
   if (!Array.isArray(value) || value.length > sectionsMax) return null
-  let afterKept = false
+  let afterRetained = false
   for (const section of value) {
-    const isKept = typeof section === 'number'
-    if (isKept ? afterKept || !isCount(section) || section === 0 : !isReplaced(section)) return null
-    afterKept = isKept
+    const isRetained = typeof section === 'number'
+    if (isRetained ? afterRetained || !isCount(section) || section === 0 : !isReplaced(section))
+      return null
+    afterRetained = isRetained
   }
   return value as unknown as Changes
 }
@@ -62,13 +63,13 @@ export function readChanges(value: unknown): Changes | null {
 export function normalise(changes: Changes): Changes {
   const sections: Section[] = []
   for (const section of changes) {
-    if (typeof section === 'number') keep(sections, section)
+    if (typeof section === 'number') retain(sections, section)
     else replace(sections, section[0], insertedBy(section))
   }
   return sections
 }
 
-function keep(sections: Section[], length: number): void {
+function retain(sections: Section[], length: number): void {
   if (length === 0) return
   const last = sections.at(-1)
   if (typeof last === 'number') sections[sections.length - 1] = last + length
@@ -84,9 +85,9 @@ function replace(sections: Section[], length: number, text: string): void {
 export function replacing(length: number, from: number, to: number, text: string): Changes {
   assert(0 <= from && from <= to && to <= length, 'a replaced range lies inside its text')
   const sections: Section[] = []
-  keep(sections, from)
+  retain(sections, from)
   replace(sections, to - from, text)
-  keep(sections, length - to)
+  retain(sections, length - to)
   return sections
 }
 
@@ -226,7 +227,7 @@ export function invert(changes: Changes, removed: string): Changes {
   const sections: Section[] = []
   let at = 0
   for (const section of changes) {
-    if (typeof section === 'number') keep(sections, section)
+    if (typeof section === 'number') retain(sections, section)
     else {
       replace(sections, insertedLength(section), removed.slice(at, at + section[0]))
       at += section[0]
@@ -244,14 +245,14 @@ export function split(changes: Changes, max: number): readonly Changes[] {
   let left = lengthBefore(changes)
   for (let from = 0; from < changes.length; from += max - 2) {
     const sections: Section[] = []
-    keep(sections, done)
+    retain(sections, done)
     for (const section of changes.slice(from, from + max - 2)) {
-      if (typeof section === 'number') keep(sections, section)
+      if (typeof section === 'number') retain(sections, section)
       else sections.push(section)
       done += typeof section === 'number' ? section : insertedLength(section)
       left -= typeof section === 'number' ? section : section[0]
     }
-    keep(sections, left)
+    retain(sections, left)
     chunks.push(sections)
   }
   return chunks.filter((chunk) => !isIdle(chunk))

@@ -78,7 +78,7 @@ test('closing the proposer on a full disk acknowledges no pending push', async (
   const version = desk.documents.openFor(id, 'w')?.version ?? 0
   const steps = [{ author: 'w', changes: [[0, 'x']] as never }]
   value(desk.documents.push({ id, version, steps }, 'w'))
-  const kept = desk.documents.kept(id).then(
+  const kept = desk.documents.whenDurable(id).then(
     () => 'yes',
     ({ name }: Error) => name,
   )
@@ -97,7 +97,7 @@ test('each step of a burst is durable before the burst ends, and is proposed wit
   for (const [at, letter] of [...'abc'].entries()) {
     const steps = [{ author: 'w', changes: replacing(at, at, at, letter) }]
     version = value(desk.documents.push({ id, version, steps }, 'w')).version
-    await desk.documents.kept(id)
+    await desk.documents.whenDurable(id)
     const again = await Desk.open(
       '1',
       desk.disk.crash(() => false),

@@ -111,7 +111,7 @@ test('a burst is made durable before it may be proposed', async () => {
   const push = (at: number, from: number) =>
     value(
       desk.documents.push(
-        { id, version: from, steps: [{ author: 'w', changes: [...keep(at), [0, 'x']] }] },
+        { id, version: from, steps: [{ author: 'w', changes: [...retain(at), [0, 'x']] }] },
         'w',
       ),
     ).version
@@ -127,7 +127,7 @@ test('a burst is made durable before it may be proposed', async () => {
   expect(again.documents.get(id)?.text).toBe('xx')
 })
 
-function keep(length: number): number[] {
+function retain(length: number): number[] {
   return length === 0 ? [] : [length]
 }
 

@@ -129,7 +129,7 @@ class Scene {
       const steps = [{ author: 'w', changes: replacing(text.length, 0, 0, `${word}\n`) }]
       value(documents.push({ id, version, steps }, 'w'))
       const isFull = disk.capacity === 0
-      if (!isFull) await documents.kept(id)
+      if (!isFull) await documents.whenDurable(id)
       this.#wrote(written, word, !isFull)
       clock.advance(this.#dice.below(60))
     }

@@ -8,7 +8,7 @@ import {
 import {
   fieldsWithDefaults,
   iconLengthMax,
-  keptFields,
+  toStoredFields,
   validateField,
 } from '../../../src-shared/notes/fields.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
@@ -171,8 +171,8 @@ test('unknown or malformed fields are kept and not shown', () => {
   expect(fieldsWithDefaults(log.note.fields)).toEqual(fieldsWithDefaults({}))
   expect(log.note.fields).toEqual({ [unknown]: 'red', notebook: ' x', pinned: 'yes' })
   const said = { pinned: true, notebook: 'Letters/Old' }
-  expect(fieldsWithDefaults(keptFields(said))).toMatchObject(said)
-  expect(keptFields({ pinned: false, notebook: null })).toEqual({})
+  expect(fieldsWithDefaults(toStoredFields(said))).toMatchObject(said)
+  expect(toStoredFields({ pinned: false, notebook: null })).toEqual({})
 })
 
 test('unknown fields are preserved in snapshots, and all members have one digest', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
-import { keptFrom, textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { oldestRetainedRev, textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import {
   encodeState,
   finishReading,
@@ -30,10 +30,10 @@ function forget(log: Log, before: number, seq = (log.note.seqs[two]?.seq ?? 0) +
 test('a note records its first retained version and drops older changes from its ring', () => {
   const log = written()
   const { chain, body, updatedAt } = log.note
-  expect(keptFrom(log.note)).toBe(1)
+  expect(oldestRetainedRev(log.note)).toBe(1)
   expect(forget(log, 3).result.kind).toBe('applied')
   expect(log.note).toMatchObject({ rev: 4, body, updatedAt, kept: { rev: 3 } })
-  expect(keptFrom(log.note)).toBe(3)
+  expect(oldestRetainedRev(log.note)).toBe(3)
   expect(log.note.recent.map(({ rev }) => rev)).toEqual([4])
   expect(log.note.chain).not.toBe(chain)
   log.apply(change({ seq: 5, base: 4, changes: [4, [0, '5']] }))

@@ -80,7 +80,7 @@ export const filesMutants: readonly Mutant[] = [
   {
     name: 'a name that nobody has agreed to is forgotten at a start',
     file: naming,
-    from: "if (command?.kind === 'files.add') this.#keep(file, command)",
+    from: "if (command?.kind === 'files.add') this.#save(file, command)",
     to: "if (command?.kind === 'files.add') void file",
     tests: ['test/attachments/naming.test.ts'],
   },

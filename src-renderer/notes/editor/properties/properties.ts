@@ -100,7 +100,7 @@ function editBehind(transaction: Transaction, source: string) {
 }
 
 /** A note opens with its cursor at the very start, and a change of mode can leave it anywhere. */
-const cursorKeeper = ViewPlugin.define((view) => {
+const cursorGuard = ViewPlugin.define((view) => {
   let isAlive = true
   const requested = () => {
     const { selection, doc } = view.state
@@ -169,5 +169,5 @@ export function properties(): Extension {
     // The first line of the text has no line above it to change places with.
     { key: 'Alt-ArrowUp', run: isOnFirstLine },
   ])
-  return [propertiesField, decorations, Prec.low(guard), cursorKeeper, Prec.high(keys)]
+  return [propertiesField, decorations, Prec.low(guard), cursorGuard, Prec.high(keys)]
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import {
   forgettingBlocked,
-  keptSentence,
   lossSentence,
+  retentionSentence,
 } from '../../../../src-renderer/notes/history/retained-history.ts'
 import type { VersionGroup } from '../../../../src-renderer/notes/history/version-groups.ts'
 import type { RetainedHistory } from '../../../../src-shared/ipc/contract.ts'
@@ -29,11 +29,11 @@ function versionGroupAt(rev: number): VersionGroup {
 }
 
 test('retained history is summarised in one line, with the date since which it is kept', () => {
-  expect(keptSentence(everything)).toBe('All versions are kept on all your devices.')
-  expect(keptSentence(since)).toMatch(/^All versions since .*Mar.* are kept on all your/)
-  expect(keptSentence({ ...since, at: '2026-11-20T12:00:00.000Z' })).toMatch(/Nov.*\d\d:\d\d/)
-  expect(keptSentence({ ...since, at: null })).toMatch(/^Older versions were deleted/)
-  expect(keptSentence(null)).toBe('')
+  expect(retentionSentence(everything)).toBe('All versions are kept on all your devices.')
+  expect(retentionSentence(since)).toMatch(/^All versions since .*Mar.* are kept on all your/)
+  expect(retentionSentence({ ...since, at: '2026-11-20T12:00:00.000Z' })).toMatch(/Nov.*\d\d:\d\d/)
+  expect(retentionSentence({ ...since, at: null })).toMatch(/^Older versions were deleted/)
+  expect(retentionSentence(null)).toBe('')
 })
 
 test('only versions older than the selected one can be deleted', () => {

@@ -3,7 +3,7 @@ import { markIdleMs, markRideMs, markRidesMax } from './limits.ts'
 import type { JournalMarkFile } from './mark-file.ts'
 import type { JournalMark } from './mark-format.ts'
 
-export interface MarkKeeperOptions {
+export interface MarkSchedulerOptions {
   readonly mark: JournalMarkFile
   readonly clock: Clock
   /** The durable end of the log; null after a fatal error, which stops all writing. */
@@ -15,13 +15,13 @@ export interface MarkKeeperOptions {
  * Schedules writes of the mark. An unsynced write follows shortly after each durable batch, so that a killed process leaves a
  * recent mark. A synced write follows when the log is idle, and periodically under constant load.
  */
-export class MarkKeeper {
-  readonly #options: MarkKeeperOptions
+export class MarkScheduler {
+  readonly #options: MarkSchedulerOptions
   #waitsFor: 'nothing' | 'ride' | 'quiet' = 'nothing'
   #cancel: () => void = () => undefined
   #rides = 0
 
-  constructor(options: MarkKeeperOptions) {
+  constructor(options: MarkSchedulerOptions) {
     this.#options = options
   }
 

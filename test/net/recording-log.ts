@@ -1,7 +1,7 @@
 import type { Log } from '../../src-main/replica/ports.ts'
 
 /** Keeps its lines for the test to read. */
-export function keptLog(): Log & { readonly lines: string[] } {
+export function recordingLog(): Log & { readonly lines: string[] } {
   const lines: string[] = []
   const keep = (level: string) => (line: string) => void lines.push(`${level} ${line}`)
   return {

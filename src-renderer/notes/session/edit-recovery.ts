@@ -10,9 +10,9 @@ import type { EditStorage, StoredEdits } from './stored-edits.ts'
 import { ageOf, nothingUnsent } from './unconfirmed.ts'
 
 /** Edits that stay unconfirmed this long are written to the tab's storage. Also the polling interval, in ms. */
-export const keepMs = 400
+export const saveAfterMs = 400
 
-export interface Keeping {
+export interface EditRecovery {
   /** Stores all unconfirmed edits immediately, because the page may be about to unload. False if some could not be stored. */
   now(): boolean
   /** The name of another device for which this tab still stores unsent edits, or null. */
@@ -22,7 +22,7 @@ export interface Keeping {
 interface Ports {
   readonly bridge: WindowBridge
   readonly sessions: Sessions
-  readonly keeper: EditStorage
+  readonly editStorage: EditStorage
   readonly status: Readable<Status | null>
   readonly notices: Notices
   open(id: NoteId): void
@@ -32,8 +32,8 @@ interface Ports {
  * Preserves unconfirmed edits across a page reload, and resends them to the device on which they were typed. They keep their
  * author id, so that the device and any duplicate of this tab recognise them.
  */
-export function preserveUnsentEdits(ports: Ports): Keeping {
-  const { bridge, sessions, keeper, status, notices } = ports
+export function preserveUnsentEdits(ports: Ports): EditRecovery {
+  const { bridge, sessions, editStorage, status, notices } = ports
   const strangers = createStore<string | null>(null)
   /** For each author with stored edits: the id of the note to create if the original note is deleted. */
   const rescues = new Map<string, NoteId>()
@@ -47,9 +47,9 @@ export function preserveUnsentEdits(ports: Ports): Keeping {
     rescues.set(author, rescue)
     return rescue
   }
-  const keep = (olderThanMs: number): boolean => {
+  const save = (olderThanMs: number): boolean => {
     if (install === null) return sessions.unconfirmed().length === 0
-    let isAllKept = true
+    let isAllSaved = true
     const held = new Set<string>()
     for (const session of sessions.unconfirmed()) {
       held.add(session.author)
@@ -57,23 +57,23 @@ export function preserveUnsentEdits(ports: Ports): Keeping {
       if (edits === null) continue
       const rescue = rescueOf(edits.author)
       const device = status.get()?.device.name ?? ''
-      if (!keeper.keep({ ...edits, rescue, install, device })) isAllKept = false
+      if (!editStorage.save({ ...edits, rescue, install, device })) isAllSaved = false
     }
     for (const author of [...rescues.keys()]) {
       if (held.has(author)) continue
       rescues.delete(author)
-      keeper.drop(author)
+      editStorage.drop(author)
     }
-    return isAllKept
+    return isAllSaved
   }
   const poll = (): void => {
     isDue = false
-    keep(keepMs)
+    save(saveAfterMs)
     for (const session of sessions.unconfirmed()) void rescue(session)
     if (sessions.unsent.get() > 0 || rescues.size > 0) schedulePoll()
   }
   const schedulePoll = (): void => {
-    if (!isDue) setTimeout(poll, keepMs)
+    if (!isDue) setTimeout(poll, saveAfterMs)
     isDue = true
   }
   sessions.unsent.subscribe(schedulePoll)
@@ -116,7 +116,7 @@ export function preserveUnsentEdits(ports: Ports): Keeping {
     const alive = await bridge.call('status/alive', null)
     if (install !== null) return
     install = alive.install
-    const all = keeper.all()
+    const all = editStorage.all()
     for (const edits of all) if (edits.install === install) void resend(edits)
     strangers.set(all.find((edits) => edits.install !== install)?.device ?? null)
   }
@@ -127,5 +127,5 @@ export function preserveUnsentEdits(ports: Ports): Keeping {
   }
   bridge.connection.subscribe(scheduleReconcile)
   scheduleReconcile()
-  return { now: () => keep(Number.NEGATIVE_INFINITY), strangers }
+  return { now: () => save(Number.NEGATIVE_INFINITY), strangers }
 }
