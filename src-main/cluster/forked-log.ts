@@ -11,25 +11,28 @@ export const forkedRequest = 'group/forked'
 export const forkedMs = 5_000
 
 /** On a leader: a follower acknowledges more than the leader's whole log. */
-export function provesOwnFork({ type, reject, term, index }: Message, own: BasicStatus): boolean {
-  if (type !== 'MsgAppResp' || reject || own.softState.raftState !== 'StateLeader') return false
-  return term === own.hardState.term && index > own.lastIndex
+export function provesLocalFork(
+  { type, reject, term, index }: Message,
+  local: BasicStatus,
+): boolean {
+  if (type !== 'MsgAppResp' || reject || local.softState.raftState !== 'StateLeader') return false
+  return term === local.hardState.term && index > local.lastIndex
 }
 
 /**
  * On a follower: the leader counts on an entry that this log lacks. A heartbeat names no index that was not acknowledged, so this
  * directory is a copy, and the leader let it in while the original's acknowledgement was on its way.
  */
-export function provesOwnLoss({ type, term, commit }: Message, own: BasicStatus): boolean {
-  return type === 'MsgHeartbeat' && term >= own.hardState.term && commit > own.lastIndex
+export function provesLocalLoss({ type, term, commit }: Message, local: BasicStatus): boolean {
+  return type === 'MsgHeartbeat' && term >= local.hardState.term && commit > local.lastIndex
 }
 
 /** On a follower: the leader's log contradicts an applied entry. `termAt` is null for a compacted entry. */
 export function provesLeadersFork(
   { type, term, index, logTerm }: Message,
-  own: BasicStatus,
+  local: BasicStatus,
   termAt: (index: number) => number | null,
 ): boolean {
-  if (type !== 'MsgApp' || term < own.hardState.term || index > own.applied) return false
+  if (type !== 'MsgApp' || term < local.hardState.term || index > local.applied) return false
   return (termAt(index) ?? logTerm) !== logTerm
 }

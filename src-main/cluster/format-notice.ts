@@ -9,7 +9,7 @@ export interface FormatNoticePorts {
   readonly selfId: DeviceId
   readonly clock: Clock
   /** This device's entry in the member table, if it has one yet. */
-  own(): MemberEntry | undefined
+  selfEntry(): MemberEntry | undefined
   isLed(): boolean
   propose(entry: Uint8Array): void
 }
@@ -27,8 +27,8 @@ export class FormatNotice {
   }
 
   tick(): void {
-    const { selfId, clock, own, isLed, propose } = this.#ports
-    const record = own()
+    const { selfId, clock, selfEntry, isLed, propose } = this.#ports
+    const record = selfEntry()
     if (record === undefined || record.removedAt !== null || !isLed()) return
     if (record.reads === commandVersion || clock.now() - this.#announcedAt < formatRetryMs) return
     this.#announcedAt = clock.now()

@@ -34,7 +34,7 @@ export interface RosterPorts {
   holdsAll(id: DeviceId): boolean
   /** Addresses learned since the member joined, newest first. */
   hints(id: DeviceId): readonly string[]
-  readonly hours: Pick<Hours, 'own' | 'of' | 'away' | 'isSettled'>
+  readonly hours: Pick<Hours, 'local' | 'of' | 'away' | 'isSettled'>
 }
 
 /** The members of the group according to the log, completed by peers' reports while the local log is behind. */
@@ -158,7 +158,7 @@ export class Roster {
   /** The member's uptime; null if not reported yet. */
   hoursOf(id: DeviceId): HoursOn | null {
     const { selfId, hours } = this.#ports
-    return id === selfId ? hours.own : hours.of(id)
+    return id === selfId ? hours.local : hours.of(id)
   }
 
   /** The best member to take over leadership when this one stops; null if there is none. */

@@ -94,7 +94,7 @@ export class Hours {
     this.#file.changed()
   }
 
-  get own(): HoursOn {
+  get local(): HoursOn {
     const { began, on } = this.#counted
     return {
       on: on.length,

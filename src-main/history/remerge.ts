@@ -64,9 +64,9 @@ export function remerged(
   const mine = splice(base, changes)
   const { text, conflicts: positions } = merge(base, theirs, mine)
   const isSame = text === result
-  const conflicts = positions.map(({ merged, committed, own }) => ({
+  const conflicts = positions.map(({ merged, committed, ours }) => ({
     ...(isSame ? merged : committed),
-    mine: mine.slice(own.from, own.to),
+    mine: mine.slice(ours.from, ours.to),
     theirs: theirs.slice(committed.from, committed.to),
   }))
   return { isSame, conflicts }

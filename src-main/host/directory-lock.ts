@@ -6,7 +6,7 @@ import type { Outcome } from '../../src-shared/base/outcome.ts'
 import { retryWhileBusy } from './busy-retry.ts'
 import { lockByFile } from './file-lock.ts'
 import { every } from './intervals.ts'
-import { ownRecord, readOwnerRecord, writeOwnerRecord } from './owner-record.ts'
+import { createOwnerRecord, readOwnerRecord, writeOwnerRecord } from './owner-record.ts'
 import {
   type DirectoryInUse,
   type DirectoryLock,
@@ -40,7 +40,7 @@ function sharedDirectoryAt(path: string): SharedDirectory {
       isAsked
         ? promises.writeFile(heartbeatFile, '', { mode: 0o600 })
         : promises.rm(heartbeatFile, { force: true }),
-    own: (isLocked) => ownRecord(randomBytes(16).toString('hex'), isLocked),
+    createRecord: (isLocked) => createOwnerRecord(randomBytes(16).toString('hex'), isLocked),
     isRunning: async ({ pid, mark }) =>
       pid !== process.pid && mark !== '-' && (await processMark(pid)) === mark,
     renewFiles: () => renewFiles(path),

@@ -15,7 +15,7 @@ export interface OwnerRecord {
   readonly beat: number
 }
 
-export async function ownRecord(owner: string, isLocked: boolean): Promise<OwnerRecord> {
+export async function createOwnerRecord(owner: string, isLocked: boolean): Promise<OwnerRecord> {
   const mark = (await processMark(process.pid)) ?? '-'
   return { pid: process.pid, mark, owner, isLocked, beat: 0 }
 }

@@ -45,7 +45,7 @@ export interface SharedDirectory {
   isHeartbeatRequested(): boolean
   requestHeartbeat(isAsked: boolean): Promise<void>
   /** Creates this process's record, which is new at each start. */
-  own(isLocked: boolean): Promise<OwnerRecord>
+  createRecord(isLocked: boolean): Promise<OwnerRecord>
   /** Reliable only if both processes share a pid namespace. */
   isRunning(record: OwnerRecord): Promise<boolean>
   /** Fencing: replaces each file with a copy, so that writes through the old owner's descriptors have no effect. */
@@ -77,7 +77,7 @@ export async function takeOwnership(
     await release()
     return fail({ kind: 'in-use', pid: before.pid })
   }
-  const own = await directory.own(isLocked)
+  const own = await directory.createRecord(isLocked)
   // On a full or read-only disk the last record stays, and the notes can still be read.
   const written = (await directory.write(own)) ? own : before
   const isOurs = ({ owner }: OwnerRecord) => owner === own.owner || owner === written?.owner

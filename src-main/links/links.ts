@@ -86,7 +86,7 @@ export function createLinks(member: LinksPorts): Links {
       splitEnding(link.path).ending === '' &&
       member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
     write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
-    ownReviews: async (id) => {
+    localReviews: async (id) => {
       if (!machine.state.notes.get(id)?.receipts.length) return []
       const reviews = await member.historyView.reviews(id)
       return reviews.ok ? reviews.value.filter(({ deviceId }) => deviceId === member.selfId) : []

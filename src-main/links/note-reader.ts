@@ -10,7 +10,7 @@ import type { Documents } from '../notes/editing/documents.ts'
 
 export interface ReadNote extends NamingInfo, Pick<Note, 'tags' | 'trashed' | 'updatedAt'> {
   /** Null: the title is derived. */
-  readonly ownTitle: string | null
+  readonly explicitTitle: string | null
   /** Null: not in memory. */
   readonly text: string | null
   /** Changes whenever the text does. */
@@ -69,7 +69,20 @@ type NoteInfo = Pick<
 > & { readonly displayTitle?: string }
 
 function readNote(id: NoteId, metadata: NoteInfo, text: string | null, stamp: number): ReadNote {
-  const { title: ownTitle, origin, fields, tags, trashed, createdAt, updatedAt } = metadata
-  const title = ownTitle ?? metadata.displayTitle ?? derivedTitle(text ?? '', origin?.path ?? null)
-  return { id, title, ownTitle, origin, fields, tags, trashed, createdAt, updatedAt, text, stamp }
+  const { title: explicitTitle, origin, fields, tags, trashed, createdAt, updatedAt } = metadata
+  const title =
+    explicitTitle ?? metadata.displayTitle ?? derivedTitle(text ?? '', origin?.path ?? null)
+  return {
+    id,
+    title,
+    explicitTitle,
+    origin,
+    fields,
+    tags,
+    trashed,
+    createdAt,
+    updatedAt,
+    text,
+    stamp,
+  }
 }

@@ -105,7 +105,7 @@ export async function planRename(
     ...(request.notebook === undefined ? {} : { notebook: before.folder || null }),
     ...(request.naming === undefined
       ? {}
-      : { naming: { title: note.ownTitle, isRenamed: note.fields[renamedField] === true } }),
+      : { naming: { title: note.explicitTitle, isRenamed: note.fields[renamedField] === true } }),
   }))
   return { changes, repairs, undo }
 }
@@ -119,8 +119,8 @@ async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | nu
   if (naming !== undefined && note.origin !== null) {
     settings.push({ field: renamedField, value: naming.isRenamed || null })
   }
-  const own = naming === undefined ? note.ownTitle : naming.title
-  const isUnchanged = own === note.ownTitle && request.text === undefined
+  const own = naming === undefined ? note.explicitTitle : naming.title
+  const isUnchanged = own === note.explicitTitle && request.text === undefined
   const text = async () => request.text ?? (await ports.notes.text(id)) ?? ''
   const title = isUnchanged ? note.title : (own ?? derivedTitle(await text(), note.origin?.path))
   const fields = settings.reduce(withField, note.fields)

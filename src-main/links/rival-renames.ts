@@ -14,14 +14,14 @@ import type { LinkIndex } from './link-index.ts'
 export interface ReviewPorts {
   readonly index: LinkIndex
   /** The unreviewed merges of this device's edits in the note. */
-  ownReviews(id: NoteId): Promise<readonly Review[]>
+  localReviews(id: NoteId): Promise<readonly Review[]>
   resolve(id: NoteId, review: string, choices: readonly ConflictChoice[]): Promise<unknown>
 }
 
 /** Takes this device's side, whose rename is the later one, in each merge that has no other conflict. */
 export async function dropDoubledLinks(ports: ReviewPorts, id: NoteId): Promise<void> {
   const { names } = ports.index
-  for (const review of await ports.ownReviews(id)) {
+  for (const review of await ports.localReviews(id)) {
     await ports.index.named()
     const from = names.get(id)
     if (review.kind !== 'text' || review.places === null || from === undefined) continue

@@ -57,7 +57,7 @@ export function withFormerName(
   if (was === null || is === null || was.title === is.title) return after
   const names = [namesOf(was), { ...namesOf(is), since: at }] as const
   if (names[0].name === names[1].name) return after
-  if (was.ownTitle === is.ownTitle && !mayBeLinked(ports, names)) return after
+  if (was.explicitTitle === is.explicitTitle && !mayBeLinked(ports, names)) return after
   const edits: MetadataEdit[] = remembering(is.fields, names).map((each) => ({
     kind: 'set',
     ...each,

@@ -51,7 +51,7 @@ export class TypedTitles {
     const id = after.noteId
     if (this.#typing.has(id)) return
     const was = readDocument(before)
-    if (was === null || was.ownTitle !== null || was.origin !== null) return
+    if (was === null || was.explicitTitle !== null || was.origin !== null) return
     if (readDocument(after)?.title === was.title) return
     // A space before the first new word has not changed the title yet.
     const head = headOf(before.text, was.title).replace(/[ \t]$/, '')

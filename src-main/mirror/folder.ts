@@ -10,7 +10,7 @@ import { retryWhileBusy } from '../host/busy-retry.ts'
 import { sha256 } from './records.ts'
 
 /** Holds the owner's mark and files that are being written. Without it, the folder counts as unplugged. */
-const ownDir = '.quire-mirror'
+const mirrorMetaDir = '.quire-mirror'
 const ownerPrefix = 'device-'
 /** What editors and downloads leave for a moment. */
 const temporaryName = /(?:~|\.(?:tmp|swp|swx|bak|part|crdownload))$|^(?:~\$|\.?#)|^4913$/i
@@ -44,14 +44,14 @@ export class MirrorFolder {
 
   /** Creates the folder and marks it as this device's. Returns the id of its file system. */
   async claim(): Promise<number> {
-    const own = join(this.root, ownDir)
+    const own = join(this.root, mirrorMetaDir)
     await mkdir(own, { recursive: true })
     if ((await readdir(own)).some((name) => name.startsWith(ownerPrefix) && name !== this.#mark)) {
       throw new MirrorError(
         message(
           'mirror.other-device',
           'Another device keeps its mirror in {folder}. Choose another folder, or delete {ownDir} there.',
-          { folder: this.root, ownDir },
+          { folder: this.root, ownDir: mirrorMetaDir },
         ),
       )
     }
@@ -62,7 +62,8 @@ export class MirrorFolder {
 
   /** An emptied folder is marked again. The mount point of an unplugged disk is on another file system, and stays empty. */
   async ensureAvailable(fileSystem: number): Promise<void> {
-    if ((await lstat(join(this.root, ownDir, this.#mark)).catch(nullIfMissing)) !== null) return
+    if ((await lstat(join(this.root, mirrorMetaDir, this.#mark)).catch(nullIfMissing)) !== null)
+      return
     if ((await stat(this.root).catch(nullIfMissing))?.dev !== fileSystem) {
       throw new MirrorError(
         message('mirror.unavailable', '{folder} isn’t available. Is its disk connected?', {
@@ -141,7 +142,7 @@ export class MirrorFolder {
   }
 
   async clearStaged(): Promise<void> {
-    const own = join(this.root, ownDir)
+    const own = join(this.root, mirrorMetaDir)
     for (const name of await readdir(own))
       if (name.endsWith('.tmp')) await rm(join(own, name), { force: true })
   }
@@ -188,7 +189,7 @@ export class MirrorFolder {
   }
 
   #stagedFile(path: string, hash: string): string {
-    return join(this.root, ownDir, `${sha256(`${path}\n${hash}`)}.tmp`)
+    return join(this.root, mirrorMetaDir, `${sha256(`${path}\n${hash}`)}.tmp`)
   }
 }
 

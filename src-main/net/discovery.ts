@@ -65,9 +65,9 @@ export interface DiscoveryOptions {
  * removed device does, and still announces its old group. `mayJoin`: this device is out of its group, so a member that offers to let
  * one in counts too.
  */
-export function isJoinable(found: FoundDevice, own: ClusterId, mayJoin: boolean): boolean {
+export function isJoinable(found: FoundDevice, local: ClusterId, mayJoin: boolean): boolean {
   const { clusterId, state } = found
-  return clusterId !== own || state === 'waiting' || (state === 'host' && mayJoin)
+  return clusterId !== local || state === 'waiting' || (state === 'host' && mayJoin)
 }
 
 /** One device as it was heard from one address. */
@@ -86,7 +86,7 @@ export class Discovery {
   readonly #entries = new Map<string, Entry>()
   readonly #stops: (() => void)[] = []
   /** Source addresses of our own announcements, that is, this machine's addresses. */
-  readonly #ownSources = new Set<string>()
+  readonly #localSources = new Set<string>()
   #announcement: Announcement | null = null
   #session: MulticastSession | null = null
   #nextRef = 1
@@ -130,7 +130,7 @@ export class Discovery {
 
   /** Whether we have received one of our own announcements since the start. */
   get receivesOwnPackets(): boolean {
-    return this.#ownSources.size > 0
+    return this.#localSources.size > 0
   }
 
   /** Socket errors since the sockets were last reopened. */
@@ -191,7 +191,7 @@ export class Discovery {
 
   #seen(seen: Seen): void {
     if (seen.instance === this.#instance) return this.#onOwnAnnouncement(seen.source)
-    const read = readSeen(seen, this.#ownSources.has(seen.source))
+    const read = readSeen(seen, this.#localSources.has(seen.source))
     if (read === null) return
     const key = `${seen.source} ${seen.instance}`
     const forgetAt = this.#options.clock.now() + forgetMs
@@ -231,8 +231,8 @@ export class Discovery {
   }
 
   #onOwnAnnouncement(source: string): void {
-    if (this.#ownSources.size >= ownSourcesMax) this.#ownSources.clear()
-    this.#ownSources.add(source)
+    if (this.#localSources.size >= localSourcesMax) this.#localSources.clear()
+    this.#localSources.add(source)
   }
 
   /** Only shortens the expiry: a device that is still there will answer the next query. */
@@ -270,7 +270,7 @@ export class Discovery {
 const instancePattern = /^[0-9a-f]{16}$/
 
 /** Null if the response is not a valid Quire announcement or is too large. */
-function readSeen(seen: Seen, isOwnMachine: boolean): Omit<FoundDevice, 'ref'> | null {
+function readSeen(seen: Seen, isLocalMachine: boolean): Omit<FoundDevice, 'ref'> | null {
   if (!instancePattern.test(seen.instance) || seen.txtBytes > txtBytesMax) return null
   const { v, s, n, a } = seen.txt
   const c = clusterIdSchema.safeParse(seen.txt.c).data
@@ -278,7 +278,7 @@ function readSeen(seen: Seen, isOwnMachine: boolean): Omit<FoundDevice, 'ref'> |
   if (v !== '1' || c === undefined || !isStanding) return null
   const name = cleanName(n ?? '')
   // Another machine's loopback is not ours.
-  if (a !== undefined && !(isOwnMachine && isLoopback(a))) return null
+  if (a !== undefined && !(isLocalMachine && isLoopback(a))) return null
   const addresses = a === undefined ? addressesOf(seen) : usable([a], seen.port)
   if (name === '' || addresses.length === 0) return null
   return { name, clusterId: c, state: s, addresses }
@@ -301,7 +301,7 @@ function usable(hosts: readonly string[], port: number): readonly string[] {
 }
 
 const addressesMax = 4
-const ownSourcesMax = 16
+const localSourcesMax = 16
 
 /** A TXT string holds at most 255 bytes, and the name is the only long field. */
 function shortName(name: string): string {

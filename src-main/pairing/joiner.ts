@@ -96,7 +96,7 @@ function alreadyWith(host: string): Message {
   )
 }
 
-const hasOwnNotes: ApiError = userError(
+const hasLocalNotes: ApiError = userError(
   'newcomer-has-notes',
   message(
     'joining.has-notes',
@@ -185,7 +185,7 @@ export class Joiner {
     const isRelinking = card.present?.others.includes(hostId) ?? false
     if (error !== null || (card.hasNotes && !bring && !isRelinking)) {
       paired.abandon()
-      return fail(error === null ? hasOwnNotes : userError('not-now', error))
+      return fail(error === null ? hasLocalNotes : userError('not-now', error))
     }
     this.close() // A code of its own would keep the port on that code's key.
     const ended = (state: 'joined' | 'failed', detail: Text) =>

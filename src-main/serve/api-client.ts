@@ -87,7 +87,7 @@ export async function findRunningDevice(
     if (error instanceof SyntaxError) return null // the next start replaces a damaged file
     throw error
   })
-  for (const address of await Promise.all([ownChannel(dataDir), apiFile])) {
+  for (const address of await Promise.all([localChannel(dataDir), apiFile])) {
     if (address === null) continue
     // A killed process leaves its file behind, and another program may have its port by now.
     const client = new ApiClient(address)
@@ -101,7 +101,7 @@ export async function findRunningDevice(
 }
 
 /** After a crash and a restart of the machine, another user could create a socket of the same name. */
-async function ownChannel(dataDir: string): Promise<ChannelAddress | null> {
+async function localChannel(dataDir: string): Promise<ChannelAddress | null> {
   const channel = await readChannelFile(dataDir)
   if (channel === null || process.platform === 'win32') return channel
   const socket = await stat(channel.socket).catch(() => null)

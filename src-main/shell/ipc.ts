@@ -34,7 +34,7 @@ import {
 import { isColours, parseLanguage, parseShortcuts } from './desktop-settings.ts'
 import { openFile, saveFile, writeWhole } from './files-out.ts'
 import { parseUnconfirmed } from './handing-over.ts'
-import { isOwnFrame } from './navigation.ts'
+import { isAppFrame } from './navigation.ts'
 import { readFile, saveHtml, savePdf } from './note-out.ts'
 import { openOutside } from './outside.ts'
 import type { Preferences } from './preferences.ts'
@@ -107,7 +107,7 @@ export function servePreferences(preferences: Preferences): void {
 
 function guarded(channel: string, handler: IpcHandler): void {
   ipcMain.handle(channel, (event, ...args: unknown[]) => {
-    if (!isOwnFrame(event.senderFrame)) throw new Error('this frame may not ask')
+    if (!isAppFrame(event.senderFrame)) throw new Error('this frame may not ask')
     return handler(event, ...args)
   })
 }

@@ -9,11 +9,11 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { Device } from '../app/device/open-device.ts'
 import { addFromTerminal } from '../serve/inbox.ts'
 import type { ServeOptions } from '../serve/options.ts'
+import { appExecutable } from './app-executable.ts'
 import { deviceOptions, parseStartRequest, textToAdd } from './arguments.ts'
 import { DesktopApp } from './desktop.ts'
 import { SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
-import { ownProgram } from './own-program.ts'
 import { registerScheme } from './pages.ts'
 import { preparePlatform } from './platform-setup.ts'
 import { failureQuestion } from './problem.ts'
@@ -88,7 +88,7 @@ async function stop(error: unknown, { notes, isStarting }: Stopped): Promise<voi
 
 /** The new process starts after this one has exited. */
 function startAgain(args: string[]): void {
-  app.relaunch({ args, execPath: ownProgram() })
+  app.relaunch({ args, execPath: appExecutable() })
 }
 
 function run(options: ServeOptions, settings: SettingsFile): void {

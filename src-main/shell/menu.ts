@@ -36,7 +36,7 @@ const fieldCommands: readonly string[] = ['edit.undo', 'edit.redo']
  */
 export function menuTemplate(platform: string, state: MenuState, actions: MenuActions): Item[] {
   const isMac = platform === 'darwin'
-  const own = ownItems(isMac, state.options, actions)
+  const own = appItems(isMac, state.options, actions)
   const itemsOf = (isWanted: (command: Command) => boolean): Item[] =>
     commands.filter(isWanted).map((command) => item(command, isMac, state.shortcuts, actions))
   const isInAppMenu = ({ id }: Command): boolean => isMac && id === settingsCommand
@@ -79,9 +79,9 @@ function item(
   }
 }
 
-type OwnItems = Partial<Record<CommandEntry['menu'], readonly Item[]>>
+type AppItems = Partial<Record<CommandEntry['menu'], readonly Item[]>>
 
-function ownItems(isMac: boolean, options: DesktopOptions, actions: MenuActions): OwnItems {
+function appItems(isMac: boolean, options: DesktopOptions, actions: MenuActions): AppItems {
   const toggle = (name: DesktopOptionName, label: string): Item[] => {
     const checked = options[name]
     if (checked === null) return []

@@ -23,7 +23,7 @@ export interface SenderFrame {
 }
 
 /** Only the main frame of the app's own page may make IPC calls (Electron's security checklist, 17). */
-export function isOwnFrame(frame: SenderFrame | null): boolean {
+export function isAppFrame(frame: SenderFrame | null): boolean {
   if (frame === null || frame.parent !== null) return false
   const url = parsed(frame.url)
   return url !== null && originOf(url) === windowOrigin

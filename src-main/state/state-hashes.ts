@@ -71,16 +71,16 @@ export type HashesVerdict =
     }
 
 /** Compares at the newest of the indices that most members share. Each device has one vote, this one included. */
-export function judgeHashes(own: HashesOf, responses: readonly HashesOf[]): HashesVerdict {
+export function judgeHashes(local: HashesOf, responses: readonly HashesOf[]): HashesVerdict {
   let best: { index: number; heard: readonly HashesOf[] } | null = null
-  for (const { index } of own.hashes) {
+  for (const { index } of local.hashes) {
     const received = responses.filter(({ hashes }) => hashAt(hashes, index) !== null)
     if (received.length > 0 && received.length >= (best?.heard.length ?? 0))
       best = { index, heard: received }
   }
   if (best === null) return { kind: 'alone' }
   const { index, heard } = best
-  const ours = hashAt(own.hashes, index)
+  const ours = hashAt(local.hashes, index)
   const others = heard.filter(({ hashes }) => hashAt(hashes, index) !== ours).map(({ id }) => id)
   if (others.length === 0) return { kind: 'agreed', index, with: heard.map(({ id }) => id) }
   const total = heard.length + 1

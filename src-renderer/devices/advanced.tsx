@@ -5,7 +5,7 @@ import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
 import { useDevices } from './devices-store.ts'
 import { DrasticDialog } from './drastic-dialog.tsx'
-import { OwnCode } from './own-code.tsx'
+import { JoinerCode } from './joiner-code.tsx'
 
 /** Rarely needed: recovery after devices were lost permanently. */
 export function Advanced() {
@@ -40,7 +40,7 @@ export function Advanced() {
       >
         {t('Recover with this copy…')}
       </Button>
-      {isStranded ? <OwnCode reason="stranded" /> : null}
+      {isStranded ? <JoinerCode reason="stranded" /> : null}
       {isOpen ? <RecoverDialog onClose={() => setOpen(false)} /> : null}
     </details>
   )

@@ -7,8 +7,8 @@ import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
 import { Checkup } from './checkup.tsx'
 import { changesDisabledReason, useDevices } from './devices-store.ts'
+import { JoinerCode } from './joiner-code.tsx'
 import { MemberCard } from './member-card.tsx'
-import { OwnCode } from './own-code.tsx'
 import { RemovedPart } from './removed-part.tsx'
 import { VotingPart } from './voting-part.tsx'
 import './adding.css'
@@ -65,7 +65,7 @@ export function DevicesScreen({ before }: DevicesScreenProps) {
                 />
               ) : null}
               <AddDevice blocked={blocked} />
-              {isStranded ? null : <OwnCode reason={members.length <= 1 ? 'alone' : null} />}
+              {isStranded ? null : <JoinerCode reason={members.length <= 1 ? 'alone' : null} />}
               <RemovedDevices status={status} />
               <Checkup />
               <Advanced />

@@ -5,7 +5,7 @@ import { Button } from '../ui/button.tsx'
 import { plainly } from '../ui/number-format.ts'
 import { useDevices } from './devices-store.ts'
 import { DrasticDialog } from './drastic-dialog.tsx'
-import { OwnCode } from './own-code.tsx'
+import { JoinerCode } from './joiner-code.tsx'
 
 /** Shown on a removed device: lists its unsent edits, and offers to rejoin or erase. */
 export function RemovedPart({ sentence }: { readonly sentence: string }) {
@@ -44,7 +44,7 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
           </ul>
         </section>
       )}
-      <OwnCode reason="removed" />
+      <JoinerCode reason="removed" />
       <section className="devices-part">
         <h3>{t('Erase this device')}</h3>
         <p>{t('Delete all notes from this device, for example before you give it away.')}</p>

@@ -41,11 +41,11 @@ export function recordFrom(value: unknown): FileRecord | null {
   const named = namedFrom(value.slice(0, 5))
   const [state, client, at, changedAt] = value.slice(5) as readonly unknown[]
   if (named === null || !isState(state) || validateFile(named) !== null) return null
-  return isClient(client) && isWallTime(at) && isCount(changedAt) ? ownRecordFrom(value) : null
+  return isClient(client) && isWallTime(at) && isCount(changedAt) ? trustedRecordFrom(value) : null
 }
 
 /** Without validation, for a record that this device wrote and whose checksum matched. A start may read ten thousand. */
-export function ownRecordFrom(value: unknown): FileRecord | null {
+export function trustedRecordFrom(value: unknown): FileRecord | null {
   if (!Array.isArray(value)) return null
   return {
     source: value[0],

@@ -45,7 +45,7 @@ async function built(count: number) {
     return process.memoryUsage().heapUsed / 2 ** 20
   }
   const at = systemClock.wall()
-  const metadata = { ownTitle: null, origin: null, tags: [], trashed: false, stamp: 1 }
+  const metadata = { explicitTitle: null, origin: null, tags: [], trashed: false, stamp: 1 }
   const all = new Map(
     Array.from({ length: count }, (_, n) => {
       const own = { id: noteIdAt(n), title: nameOf(n), fields: { notebook: folderOf(n) } }

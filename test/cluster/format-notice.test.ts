@@ -26,7 +26,7 @@ test('a device announces its format version until the log has it, and again afte
   const notice = new FormatNotice({
     selfId: '7',
     clock,
-    own: () => state.members.get('7'),
+    selfEntry: () => state.members.get('7'),
     isLed: () => isLed,
     propose: (entry) => said.push(entry),
   })

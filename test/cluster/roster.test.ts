@@ -33,7 +33,7 @@ function roster(table: readonly MemberEntry[], more: Partial<RosterPorts> = {}):
     holdsAll: () => false,
     hints: () => [],
     hours: {
-      own: { on: 1, of: 1 },
+      local: { on: 1, of: 1 },
       of: () => null,
       away: () => 0,
       isSettled: false,

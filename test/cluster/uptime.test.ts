@@ -50,14 +50,14 @@ test('uptime hours are counted across restarts and dropped after a week', async 
   const first = await life.open()
   life.sample(first)
   life.pass(first, 9)
-  expect(first.own).toEqual({ on: 10, of: 10 })
+  expect(first.local).toEqual({ on: 10, of: 10 })
   await first.close()
   life.at += 10 * hourMs
   const second = await life.open()
   life.sample(second)
-  expect(second.own).toEqual({ on: 11, of: 20 })
+  expect(second.local).toEqual({ on: 11, of: 20 })
   life.pass(second, hoursRetained)
-  expect(second.own).toEqual({ on: hoursRetained, of: hoursRetained })
+  expect(second.local).toEqual({ on: hoursRetained, of: hoursRetained })
 })
 
 test('a device counts as always on after nearly a full day of uptime', () => {
@@ -135,7 +135,7 @@ test('setting the clock back by years leaves no future timestamps', async () => 
   life.here.delete('3')
   life.at -= 20_000 * hourMs
   life.pass(hours, dayHours + 1)
-  expect(hours.own).toEqual({ on: dayHours + 1, of: dayHours + 1 })
+  expect(hours.local).toEqual({ on: dayHours + 1, of: dayHours + 1 })
   expect(hours.away('3')).toBe(dayHours - 1)
   expect(hours.isSettled).toBe(false)
 })
@@ -147,6 +147,6 @@ test('an unreadable uptime file only loses the counts', async () => {
     await replaceFile(life.disk, hoursFile, new TextEncoder().encode(text))
     const hours = await life.open()
     life.sample(hours)
-    expect(hours.own).toEqual({ on: 1, of: 1 })
+    expect(hours.local).toEqual({ on: 1, of: 1 })
   }
 })

@@ -2,7 +2,7 @@
  * A device that does nothing but look around: discovery-node.ts NAME LISTEN PORT. Prints what it finds as one
  * line of JSON whenever that changes. Its clock runs ten times as fast as ours, so that what takes minutes takes seconds.
  */
-import { localInterfaces } from '../../src-main/host/own-hosts.ts'
+import { localInterfaces } from '../../src-main/host/local-hosts.ts'
 import { systemClock } from '../../src-main/host/system-clock.ts'
 import { systemRandom } from '../../src-main/host/system-random.ts'
 import { bonjourMulticast } from '../../src-main/net/bonjour.ts'

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test, vi } from 'vitest'
+import { appExecutable } from '../../src-main/shell/app-executable.ts'
 import { autostartEntry, isSwitchedOn } from '../../src-main/shell/autostart-entry.ts'
 import {
   isLoginItemStale,
@@ -9,7 +10,6 @@ import {
   openAtLogin,
   opensAtLogin,
 } from '../../src-main/shell/login-item.ts'
-import { ownProgram } from '../../src-main/shell/own-program.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'quire-login-'))
 afterAll(() => rmSync(home, { recursive: true }))
@@ -61,7 +61,7 @@ test('start at login uses a custom data folder, and a start with the default fol
 
 test('the app does not mistake an AppImage terminal that launched it for itself', () => {
   const terminal = { APPDIR: '/tmp/.mount_term', APPIMAGE: '/apps/Terminal.AppImage' }
-  expect(ownProgram('/opt/Quire/quire', terminal)).toBe('/opt/Quire/quire')
-  expect(ownProgram('/tmp/.mount_term/quire', terminal)).toBe('/apps/Terminal.AppImage')
-  expect(ownProgram('/opt/Quire/quire', {})).toBe('/opt/Quire/quire')
+  expect(appExecutable('/opt/Quire/quire', terminal)).toBe('/opt/Quire/quire')
+  expect(appExecutable('/tmp/.mount_term/quire', terminal)).toBe('/apps/Terminal.AppImage')
+  expect(appExecutable('/opt/Quire/quire', {})).toBe('/opt/Quire/quire')
 })

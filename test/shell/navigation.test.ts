@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
 import {
   assetName,
-  isOwnFrame,
+  isAppFrame,
   mayNavigate,
   outsideAddress,
 } from '../../src-main/shell/navigation.ts'
 
 test('only the main frame of the app’s page may send requests', () => {
-  expect(isOwnFrame({ url: 'quire://window/', parent: null })).toBe(true)
-  expect(isOwnFrame({ url: 'quire://window/', parent: {} })).toBe(false)
-  expect(isOwnFrame({ url: 'quire://other/', parent: null })).toBe(false)
-  expect(isOwnFrame({ url: 'https://window/', parent: null })).toBe(false)
-  expect(isOwnFrame({ url: 'quire://window.evil.example/', parent: null })).toBe(false)
-  expect(isOwnFrame({ url: 'about:blank', parent: null })).toBe(false)
-  expect(isOwnFrame(null)).toBe(false)
+  expect(isAppFrame({ url: 'quire://window/', parent: null })).toBe(true)
+  expect(isAppFrame({ url: 'quire://window/', parent: {} })).toBe(false)
+  expect(isAppFrame({ url: 'quire://other/', parent: null })).toBe(false)
+  expect(isAppFrame({ url: 'https://window/', parent: null })).toBe(false)
+  expect(isAppFrame({ url: 'quire://window.evil.example/', parent: null })).toBe(false)
+  expect(isAppFrame({ url: 'about:blank', parent: null })).toBe(false)
+  expect(isAppFrame(null)).toBe(false)
 })
 
 test('a window shows the app and nothing else', () => {

@@ -74,7 +74,7 @@ export class PairingApi {
       void this.#listening.refresh()
       announce()
     }
-    const addresses = () => neighbourhood.ownAddresses()
+    const addresses = () => neighbourhood.localAddresses()
     const member = () => memberships.current
     this.#joiner = new Joiner({
       clock,

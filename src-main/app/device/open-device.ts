@@ -18,8 +18,8 @@ import type { HostDisk } from '../../disk/disk.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import { lockDirectory } from '../../host/directory-lock.ts'
 import { openFileLog } from '../../host/file-log.ts'
+import { localHosts, localInterfaces } from '../../host/local-hosts.ts'
 import { NodeDisk, slowSyncMs } from '../../host/node-disk.ts'
-import { localInterfaces, ownHosts } from '../../host/own-hosts.ts'
 import type { DirectoryLock } from '../../host/ownership.ts'
 import { systemClock } from '../../host/system-clock.ts'
 import { systemRandom } from '../../host/system-random.ts'
@@ -171,7 +171,7 @@ export async function openLocked(own: {
     create: (listen) =>
       new PeerListener({
         listen,
-        hosts: () => ownHosts(),
+        hosts: () => localHosts(),
         zones: () => localInterfaces().flatMap(({ zone }) => (zone === '' ? [] : [zone])),
         clock,
         log,

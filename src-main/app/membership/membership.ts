@@ -61,7 +61,7 @@ export async function openMembership(
   if (!recovered.ok) return recovered
   const { storage, applied } = recovered.value
   const { random, log, beginning } = options
-  const founder = beginning.kind === 'found' ? ownContext(options) : null
+  const founder = beginning.kind === 'found' ? founderContext(options) : null
   const id = options.identity.nodeId
   const raw = makeRaft({ id, storage, applied, random, log, founder })
   member = assemble(options, watched({ machine, files: recovered.value, raw }))
@@ -102,7 +102,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
 }
 
 /** The founder's member record, for the first configuration entry. */
-function ownContext({ identity, addresses }: MemberOptions): Uint8Array {
+function founderContext({ identity, addresses }: MemberOptions): Uint8Array {
   const { nodeId: id, name, credential } = identity
   const { pin } = credential
   const reads = commandVersion

@@ -5,8 +5,8 @@ import {
   forkedMs,
   forkedRequest,
   provesLeadersFork,
-  provesOwnFork,
-  provesOwnLoss,
+  provesLocalFork,
+  provesLocalLoss,
 } from '../../cluster/forked-log.ts'
 import { outdatedRequest } from '../../cluster/outdated-members.ts'
 import { isTransient } from '../../disk/durable.ts'
@@ -88,10 +88,10 @@ function stopsForkedLog(member: Parts, lifecycle: Lifecycle, message: Message): 
     return found.ok ? found.value : null
   }
   const from = String(message.from)
-  if (provesOwnLoss(message, status)) {
+  if (provesLocalLoss(message, status)) {
     void member.peers.request(from, outdatedRequest, null, forkedMs)
     standStill(member, lifecycle, from, { isProven: true })
-  } else if (provesOwnFork(message, status)) standStill(member, lifecycle, from)
+  } else if (provesLocalFork(message, status)) standStill(member, lifecycle, from)
   else if (provesLeadersFork(message, status, termAt)) {
     void member.peers.request(from, forkedRequest, null, forkedMs)
   } else return false

@@ -18,7 +18,7 @@ export function createTicks(member: Parts): Ticks {
   const formatNotice = new FormatNotice({
     selfId: member.selfId,
     clock,
-    own: () => member.machine.state.members.get(member.selfId),
+    selfEntry: () => member.machine.state.members.get(member.selfId),
     isLed: () => member.self.leaderId !== null && !member.self.isRemoved,
     // A refused or lost proposal is retried.
     propose: (entry) => void member.replica.propose(entry),

@@ -1,10 +1,10 @@
 import { BlockList, isIP } from 'node:net'
-import { isOwnAddress } from '../../host/own-hosts.ts'
+import { isOwnAddress } from '../../host/local-hosts.ts'
 
 /** own: this machine or its link, whose services often trust any caller. private: a home or company network. */
 export type AddressScope = 'own' | 'private' | 'public'
 
-const own = subnets('127.0.0.0/8', '0.0.0.0/8', '169.254.0.0/16', '::/127', 'fe80::/10')
+const localSubnets = subnets('127.0.0.0/8', '0.0.0.0/8', '169.254.0.0/16', '::/127', 'fe80::/10')
 const privateNetworks = subnets(
   '10.0.0.0/8',
   '172.16.0.0/12',
@@ -20,7 +20,7 @@ export function scopeOf(
   isOwn: (ip: string) => boolean = isOwnAddress,
 ): AddressScope {
   const plain = address.replace(/^\[|\]$/g, '').replace(/%.*$/, '')
-  if (own.check(plain, familyOf(plain)) || isOwn(plain)) return 'own'
+  if (localSubnets.check(plain, familyOf(plain)) || isOwn(plain)) return 'own'
   return privateNetworks.check(plain, familyOf(plain)) ? 'private' : 'public'
 }
 

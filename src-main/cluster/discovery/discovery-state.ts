@@ -6,8 +6,8 @@ import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
-import { ownFirewall } from '../../host/own-firewall.ts'
-import { localInterfaces, nearHosts, ownNetworks } from '../../host/own-hosts.ts'
+import { localFirewall } from '../../host/local-firewall.ts'
+import { localInterfaces, localNetworks, nearHosts } from '../../host/local-hosts.ts'
 import type { Identity } from '../../identity/identity.ts'
 import { onOurLinks, parseAddress } from '../../net/address.ts'
 import { bonjourMulticast } from '../../net/bonjour.ts'
@@ -73,7 +73,7 @@ export class Neighbourhood {
     this.#unreachable.start()
     this.#networkWatcher = new NetworkWatcher({
       clock: this.#ports.clock,
-      networks: () => JSON.stringify(ownNetworks()),
+      networks: () => JSON.stringify(localNetworks()),
       moved: () => {
         this.#ports.log.info('app: the networks of this machine are other ones')
         this.#ports.member().network.moved()
@@ -164,7 +164,7 @@ export class Neighbourhood {
     this.#unreachable.has(id) && !this.#ports.member().network.isOnline(id)
 
   /** "HOST:PORT" where a neighbour can reach this device, best first. */
-  ownAddresses(): readonly string[] {
+  localAddresses(): readonly string[] {
     const near = nearHosts()
     const { addresses } = this.#ports.listener
     const usable = addresses.filter((text) => near.some((host) => text.includes(host)))
@@ -173,7 +173,7 @@ export class Neighbourhood {
 
   /** This machine's firewall; null if no active one was detected. */
   firewall(): FirewallInfo | null {
-    const own = ownFirewall()
+    const own = localFirewall()
     if (own === null) return null
     const { port } = this.#ports.listener
     return { name: firewallName(own), command: openingCommand(own, port, process.execPath) }

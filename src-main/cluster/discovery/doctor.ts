@@ -8,7 +8,7 @@ import { sentences, type Text, textField } from '../../../src-shared/i18n/fields
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { DoctorReport, Finding } from '../../../src-shared/ipc/contract.ts'
 import { needsAdministrator } from '../../../src-shared/ipc/firewall.ts'
-import type { OwnNetwork } from '../../host/own-hosts.ts'
+import type { LocalNetwork } from '../../host/local-hosts.ts'
 import { parseAddress } from '../../net/address.ts'
 import type { MulticastFailure } from '../../net/multicast.ts'
 import type { Probed } from '../../net/probe.ts'
@@ -20,7 +20,7 @@ export interface DoctorInput {
   /** ISO 8601 UTC. */
   readonly at: string
   readonly platform: string
-  readonly networks: readonly OwnNetwork[]
+  readonly networks: readonly LocalNetwork[]
   /** Null: the peer port is closed. */
   readonly port: number | null
   /** This device's firewall; null if none was detected. */
@@ -254,7 +254,11 @@ const results: Readonly<Record<Probed, Message>> = {
   'not-ours': message('doctor.probe-not-quire', 'A program other than Quire answered.'),
 }
 
-function elsewhere(text: string, result: Probed, networks: readonly OwnNetwork[]): Message | null {
+function elsewhere(
+  text: string,
+  result: Probed,
+  networks: readonly LocalNetwork[],
+): Message | null {
   if (result !== 'silent' && result !== 'no-way') return null
   const address = parseAddress(text)
   if (!address.ok || !isIPv4(address.value.host) || networks.length === 0) return null
@@ -263,7 +267,7 @@ function elsewhere(text: string, result: Probed, networks: readonly OwnNetwork[]
   return isNear ? null : message('doctor.other-network', 'This address is on a different network.')
 }
 
-function holds({ address, prefix }: OwnNetwork, host: string): boolean {
+function holds({ address, prefix }: LocalNetwork, host: string): boolean {
   if (!isIPv4(address)) return false
   const list = new BlockList()
   list.addSubnet(address, prefix, 'ipv4')

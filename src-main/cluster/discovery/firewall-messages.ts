@@ -1,8 +1,8 @@
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { OwnFirewall } from '../../host/own-firewall.ts'
+import type { LocalFirewall } from '../../host/local-firewall.ts'
 
-const names: Readonly<Record<OwnFirewall, Text>> = {
+const names: Readonly<Record<LocalFirewall, Text>> = {
   ufw: 'ufw',
   firewalld: 'firewalld',
   windows: message('firewall.windows', 'Windows Firewall'),
@@ -10,12 +10,12 @@ const names: Readonly<Record<OwnFirewall, Text>> = {
 }
 
 /** The name as used inside a sentence. */
-export function firewallName(firewall: OwnFirewall): Text {
+export function firewallName(firewall: LocalFirewall): Text {
   return names[firewall]
 }
 
 /** The shell command that admits peers. `program` is this app's executable, for firewalls that filter by program. */
-export function openingCommand(firewall: OwnFirewall, port: number, program: string): string {
+export function openingCommand(firewall: LocalFirewall, port: number, program: string): string {
   switch (firewall) {
     case 'ufw':
       return `sudo ufw allow ${port}/tcp`

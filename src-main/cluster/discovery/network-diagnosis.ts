@@ -4,7 +4,7 @@ import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import type { Message } from '../../../src-shared/i18n/message.ts'
 import type { DoctorReport } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
-import { ownNetworks } from '../../host/own-hosts.ts'
+import { localNetworks } from '../../host/local-hosts.ts'
 import type { ClocksRead } from '../../net/network.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { LocalMember } from '../local-member.ts'
@@ -46,7 +46,7 @@ export async function examined(member: ExaminedMember, of: Examining): Promise<D
   return doctorReport({
     at: of.clock.wall(),
     platform: process.platform,
-    networks: ownNetworks(),
+    networks: localNetworks(),
     port: of.port,
     firewall: of.firewall,
     multicast: of.multicast,

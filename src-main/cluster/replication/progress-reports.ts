@@ -16,7 +16,7 @@ export interface ProgressReportsPorts {
   heartbeatMs(): number
   readonly holdings: Holdings
   readonly byIndex: NotesByIndex
-  readonly hours: Pick<Hours, 'own' | 'of' | 'silence'>
+  readonly hours: Pick<Hours, 'local' | 'of' | 'silence'>
   /** Null once stopped. */
   raft(): RaftStatus | null
   applied(): number
@@ -58,7 +58,7 @@ export class ProgressReports {
 
   /** Called on other members at each tick. Broadcasts, because any member may lead next. */
   reportUptime(term: number): void {
-    const hours = this.#ports.hours.own
+    const hours = this.#ports.hours.local
     const text = JSON.stringify(hours)
     this.#ticks++
     if (text === this.#reported && this.#ticks < hoursTicks) return
@@ -115,7 +115,7 @@ export class ProgressReports {
       if (id !== selfId) return { id, match, online: isOnline(id), boot, ...this.#infoOf(id) }
       // Raft counts a new leader's whole log as held. What its disk does not have yet may be gone after a crash.
       const held = Math.min(match, status.basic.durable)
-      return { id, match: held, online: true, boot, hours: hours.own }
+      return { id, match: held, online: true, boot, hours: hours.local }
     })
     return { term, commit, heartbeatMs: this.#ports.heartbeatMs(), rows }
   }

@@ -31,14 +31,14 @@ export class KnownFiles {
   readonly #notes = new Map<NoteId, KnownNote>()
   readonly #byName = new Map<string, KnownNote[]>()
   readonly #byPath = new Map<string, KnownNote[]>()
-  readonly #own = new Map<string, KnownNote>()
+  readonly #byCurrentPath = new Map<string, KnownNote>()
   readonly #linkKeys = new Set<string>()
 
   constructor(notes: Iterable<KnownNote>) {
     for (const note of notes) {
       this.#notes.set(note.id, note)
       this.#linkKeys.add(linkKey(note.path))
-      if (note.path !== note.origin?.path) this.#own.set(composed(note.path), note)
+      if (note.path !== note.origin?.path) this.#byCurrentPath.set(composed(note.path), note)
       if (note.origin === null) continue
       const { path, taken } = note.origin
       add(this.#byName, named(taken.source, path), note)
@@ -70,7 +70,7 @@ export class KnownFiles {
       ...(this.#byName.get(name) ?? []),
       ...(this.#byName.get(alone) ?? []),
       ...(source === '' && below.length > 1 ? below.filter(isTaken) : below),
-      ...[this.#own.get(alone) ?? []].flat(),
+      ...[this.#byCurrentPath.get(alone) ?? []].flat(),
     ]
     // If both Unicode forms of the path exist, prefer the exact match.
     const isExact = (note: KnownNote) => Number(note.origin?.path === path)

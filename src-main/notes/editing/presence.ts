@@ -73,7 +73,7 @@ interface PeerPresence {
 export class PresenceExchange {
   readonly #ports: PresencePorts
   /** In order of last update. */
-  readonly #own = new Map<WindowId, NotePresence>()
+  readonly #local = new Map<WindowId, NotePresence>()
   readonly #peerPresence = new Map<DeviceId, PeerPresence>()
   readonly #speaking = new Set<DeviceId>()
   readonly #owed = new Set<DeviceId>()
@@ -97,9 +97,9 @@ export class PresenceExchange {
       where === null || document === undefined
         ? null
         : toCommitted(document, where.version, where.cursors.slice(0, cursorsMax))
-    const wasThere = this.#own.delete(window)
+    const wasThere = this.#local.delete(window)
     if (where !== null && committed !== null)
-      this.#own.set(window, { note: where.id, ...committed })
+      this.#local.set(window, { note: where.id, ...committed })
     else if (!wasThere) return
     this.#speakSoon()
   }
@@ -142,7 +142,7 @@ export class PresenceExchange {
   /** A member that connects gets our presence at once; one that disconnects has its presence dropped. */
   onConnectionChange(id: DeviceId, online: boolean): void {
     if (online) {
-      if (this.#own.size > 0) this.#speakSoon()
+      if (this.#local.size > 0) this.#speakSoon()
     } else if (this.#peerPresence.delete(id)) this.#ports.changed()
   }
 
@@ -168,7 +168,7 @@ export class PresenceExchange {
     }
     if (isLess) this.#ports.changed()
     const isDue = now - this.#spokeAt >= presenceRenewMs
-    if (isDue && this.#own.size > 0 && this.#ports.isOn()) this.#speakSoon()
+    if (isDue && this.#local.size > 0 && this.#ports.isOn()) this.#speakSoon()
   }
 
   #speakSoon(): void {
@@ -203,7 +203,7 @@ export class PresenceExchange {
   }
 
   #localPresence() {
-    const newest = [...this.#own.values()].slice(-presentNotesMax)
+    const newest = [...this.#local.values()].slice(-presentNotesMax)
     return newest.map(({ note, rev, cursors }) => ({
       note,
       rev,

@@ -11,7 +11,7 @@ import { type Author, Authors } from '../../history/storage/authors.ts'
 import type { HistoryFrame, StepFrame } from '../../history/storage/frames.ts'
 import { historyOf, type NoteHistory, textAt } from '../../history/storage/note-history.ts'
 
-export interface OwnVersion {
+export interface LocalVersion {
   /** Its number in the old group. */
   readonly rev: number
   readonly at: string
@@ -23,9 +23,9 @@ export interface OwnVersion {
   readonly receipt?: MergedFrom
 }
 
-export interface OwnNote {
+export interface LocalNote {
   /** Oldest first. The last one has the draft's text. */
-  readonly versions: readonly OwnVersion[]
+  readonly versions: readonly LocalVersion[]
   /** A title that was overwritten, and waits for its review. */
   readonly lostTitle: string | null
   /** The applied commands, as far as known, and the pending ones, whose index is infinite. */
@@ -34,7 +34,7 @@ export interface OwnNote {
   readonly isComplete: boolean
 }
 
-export interface OwnSources {
+export interface LocalSources {
   readonly note: Note | null
   readonly frames: readonly HistoryFrame[]
   readonly pending: PendingNote | null
@@ -44,7 +44,7 @@ export interface OwnSources {
   named(author: Author): Required<Author> | null
 }
 
-export function ownNote({ note, frames, pending, draft, named }: OwnSources): OwnNote {
+export function localNote({ note, frames, pending, draft, named }: LocalSources): LocalNote {
   const applied = frames.filter((frame) => frame.kind === 'step')
   const unsent = pending?.commands ?? []
   const resolved = new Set(unsent.map(resolvedBy))
@@ -84,7 +84,7 @@ export function ownNote({ note, frames, pending, draft, named }: OwnSources): Ow
   }
 }
 
-export function textOfVersions(versions: readonly OwnVersion[]): string {
+export function textOfVersions(versions: readonly LocalVersion[]): string {
   return spliceAll(
     '',
     versions.map(({ changes }) => changes),
@@ -95,9 +95,9 @@ export function textOfVersions(versions: readonly OwnVersion[]): string {
 function appliedVersions(
   history: NoteHistory,
   receipts: readonly ConflictRecord[],
-  named: OwnSources['named'],
-): OwnVersion[] {
-  const versions: OwnVersion[] = []
+  named: LocalSources['named'],
+): LocalVersion[] {
+  const versions: LocalVersion[] = []
   for (const [rev, { version, changes: own }] of [...history.known].sort(([a], [b]) => a - b)) {
     let changes = versions.at(-1)?.rev === rev - 1 ? own : null
     if (changes === null) {

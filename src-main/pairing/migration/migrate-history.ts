@@ -9,7 +9,7 @@ import { type Author, authorField } from '../../history/storage/authors.ts'
 import { historyWith } from '../../history/storage/note-history.ts'
 import type { KnownToGroup } from './known-to-group.ts'
 import type { LastState } from './last-state.ts'
-import { type OwnNote, ownNote } from './local-versions.ts'
+import { type LocalNote, localNote } from './local-versions.ts'
 import type { NewGroup } from './new-group.ts'
 import { commonVersion, replaySince, replayWhole } from './replay.ts'
 
@@ -28,9 +28,9 @@ export async function migrateWhole({ from, to }: Sides, draft: MigratedNote): Pr
   const isPurged = to.machine.state.purged.has(draft.id)
   const noteId = isPurged ? sha256Hex(`brought ${draft.id} ${to.selfId}`).slice(0, 32) : draft.id
   if (isPurged && to.documents.isGiven(noteId)) return true // before a crash
-  const own = await readOwn(from, draft)
+  const local = await readLocal(from, draft)
   if (to.documents.isGiven(noteId)) return false
-  const pending = replayWhole({ noteId, client: to.selfId }, own, draft)
+  const pending = replayWhole({ noteId, client: to.selfId }, local, draft)
   if (pending !== null) await to.documents.enqueue(pending)
   return pending !== null
 }
@@ -45,13 +45,13 @@ export async function migrateDiverged(
   { known, since }: { readonly known: KnownToGroup; readonly since: number },
 ): Promise<'all' | 'text' | 'nothing'> {
   const { id } = draft
-  const own = await readOwn(from, draft)
+  const local = await readLocal(from, draft)
   const history = await known.history(id)
   const theirs = new Set((await known.commands(id)).map(withoutSender))
   await to.texts.wake(id)
   const note = awakeNote(to.machine.state, id)
   if (history === null || note === undefined) return 'nothing'
-  const common = commonVersion(own.versions, historyWith(history, note))
+  const common = commonVersion(local.versions, historyWith(history, note))
   if (common === null) return 'nothing'
   // A whole history is the better witness: a note's share of a rename has no seq of its own.
   const isWhole = history.isComplete && note.kept === undefined
@@ -63,14 +63,14 @@ export async function migrateDiverged(
   }
   const isOpenThere = (receipt: number) =>
     receipt <= since && note.receipts.some(({ index }) => index === receipt)
-  const metadata = own.steps
+  const metadata = local.steps
     .filter(({ index, command }) => index > since && isMissing(command, index))
     .flatMap(({ command }) => metadataCommands(command, isOpenThere))
   const target = { noteId: id, client: to.selfId }
-  const pending = replaySince(target, own.versions, { note, common }, metadata)
+  const pending = replaySince(target, local.versions, { note, common }, metadata)
   if (pending === null) return 'nothing'
   if (pending.commands.length > 0) await to.documents.enqueue(pending)
-  return own.isComplete ? 'all' : 'text'
+  return local.isComplete ? 'all' : 'text'
 }
 
 /** The part of a command that needs no revision of the text. */
@@ -103,12 +103,12 @@ function withoutSender(command: NoteCommand): string {
   return `${kind} ${at}`
 }
 
-async function readOwn(from: LastState, draft: MigratedNote): Promise<OwnNote> {
+async function readLocal(from: LastState, draft: MigratedNote): Promise<LocalNote> {
   const { state, selfId } = from
-  const ownName = state.members.get(selfId)?.name
+  const localName = state.members.get(selfId)?.name
   const named = ({ deviceId, deviceName = state.members.get(deviceId)?.name }: Author) =>
-    deviceName === undefined || deviceName === ownName ? null : { deviceId, deviceName }
+    deviceName === undefined || deviceName === localName ? null : { deviceId, deviceName }
   const note = awakeNote(state, draft.id) ?? null
   const frames = note === null ? [] : await from.frames(draft.id)
-  return ownNote({ note, frames, pending: from.pending.get(draft.id) ?? null, draft, named })
+  return localNote({ note, frames, pending: from.pending.get(draft.id) ?? null, draft, named })
 }

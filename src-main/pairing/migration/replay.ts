@@ -18,7 +18,7 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { isIdle } from '../../../src-shared/notes/replicated/splice.ts'
 import { authorField, authorValue } from '../../history/storage/authors.ts'
 import { type NoteHistory, textAt } from '../../history/storage/note-history.ts'
-import { type OwnNote, type OwnVersion, textOfVersions } from './local-versions.ts'
+import { type LocalNote, type LocalVersion, textOfVersions } from './local-versions.ts'
 
 /** The note, and this device's id in the new group. */
 export interface Target {
@@ -40,7 +40,7 @@ export const comparisonsMax = 32
 
 /** Compares times and texts, because the numbers and authors of replayed versions differ between groups. */
 export function commonVersion(
-  own: readonly OwnVersion[],
+  local: readonly LocalVersion[],
   theirs: NoteHistory,
 ): CommonVersion | null {
   const revsAt = new Map<string, number[]>()
@@ -48,10 +48,10 @@ export function commonVersion(
     revsAt.set(version.at, [rev, ...(revsAt.get(version.at) ?? [])])
   }
   let comparisons = 0
-  for (let count = own.length; count > 0; count--) {
-    for (const rev of revsAt.get((own[count - 1] as OwnVersion).at) ?? []) {
+  for (let count = local.length; count > 0; count--) {
+    for (const rev of revsAt.get((local[count - 1] as LocalVersion).at) ?? []) {
       if (++comparisons > comparisonsMax) return null
-      const text = textOfVersions(own.slice(0, count))
+      const text = textOfVersions(local.slice(0, count))
       if (textAt(theirs, rev) === text) return { count, rev, text }
     }
   }
@@ -59,8 +59,12 @@ export function commonVersion(
 }
 
 /** Creates a note that the group does not have. Null if a version is too large for one command. */
-export function replayWhole(target: Target, own: OwnNote, draft: NoteDraft): PendingNote | null {
-  const [first, ...later] = own.versions as readonly [OwnVersion, ...OwnVersion[]]
+export function replayWhole(
+  target: Target,
+  local: LocalNote,
+  draft: NoteDraft,
+): PendingNote | null {
+  const [first, ...later] = local.versions as readonly [LocalVersion, ...LocalVersion[]]
   const { title, tags, createdAt, updatedAt, trashed } = draft
   const head = { ...target, seq: 0, at: first.at }
   const revs = new Map([[first.rev, 1]])
@@ -81,12 +85,12 @@ export function replayWhole(target: Target, own: OwnNote, draft: NoteDraft): Pen
     rest.push({ kind: 'note.tags', ...head, add: tags.slice(from, from + tagsMax), remove: [] })
   }
   // Overwriting a title unseen gives the receipt back.
-  if (own.lostTitle !== null) rest.push({ kind: 'note.title', ...head, title, before: null })
+  if (local.lostTitle !== null) rest.push({ kind: 'note.title', ...head, title, before: null })
   const dates: NoteCommand[] = [{ kind: 'note.dates', ...head, at: updatedAt, updatedAt }]
   const creation: NoteCommand = {
     kind: 'note.create',
     ...head,
-    title: own.lostTitle ?? title,
+    title: local.lostTitle ?? title,
     body: textOfVersions([first]),
     tags: tags.slice(0, tagsMax),
     fields: withField(draft.fields, { field: authorField, value }),
@@ -101,15 +105,15 @@ export function replayWhole(target: Target, own: OwnNote, draft: NoteDraft): Pen
 /** Adds our versions after `common`, and then `metadata`, to the group's note. Null if a version is too large for one command. */
 export function replaySince(
   target: Target,
-  own: readonly OwnVersion[],
+  local: readonly LocalVersion[],
   group: { readonly note: Note; readonly common: CommonVersion },
   metadata: readonly NoteCommand[],
 ): PendingNote | null {
   const { note, common } = group
-  const later = textOfVersions(own) === note.body ? [] : own.slice(common.count)
+  const later = textOfVersions(local) === note.body ? [] : local.slice(common.count)
   const revs = new Map<number, number>()
-  const offset = common.rev - (own[common.count - 1] as OwnVersion).rev
-  for (const { rev } of own.slice(0, common.count)) revs.set(rev, rev + offset)
+  const offset = common.rev - (local[common.count - 1] as LocalVersion).rev
+  for (const { rev } of local.slice(0, common.count)) revs.set(rev, rev + offset)
   const isBehind = later.length > 0 && common.text !== note.body
   const { versions, receipt } = isBehind ? merged(target, later, group) : { versions: later }
   const changes = changeCommands(target, versions, {
@@ -138,9 +142,9 @@ function setsUpdatedAt({ kind }: NoteCommand): boolean {
  */
 function merged(
   target: Target,
-  later: readonly OwnVersion[],
+  later: readonly LocalVersion[],
   { note, common }: { readonly note: Note; readonly common: CommonVersion },
-): { readonly versions: readonly OwnVersion[]; readonly receipt?: MergedFrom | undefined } {
+): { readonly versions: readonly LocalVersion[]; readonly receipt?: MergedFrom | undefined } {
   const commands = later.map(({ at, changes }, offset): NoteCommand => {
     return {
       kind: 'note.change',
@@ -170,18 +174,18 @@ function merged(
 interface Start {
   readonly rev: number
   readonly revs: Map<number, number>
-  readonly author: OwnVersion['author']
+  readonly author: LocalVersion['author']
   readonly at: string
 }
 
 function changeCommands(
   target: Target,
-  versions: readonly OwnVersion[],
+  versions: readonly LocalVersion[],
   start: Start,
 ): NoteCommand[] {
   const commands: NoteCommand[] = []
   let { rev, author } = start
-  const nameAuthor = (next: OwnVersion['author'], at: string): void => {
+  const nameAuthor = (next: LocalVersion['author'], at: string): void => {
     if (next?.deviceId === author?.deviceId) return
     author = next
     const value = next && authorValue(target.client, next)

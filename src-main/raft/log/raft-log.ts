@@ -4,8 +4,8 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Entry, Snapshot } from '../entry.ts'
 import type { Logger } from '../logger.ts'
 import { Applying } from './applying.ts'
+import { copyEntries } from './copy-entries.ts'
 import { encodedSize } from './entry-size.ts'
-import { ownCopies } from './own-copies.ts'
 import type { LogGap, Storage } from './storage.ts'
 import { type EntryId, Unstable } from './unstable.ts'
 
@@ -178,7 +178,7 @@ export class RaftLog {
     const first = entries[0]
     if (first === undefined) return this.lastIndex()
     assert(first.index > this.#committed, '[L2] a committed entry is never replaced')
-    this.#unstable.truncateAndAppend(ownCopies(entries))
+    this.#unstable.truncateAndAppend(copyEntries(entries))
     return this.lastIndex()
   }
 

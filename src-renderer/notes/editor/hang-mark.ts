@@ -6,7 +6,7 @@ import { tryToStore } from '../../ui/storage.ts'
  * ends leaves a mark too, which stays.
  */
 const prefix = 'quire.busy.'
-const own = prefix + crypto.randomUUID()
+const markKey = prefix + crypto.randomUUID()
 /** The mark is removed after this delay: by then the page has rendered and its event loop runs again. */
 const calmMs = 300
 /** A responsive window renews its mark more often than this. */
@@ -22,7 +22,7 @@ export function busyWith(id: string): void {
   const now = Date.now()
   if (timer === undefined || id !== marked.id || now - marked.at > hungMs / 4) {
     marked = { id, at: now }
-    tryToStore(localStorage, own, `${now} ${id}`)
+    tryToStore(localStorage, markKey, `${now} ${id}`)
   }
   clearTimeout(timer)
   timer = setTimeout(calm, calmMs)
@@ -59,5 +59,5 @@ export function hungOn(): string | null {
 export function calm(): void {
   clearTimeout(timer)
   timer = undefined
-  localStorage.removeItem(own)
+  localStorage.removeItem(markKey)
 }

@@ -60,9 +60,9 @@ export function receiveUpdates(state: EditorState, steps: readonly Step[]): Tran
     }
     let over = step.changes
     unconfirmed = unconfirmed.flatMap((waiting) => {
-      const { own, remote } = mapOnce(waiting.changes, over)
+      const { local, remote } = mapOnce(waiting.changes, over)
       over = remote
-      return own.empty ? [] : [{ author, changes: own }]
+      return local.empty ? [] : [{ author, changes: local }]
     })
     changes = changes.compose(over)
   }

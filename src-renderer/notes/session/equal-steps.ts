@@ -10,16 +10,19 @@ interface Splice {
  * Maps two concurrent changes so that each applies after the other. A replacement that both make is made once: two users who tick
  * the same box at the same time mean one tick, and either can undo it. Two equal insertions are both kept, the remote one first.
  */
-export function mapOnce(own: ChangeSet, remote: ChangeSet): { own: ChangeSet; remote: ChangeSet } {
-  const equal = equalReplacements(own, remote)
-  const [mine, theirs] = [without(own, equal), without(remote, equal)]
-  return { own: mine.map(theirs), remote: theirs.map(mine, true) }
+export function mapOnce(
+  local: ChangeSet,
+  remote: ChangeSet,
+): { local: ChangeSet; remote: ChangeSet } {
+  const equal = equalReplacements(local, remote)
+  const [mine, theirs] = [without(local, equal), without(remote, equal)]
+  return { local: mine.map(theirs), remote: theirs.map(mine, true) }
 }
 
 /** The start positions of the replacements that both make. */
-function equalReplacements(own: ChangeSet, remote: ChangeSet): ReadonlySet<number> {
+function equalReplacements(local: ChangeSet, remote: ChangeSet): ReadonlySet<number> {
   const mine = new Map(
-    splicesOf(own)
+    splicesOf(local)
       .filter(isReplacement)
       .map((each) => [each.from, each]),
   )

@@ -34,9 +34,9 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   const loose = new Set<NoteSession>()
   let retained: readonly NoteSession[] = []
   const unsent = createStore(0)
-  let ownName: string | null = null
+  let localName: string | null = null
   const fetchDeviceName = async (): Promise<void> => {
-    ownName = (await bridge.call('status/alive', null)).window
+    localName = (await bridge.call('status/alive', null)).window
   }
 
   const all = (): readonly NoteSession[] => [...cached.values(), ...loose]
@@ -46,7 +46,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   const ports = (created: (id: NoteId) => void): SessionPorts => ({
     call: bridge.call,
     author: randomHex(12), // unique across all windows and devices
-    window: () => ownName,
+    window: () => localName,
     draftId: randomHex(16),
     extensions,
     after: (ms, call) => {

@@ -233,7 +233,7 @@ function runsOf(path: readonly AppliedChange[], client: DeviceId): readonly Run[
 
 function takeRun(walk: Walk, run: Run): void {
   const [first] = run
-  if (first.client === walk.client && takeOwn(walk, first)) return
+  if (first.client === walk.client && confirmLocal(walk, first)) return
   const foreign = composeAll([first.changes, ...run.slice(1).map((change) => change.changes)])
   const last = (run.at(-1) as AppliedChange).rev
   const remote = remoteChangeOf(walk, foreign, [first.rev, last])
@@ -244,7 +244,7 @@ function takeRun(walk: Walk, run: Run): void {
 }
 
 /** False if `change` is not our next pending change: another command used that seq, and ours is still pending. */
-function takeOwn(walk: Walk, change: AppliedChange): boolean {
+function confirmLocal(walk: Walk, change: AppliedChange): boolean {
   const at = walk.commands.findIndex((command) => command.kind === 'note.change')
   const own = walk.commands[at]
   if (own?.kind !== 'note.change' || own.seq !== change.seq || own.at !== change.at) return false

@@ -11,7 +11,7 @@ import { map } from './text.ts'
 
 export interface Mapped {
   /** Applies after the foreign one. */
-  readonly own: Changes
+  readonly local: Changes
   /** Applies after the own one. */
   readonly foreign: Changes
 }
@@ -20,13 +20,13 @@ export interface Mapped {
  * Maps by characters. If both insert at one position, the local insertion comes first, because it continues text typed here.
  * Identical replacements are applied once: two users who tick the same box get one tick.
  */
-export function mapBoth(text: string, own: Changes, foreign: Changes): Mapped {
-  const equal = equalReplacements(text, own, foreign)
+export function mapBoth(text: string, local: Changes, foreign: Changes): Mapped {
+  const equal = equalReplacements(text, local, foreign)
   const [mine, theirs] =
     equal.size === 0
-      ? [keepingLines(text, own, foreign), keepingLines(text, foreign, own)]
-      : [without(text, own, equal), without(text, foreign, equal)]
-  return { own: map(mine, theirs, true), foreign: map(theirs, mine) }
+      ? [keepingLines(text, local, foreign), keepingLines(text, foreign, local)]
+      : [without(text, local, equal), without(text, foreign, equal)]
+  return { local: map(mine, theirs, true), foreign: map(theirs, mine) }
 }
 
 /** The same change, cut into sections so that mapping it over `other` joins fewer lines. */
@@ -102,10 +102,10 @@ function lineInsertions(changes: Changes): readonly number[] {
 }
 
 /** The keys (see `replacementAt`) of the replacements that both change sets make. */
-function equalReplacements(text: string, own: Changes, foreign: Changes): ReadonlySet<string> {
+function equalReplacements(text: string, local: Changes, foreign: Changes): ReadonlySet<string> {
   const others = new Set(replacementsIn(text, foreign))
   if (others.size === 0) return others
-  return new Set(replacementsIn(text, own).filter((each) => others.has(each)))
+  return new Set(replacementsIn(text, local).filter((each) => others.has(each)))
 }
 
 function replacementsIn(text: string, changes: Changes): readonly string[] {

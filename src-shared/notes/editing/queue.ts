@@ -96,7 +96,7 @@ export function mapOver(
     const both = mapBoth(before, command.changes, over)
     over = both.foreign
     if (at < commands.length - 1) before = splice(before, command.changes)
-    return { ...command, changes: both.own }
+    return { ...command, changes: both.local }
   })
   return { commands: mapped, foreign: over }
 }

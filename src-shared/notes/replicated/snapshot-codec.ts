@@ -11,7 +11,7 @@ import type { NoteId } from '../../base/ids.ts'
 import { isCount, isFields, readJson, writeJson } from '../../base/json.ts'
 import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../base/utf8.ts'
-import { ownRecordFrom, recordFrom, recordToTuple } from '../../files/codec.ts'
+import { recordFrom, recordToTuple, trustedRecordFrom } from '../../files/codec.ts'
 import { type FileRecord, fileKey } from '../../files/file.ts'
 import type { MemberEntry } from '../../members/member.ts'
 import { sortedMembers } from '../../members/table.ts'
@@ -261,7 +261,7 @@ function take(
       return `series/${series.client}`
     }
     case 'files': {
-      const files = listOf(header.files, reading.isOwn ? ownRecordFrom : recordFrom)
+      const files = listOf(header.files, reading.isOwn ? trustedRecordFrom : recordFrom)
       const [first] = files ?? []
       if (files === null || first === undefined) return null
       for (const file of files) {

@@ -34,7 +34,7 @@ test('a new leader does not report entries that are not yet on its disk', async 
     selfId: '2',
     holdings: new Holdings('2'),
     byIndex: new NotesByIndex(),
-    hours: { own: { on: 1, of: 2 }, of: () => null, silence: () => null },
+    hours: { local: { on: 1, of: 2 }, of: () => null, silence: () => null },
     raft: () => ({ ...status, progress }),
     applied: () => match,
     present: () => ['1', '2', '3'],

@@ -146,7 +146,7 @@ test('mapped changes fit their text, split no letter, and lead to one text', () 
   const property = fc.property(letters, fates, fates, (parts, one, other) => {
     const [text, own, foreign] = [parts.join(''), changesOf(parts, one), changesOf(parts, other)]
     const mapped = mapBoth(text, own, foreign)
-    expect(misfit(mapped.own, splice(text, foreign))).toBeNull()
+    expect(misfit(mapped.local, splice(text, foreign))).toBeNull()
     expect(misfit(mapped.foreign, splice(text, own))).toBeNull()
     expect(new Set(bothWays(text, own, foreign)).size).toBe(1)
   })

@@ -26,7 +26,7 @@ export class Share {
       requestHeartbeat: async (isAsked) => {
         this.#isAsked = isAsked
       },
-      own: async (isLocked) => {
+      createRecord: async (isLocked) => {
         const pid = ++this.#owners
         return { pid, mark: '-', owner: String(pid), isLocked, beat: 0 }
       },

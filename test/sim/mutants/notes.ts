@@ -109,8 +109,8 @@ const notes: readonly Mutant[] = [
   {
     name: 'the queue is not mapped over what others wrote',
     file: 'src-shared/notes/editing/mapping.ts',
-    from: 'own: map(mine, theirs, true)',
-    to: 'own: map(mine, theirs, false)',
+    from: 'local: map(mine, theirs, true)',
+    to: 'local: map(mine, theirs, false)',
     tests: [
       'test/shared/notes/document.test.ts',
       'test/shared/notes/document-sync.test.ts',
@@ -141,8 +141,8 @@ const notes: readonly Mutant[] = [
   {
     name: 'two words for one are written one after the other',
     file: 'src-shared/notes/editing/merging/merge-words.ts',
-    from: '    marksAndWords(old, group, committed, own)\n',
-    to: '    marksAndWords(old, group, committed, own) ??\n    [...committed, ...own]\n',
+    from: '    marksAndWords(old, group, committed, ours)\n',
+    to: '    marksAndWords(old, group, committed, ours) ??\n    [...committed, ...ours]\n',
     tests: ['test/sim/editing.test.ts'],
   },
   {

@@ -31,13 +31,13 @@ export interface Addition {
 }
 
 export function additionOf(
-  side: 'committed' | 'own',
+  side: 'committed' | 'ours',
   version: TextVersion,
   at: number,
   isVersion = false,
 ): Addition {
   const range = { from: at, to: at + 1 }
-  const none = { base: null, committed: null, own: null }
+  const none = { base: null, committed: null, ours: null }
   const segment = version.segments[at] as Segment
   const piece = { ...none, [side]: range, text: segment.text, isVersion }
   return {
@@ -108,18 +108,18 @@ export function together(
     pairsWithin(committed, all) ??
     pairsWithin(all, committed)?.map(([at, other]): Pair => [other, at]) ??
     match(items, allItems)
-  const own = withoutStrays(all, items, allItems, pairs)
+  const ours = withoutStrays(all, items, allItems, pairs)
   const found: Piece[] = []
-  let [at, ownAt] = [0, 0]
-  for (const [next, ownNext] of [...pairs, [committed.length, all.length] as const]) {
+  let [at, ourAt] = [0, 0]
+  for (const [next, ourNext] of [...pairs, [committed.length, all.length] as const]) {
     const run = committed.slice(at, next)
-    const ownRun = own.slice(ownAt, ownNext).filter((each) => each !== null)
-    const both = areVersions ? beforeVersions(run, ownRun) : inOrder(run, ownRun)
+    const ourRun = ours.slice(ourAt, ourNext).filter((each) => each !== null)
+    const both = areVersions ? beforeVersions(run, ourRun) : inOrder(run, ourRun)
     for (const { pieces } of both) for (const piece of pieces) found.push(piece)
-    const [one, other] = [committed[next], all[ownNext]]
+    const [one, other] = [committed[next], all[ourNext]]
     if (one !== undefined && other !== undefined) found.push(...asOne(one, other))
     at = next + 1
-    ownAt = ownNext + 1
+    ourAt = ourNext + 1
   }
   return found
 }
@@ -140,7 +140,7 @@ function pairsWithin(some: readonly Addition[], all: readonly Addition[]): reado
 /** New rows and items that precede a conflicting segment are placed before both of its versions. */
 function beforeVersions(
   committed: readonly Addition[],
-  own: readonly Addition[],
+  ours: readonly Addition[],
 ): readonly Addition[] {
   const newOnes = (all: readonly Addition[]) => {
     const end = all.findIndex(
@@ -148,9 +148,9 @@ function beforeVersions(
     )
     return end < 0 ? 0 : end
   }
-  const [end, ownEnd] = [newOnes(committed), newOnes(own)]
-  const before = inOrder(committed.slice(0, end), own.slice(0, ownEnd))
-  return [...before, ...committed.slice(end), ...own.slice(ownEnd)]
+  const [end, ourEnd] = [newOnes(committed), newOnes(ours)]
+  const before = inOrder(committed.slice(0, end), ours.slice(0, ourEnd))
+  return [...before, ...committed.slice(end), ...ours.slice(ourEnd)]
 }
 
 /**
@@ -189,21 +189,21 @@ function isHeading({ closes }: Addition): boolean {
 
 /** Replaces by null the own additions that the committed side has too, in another order. */
 function withoutStrays(
-  own: readonly Addition[],
+  ours: readonly Addition[],
   items: readonly Item[],
-  ownItems: readonly Item[],
+  ourItems: readonly Item[],
   pairs: readonly Pair[],
 ): readonly (Addition | null)[] {
   const paired = new Set(pairs.map(([at]) => at))
-  const ownPaired = new Set(pairs.map(([, at]) => at))
+  const ourPaired = new Set(pairs.map(([, at]) => at))
   const left = new Map<number, number>()
   items.forEach(({ name }, at) => {
     if (!paired.has(at)) left.set(name, (left.get(name) ?? 0) + 1)
   })
-  return own.map((addition, at) => {
-    const { name } = ownItems[at] as Item
+  return ours.map((addition, at) => {
+    const { name } = ourItems[at] as Item
     const count = left.get(name) ?? 0
-    if (ownPaired.has(at) || count === 0) return addition
+    if (ourPaired.has(at) || count === 0) return addition
     left.set(name, count - 1)
     return null
   })
@@ -214,7 +214,7 @@ function asOne(one: Addition, other: Addition): readonly Piece[] {
   return one.pieces.map((piece, at) => {
     const same = other.pieces[at] ?? piece
     const { text } = isTicked(same.text) && !isTicked(piece.text) ? same : piece
-    return { ...piece, text, own: same.own ?? piece.own, isVersion: false }
+    return { ...piece, text, ours: same.ours ?? piece.ours, isVersion: false }
   })
 }
 
@@ -231,7 +231,7 @@ export interface Placed extends Addition {
   readonly position: number
 }
 
-type BySide = Readonly<Record<'committed' | 'own', readonly Placed[]>>
+type BySide = Readonly<Record<'committed' | 'ours', readonly Placed[]>>
 
 /**
  * Finds duplicates to drop: items that both sides added to one list, and lines that one side added before a changed line and the
@@ -250,8 +250,8 @@ export function putInTwice(
     return line === null || (isLine && list < 0) ? null : `${isLine ? list : stretch} ${line}`
   }
   const isDone = ({ pieces }: Addition) => isTicked(pieces[0]?.text ?? '')
-  const lines = function* (side: 'committed' | 'own') {
-    const others = reworded[side === 'own' ? 'committed' : 'own']
+  const lines = function* (side: 'committed' | 'ours') {
+    const others = reworded[side === 'ours' ? 'committed' : 'ours']
     const standing = new Map(others.map((each) => [nameOf(each), each]))
     for (const { [side]: additions } of points) {
       for (const [at, addition] of additions.entries()) {
@@ -269,7 +269,7 @@ export function putInTwice(
     if (same === undefined) known.set(name, [addition])
     else same.push(addition)
   }
-  for (const { addition, name } of lines('own')) {
+  for (const { addition, name } of lines('ours')) {
     const same = known.get(name) ?? []
     // `together` removes duplicates at the same position.
     if (same.some(({ position }) => position === addition.position)) continue
@@ -287,14 +287,14 @@ function beginsEntry(addition: Addition, next: Addition | undefined): boolean {
 }
 
 /** Additions that begin the following paragraph or list come last. */
-function inOrder(committed: readonly Addition[], own: readonly Addition[]): readonly Addition[] {
-  if (committed.length === 1 && isBegunBy(own[0], committed[0])) return own
-  if (own.length === 1 && isBegunBy(committed[0], own[0])) return committed
-  const [end, ownEnd] = [startOfLeadIn(committed, own), startOfLeadIn(own, committed)]
-  const before = continuationsFirst(committed.slice(0, end), own.slice(0, ownEnd))
+function inOrder(committed: readonly Addition[], ours: readonly Addition[]): readonly Addition[] {
+  if (committed.length === 1 && isBegunBy(ours[0], committed[0])) return ours
+  if (ours.length === 1 && isBegunBy(committed[0], ours[0])) return committed
+  const [end, ourEnd] = [startOfLeadIn(committed, ours), startOfLeadIn(ours, committed)]
+  const before = continuationsFirst(committed.slice(0, end), ours.slice(0, ourEnd))
   // A lead-in without a break inside stands next to what it leads into.
   const isWhole = (all: readonly Addition[]) => Number(!all.some(({ isLast }) => isLast))
-  const leadIns = [committed.slice(end), own.slice(ownEnd)].sort((a, b) => isWhole(a) - isWhole(b))
+  const leadIns = [committed.slice(end), ours.slice(ourEnd)].sort((a, b) => isWhole(a) - isWhole(b))
   return [...before, ...leadIns.flat()]
 }
 
@@ -309,14 +309,14 @@ function startOfLeadIn(all: readonly Addition[], others: readonly Addition[]): n
 /** Additions that continue the preceding list or line come before additions that end it. New entries are never interleaved. */
 function continuationsFirst(
   committed: readonly Addition[],
-  own: readonly Addition[],
+  ours: readonly Addition[],
 ): readonly Addition[] {
   const found: Addition[] = []
-  const [parts, ownParts] = [partsOf(committed), partsOf(own)]
-  let [at, ownAt] = [0, 0]
-  while (at < parts.length || ownAt < ownParts.length) {
-    const isNext = (parts[at]?.closes ?? Infinity) <= (ownParts[ownAt]?.closes ?? Infinity)
-    for (const each of (isNext ? parts[at++] : ownParts[ownAt++])?.additions ?? []) found.push(each)
+  const [parts, ourParts] = [partsOf(committed), partsOf(ours)]
+  let [at, ourAt] = [0, 0]
+  while (at < parts.length || ourAt < ourParts.length) {
+    const isNext = (parts[at]?.closes ?? Infinity) <= (ourParts[ourAt]?.closes ?? Infinity)
+    for (const each of (isNext ? parts[at++] : ourParts[ourAt++])?.additions ?? []) found.push(each)
   }
   return found
 }

@@ -17,12 +17,12 @@ export interface Stretch {
 /** Whether one side deleted the block and the other deleted or changed it. New segments beside it may then be versions of it. */
 export function isContested(block: Block | undefined, result: Result | undefined): boolean {
   if (block === undefined) return false
-  const deleters = Number(block.committed === null) + Number(block.own === null)
+  const deleters = Number(block.committed === null) + Number(block.ours === null)
   return deleters === 2 || (deleters === 1 && result?.kind === 'stands')
 }
 
-export function isMoved({ committed, own }: Block): boolean {
-  return committed?.isMoved === true || own?.isMoved === true
+export function isMoved({ committed, ours }: Block): boolean {
+  return committed?.isMoved === true || ours?.isMoved === true
 }
 
 /** The merge result of one block. */
@@ -33,53 +33,53 @@ export type Result =
   | { readonly kind: 'versions' }
 
 export function resultOf(versions: TextVersions, block: Block, isKept: boolean): Result {
-  const { committed, own } = block
-  const piece = { base: block, committed, own, isVersion: false }
+  const { committed, ours } = block
+  const piece = { base: block, committed, ours, isVersion: false }
   const stands = (text: string, conflict: Stretch['conflict'] = null): Result => ({
     kind: 'stands',
     pieces: [{ ...piece, text }],
     conflict,
   })
-  if (committed === null || own === null) {
-    const left = committed ?? own
+  if (committed === null || ours === null) {
+    const left = committed ?? ours
     if (left === null || !isKept) return { kind: 'gone' }
-    return stands(textOfRange(versions[committed === null ? 'own' : 'committed'], left))
+    return stands(textOfRange(versions[committed === null ? 'ours' : 'committed'], left))
   }
   const before = textOfRange(versions.base, block)
-  const [text, ownText] = [
+  const [text, ourText] = [
     textOfRange(versions.committed, committed),
-    textOfRange(versions.own, own),
+    textOfRange(versions.ours, ours),
   ]
-  if (text === ownText || ownText === before) return stands(text)
-  if (text === before) return stands(ownText)
+  if (text === ourText || ourText === before) return stands(text)
+  if (text === before) return stands(ourText)
   const conflict = {
     base: spanOf(versions.base, block),
     committed: spanOf(versions.committed, committed),
-    own: spanOf(versions.own, own),
+    ours: spanOf(versions.ours, ours),
   }
   const { segments } = versions.base
   const isNamed = isHead(segments, block)
   const isRow = block.to - block.from === 1 && segments[block.from]?.form === 'row'
   const merged = isRow
-    ? mergeRows(before, text, ownText, isNamed)
-    : mergeWords(before, text, ownText)
+    ? mergeRows(before, text, ourText, isNamed)
+    : mergeWords(before, text, ourText)
   if (merged !== null) {
     // A header is always reported, because an own column name may have replaced the committed one.
-    const isOfOne = !isNamed && (merged === text || merged === ownText)
+    const isOfOne = !isNamed && (merged === text || merged === ourText)
     return stands(merged, isOfOne ? null : conflict)
   }
   // Front matter keys are unique, so the later value wins.
-  if (versions.base.segments[block.from]?.form === 'field') return stands(ownText, conflict)
+  if (versions.base.segments[block.from]?.form === 'field') return stands(ourText, conflict)
   return { kind: 'versions' }
 }
 
 /** One side's version of a block, without the segments that it left unchanged and the other side deleted or rewrote. */
 export function versionsIn(
   versions: TextVersions,
-  side: 'committed' | 'own',
+  side: 'committed' | 'ours',
   block: Block,
 ): readonly Addition[] {
-  const rival = side === 'own' ? 'committed' : 'own'
+  const rival = side === 'ours' ? 'committed' : 'ours'
   const { from, to } = block[side] ?? { from: 0, to: 0 }
   const made = Array.from({ length: to - from }, (_, at) =>
     additionOf(side, versions[side], from + at, true),

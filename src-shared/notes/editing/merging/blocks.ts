@@ -15,27 +15,27 @@ export interface Became extends Range {
 export interface Block extends Range {
   /** Null: that side deleted the block. */
   readonly committed: Became | null
-  readonly own: Became | null
+  readonly ours: Became | null
 }
 
 export function blocksOf(versions: TextVersions): readonly Block[] {
-  const [base, committed, own] = [
+  const [base, committed, ours] = [
     versions.base.segments,
     versions.committed.segments,
-    versions.own.segments,
+    versions.ours.segments,
   ]
   const linksTo = (side: TextVersion, rival: readonly Segment[]) =>
     linksByEntry(versions.base, side, (old, other) => linksBetween(old, other, rival))
-  const [all, allOwn] = [linksTo(versions.committed, own), linksTo(versions.own, committed)]
-  const links = withoutMovesBetween(base, all, own, allOwn)
-  const ownLinks = withoutMovesBetween(base, allOwn, committed, all)
-  const ranges = joined(base.length, [...links, ...ownLinks])
+  const [all, allOurs] = [linksTo(versions.committed, ours), linksTo(versions.ours, committed)]
+  const links = withoutMovesBetween(base, all, ours, allOurs)
+  const ourLinks = withoutMovesBetween(base, allOurs, committed, all)
+  const ranges = joined(base.length, [...links, ...ourLinks])
   const became = withMoves(base, committed, ranges, becameIn(ranges, links))
-  const ownBecame = withMoves(base, own, ranges, becameIn(ranges, ownLinks))
+  const ourBecame = withMoves(base, ours, ranges, becameIn(ranges, ourLinks))
   const blocks = ranges.map((range, at) => ({
     ...range,
     committed: became[at] ?? null,
-    own: ownBecame[at] ?? null,
+    ours: ourBecame[at] ?? null,
   }))
   return withRuns(versions, blocks)
 }
@@ -55,18 +55,18 @@ function withRuns(versions: TextVersions, blocks: readonly Block[]): readonly Bl
   return found
 }
 
-function isUntouched({ base, committed, own }: TextVersions, block: Block): boolean {
-  if (block.committed === null || block.own === null) return false
-  if (block.to - block.from !== 1 || block.committed.isMoved || block.own.isMoved) return false
+function isUntouched({ base, committed, ours }: TextVersions, block: Block): boolean {
+  if (block.committed === null || block.ours === null) return false
+  if (block.to - block.from !== 1 || block.committed.isMoved || block.ours.isMoved) return false
   const text = base.segments[block.from]?.text
   const isSame = ({ segments }: TextVersion, { from, to }: Range) =>
     to - from === 1 && segments[from]?.text === text
-  return isSame(committed, block.committed) && isSame(own, block.own)
+  return isSame(committed, block.committed) && isSame(ours, block.ours)
 }
 
 function goesOn(versions: TextVersions, last: Block, next: Block): boolean {
   const space = spaceBefore(versions.base, next.from)
-  return (['committed', 'own'] as const).every(
+  return (['committed', 'ours'] as const).every(
     (side) =>
       last[side]?.to === next[side]?.from &&
       spaceBefore(versions[side], next[side]?.from ?? 0) === space,
@@ -74,11 +74,11 @@ function goesOn(versions: TextVersions, last: Block, next: Block): boolean {
 }
 
 function together(last: Block, next: Block): Block {
-  const over = (side: 'committed' | 'own') => {
+  const over = (side: 'committed' | 'ours') => {
     const [one, other] = [last[side], next[side]]
     return one === null || other === null ? null : { ...one, to: other.to }
   }
-  return { from: last.from, to: next.to, committed: over('committed'), own: over('own') }
+  return { from: last.from, to: next.to, committed: over('committed'), ours: over('ours') }
 }
 
 /**

@@ -4,15 +4,15 @@ import type { TextVersion, TextVersions } from './pieces.ts'
 
 export function withBulletsOfList(versions: TextVersions, blocks: readonly Block[]): TextVersions {
   const committed = withBullets(versions, 'committed', blocks)
-  return { ...versions, committed, own: withBullets(versions, 'own', blocks) }
+  return { ...versions, committed, ours: withBullets(versions, 'ours', blocks) }
 }
 
 function withBullets(
   versions: TextVersions,
-  side: 'committed' | 'own',
+  side: 'committed' | 'ours',
   blocks: readonly Block[],
 ): TextVersion {
-  const rival = side === 'own' ? 'committed' : 'own'
+  const rival = side === 'ours' ? 'committed' : 'ours'
   const { segments } = versions[side]
   const isKnown = new Uint8Array(segments.length)
   /** The other side's new bullet, by segment index. */

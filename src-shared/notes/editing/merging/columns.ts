@@ -29,46 +29,46 @@ export function withSameColumns(versions: TextVersions): TextVersions {
   const tables = tablesIn(versions.base.segments)
   if (tables.length === 0) return versions
   const committed = tablesFrom(tables, tablesIn(versions.committed.segments))
-  const own = tablesFrom(tables, tablesIn(versions.own.segments))
+  const ours = tablesFrom(tables, tablesIn(versions.ours.segments))
   const segments = {
     base: [...versions.base.segments],
     committed: [...versions.committed.segments],
-    own: [...versions.own.segments],
+    ours: [...versions.ours.segments],
   }
   tables.forEach((table, at) => {
-    const [one, other] = [committed.get(at), own.get(at)]
+    const [one, other] = [committed.get(at), ours.get(at)]
     if (one === undefined || other === undefined || isSame(table, one) || isSame(table, other))
       return
     const base = { table, columns: (table.cells[0] ?? []).map((_, column) => column) }
-    const sides = { base, committed: versionOf(table, one), own: versionOf(table, other) }
-    const all = columnsOfBoth(base, sides.committed, sides.own)
+    const sides = { base, committed: versionOf(table, one), ours: versionOf(table, other) }
+    const all = columnsOfBoth(base, sides.committed, sides.ours)
     const areSame = Object.values(sides).every(({ columns }) => columns.join() === all.join())
     if (areSame || all.length > columnsMax) return
-    for (const side of ['base', 'committed', 'own'] as const) {
-      const rows = rowsWith(all, sides[side], [base, sides.committed, sides.own])
+    for (const side of ['base', 'committed', 'ours'] as const) {
+      const rows = rowsWith(all, sides[side], [base, sides.committed, sides.ours])
       rows.forEach((row, index) => {
         segments[side][sides[side].table.from + index] = row
       })
     }
   })
   const version = (side: keyof TextVersions) => ({ ...versions[side], segments: segments[side] })
-  return { base: version('base'), committed: version('committed'), own: version('own') }
+  return { base: version('base'), committed: version('committed'), ours: version('ours') }
 }
 
 /**
- * Merges cell by cell; null on a conflict. A table can have only one header, so a conflict there is resolved in favour of `own`,
+ * Merges cell by cell; null on a conflict. A table can have only one header, so a conflict there is resolved in favour of `ours`,
  * the later edit.
  */
 export function mergeRows(
   base: string,
   committed: string,
-  own: string,
+  ours: string,
   isHead: boolean,
 ): string | null {
-  const [before, there, here] = [base, committed, own].map(cellsIn) as [Row, Row, Row]
+  const [before, there, here] = [base, committed, ours].map(cellsIn) as [Row, Row, Row]
   const isSameWidth = ({ cells }: Row) => cells.length === here.cells.length
   if (!isSameWidth(before) || !isSameWidth(there))
-    return mergeWords(base, committed, own) ?? (isHead ? own : null)
+    return mergeWords(base, committed, ours) ?? (isHead ? ours : null)
   const merged = here.cells.map((cell, at) => {
     const [old, other] = [before.cells[at] as string, there.cells[at] as string]
     if (other === old || cell === old) return other === old ? cell : other
@@ -137,16 +137,16 @@ function versionOf(base: Table, table: Table): Version {
 }
 
 /** Uses the committed order, unless only the own side moved columns. The other side's extra columns follow their predecessors. */
-function columnsOfBoth(base: Version, committed: Version, own: Version): readonly Column[] {
+function columnsOfBoth(base: Version, committed: Version, ours: Version): readonly Column[] {
   const isKept = (column: Column) =>
     typeof column === 'string' ||
-    [committed, own].every(
+    [committed, ours].every(
       (side, _, [one, other]) =>
         side.columns.includes(column) ||
         isWrittenIn(column, base, (side === one ? other : one) as Version),
     )
-  const isOwnOrder = isInOrder(committed) && !isInOrder(own)
-  const [first, second] = isOwnOrder ? [own, committed] : [committed, own]
+  const isOurOrder = isInOrder(committed) && !isInOrder(ours)
+  const [first, second] = isOurOrder ? [ours, committed] : [committed, ours]
   const all = first.columns.filter(isKept)
   let position = 0
   for (const column of second.columns) {

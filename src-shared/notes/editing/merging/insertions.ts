@@ -8,7 +8,7 @@ import { sharesLineWith, type TextVersion, type TextVersions } from './pieces.ts
 /** The block index of each segment of a side; -1 for a new segment. */
 function blocksBySide(
   { segments }: TextVersion,
-  side: 'committed' | 'own',
+  side: 'committed' | 'ours',
   blocks: readonly Block[],
 ): Int32Array {
   const blockOf = new Int32Array(segments.length).fill(-1)
@@ -22,11 +22,11 @@ function blocksBySide(
 /** Segments that one side added to a section or line that the other side moved. They move too. Keyed by the preceding block. */
 export function followersOf(
   versions: TextVersions,
-  side: 'committed' | 'own',
+  side: 'committed' | 'ours',
   blocks: readonly Block[],
 ): ReadonlyMap<number, readonly Addition[]> {
   const followers = new Map<number, Addition[]>()
-  const mover = side === 'own' ? 'committed' : 'own'
+  const mover = side === 'ours' ? 'committed' : 'ours'
   if (!blocks.some((block) => block[mover]?.isMoved)) return followers
   const blockOf = blocksBySide(versions[side], side, blocks)
   let [last, isSectionMoved] = [-1, false]
@@ -53,7 +53,7 @@ interface Settled {
 /** One side's insertions before each block, and after the last: new segments and moved blocks. */
 export function additionsOf(
   versions: TextVersions,
-  side: 'committed' | 'own',
+  side: 'committed' | 'ours',
   { blocks, results, followers }: Settled,
 ): readonly (readonly Addition[])[] {
   const found: Addition[][] = Array.from({ length: blocks.length + 1 }, () => [])
@@ -89,9 +89,9 @@ export function additionsOf(
 /** The committed front matter lines whose key has a different own value. They are dropped because keys are unique. */
 export function outdatedFields(
   committed: readonly Addition[],
-  own: readonly Addition[],
+  ours: readonly Addition[],
 ): ReadonlySet<Addition> {
-  const given = new Map(own.map((addition) => [addition.key, addition.pieces[0]?.text]))
+  const given = new Map(ours.map((addition) => [addition.key, addition.pieces[0]?.text]))
   const outdated = new Set<Addition>()
   let isOutdated = false
   for (const addition of committed) {
@@ -116,7 +116,7 @@ function movedTo(
     case 'stands':
       return { ...position, pieces: result.pieces, isShared: result.conflict !== null }
     case 'versions': {
-      const sides = ['committed', 'own'] as const
+      const sides = ['committed', 'ours'] as const
       const both = sides.flatMap((side) => versionsIn(versions, side, block))
       return { ...position, pieces: both.flatMap(({ pieces }) => pieces), isShared: true }
     }

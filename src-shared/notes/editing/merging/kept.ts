@@ -6,13 +6,13 @@ import { isListed, levelOf, type Segment } from './segments.ts'
 import { countsOf } from './stray-words.ts'
 import { comparisonKey, isWord, tokensOf } from './tokens.ts'
 
-type Side = 'committed' | 'own'
+type Side = 'committed' | 'ours'
 
 /** Indexes of the blocks that are kept although one side deleted them. */
 export function keptBlocks(versions: TextVersions, blocks: readonly Block[]): ReadonlySet<number> {
   return new Set([
-    ...keptFor('own', 'committed', versions, blocks),
-    ...keptFor('committed', 'own', versions, blocks),
+    ...keptFor('ours', 'committed', versions, blocks),
+    ...keptFor('committed', 'ours', versions, blocks),
   ])
 }
 

@@ -24,10 +24,10 @@ interface Edit {
 }
 
 /** Null on a conflict. The caller then keeps both versions whole. */
-export function mergeWords(base: string, committed: string, own: string): string | null {
-  const texts = { base: tokensOf(base), committed: tokensOf(committed), own: tokensOf(own) }
+export function mergeWords(base: string, committed: string, ours: string): string | null {
+  const texts = { base: tokensOf(base), committed: tokensOf(committed), ours: tokensOf(ours) }
   const old = texts.base
-  const edits = [...editsOf(old, texts.committed, true), ...editsOf(old, texts.own, false)]
+  const edits = [...editsOf(old, texts.committed, true), ...editsOf(old, texts.ours, false)]
   edits.sort((a, b) => a.from - b.from || a.to - b.to)
   const out: Token[] = []
   let at = 0
@@ -45,9 +45,9 @@ export function mergeWords(base: string, committed: string, own: string): string
 /** Whether the merge duplicated a word. That happens when one side moves a word and the other edits next to it. */
 function isDoubled(
   merged: readonly Token[],
-  { base, committed, own }: Readonly<Record<'base' | 'committed' | 'own', readonly Token[]>>,
+  { base, committed, ours }: Readonly<Record<'base' | 'committed' | 'ours', readonly Token[]>>,
 ): boolean {
-  const [all, before, there, here] = [merged, base, committed, own].map(countsOf)
+  const [all, before, there, here] = [merged, base, committed, ours].map(countsOf)
   return [...(all as Counts)].some(([word, count]) => {
     const known = before?.get(word) ?? 0
     const added = (side: Counts | undefined) => Math.max(0, (side?.get(word) ?? 0) - known)
@@ -265,21 +265,21 @@ function isCorrectedBefore(old: readonly Token[], first: Edit, second: Edit): bo
 
 function settle(old: readonly Token[], group: Group): readonly Token[] | null {
   const committed = after(old, group, true)
-  const own = after(old, group, false)
-  if (committed === null) return own
-  if (own === null) return committed
+  const ours = after(old, group, false)
+  if (committed === null) return ours
+  if (ours === null) return committed
   const before = old.slice(group.from, group.to)
-  if (isSame(committed, own)) return committed
+  if (isSame(committed, ours)) return committed
   if (group.edits.every(({ put }) => put.length === 0)) return withoutBoth(old, group)
-  if (isSame(committed, before)) return own
-  if (isSame(own, before)) return committed
+  if (isSame(committed, before)) return ours
+  if (isSame(ours, before)) return committed
   // An edit beside a deleted line is no edit of that line, and must not restore it.
-  if (!committed.some(isWord) && sharesLine(own, before)) return null
-  if (!own.some(isWord) && sharesLine(committed, before)) return null
+  if (!committed.some(isWord) && sharesLine(ours, before)) return null
+  if (!ours.some(isWord) && sharesLine(committed, before)) return null
   return (
-    longer(committed, own) ??
-    listOfBoth(group, committed, own) ??
-    marksAndWords(old, group, committed, own)
+    longer(committed, ours) ??
+    listOfBoth(group, committed, ours) ??
+    marksAndWords(old, group, committed, ours)
   )
 }
 
@@ -318,11 +318,11 @@ function withoutBoth(old: readonly Token[], { from, to, edits }: Group): readonl
 }
 
 /** If one version is a prefix of the other, ignoring its final punctuation, returns the longer version. */
-function longer(committed: readonly Token[], own: readonly Token[]): readonly Token[] | null {
-  if (begins(committed, own)) return own
-  if (begins(own, committed)) return committed
-  if (begins(withoutEnd(committed), own)) return own
-  if (begins(withoutEnd(own), committed)) return committed
+function longer(committed: readonly Token[], ours: readonly Token[]): readonly Token[] | null {
+  if (begins(committed, ours)) return ours
+  if (begins(ours, committed)) return committed
+  if (begins(withoutEnd(committed), ours)) return ours
+  if (begins(withoutEnd(ours), committed)) return committed
   return null
 }
 
@@ -330,13 +330,13 @@ function longer(committed: readonly Token[], own: readonly Token[]): readonly To
 function listOfBoth(
   { edits }: Group,
   committed: readonly Token[],
-  own: readonly Token[],
+  ours: readonly Token[],
 ): readonly Token[] | null {
   if (!edits.every(isInsertion)) return null
-  const [parts, ownParts] = [partsOf(committed), partsOf(own)]
-  if (parts === null || ownParts === null) return null
+  const [parts, ourParts] = [partsOf(committed), partsOf(ours)]
+  if (parts === null || ourParts === null) return null
   const keys = new Set(parts.map(comparisonKey))
-  return [...parts, ...ownParts.filter((part) => !keys.has(comparisonKey(part)))].flat()
+  return [...parts, ...ourParts.filter((part) => !keys.has(comparisonKey(part)))].flat()
 }
 
 /** Splits the tokens into inline list elements; null if they do not start with a separator or tag. */
@@ -358,10 +358,10 @@ function marksAndWords(
   old: readonly Token[],
   { from, edits }: Group,
   committed: readonly Token[],
-  own: readonly Token[],
+  ours: readonly Token[],
 ): readonly Token[] | null {
-  if (!edits.every(isInsertion) || committed.some(isWord) === own.some(isWord)) return null
-  const [marks, words] = committed.some(isWord) ? [own, committed] : [committed, own]
+  if (!edits.every(isInsertion) || committed.some(isWord) === ours.some(isWord)) return null
+  const [marks, words] = committed.some(isWord) ? [ours, committed] : [committed, ours]
   const line = old.slice(
     old.findLastIndex((token, at) => at < from && token.kind === 'line-end') + 1,
     from,

@@ -32,19 +32,19 @@ import { written } from './write-text.ts'
 
 /**
  * Merges by words and whole segments, never by letters. `committed` is the group's text and comes first where both versions are
- * kept; `own` is this device's text.
+ * kept; `ours` is this device's text.
  *
  * Pure and total: it never throws, and every word of the result comes from an input. If one side equals `base`, the result is the
  * other side.
  */
-export function merge(base: string, committed: string, own: string): MergedText {
-  if (committed === base || committed === own) return { text: own, conflicts: [] }
-  if (own === base) return { text: committed, conflicts: [] }
+export function merge(base: string, committed: string, ours: string): MergedText {
+  if (committed === base || committed === ours) return { text: ours, conflicts: [] }
+  if (ours === base) return { text: committed, conflicts: [] }
   const version = (text: string) => ({ text, segments: withoutNumbers(segmentsOf(text)) })
   const versions = withSameColumns({
     base: version(base),
     committed: version(committed),
-    own: version(own),
+    ours: version(ours),
   })
   return written(versions, settle(versions))
 }
@@ -56,11 +56,11 @@ function settle(given: TextVersions): readonly Stretch[] {
   const results = blocks.map((block, at) => resultOf(versions, block, kept.has(at)))
   const followers = new Map([
     ...followersOf(versions, 'committed', blocks),
-    ...followersOf(versions, 'own', blocks),
+    ...followersOf(versions, 'ours', blocks),
   ])
   const committed = additionsOf(versions, 'committed', { blocks, results, followers })
-  const own = additionsOf(versions, 'own', { blocks, results, followers })
-  const outdated = outdatedFields(committed.flat(), own.flat())
+  const ours = additionsOf(versions, 'ours', { blocks, results, followers })
+  const outdated = outdatedFields(committed.flat(), ours.flat())
   // Blocks that are unchanged or merged into one text go to `standing`, each between two points.
   const [points, standing]: [Point[], Stretch[]] = [[], []]
   const restored = new Map<number, Block>()
@@ -74,10 +74,10 @@ function settle(given: TextVersions): readonly Stretch[] {
     const current = committed[at]?.filter((addition) => !outdated.has(addition)) ?? []
     point.isShortened ||= current.length < (committed[at]?.length ?? 0)
     for (const addition of current) point.committed.push({ ...addition, position: 2 * at })
-    for (const addition of own[at] ?? []) point.own.push({ ...addition, position: 2 * at })
+    for (const addition of ours[at] ?? []) point.ours.push({ ...addition, position: 2 * at })
     const [block, result] = [blocks[at], results[at]]
     // New paragraphs and sections stand before or after both versions of a conflict, never between them.
-    const hasNew = current.length + (own[at]?.length ?? 0) > 0
+    const hasNew = current.length + (ours[at]?.length ?? 0) > 0
     if (point.areVersions && hasNew && !isContested(block, result)) {
       const next = cutOffNew(point, 2 * at, isHeading(versions.base, blocks[at - 1]?.from ?? -1))
       if (next !== null) endPoint(next)
@@ -89,7 +89,7 @@ function settle(given: TextVersions): readonly Stretch[] {
     }
     const rival = rivalTo(point, block)
     if (result.kind === 'versions' || (result.kind === 'stands' && rival !== null)) {
-      const sides = rival === null ? (['committed', 'own'] as const) : [rival]
+      const sides = rival === null ? (['committed', 'ours'] as const) : [rival]
       for (const side of sides) {
         for (const addition of versionsIn(versions, side, block))
           point[side].push({ ...addition, position: 2 * at + 1 })
@@ -99,7 +99,7 @@ function settle(given: TextVersions): readonly Stretch[] {
     } else if (result.kind === 'stands') {
       if (isContested(block, result)) restored.set(at, block)
       endPoint(newPoint(), result)
-    } else if (block.committed === null && block.own === null) {
+    } else if (block.committed === null && block.ours === null) {
       point.blocks.push(block)
       // If both sides renamed a heading, the results are two versions of it, even at different levels.
       point.areVersions ||= isHeading(versions.base, block.from)
@@ -109,13 +109,13 @@ function settle(given: TextVersions): readonly Stretch[] {
   const lists = listsOf(versions, blocks)
   const twice = putInTwice(points, lists, {
     committed: rewordedBy(versions, 'committed', blocks),
-    own: rewordedBy(versions, 'own', blocks),
+    ours: rewordedBy(versions, 'ours', blocks),
   })
   const isRestored = restoredLines(versions, restored, lists)
   const once = (all: readonly Placed[]) =>
     all.filter((each) => !twice.has(each) && !isRestored(each))
   return points.flatMap((each, at) => {
-    const stretch = { ...each, committed: once(each.committed), own: once(each.own) }
+    const stretch = { ...each, committed: once(each.committed), ours: once(each.ours) }
     return [stretchAt(versions, stretch), ...standing.slice(at, at + 1)]
   })
 }

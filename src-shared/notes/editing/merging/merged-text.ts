@@ -8,7 +8,7 @@ export interface MergedText {
 export interface MergeConflict {
   readonly base: Span
   readonly committed: Span
-  readonly own: Span
+  readonly ours: Span
   readonly merged: Span
 }
 

@@ -15,7 +15,7 @@ export interface TextVersion {
 export interface TextVersions {
   readonly base: TextVersion
   readonly committed: TextVersion
-  readonly own: TextVersion
+  readonly ours: TextVersion
 }
 
 /** One or more segments of the merged text, with the corresponding segments of each version (null: none). */
@@ -23,7 +23,7 @@ export interface Piece {
   readonly text: string
   readonly base: Range | null
   readonly committed: Range | null
-  readonly own: Range | null
+  readonly ours: Range | null
   /** The piece is one of two conflicting versions that are both kept. */
   readonly isVersion: boolean
 }
@@ -40,13 +40,13 @@ export function spaceBetween(
     const isDirect = one !== null && other !== null && one.to === other.from
     return isDirect ? spaceBefore(versions[side], other.from) : null
   }
-  const [committed, own] = [direct('committed'), direct('own')]
-  if (committed !== null && own !== null) {
-    return fitting(versions, last, next, committed === direct('base') ? own : committed)
+  const [committed, ours] = [direct('committed'), direct('ours')]
+  if (committed !== null && ours !== null) {
+    return fitting(versions, last, next, committed === direct('base') ? ours : committed)
   }
   const known =
     committed ??
-    own ??
+    ours ??
     betweenVersions(versions, before, next) ??
     inOneList(versions, before, next) ??
     widest(versions, before, next)
@@ -54,14 +54,14 @@ export function spaceBetween(
 }
 
 /** The white space before the first piece or after the last. */
-export function spaceAt(end: 'start' | 'end', { base, committed, own }: TextVersions): string {
+export function spaceAt(end: 'start' | 'end', { base, committed, ours }: TextVersions): string {
   const at = ({ text, segments }: TextVersion) => {
     if (end === 'start') return text.slice(0, segments[0]?.from ?? 0)
     return text.slice(segments.at(-1)?.to ?? 0)
   }
   // A side that deleted all text does not decide the outer white space.
-  if (committed.segments.length === 0) return at(own)
-  return at(committed) === at(base) && own.segments.length > 0 ? at(own) : at(committed)
+  if (committed.segments.length === 0) return at(ours)
+  return at(committed) === at(base) && ours.segments.length > 0 ? at(ours) : at(committed)
 }
 
 /** The white space between a segment and the one before it. */
@@ -96,7 +96,7 @@ function betweenVersions(
   next: Piece,
 ): string | null {
   if (!next.isVersion || next.committed !== null) return null
-  const run = before.slice(before.findLastIndex(({ own }) => own !== null) + 1)
+  const run = before.slice(before.findLastIndex(({ ours }) => ours !== null) + 1)
   const first = run.findIndex(({ isVersion }) => isVersion)
   if (first < 0) return null
   const spaces = run
@@ -124,11 +124,11 @@ function inOneList(versions: TextVersions, before: readonly Piece[], next: Piece
 
 /** The widest white space that either side has between `next` and the nearest earlier piece from that side. */
 function widest(versions: TextVersions, before: readonly Piece[], next: Piece): string {
-  const { committed, own } = before.at(-1) as Piece
+  const { committed, ours } = before.at(-1) as Piece
   // The white space after an own addition goes before the committed version, which stands between it and the own one.
-  const isParted = own !== null && committed === null && next.isVersion && next.own === null
-  let found = isParted ? spaceBefore(versions.own, own.to) : ''
-  for (const side of ['committed', 'own'] as const) {
+  const isParted = ours !== null && committed === null && next.isVersion && next.ours === null
+  let found = isParted ? spaceBefore(versions.ours, ours.to) : ''
+  for (const side of ['committed', 'ours'] as const) {
     const to = next[side]?.from
     if (to === undefined) continue
     const from = before.findLast((piece) => (piece[side]?.to ?? to + 1) <= to)?.[side]?.to ?? 0
@@ -168,8 +168,8 @@ function isBeforeOldEnd({ text, segments }: TextVersion, at: number): boolean {
   return text.startsWith('\r\n', segments[at]?.to)
 }
 
-function sourceRange({ committed, own }: Piece): Range & { readonly side: 'committed' | 'own' } {
-  if (own !== null) return { ...own, side: 'own' }
+function sourceRange({ committed, ours }: Piece): Range & { readonly side: 'committed' | 'ours' } {
+  if (ours !== null) return { ...ours, side: 'ours' }
   assert(committed !== null, 'what stands in the merged text was in one of the two')
   return { ...committed, side: 'committed' }
 }

@@ -9,7 +9,7 @@ import type { Segment } from './segments.ts'
 /** The insertions and conflicting versions at one position of the base. */
 export interface Point {
   readonly committed: Placed[]
-  readonly own: Placed[]
+  readonly ours: Placed[]
   /** Blocks that both sides replaced, or that are kept in two versions. */
   readonly blocks: Block[]
   areVersions: boolean
@@ -18,7 +18,7 @@ export interface Point {
 }
 
 export function newPoint(): Point {
-  return { committed: [], own: [], blocks: [], areVersions: false, isShortened: false }
+  return { committed: [], ours: [], blocks: [], areVersions: false, isShortened: false }
 }
 
 /**
@@ -31,13 +31,13 @@ export function cutOffNew(point: Point, position: number, isUnderHeading: boolea
     const at = first < 0 ? all.length : first
     return { kept: all.slice(0, at), cut: all.slice(at) }
   }
-  const [committed, own] = [split(point.committed), split(point.own)]
-  const writers = Number(committed.cut.length > 0) + Number(own.cut.length > 0)
+  const [committed, ours] = [split(point.committed), split(point.ours)]
+  const writers = Number(committed.cut.length > 0) + Number(ours.cut.length > 0)
   if (writers === 0 || (writers === 2 && isUnderHeading)) return null
-  if (shareUnit(committed.cut, own.kept) || shareUnit(own.cut, committed.kept)) return null
+  if (shareUnit(committed.cut, ours.kept) || shareUnit(ours.cut, committed.kept)) return null
   point.committed.length = committed.kept.length
-  point.own.length = own.kept.length
-  return { ...newPoint(), committed: committed.cut, own: own.cut }
+  point.ours.length = ours.kept.length
+  return { ...newPoint(), committed: committed.cut, ours: ours.cut }
 }
 
 function shareUnit(some: readonly Addition[], others: readonly Addition[]): boolean {
@@ -54,7 +54,7 @@ export function beginsStructure({ segments }: TextVersion, at: number): boolean 
 
 /** Whether a paragraph ends among the new segments at the end of the point. */
 export function hasBreakAfterNew(point: Point): boolean {
-  return (['committed', 'own'] as const).some((side) =>
+  return (['committed', 'ours'] as const).some((side) =>
     point[side]
       .slice(point[side].findLastIndex(({ pieces }) => pieces[0]?.isVersion) + 1)
       .some(({ isLast }) => isLast),
@@ -62,13 +62,13 @@ export function hasBreakAfterNew(point: Point): boolean {
 }
 
 /** The side that kept a block which the other side replaced. Both texts then count as versions of the block. */
-export function rivalTo(point: Point, { committed, own }: Block): 'committed' | 'own' | null {
-  if (committed === null && own !== null && point.committed.length > 0) return 'own'
-  return own === null && committed !== null && point.own.length > 0 ? 'committed' : null
+export function rivalTo(point: Point, { committed, ours }: Block): 'committed' | 'ours' | null {
+  if (committed === null && ours !== null && point.committed.length > 0) return 'ours'
+  return ours === null && committed !== null && point.ours.length > 0 ? 'committed' : null
 }
 
 export function stretchAt(versions: TextVersions, point: Point): Stretch {
-  const pieces = together(point.committed, point.own, point.areVersions)
+  const pieces = together(point.committed, point.ours, point.areVersions)
   return { pieces, conflict: conflictAt(versions, point, pieces) }
 }
 
@@ -78,12 +78,12 @@ function conflictAt(
   point: Point,
   pieces: readonly Piece[],
 ): Stretch['conflict'] {
-  const isMoved = [...point.committed, ...point.own].some(({ isShared }) => isShared)
+  const isMoved = [...point.committed, ...point.ours].some(({ isShared }) => isShared)
   const isShared = point.blocks.length > 0 || versions.base.segments.length === 0
-  const areAllOf = (side: 'committed' | 'own') => pieces.every((piece) => piece[side] !== null)
-  const isMixed = isMoved || (isShared && !areAllOf('committed') && !areAllOf('own'))
+  const areAllOf = (side: 'committed' | 'ours') => pieces.every((piece) => piece[side] !== null)
+  const isMixed = isMoved || (isShared && !areAllOf('committed') && !areAllOf('ours'))
   if (!isMixed && !point.isShortened) return null
-  const within = (side: 'committed' | 'own') => {
+  const within = (side: 'committed' | 'ours') => {
     const ranges = point[side].flatMap((addition) =>
       addition.pieces.flatMap((piece) => piece[side] ?? []),
     )
@@ -92,7 +92,7 @@ function conflictAt(
   return {
     base: spanOf(versions.base, rangeOver(point.blocks)),
     committed: within('committed'),
-    own: within('own'),
+    ours: within('ours'),
   }
 }
 

@@ -13,28 +13,28 @@ export function restoredLines(
 ): (addition: Placed) => boolean {
   const names = new Set<string>()
   for (const [at, block] of restored) {
-    const isOwnDeletion = block.own === null
+    const isOurDeletion = block.ours === null
     for (const { line, pieces } of versionsIn(
       versions,
-      isOwnDeletion ? 'committed' : 'own',
+      isOurDeletion ? 'committed' : 'ours',
       block,
     )) {
-      if (line !== null) names.add(`${isOwnDeletion} ${lists[at]?.stretch} ${pieces[0]?.text}`)
+      if (line !== null) names.add(`${isOurDeletion} ${lists[at]?.stretch} ${pieces[0]?.text}`)
     }
   }
   return ({ line, isLine, position, pieces: [piece] }) =>
     line !== null &&
     !isLine &&
-    names.has(`${piece?.own !== null} ${lists[position >> 1]?.stretch} ${piece?.text}`)
+    names.has(`${piece?.ours !== null} ${lists[position >> 1]?.stretch} ${piece?.text}`)
 }
 
 /** The lines that one side made of lines which the other side left unchanged. A tick does not make another line. */
 export function rewordedBy(
   versions: TextVersions,
-  side: 'committed' | 'own',
+  side: 'committed' | 'ours',
   blocks: readonly Block[],
 ): readonly Placed[] {
-  const rival = side === 'own' ? 'committed' : 'own'
+  const rival = side === 'ours' ? 'committed' : 'ours'
   return blocks.flatMap((block, at) => {
     const [changed, left] = [block[side], block[rival]]
     if (changed === null || left === null || isMoved(block)) return []
@@ -69,12 +69,12 @@ export function listsOf(versions: TextVersions, blocks: readonly Block[]): reado
 
 /** Whether the block separates its neighbours: it is unchanged, or a heading. */
 function isLeft(versions: TextVersions, block: Block): boolean {
-  const { committed, own } = block
+  const { committed, ours } = block
   if (isHeading(versions.base, block.from)) return true
-  if (committed === null || own === null || isMoved(block)) return false
+  if (committed === null || ours === null || isMoved(block)) return false
   const before = textOfRange(versions.base, block)
   return (
     textOfRange(versions.committed, committed) === before &&
-    textOfRange(versions.own, own) === before
+    textOfRange(versions.ours, ours) === before
   )
 }

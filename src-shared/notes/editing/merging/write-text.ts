@@ -23,8 +23,8 @@ export function written(versions: TextVersions, stretches: readonly Stretch[]): 
     pieces.forEach((piece, at) => {
       const last = before.at(-1)
       if (last !== undefined && isSameLine(versions, last, piece, at === 0 || conflict !== null)) {
-        const { committed, own } = piece
-        before.splice(-1, 1, { ...last, ...(own === null ? { committed } : { own }) })
+        const { committed, ours } = piece
+        before.splice(-1, 1, { ...last, ...(ours === null ? { committed } : { ours }) })
         return
       }
       const space = before.length > 0 ? spaceBetween(versions, before, piece) : '\n'
@@ -41,12 +41,12 @@ export function written(versions: TextVersions, stretches: readonly Stretch[]): 
 
 /** Whether both sides inserted the same line, and the two end up adjacent. The first line of a new entry counts only if `mayBegin`. */
 function isSameLine(versions: TextVersions, last: Piece, next: Piece, mayBegin: boolean): boolean {
-  const [own, committed] = last.own === null ? [next, last] : [last, next]
-  if (last.text !== next.text || own.committed !== null || committed.own !== null) return false
-  const side = next === own ? 'own' : 'committed'
+  const [ours, committed] = last.ours === null ? [next, last] : [last, next]
+  if (last.text !== next.text || ours.committed !== null || committed.ours !== null) return false
+  const side = next === ours ? 'ours' : 'committed'
   if (!mayBegin && isBreakBefore(versions[side], next[side]?.from ?? 0)) return false
   const [line, other] = [
-    lineAt(versions.own, own.own),
+    lineAt(versions.ours, ours.ours),
     lineAt(versions.committed, committed.committed),
   ]
   return line !== null && line.indent === other?.indent

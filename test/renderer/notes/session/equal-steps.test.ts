@@ -76,7 +76,7 @@ test('any two changes lead to one text, with all that only one of them inserted'
       const mapped = mapOnce(own, remote)
       const [here, there] = [own.apply(text), remote.apply(text)]
       const merged = mapped.remote.apply(here)
-      expect(mapped.own.apply(there).toString()).toBe(merged.toString())
+      expect(mapped.local.apply(there).toString()).toBe(merged.toString())
       expect([times(merged, 'A'), times(merged, 'B')]).toEqual([
         times(here, 'A'),
         times(there, 'B'),

@@ -3,16 +3,16 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { merge } from '../../../../src-shared/notes/editing/merging/merge.ts'
 
-type Version = 'base' | 'committed' | 'own'
+type Version = 'base' | 'committed' | 'ours'
 
 /** A line's amount in each version; null: that version does not have the line. */
 const fates = {
-  kept: { base: 120, committed: 120, own: 120 },
-  clashing: { base: 120, committed: 135, own: 142 },
-  changedThere: { base: 120, committed: 135, own: 120 },
-  changedHere: { base: 120, committed: 120, own: 142 },
-  addedThere: { base: null, committed: 135, own: null },
-  addedHere: { base: null, committed: null, own: 142 },
+  kept: { base: 120, committed: 120, ours: 120 },
+  clashing: { base: 120, committed: 135, ours: 142 },
+  changedThere: { base: 120, committed: 135, ours: 120 },
+  changedHere: { base: 120, committed: 120, ours: 142 },
+  addedThere: { base: null, committed: 135, ours: null },
+  addedHere: { base: null, committed: null, ours: 142 },
 } as const
 type Fate = keyof typeof fates
 
@@ -65,8 +65,8 @@ function versionOf(parts: readonly Part[], version: Version): string {
 }
 
 function mergedAmounts(fate: Fate): readonly number[] {
-  const { base, committed, own } = fates[fate]
-  const changed = [committed, own].filter((amount) => amount !== base)
+  const { base, committed, ours } = fates[fate]
+  const changed = [committed, ours].filter((amount) => amount !== base)
   return (changed.length > 0 ? changed : [base]).filter((amount) => amount !== null)
 }
 
@@ -116,7 +116,7 @@ test('every line, and both versions of a conflict, stay in their paragraph, list
       const { text } = merge(
         versionOf(parts, 'base'),
         versionOf(parts, 'committed'),
-        versionOf(parts, 'own'),
+        versionOf(parts, 'ours'),
       )
       expect(paragraphsOf(text), text).toEqual(paragraphsOf(textOf(parts, mergedAmounts)))
     }),

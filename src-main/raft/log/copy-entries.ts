@@ -4,7 +4,7 @@ import type { Entry } from '../entry.ts'
  * Copies the entries' data into one new buffer. The input may be a view of a buffer that is reused, and would keep that whole
  * buffer in memory.
  */
-export function ownCopies(entries: readonly Entry[]): readonly Entry[] {
+export function copyEntries(entries: readonly Entry[]): readonly Entry[] {
   let size = 0
   for (const { data } of entries) size += data?.length ?? 0
   const bytes = new Uint8Array(size)

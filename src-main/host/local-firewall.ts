@@ -1,17 +1,17 @@
 import { existsSync, readFileSync } from 'node:fs'
 
 /** A firewall that an unprivileged process can detect on this machine. Its rules cannot be read. */
-export type OwnFirewall = 'ufw' | 'firewalld' | 'windows' | 'macos'
+export type LocalFirewall = 'ufw' | 'firewalld' | 'windows' | 'macos'
 
 const ufwSettings = '/etc/ufw/ufw.conf'
 /** One of these files exists while firewalld runs, with or without systemd. */
 const firewalldSigns = ['/run/systemd/units/invocation:firewalld.service', '/run/firewalld.pid']
 
 /** Null: none that we know. Windows and macOS always have theirs. */
-export function ownFirewall(
+export function localFirewall(
   platform: NodeJS.Platform = process.platform,
   read: (path: string) => string | null = textOf,
-): OwnFirewall | null {
+): LocalFirewall | null {
   if (platform === 'win32') return 'windows'
   if (platform === 'darwin') return 'macos'
   if (/^ENABLED=yes/im.test(read(ufwSettings) ?? '')) return 'ufw'

@@ -37,7 +37,7 @@ const invitations: Readonly<
 }
 
 /** Pairing as the new device: shows the code that the user types on a member of the group. */
-export function OwnCode({ reason }: { readonly reason: JoinReason | null }) {
+export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
   const devices = useDevices()
   const { pairing: current } = useStore(devices)
   // `HostCode` shows the pairings that this device hosts.

@@ -4,10 +4,10 @@ import {
   type Interfaces,
   interfacesMax,
   isOwnAddress,
+  localHosts,
   localInterfaces,
-  ownHosts,
-  ownNetworks,
-} from '../../src-main/host/own-hosts.ts'
+  localNetworks,
+} from '../../src-main/host/local-hosts.ts'
 
 function at(address: string, internal = false, mac = '02:00:00:00:00:01') {
   const family = address.includes(':') ? 'IPv6' : 'IPv4'
@@ -27,29 +27,29 @@ const busy = {
 } as unknown as Interfaces
 
 test('externally reachable addresses are advertised, IPv4 first', () => {
-  const hosts = ownHosts(machine(at('2001:db8::7'), at('127.0.0.1', true), at('192.168.1.7')))
+  const hosts = localHosts(machine(at('2001:db8::7'), at('127.0.0.1', true), at('192.168.1.7')))
   expect(hosts).toEqual(['192.168.1.7', '2001:db8::7'])
 })
 
 test('LAN addresses come before container and VPN addresses', () => {
-  expect(ownHosts(busy)).toEqual(['192.168.1.7', '2001:db8::7', '172.17.0.1', '10.8.0.2'])
+  expect(localHosts(busy)).toEqual(['192.168.1.7', '2001:db8::7', '172.17.0.1', '10.8.0.2'])
 })
 
 test('a link-local address is left out: it means nothing without the other side’s interface', () => {
-  expect(ownHosts(machine(at('fe80::1'), at('10.0.0.7')))).toEqual(['10.0.0.7'])
+  expect(localHosts(machine(at('fe80::1'), at('10.0.0.7')))).toEqual(['10.0.0.7'])
 })
 
 test('with only link-local addresses, they are advertised with their interface instead of loopback', () => {
-  expect(ownHosts(machine(at('fe80::1'), at('127.0.0.1', true)))).toEqual(['fe80::1%eth0'])
+  expect(localHosts(machine(at('fe80::1'), at('127.0.0.1', true)))).toEqual(['fe80::1%eth0'])
 })
 
 test('a machine without a network is reached over its loopback', () => {
-  expect(ownHosts(machine(at('127.0.0.1', true), at('::1', true)))).toEqual(['127.0.0.1'])
+  expect(localHosts(machine(at('127.0.0.1', true), at('::1', true)))).toEqual(['127.0.0.1'])
 })
 
 test('the number of advertised addresses is limited', () => {
   const many = Array.from({ length: 20 }, (_, byte) => at(`10.0.0.${byte}`))
-  expect(ownHosts(machine(...many))).toHaveLength(hostsMax)
+  expect(localHosts(machine(...many))).toHaveLength(hostsMax)
 })
 
 test('discovery uses every interface but tunnels, each with its own addresses', () => {
@@ -72,7 +72,7 @@ test('the number of discovery interfaces is limited', () => {
 
 test('a tunnel is known by its name where it has a hardware address', () => {
   const kinds = (name: string) =>
-    ownNetworks({ [name]: [at('10.0.0.1')] } as unknown as Interfaces).map(({ kind }) => kind)
+    localNetworks({ [name]: [at('10.0.0.1')] } as unknown as Interfaces).map(({ kind }) => kind)
   for (const name of ['tap0', 'ztabc123', 'utun4', 'wg0']) expect(kinds(name)).toEqual(['tunnel'])
   for (const name of ['br-0123456789ab', 'virbr0', 'vEthernet (WSL)']) {
     expect(kinds(name)).toEqual(['inner'])
@@ -93,7 +93,7 @@ test('VPNs and virtual adapters of Windows, and the AirDrop links of macOS, are 
     llw0: [at('fe80::b')],
     'Ethernet 5': [at('192.168.1.7', false, '3c:52:82:aa:bb:cc')],
   }
-  expect(ownNetworks(adapters).map(({ kind }) => kind)).toEqual([
+  expect(localNetworks(adapters).map(({ kind }) => kind)).toEqual([
     ...['tunnel', 'tunnel', 'inner', 'tunnel', 'tunnel', 'lan'],
   ])
   expect(localInterfaces(adapters).map(({ name }) => name)).toEqual(['Ethernet 5', 'Ethernet 4'])

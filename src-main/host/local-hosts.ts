@@ -9,7 +9,7 @@ export const interfacesMax = 8
 export type Interfaces = ReturnType<typeof networkInterfaces>
 
 /** An address of this machine and how many bits of it name the network. */
-export interface OwnNetwork {
+export interface LocalNetwork {
   readonly name: string
   readonly address: string
   readonly prefix: number
@@ -41,7 +41,9 @@ function presentInterfaces(): Interfaces {
 }
 
 /** All networks of this machine except loopback and Apple's internal links. */
-export function ownNetworks(interfaces: Interfaces = presentInterfaces()): readonly OwnNetwork[] {
+export function localNetworks(
+  interfaces: Interfaces = presentInterfaces(),
+): readonly LocalNetwork[] {
   return Object.entries(interfaces).flatMap(([name, addresses]) =>
     (addresses ?? [])
       .filter(({ internal }) => !internal && !appleLinks.test(name))
@@ -59,8 +61,8 @@ export function ownNetworks(interfaces: Interfaces = presentInterfaces()): reado
  * This machine's addresses, the likeliest to work first: LAN, then container bridges, then tunnels; IPv4 before IPv6.
  * Link-local IPv6 addresses need the peer's zone, so they are used only if there are no others. Loopback is the last resort.
  */
-export function ownHosts(interfaces: Interfaces = presentInterfaces()): readonly string[] {
-  const networks = ownNetworks(interfaces)
+export function localHosts(interfaces: Interfaces = presentInterfaces()): readonly string[] {
+  const networks = localNetworks(interfaces)
   const usual = networks.filter(({ address }) => !isLinkLocal(address))
   const hosts = [...usual].sort((a, b) => rank(a) - rank(b)).map(({ address }) => address)
   if (hosts.length > 0) return hosts.slice(0, hostsMax)
@@ -73,14 +75,14 @@ export function ownHosts(interfaces: Interfaces = presentInterfaces()): readonly
 export function isOwnAddress(text: string, interfaces: Interfaces = presentInterfaces()): boolean {
   const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4')
   const own = new BlockList()
-  for (const { address } of ownNetworks(interfaces)) own.addAddress(address, familyOf(address))
+  for (const { address } of localNetworks(interfaces)) own.addAddress(address, familyOf(address))
   const address = text.replace(/%.*$/, '')
   return own.check(address, familyOf(address))
 }
 
 /** This machine's LAN addresses. */
 export function nearHosts(interfaces: Interfaces = presentInterfaces()): readonly string[] {
-  const near = ownNetworks(interfaces).filter(({ kind }) => kind === 'lan')
+  const near = localNetworks(interfaces).filter(({ kind }) => kind === 'lan')
   return near.map(({ address }) => address)
 }
 
@@ -91,7 +93,7 @@ export function nearHosts(interfaces: Interfaces = presentInterfaces()): readonl
 export function localInterfaces(
   interfaces: Interfaces = presentInterfaces(),
 ): readonly LocalInterface[] {
-  const near = ownNetworks(interfaces).filter(({ kind }) => kind !== 'tunnel')
+  const near = localNetworks(interfaces).filter(({ kind }) => kind !== 'tunnel')
   const byName = new Map<string, LocalInterface>()
   for (const { name, zone, address } of [...near].sort((a, b) => rank(a) - rank(b))) {
     const addresses = [...(byName.get(name)?.addresses ?? []), address]
@@ -103,7 +105,7 @@ export function localInterfaces(
 
 const kinds: readonly NetworkKind[] = ['lan', 'inner', 'tunnel']
 
-function rank({ kind, address }: OwnNetwork): number {
+function rank({ kind, address }: LocalNetwork): number {
   return 2 * kinds.indexOf(kind) + (address.includes(':') ? 1 : 0)
 }
 
