@@ -126,12 +126,12 @@ function exported(saved: Outcome<string | null, CallError>): Exported {
 const tokenKey = 'quire.token'
 
 function browserBridge(): WindowBridge {
-  let token = takeToken()
+  let token = consumeToken()
   const filesKey = toHex(crypto.getRandomValues(new Uint8Array(16)))
   const filesAt = `/files/${filesKey}/`
   const bridge = socketBridge(token, {
     connect: (given) => openSocket(given, filesKey),
-    takesToken: (given) => takesToken(given),
+    acceptsToken: (given) => acceptsToken(given),
     after,
     now: () => performance.now(),
     random: () => Math.random(),
@@ -153,7 +153,7 @@ function browserBridge(): WindowBridge {
   }
   // Opening a newly printed address in this tab changes only the fragment, so the page does not reload.
   addEventListener('hashchange', () => {
-    const found = takeToken()
+    const found = consumeToken()
     if (found !== null && found !== token) unlock(found)
   })
   addEventListener('online', () => bridge.retryNow())
@@ -208,7 +208,7 @@ function browserBridge(): WindowBridge {
  * The printed address has the token in its fragment, which browsers never send. This moves the token to the tab's sessionStorage
  * at once, so that it appears neither in the history nor in a copied address.
  */
-function takeToken(): string | null {
+function consumeToken(): string | null {
   const found = tokenIn(location.hash)
   if (found === null) return sessionStorage.getItem(tokenKey)
   saveToken(found)
@@ -247,7 +247,7 @@ function openSocket(token: string, filesKey: string): SocketLike {
   return socket as unknown as SocketLike // its handlers take an event where ours take none
 }
 
-async function takesToken(token: string): Promise<'yes' | 'no' | 'silent'> {
+async function acceptsToken(token: string): Promise<'yes' | 'no' | 'silent'> {
   try {
     const response = await fetch('/v1/status', { headers: bearer(token) })
     return response.status === 401 ? 'no' : 'yes'

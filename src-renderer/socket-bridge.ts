@@ -34,7 +34,7 @@ export class CallProblem extends TextError {
 export interface SocketPorts {
   connect(token: string): SocketLike
   /** Whether the main process takes the token: a failed WebSocket does not say why it failed. */
-  takesToken(token: string): Promise<'yes' | 'no' | 'silent'>
+  acceptsToken(token: string): Promise<'yes' | 'no' | 'silent'>
   after(ms: number, call: () => void): () => void
   /** Monotonic time, in ms. */
   now(): number
@@ -183,7 +183,7 @@ class Carrier implements SocketBridge {
     this.#waiting.clear()
     for (const { reject } of lost) reject(new LostConnection('the connection was lost'))
     const token = this.#token
-    const taken = wasOpen || token === null ? 'silent' : await this.#ports.takesToken(token)
+    const taken = wasOpen || token === null ? 'silent' : await this.#ports.acceptsToken(token)
     // During the await, the user may have entered another token or retried.
     if (this.#socket !== null || token !== this.#token) return
     if (taken === 'no') this.connection.set({ kind: 'locked' })

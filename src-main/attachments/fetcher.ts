@@ -211,7 +211,7 @@ export class Fetcher {
       const chunk = await inFlight.shift()
       const isNext = chunk?.length === Math.min(chunkBytes, size - arriving.at)
       if (!isNext || chunk === undefined) return
-      await arriving.take(chunk, isThrottled)
+      await arriving.append(chunk, isThrottled)
     }
   }
 
@@ -247,7 +247,7 @@ export class Fetcher {
     }
     try {
       for (let bytes = await next(); bytes !== null; ) {
-        const [following] = await Promise.all([next(), arriving.take(bytes, this.#isThrottled)])
+        const [following] = await Promise.all([next(), arriving.append(bytes, this.#isThrottled)])
         bytes = following
       }
     } finally {

@@ -76,7 +76,7 @@ export class FileApi {
   constructor(parts: () => Promise<FileParts>) {
     this.#parts = parts
     this.#uploads = new Uploads({
-      take: (bytes, { note, name }) => this.#add(note, name, bytes),
+      consume: (bytes, { note, name }) => this.#add(note, name, bytes),
       atOnceMax: uploadsMax,
       givenUp,
     })

@@ -128,7 +128,7 @@ export class GroupChanges {
     if (roles === null || this.#pending > 0) return
     const silent = this.#awaited.tick(roles.members)
     if (silent !== null) {
-      void this.#oneAtATime(() => this.#takeOut(silent, this.#ports.selfId))
+      void this.#oneAtATime(() => this.#removeMember(silent, this.#ports.selfId))
       return
     }
     const change = nextRoleChange(roles)
@@ -191,7 +191,7 @@ export class GroupChanges {
       if (successor !== null && next === null && !this.#votes(successor)) {
         return fail(peerError('not-now', this.#promotionBlocker(successor)))
       }
-      return next === null ? this.#takeOut(id, by) : this.#replace({ id, next, by })
+      return next === null ? this.#removeMember(id, by) : this.#replace({ id, next, by })
     })
   }
 
@@ -237,7 +237,7 @@ export class GroupChanges {
     return removalBlocker({ members, leaderId: this.#ports.selfId }, target)
   }
 
-  #takeOut(id: DeviceId, by: DeviceId): Promise<PeerReply> {
+  #removeMember(id: DeviceId, by: DeviceId): Promise<PeerReply> {
     const type = 'ConfChangeRemoveNode'
     return this.#change({ type, id, member: null, by }, () => !this.#isMember(id))
   }

@@ -85,7 +85,7 @@ export async function recover(options: RecoverOptions): Promise<Outcome<Recovery
   let restoring = machine.restoring(true)
   const restore = () => {
     restoring = machine.restoring(true)
-    return restoring.take
+    return restoring.addRecord
   }
   const segmentBytesMax = options.limits?.segmentBytes
   const opened = await openJournal(disk, { clock, random, onNotice, restore, segmentBytesMax })

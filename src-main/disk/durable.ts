@@ -10,9 +10,9 @@ export async function writeAll(
   if (bytes.length === 0) await disk.write(name, at, bytes) // Creates the empty file.
   for (let written = 0; written < bytes.length; ) {
     const rest = written === 0 ? bytes : bytes.subarray(written)
-    const taken = await disk.write(name, at + written, rest)
-    if (taken <= 0) throw new DiskFailed('full', name, 'the disk takes no more bytes')
-    written += taken
+    const count = await disk.write(name, at + written, rest)
+    if (count <= 0) throw new DiskFailed('full', name, 'the disk takes no more bytes')
+    written += count
   }
 }
 

@@ -100,10 +100,10 @@ class AssignedPaths {
 
   /** False if a note, a folder or another file has the path, or if some system rejects it. */
   put(path: string, file: FileRecord): boolean {
-    return portablePath(path) === path && this.#take(path, file)
+    return portablePath(path) === path && this.#claim(path, file)
   }
 
-  #take(path: string, file: FileRecord): boolean {
+  #claim(path: string, file: FileRecord): boolean {
     const key = folded(path)
     const there = this.#files.get(key)
     if (this.#taken.has(key) || (there !== undefined && there.file !== file)) return false
@@ -117,11 +117,11 @@ class AssignedPaths {
   }
 
   putSomewhere(file: FileRecord): void {
-    if (this.#take(portablePath(file.path), file)) return
+    if (this.#claim(portablePath(file.path), file)) return
     const address = portablePath(addressOf(file))
     for (let number = 1; ; number++) {
       const path = number === 1 ? address : `${number}/${address}`
-      if (this.#take(path, file)) return
+      if (this.#claim(path, file)) return
     }
   }
 }

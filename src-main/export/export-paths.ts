@@ -83,7 +83,7 @@ export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath
     .sort(bySeniority)
     .map(({ note }) => note)
   const folders = new Set(sorted.flatMap((note) => foldersOf(preferredPath(note)).map(folded)))
-  const taken = new Taken()
+  const taken = new UsedPaths()
   const paths: ExportPath<N>[] = []
   const late: { preferred: string; note: N }[] = []
   for (const note of sorted) {
@@ -153,7 +153,7 @@ export function foldersOf(path: string): string[] {
   return names.map((_, at) => names.slice(0, at + 1).join('/'))
 }
 
-class Taken {
+class UsedPaths {
   readonly #folded = new Set<string>()
   /** The next number to try for each name. Avoids quadratic work when many notes have the same title. */
   readonly #numbers = new Map<string, number>()

@@ -30,10 +30,14 @@ export function* exportedNotes(
   source: NoteSource,
   named: readonly NoteId[] | null = null,
 ): Iterable<ExportedNote> {
-  const take = named === null ? exportedNote : chosenNote
+  const toExported = named === null ? exportedNote : chosenNote
   for (const id of named ?? source.ids()) {
     const note = source.note(id)
-    const exported = take(id, note === undefined ? null : awake(note), source.pending(id) ?? null)
+    const exported = toExported(
+      id,
+      note === undefined ? null : awake(note),
+      source.pending(id) ?? null,
+    )
     if (exported !== null) yield exported
   }
 }

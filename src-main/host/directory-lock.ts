@@ -8,10 +8,10 @@ import { lockByFile } from './file-lock.ts'
 import { every } from './intervals.ts'
 import { createOwnerRecord, readOwnerRecord, writeOwnerRecord } from './owner-record.ts'
 import {
+  acquireOwnership,
   type DirectoryInUse,
   type DirectoryLock,
   type SharedDirectory,
-  takeOwnership,
 } from './ownership.ts'
 import { privateDirectory } from './private-directory.ts'
 import { processMark } from './process-mark.ts'
@@ -22,7 +22,7 @@ export async function lockDirectory(
   lost: (pid: number | null) => void = endAtOnce,
 ): Promise<Outcome<DirectoryLock, DirectoryInUse>> {
   await privateDirectory(path)
-  return takeOwnership(sharedDirectoryAt(path), lost)
+  return acquireOwnership(sharedDirectoryAt(path), lost)
 }
 
 /** The file `lock` names the owner. Another process creates `lock.ask` to request a heartbeat. */

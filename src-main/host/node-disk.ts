@@ -37,7 +37,7 @@ export class NodeDisk implements Disk {
 
   async read(name: string, from: number, to: number, into?: Uint8Array): Promise<Uint8Array> {
     return this.#guard(name, async (path) => {
-      const file = await this.#files.take(path, 'read')
+      const file = await this.#files.acquire(path, 'read')
       try {
         const length = Math.max(0, to - from)
         const bytes = into?.subarray(0, length) ?? new Uint8Array(length)
@@ -57,7 +57,7 @@ export class NodeDisk implements Disk {
   async write(name: string, at: number, bytes: Uint8Array): Promise<number> {
     this.#mayChange() // opening may create the file
     return this.#guard(name, async (path) => {
-      const file = await this.#files.take(path, 'create')
+      const file = await this.#files.acquire(path, 'create')
       try {
         this.#mayChange()
         return await calls.write(file.fd, bytes, at)
@@ -69,7 +69,7 @@ export class NodeDisk implements Disk {
 
   async sync(name: string): Promise<void> {
     await this.#guard(name, async (path) => {
-      const file = await this.#files.take(path, 'write')
+      const file = await this.#files.acquire(path, 'write')
       const began = performance.now()
       try {
         await calls.datasync(file.fd)
@@ -83,7 +83,7 @@ export class NodeDisk implements Disk {
 
   async truncate(name: string, size: number): Promise<void> {
     await this.#guard(name, async (path) => {
-      const file = await this.#files.take(path, 'write')
+      const file = await this.#files.acquire(path, 'write')
       try {
         this.#mayChange()
         await calls.truncate(file.fd, size)

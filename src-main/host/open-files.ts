@@ -22,7 +22,7 @@ export interface OpenFile {
 export class OpenFiles {
   readonly #files = new Map<string, Promise<OpenFile>>()
 
-  async take(path: string, purpose: Purpose): Promise<OpenFile> {
+  async acquire(path: string, purpose: Purpose): Promise<OpenFile> {
     const writable = this.#files.get(`w:${path}`)
     if (writable !== undefined) return this.#use(`w:${path}`, writable)
     const key = purpose === 'read' ? `r:${path}` : `w:${path}`

@@ -56,7 +56,7 @@ export interface SharedDirectory {
 }
 
 /** `lost` is called if another process takes the directory over; with null if that one has ended since. */
-export async function takeOwnership(
+export async function acquireOwnership(
   directory: SharedDirectory,
   lost: (pid: number | null) => void,
 ): Promise<Outcome<DirectoryLock, DirectoryInUse>> {

@@ -34,18 +34,18 @@ export type Chain = readonly SnapshotFile[]
  * Receives each record as soon as its checksum is verified. The records are valid only if the whole read succeeds. Copy the
  * bytes to keep them: they are a view that keeps the whole read buffer alive.
  */
-export type Take = (record: StateRecord) => void
+export type RecordSink = (record: StateRecord) => void
 
 /** Reads every byte of a file and checks it. Throws SnapshotDamaged, or what the disk throws. */
 export async function readSnapshotFile(
   disk: Disk,
   { name, size }: { name: string; size: number },
-  take: Take = () => undefined,
+  onRecord: RecordSink = () => undefined,
 ): Promise<SnapshotFile> {
   const reader = new FrameReader(disk, { name, from: 0, size })
   const parts: SnapshotPart[] = []
   do {
-    const part = await readPart(reader, name, take)
+    const part = await readPart(reader, name, onRecord)
     const younger = parts.at(-1)
     if (younger !== undefined && !isSame(younger.parent, part.pointer)) {
       throw new SnapshotDamaged({ file: name, offset: part.from }, 'a part out of its place')
@@ -61,14 +61,18 @@ export async function readSnapshotFile(
   return { name, size, parts, pointer, metadata, parent: last.parent }
 }
 
-async function readPart(reader: FrameReader, file: string, take: Take): Promise<SnapshotPart> {
+async function readPart(
+  reader: FrameReader,
+  file: string,
+  onRecord: RecordSink,
+): Promise<SnapshotPart> {
   const from = reader.position
   await reader.begin()
   const head = await reader.next()
   const metadata = head.type === frameTypes.head ? decodeMetadata(head.bytes) : null
   if (metadata === null) throw new SnapshotDamaged({ file, offset: from }, 'a part without a head')
   let frame = await reader.next()
-  for (; frame.type !== frameTypes.foot; frame = await reader.next()) take(recordOf(frame))
+  for (; frame.type !== frameTypes.foot; frame = await reader.next()) onRecord(recordOf(frame))
   const parent = decodeFootParent(frame.bytes)
   const isOlder = parent === null || (parent !== undefined && parent.index < metadata.index)
   if (parent === undefined || !isOlder) {
@@ -80,23 +84,24 @@ async function readPart(reader: FrameReader, file: string, take: Take): Promise<
 }
 
 /**
- * Reads a snapshot and all its ancestors. `sizes` lists the files in snap/. Files in `files` are read again only if `take` is
+ * Reads a snapshot and all its ancestors. `sizes` lists the files in snap/. Files in `files` are read again only if `onRecord` is
  * given, which receives every live record once.
  */
 export async function readChain(
   disk: Disk,
   pointer: Pointer,
   known: { sizes: ReadonlyMap<string, number>; files: Map<string, SnapshotFile> },
-  take: Take | null = null,
+  onRecord: RecordSink | null = null,
 ): Promise<Chain> {
   const chain: SnapshotFile[] = []
-  const takeLive = take === null ? undefined : onlyLive(take)
+  const onLiveRecord = onRecord === null ? undefined : onlyLive(onRecord)
   for (let next: Pointer | null = pointer; next !== null; ) {
     const name = snapshotName(next)
     const size = known.sizes.get(name)
     if (size === undefined) throw new SnapshotDamaged({ file: name, offset: 0 }, 'it is missing')
-    const before = take === null ? known.files.get(name) : undefined
-    const file: SnapshotFile = before ?? (await readSnapshotFile(disk, { name, size }, takeLive))
+    const before = onRecord === null ? known.files.get(name) : undefined
+    const file: SnapshotFile =
+      before ?? (await readSnapshotFile(disk, { name, size }, onLiveRecord))
     known.files.set(name, file)
     if (!isSame(file.pointer, next)) {
       throw new SnapshotDamaged({ file: name, offset: 0 }, 'it is not the one that the log names')
@@ -108,12 +113,12 @@ export async function readChain(
 }
 
 /** A key in a newer part overrides the same key in older parts. */
-function onlyLive(take: Take): Take {
+function onlyLive(onRecord: RecordSink): RecordSink {
   const seen = new Set<string>()
   return (record) => {
     if (seen.has(record.key)) return
     seen.add(record.key)
-    if (record.bytes !== null) take(record)
+    if (record.bytes !== null) onRecord(record)
   }
 }
 

@@ -94,10 +94,10 @@ export class FrameReader {
       throw this.#damaged('a record out of its place')
     }
     const length = frameHeaderBytes + head.length + frameTrailerBytes
-    return this.#take(head, this.#here(length) ?? (await this.#fetch(length)))
+    return this.#consume(head, this.#here(length) ?? (await this.#fetch(length)))
   }
 
-  #take(head: FrameHead, bytes: Buffer): SnapshotFileFrame {
+  #consume(head: FrameHead, bytes: Buffer): SnapshotFileFrame {
     const end = frameHeaderBytes + head.length
     if (bytes.length < end + frameTrailerBytes) throw this.#damaged('the file ends too early')
     const checksum = bytes.readUInt32LE(end)

@@ -125,23 +125,23 @@ export class JournalWriter {
     // Yield once, so that appends of the same turn share the first fsync.
     await null
     while (this.#waiting.length > 0 && this.#failed === null) {
-      const taken = this.#waiting.splice(0)
+      const appends = this.#waiting.splice(0)
       try {
-        await this.#write(taken)
-        this.#settle(taken)
+        await this.#write(appends)
+        this.#settle(appends)
       } catch (cause) {
-        this.#reject(taken, cause)
+        this.#reject(appends, cause)
       }
     }
     this.#draining = null
   }
 
-  async #write(taken: readonly Waiting[]): Promise<void> {
+  async #write(appends: readonly Waiting[]): Promise<void> {
     if (this.#mend !== null) await this.#mend()
     this.#mend = null
     if (this.#end.isSealed) await this.#beginSegment()
     const { disk } = this.#options
-    const next = this.#encode(taken)
+    const next = this.#encode(appends)
     if (this.#batch.length === 0) return // the log already has all of it
     const { segment, offset } = this.#end
     // Bytes past `offset` are invalid until the fsync returns. The truncation is synced, so that a power cut cannot mix sectors
@@ -174,11 +174,11 @@ export class JournalWriter {
   }
 
   /** Entries come before the hard state that refers to them. Only the last hard state is written. */
-  #encode(taken: readonly Waiting[]): LogEnd {
+  #encode(appends: readonly Waiting[]): LogEnd {
     const batch = this.#batch
     batch.begin(this.#end.link)
     let end = this.#end
-    for (const { append } of taken) {
+    for (const { append } of appends) {
       if (append.kind === 'shelve') end = this.#encodeSnapshotSet(end, append)
       else end = this.#encodeSave(end, append)
     }
@@ -232,18 +232,18 @@ export class JournalWriter {
     this.#options.onSegment({ name, number, firstIndex: this.#end.lastIndex + 1 })
   }
 
-  #settle(taken: readonly Waiting[]): void {
+  #settle(appends: readonly Waiting[]): void {
     const failed = this.#failed
-    for (const waiting of taken) {
+    for (const waiting of appends) {
       if (failed === null) waiting.resolve()
       else waiting.reject(failed)
     }
   }
 
-  #reject(taken: readonly Waiting[], cause: unknown): void {
+  #reject(appends: readonly Waiting[], cause: unknown): void {
     const isSpace = isTransient(cause)
     // Queued appends depend on the failed batch, so they are rejected too.
-    for (const waiting of taken) waiting.reject(cause)
+    for (const waiting of appends) waiting.reject(cause)
     if (!isSpace) return this.fail(cause instanceof Error ? cause : new Error(String(cause)))
     this.#rejectAll(cause)
     this.#expected = this.#end.lastIndex

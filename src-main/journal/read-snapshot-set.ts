@@ -1,6 +1,6 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Disk, DiskEntry } from '../disk/disk.ts'
-import { type Chain, readChain, type SnapshotFile, type Take } from './chain.ts'
+import { type Chain, type RecordSink, readChain, type SnapshotFile } from './chain.ts'
 import { type JournalError, journalError } from './errors.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
 import {
@@ -18,7 +18,7 @@ export interface SpoiledSnapshot {
 }
 
 /** Called once per snapshot tried, until one is intact. Each call must discard the records of the previous attempt. */
-export type Restore = () => Take
+export type Restore = () => RecordSink
 
 export interface SnapshotsRead {
   readonly chains: readonly Chain[]
@@ -53,8 +53,8 @@ export async function readSnapshotSet(
     // Until the spare is read, its parent files cannot be distinguished from orphans.
     if (isSpare && restore !== null)
       return ok({ chains, spoiled, orphans: [], isSpareUnread: true })
-    const take = chains.length === 0 && restore !== null ? restore() : null
-    const read = await tryChain(disk, pointer, { sizes, files, take })
+    const onRecord = chains.length === 0 && restore !== null ? restore() : null
+    const read = await tryChain(disk, pointer, { sizes, files, take: onRecord })
     if (read.ok) chains.push(read.value)
     else if (read.error.kind === 'newer-format') return fail(snapshotError(read.error))
     else if (!spoiled.some((one) => one.file === read.error.file)) spoiled.push(read.error)
@@ -79,7 +79,7 @@ async function tryChain(
   known: {
     sizes: ReadonlyMap<string, number>
     files: Map<string, SnapshotFile>
-    take: Take | null
+    take: RecordSink | null
   },
 ): Promise<Outcome<Chain, ChainFlaw>> {
   try {

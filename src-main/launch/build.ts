@@ -42,7 +42,7 @@ function isFresh(stamp: string): boolean {
 }
 
 /** True if the lock was acquired. Removes a dead owner's lock, so that the next attempt can succeed. */
-function takeLock(): boolean {
+function acquireLock(): boolean {
   try {
     writeFileSync(lock, String(process.pid), { flag: 'wx' })
     return true
@@ -192,7 +192,7 @@ async function writeLicences(into: string): Promise<void> {
 
 const deadline = Date.now() + waitMsMax
 while (!isFresh(fingerprint())) {
-  if (!takeLock()) {
+  if (!acquireLock()) {
     if (Date.now() > deadline)
       exitWith(`Another build is still running. If it isn’t, delete ${lock}.`)
     await wait(100)

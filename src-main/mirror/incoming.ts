@@ -54,7 +54,7 @@ export class Incoming {
       mayBeMoving ||= !isSettled(path) && !records.contents.has(path)
       if (!isSettled(path) || skipped.get(path)?.waitsFor(file.stamp)) continue
       await this.#session.attempt(path, file.stamp, async () => {
-        if (await this.#take(path, file, missing)) this.#seen.delete(path)
+        if (await this.#importFile(path, file, missing)) this.#seen.delete(path)
       })
     }
     for (const path of missing) {
@@ -89,7 +89,7 @@ export class Incoming {
   }
 
   /** False: the file changed meanwhile. */
-  async #take(path: string, file: FoundFile, missing: Set<string>): Promise<boolean> {
+  async #importFile(path: string, file: FoundFile, missing: Set<string>): Promise<boolean> {
     const { folder, records, notes, layout } = this.#session
     const { stamp } = file
     const isNote = isNoteFile(path) && !layout.files.has(path)
@@ -101,7 +101,7 @@ export class Incoming {
     const known = await records.entry(path)
     if (known?.hash === hash) await records.put(path, { ...known, stamp })
     else if (bytes !== null)
-      await this.#takeNote(
+      await this.#importNote(
         path,
         file,
         bytes,
@@ -116,7 +116,7 @@ export class Incoming {
   }
 
   /** The record is replaced only after the note is durable. A crash in between repeats the merge, which changes nothing more. */
-  async #takeNote(
+  async #importNote(
     path: string,
     file: FoundFile,
     bytes: Buffer,

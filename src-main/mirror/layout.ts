@@ -40,7 +40,7 @@ export class Layout {
   async update(pause: () => Promise<void>): Promise<void> {
     for (const id of [...this.#stale]) {
       this.#stale.delete(id)
-      this.#take(id, await this.#notes.read(id))
+      this.#update(id, await this.#notes.read(id))
       await pause()
     }
     if (!this.#isPlanned) this.#plan()
@@ -58,7 +58,7 @@ export class Layout {
     return this.#links.textOf({ path, note })
   }
 
-  #take(id: NoteId, note: ExportedNote | null): void {
+  #update(id: NoteId, note: ExportedNote | null): void {
     const before = this.#outlines.get(id)
     this.#linking.delete(id)
     if (note === null) {

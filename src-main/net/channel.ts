@@ -16,14 +16,14 @@ export interface SecureChannel {
    */
   accepted(socket: Duplex): Outcome<ChannelProof, string>
   /**
-   * Resolves after the handshake, or fails after `ms` on the channel's clock. If `taking` is given, it receives all incoming
+   * Resolves after the handshake, or fails after `ms` on the channel's clock. If `onData` is given, it receives all incoming
    * bytes in one reused buffer, and the socket emits none.
    */
   connect(
     host: string,
     port: number,
     ms: number,
-    taking?: (bytes: Uint8Array) => void,
+    onData?: (bytes: Uint8Array) => void,
   ): Promise<Outcome<Connected, string>>
 }
 

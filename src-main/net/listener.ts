@@ -48,9 +48,9 @@ export interface Incoming {
 export interface MemberGate {
   /** Whether the key is in the member table. Tombstones count, so that a removed device can learn of its removal. */
   knows(pin: string): boolean
-  take(incoming: Incoming): void
+  accept(incoming: Incoming): void
   /** Receives a file transfer connection (pipes.ts). False refuses it. */
-  takePipe(pin: string, stream: Duplex): boolean
+  acceptPipe(pin: string, stream: Duplex): boolean
 }
 
 /**
@@ -73,7 +73,7 @@ export class PeerListener {
   #open: { readonly server: Server; readonly channel: SecureChannel } | null = null
   #port: number
   #gate: MemberGate | null = null
-  #takePairing: ((link: PairingLink) => void) | null = null
+  #acceptPairing: ((link: PairingLink) => void) | null = null
 
   constructor(options: ListenerOptions) {
     this.#options = options
@@ -145,8 +145,8 @@ export class PeerListener {
   }
 
   /** Null refuses all pairing connections. */
-  admitPairing(taker: ((link: PairingLink) => void) | null): void {
-    this.#takePairing = taker
+  admitPairing(acceptor: ((link: PairingLink) => void) | null): void {
+    this.#acceptPairing = acceptor
   }
 
   async close(): Promise<void> {
@@ -199,7 +199,7 @@ export class PeerListener {
   }
 
   #pipe(stream: Duplex, pin: string): void {
-    if (this.#gate?.takePipe(pin, stream) !== true) {
+    if (this.#gate?.acceptPipe(pin, stream) !== true) {
       return this.#reject(stream, 403, 'no member that is here has its key')
     }
     const from = remoteAddress(stream)
@@ -209,7 +209,7 @@ export class PeerListener {
 
   #capacityError(protocol: Protocol): string | null {
     if (protocol === memberProtocol) return this.#gate === null ? 'no membership yet' : null
-    if (this.#takePairing === null) return 'no code is shown'
+    if (this.#acceptPairing === null) return 'no code is shown'
     return null
   }
 
@@ -220,11 +220,11 @@ export class PeerListener {
     const address = remoteAddress(end.stream)
     if (protocol === memberProtocol) {
       const link = new PeerLink({ ...end, address, isDialled: false })
-      this.#gate?.take({ link, vouched: () => this.#strangers.delete(address) })
+      this.#gate?.accept({ link, vouched: () => this.#strangers.delete(address) })
       return
     }
     const proven = () => this.#strangers.delete(address)
-    this.#takePairing?.(pairingLink({ ...end, address, proven }))
+    this.#acceptPairing?.(pairingLink({ ...end, address, proven }))
   }
 
   /** Rationed, or a stranger could push everything else out of the log's files. */

@@ -83,8 +83,8 @@ export class PeerNetwork implements Transport {
     const { listener, clock } = this.#options
     listener.admitMembers({
       knows: (pin) => this.#options.members().some((member) => member.pin === pin),
-      take: (incoming) => this.#introductions.accept(incoming),
-      takePipe: (pin, stream) => {
+      accept: (incoming) => this.#introductions.accept(incoming),
+      acceptPipe: (pin, stream) => {
         const member = this.#others().find((each) => each.pin === pin)
         if (member === undefined || !this.#peers.get(member.id)?.hasLink) return false
         this.#pipes.accept(member.id, stream)
@@ -347,14 +347,14 @@ export class PeerNetwork implements Transport {
   // ---- frames -----------------------------------------------------------------------------------
 
   #frame(peer: PeerMember, frame: WholeFrame, link: PeerLink): void {
-    const error = this.#isOpen ? this.#take(peer, frame, link) : null
+    const error = this.#isOpen ? this.#handleFrame(peer, frame, link) : null
     if (error === null) return
     this.#options.log.warn(`net: ${peer.id} sent ${error}; closed`)
     link.reject(error)
   }
 
   /** Returns the reason to close the link, or null. */
-  #take(peer: PeerMember, frame: WholeFrame, link: PeerLink): string | null {
+  #handleFrame(peer: PeerMember, frame: WholeFrame, link: PeerLink): string | null {
     switch (frame.kind) {
       case 'raft':
         return this.#message(peer, frame.message)

@@ -43,7 +43,7 @@ export class Pipes {
     this.#unreached.add(id)
     const pipe = new Filling()
     const { host, port } = address
-    const connected = await channel.connect(host, port, handshakeMs, (bytes) => pipe.take(bytes))
+    const connected = await channel.connect(host, port, handshakeMs, (bytes) => pipe.append(bytes))
     if (!connected.ok) return null
     const { socket, proof } = connected.value
     pipe.begin(socket)
@@ -123,7 +123,7 @@ class Filling implements PipeIn {
     })
   }
 
-  take(bytes: Uint8Array): void {
+  append(bytes: Uint8Array): void {
     if (this.#filled + bytes.length > this.#into.length) return this.close() // more bytes than requested
     this.#into.set(bytes, this.#filled)
     this.#filled += bytes.length

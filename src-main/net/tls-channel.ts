@@ -36,8 +36,8 @@ export function tlsChannel(clock: Clock, credential: Credential): SecureChannel 
       const proof = proofs.get(socket)
       return proof === undefined ? fail('it has shown no certificate') : ok(proof)
     },
-    connect: (host, port, ms, taking) =>
-      connectSecurely({ clock, credential, host, port, ms, ...(taking && { taking }) }),
+    connect: (host, port, ms, onData) =>
+      connectSecurely({ clock, credential, host, port, ms, ...(onData && { onData }) }),
   }
 }
 
@@ -80,13 +80,13 @@ function connectSecurely(to: {
   readonly host: string
   readonly port: number
   readonly ms: number
-  readonly taking?: (bytes: Uint8Array) => void
+  readonly onData?: (bytes: Uint8Array) => void
 }): Promise<Outcome<Connected, string>> {
-  const { clock, credential, host, port, ms, taking } = to
+  const { clock, credential, host, port, ms, onData } = to
   return new Promise((settle) => {
     const socket = connect({
       ...settings(credential),
-      ...(taking && readingInto(taking)),
+      ...(onData && readingInto(onData)),
       host,
       port,
       // Host names do not identify a peer, so they are neither sent nor verified.
@@ -120,9 +120,9 @@ function connectSecurely(to: {
 const recordBytesMax = 16 * 1024
 
 /** Reuses one buffer: a new buffer per read triggers garbage collections, and each of them scans all notes. */
-function readingInto(taking: (bytes: Uint8Array) => void) {
+function readingInto(onData: (bytes: Uint8Array) => void) {
   const callback = (count: number, buffer: Uint8Array): boolean => {
-    taking(buffer.subarray(0, count))
+    onData(buffer.subarray(0, count))
     return true
   }
   return { onread: { buffer: new Uint8Array(recordBytesMax), callback } }

@@ -65,7 +65,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
     if (end.bad !== null) end.isDamaged = true
     // A repeated frame says nothing new.
     if (frame.sequence > end.sequence) {
-      for (const update of frame.updates) take(replay, update, frame.sequence)
+      for (const update of frame.updates) applyUpdate(replay, update, frame.sequence)
       replay.agreed = frame.updates.at(-1)?.agreed ?? replay.agreed
       end.sequence = frame.sequence
       lastFrame = [at, at + frameHeaderBytes + frame.length]
@@ -98,7 +98,11 @@ interface History {
   readonly sequence: number
 }
 
-function take({ notes, behind }: OutboxReplay, update: OutboxChange, sequence: number): void {
+function applyUpdate(
+  { notes, behind }: OutboxReplay,
+  update: OutboxChange,
+  sequence: number,
+): void {
   const { noteId, after } = update
   const before = notes.get(noteId)
   if (after !== 0 && after !== before?.sequence) {

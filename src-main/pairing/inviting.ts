@@ -227,14 +227,14 @@ function sendInvitation(
   const members = member.roster
     .addressBook()
     .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))
-  const takenBack = async (): Promise<void> => {
+  const revoked = async (): Promise<void> => {
     const joined = await paired.complete({ clusterId, id, members, bring, parent })
     if (joined.ok) return
     response.refusal = joined.error.message
     log.warn(`app: ${id} was added and cannot join: ${response.refusal}`)
     await member.group.remove(id, null)
   }
-  void takenBack()
+  void revoked()
   return response
 }
 

@@ -11,7 +11,7 @@ export function noResponseMessage(host: string): Message {
   )
 }
 
-export function takenBack(host: string): Message {
+export function revokedMessage(host: string): Message {
   return message(
     'joining.cancelled',
     '{host} couldn’t reach this device and canceled adding it. Your notes are unchanged; show a new code to try again.',

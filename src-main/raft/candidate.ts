@@ -1,7 +1,7 @@
 import { becomeFollower, becomeLeader } from './become.ts'
 import { requestVotes } from './election.ts'
 import { nobody } from './entry.ts'
-import { dropped, type Stepped, taken } from './errors.ts'
+import { accepted, dropped, type Stepped } from './errors.ts'
 import type { Message, MessageOf } from './message.ts'
 import { voteOfJoint } from './quorum/joint.ts'
 import type { VoteResult } from './quorum/majority.ts'
@@ -18,21 +18,21 @@ export function stepCandidate(raft: Raft, role: Candidate, message: Message): St
     case 'MsgApp':
       becomeFollower(raft, raft.term, message.from) // a leader of our term: the election is over
       receiveAppend(raft, message)
-      return taken
+      return accepted
     case 'MsgHeartbeat':
       becomeFollower(raft, raft.term, message.from)
       receiveHeartbeat(raft, message)
-      return taken
+      return accepted
     case 'MsgSnap':
       becomeFollower(raft, raft.term, message.from)
       receiveSnapshot(raft, message)
-      return taken
+      return accepted
     case 'MsgPreVoteResp':
       if (role.isPre) countVote(raft, role, message)
-      return taken
+      return accepted
     case 'MsgVoteResp':
       if (!role.isPre) countVote(raft, role, message)
-      return taken
+      return accepted
     case 'MsgProp':
       raft.logger.info(`${hex(raft.id)} no leader at term ${raft.term}; dropping proposal`)
       return dropped
@@ -41,9 +41,9 @@ export function stepCandidate(raft: Raft, role: Candidate, message: Message): St
         `${hex(raft.id)} [term ${raft.term} state ${raftStateOf(role)}] ` +
           `ignored MsgTimeoutNow from ${hex(message.from)}`,
       )
-      return taken
+      return accepted
     default:
-      return taken // meant for another role
+      return accepted // meant for another role
   }
 }
 

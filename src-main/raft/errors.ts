@@ -13,7 +13,7 @@ export type StepError =
 
 export type Stepped = Outcome<void, StepError>
 
-export const taken: Stepped = ok(undefined)
+export const accepted: Stepped = ok(undefined)
 export const dropped: Stepped = fail({ kind: 'proposal-dropped' })
 
 export function malformed(claim: string): Stepped {

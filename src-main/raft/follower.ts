@@ -1,6 +1,6 @@
 import { startElection } from './election.ts'
 import { nobody } from './entry.ts'
-import { dropped, type Stepped, taken } from './errors.ts'
+import { accepted, dropped, type Stepped } from './errors.ts'
 import type { Message } from './message.ts'
 import { forward, hex, type Raft } from './raft.ts'
 import { receiveAppend, receiveHeartbeat, receiveSnapshot } from './receive.ts'
@@ -12,36 +12,36 @@ export function stepFollower(raft: Raft, role: Follower, message: Message): Step
     case 'MsgApp':
       recordLeaderContact(raft, role, message)
       receiveAppend(raft, message)
-      return taken
+      return accepted
     case 'MsgHeartbeat':
       recordLeaderContact(raft, role, message)
       receiveHeartbeat(raft, message)
-      return taken
+      return accepted
     case 'MsgSnap':
       recordLeaderContact(raft, role, message)
       receiveSnapshot(raft, message)
-      return taken
+      return accepted
     case 'MsgProp':
       return forwardProposal(raft, role, message)
     case 'MsgTransferLeader':
     case 'MsgReadIndex':
       forwardRequest(raft, role, message)
-      return taken
+      return accepted
     case 'MsgReadIndexResp':
       receiveReadState(raft, message)
-      return taken
+      return accepted
     case 'MsgTimeoutNow':
       raft.logger.info(
         `${hex(raft.id)} [term ${raft.term}] received MsgTimeoutNow from ${hex(message.from)} ` +
           'and starts an election to get leadership.',
       )
       startElection(raft, 'transfer')
-      return taken
+      return accepted
     case 'MsgForgetLeader':
       forgetLeader(raft, role)
-      return taken
+      return accepted
     default:
-      return taken // meant for another role: late, or from before we became a follower
+      return accepted // meant for another role: late, or from before we became a follower
   }
 }
 
@@ -63,7 +63,7 @@ function forwardProposal(raft: Raft, role: Follower, message: Message): Stepped 
     return dropped
   }
   forward(raft, message, role.leader)
-  return taken
+  return accepted
 }
 
 function forwardRequest(raft: Raft, role: Follower, message: Message): void {

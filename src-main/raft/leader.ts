@@ -1,7 +1,7 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import { becomeFollower } from './become.ts'
 import { nobody } from './entry.ts'
-import { type Stepped, taken } from './errors.ts'
+import { accepted, type Stepped } from './errors.ts'
 import type { Message, MessageOf } from './message.ts'
 import { propose } from './propose.ts'
 import { hex, type Raft } from './raft.ts'
@@ -30,21 +30,21 @@ export function stepLeader(raft: Raft, role: Leader, message: Message): Stepped 
   switch (message.type) {
     case 'MsgBeat':
       broadcastHeartbeats(raft, role)
-      return taken
+      return accepted
     case 'MsgCheckQuorum':
       checkQuorum(raft, role)
-      return taken
+      return accepted
     case 'MsgProp':
       assert(message.entries.length > 0, 'a proposal has an entry')
       return propose(raft, role, message.entries)
     case 'MsgReadIndex':
       readAtLeader(raft, role, message)
-      return taken
+      return accepted
     case 'MsgForgetLeader':
-      return taken // a no-op on the leader
+      return accepted // a no-op on the leader
     default:
       stepPeer(raft, role, message)
-      return taken
+      return accepted
   }
 }
 

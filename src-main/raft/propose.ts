@@ -4,7 +4,7 @@ import { asV2 } from './confchange/transition.ts'
 import { describeConfChange } from './describe.ts'
 import type { ConfChangeV2, Entry } from './entry.ts'
 import { nobody } from './entry.ts'
-import { dropped, malformed, type Stepped, taken } from './errors.ts'
+import { accepted, dropped, malformed, type Stepped } from './errors.ts'
 import { changeOf } from './membership.ts'
 import { hex, isMember, type Raft } from './raft.ts'
 import { appendEntries, broadcastAppends } from './replicate.ts'
@@ -40,7 +40,7 @@ export function propose(raft: Raft, leader: Leader, entries: readonly Entry[]): 
     return dropped
   }
   broadcastAppends(raft, leader)
-  return taken
+  return accepted
 }
 
 /** Proposes the empty change that ends an auto-leave joint configuration (thesis §4.3). */

@@ -10,7 +10,7 @@ import {
   usualCampaign,
 } from './election.ts'
 import { type NodeId, nobody } from './entry.ts'
-import { type Stepped, taken } from './errors.ts'
+import { accepted, type Stepped } from './errors.ts'
 import { stepFollower } from './follower.ts'
 import { stepLeader } from './leader.ts'
 import type { Message } from './message.ts'
@@ -26,7 +26,7 @@ export function step(raft: Raft, message: Message): Stepped {
       if (isUnderLease(raft, message)) {
         // A leader is known and alive: votes are not even answered (thesis §6.4.1).
         raft.logger.info(describeIgnoredVote(raft, message))
-        return taken
+        return accepted
       }
       if (raisesTerm(message)) adoptTerm(raft, message)
     }
@@ -34,17 +34,17 @@ export function step(raft: Raft, message: Message): Stepped {
   switch (message.type) {
     case 'MsgHup':
       startElection(raft, usualCampaign(raft))
-      return taken
+      return accepted
     case 'MsgVote':
     case 'MsgPreVote':
       handleVoteRequest(raft, message)
-      return taken
+      return accepted
     case 'MsgStorageAppendResp':
       appendStored(raft, message)
-      return taken
+      return accepted
     case 'MsgStorageApplyResp':
       applied(raft, message)
-      return taken
+      return accepted
     default:
       return stepRole(raft, message)
   }
@@ -110,5 +110,5 @@ function handleStaleMessage(raft: Raft, message: Message): Stepped {
       `${self} ignored a ${type} message with lower term from ${hex(from)} [term: ${term}]`,
     )
   }
-  return taken
+  return accepted
 }

@@ -21,7 +21,7 @@ interface Upload<T> {
 
 interface UploadsPorts<P extends UploadChunk, T> {
   /** `first`: the first piece, which carries the metadata. */
-  take(bytes: AsyncIterable<Uint8Array>, first: P, by: WindowId): Promise<Outcome<T, ApiError>>
+  consume(bytes: AsyncIterable<Uint8Array>, first: P, by: WindowId): Promise<Outcome<T, ApiError>>
   /** At this limit, a new upload aborts the oldest one. */
   readonly atOnceMax: number
   /** The error for a piece of an aborted or unknown upload. */
@@ -60,12 +60,12 @@ export class Uploads<P extends UploadChunk, T> {
   }
 
   #begin(first: P, window: WindowId): Upload<T> {
-    const { take, atOnceMax, givenUp } = this.#ports
+    const { consume, atOnceMax, givenUp } = this.#ports
     const [oldest] = this.#uploads.keys()
     if (oldest !== undefined && this.#uploads.size >= atOnceMax) this.#giveUp(oldest)
     const stream = new PassThrough()
     stream.on('error', () => undefined) // The stream's reader reports the error.
-    const result = take(stream, first, window).catch((cause: unknown) => {
+    const result = consume(stream, first, window).catch((cause: unknown) => {
       if (cause instanceof GivenUp) return fail(givenUp)
       throw cause
     })

@@ -15,7 +15,7 @@ import { systemRandom } from '../host/system-random.ts'
 import { findRunningDevice } from './api-client.ts'
 
 /** How long `quire add` waits for a running Quire, and its poll interval, in ms. */
-const takenMsMax = 5_000
+const importWaitMsMax = 5_000
 const pollMs = 50
 
 /**
@@ -48,8 +48,8 @@ export async function addFromTerminal(
     return fail(`Couldn’t save the text: ${error instanceof Error ? error.message : error}`)
   }
   const isAdded = isAppRunning()
-    ? await isTaken(file, takenMsMax)
-    : await Promise.race([isHandedOver(notes, id, text), wait(takenMsMax, false)])
+    ? await waitUntilImported(file, importWaitMsMax)
+    : await Promise.race([isHandedOver(notes, id, text), wait(importWaitMsMax, false)])
   if (isAdded) rmSync(file, { force: true })
   return ok(isAdded ? 'Added.' : 'Saved. It becomes a note when Quire starts next.')
 }
@@ -66,7 +66,7 @@ async function isHandedOver(notes: string, id: NoteId, body: string): Promise<bo
 }
 
 /** Waits for the running app to turn the file into a note and delete it. False on timeout. */
-async function isTaken(file: string, withinMs: number): Promise<boolean> {
+async function waitUntilImported(file: string, withinMs: number): Promise<boolean> {
   for (let left = withinMs; left > 0; left -= pollMs) {
     if (!existsSync(file)) return true
     await wait(pollMs)
@@ -75,7 +75,7 @@ async function isTaken(file: string, withinMs: number): Promise<boolean> {
 }
 
 /** Turns the inbox files into notes, and returns whether there were any. A file that fails stays for the next call. */
-export async function takeInbox(
+export async function importInbox(
   dataDir: string,
   { notes }: Pick<Device, 'notes'>,
 ): Promise<boolean> {
@@ -85,7 +85,7 @@ export async function takeInbox(
   for (const name of left) {
     const text = await readFile(join(dir, name), 'utf8').catch(() => null)
     if (text === null) continue // a concurrent call took the file, or it is unreadable now
-    const taken = await notes.takeText(name.slice(0, -3), text)
+    const taken = await notes.importText(name.slice(0, -3), text)
     if (taken.ok) await retryWhileBusy(() => rm(join(dir, name), { force: true }))
   }
   return left.length > 0

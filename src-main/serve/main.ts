@@ -5,7 +5,7 @@ import { leavingDetail, quitWarning } from '../cluster/status-sentence.ts'
 import { RewrittenFile } from '../disk/rewritten-file.ts'
 import { systemClock } from '../host/system-clock.ts'
 import { removeApiFile, writeApiFile } from './api-file.ts'
-import { takeInbox } from './inbox.ts'
+import { importInbox } from './inbox.ts'
 import type { ServeOptions } from './options.ts'
 import { keepMemorySmall } from './resident-memory.ts'
 import { startServer } from './server.ts'
@@ -52,7 +52,7 @@ export async function serveMain(main: ServeMain): Promise<void> {
     }
     return leave(1, kind === 'locked' ? keyLockedText(dataDir) : message)
   }
-  await takeInbox(dataDir, opened.value)
+  await importInbox(dataDir, opened.value)
   await serve(opened.value)
 }
 

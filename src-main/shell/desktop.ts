@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { app, type BrowserWindow, globalShortcut, powerMonitor } from 'electron'
 import type { Device } from '../app/device/open-device.ts'
-import { takeInbox } from '../serve/inbox.ts'
+import { importInbox } from '../serve/inbox.ts'
 import { publishChannel } from '../serve/private-channel.ts'
 import type { StartRequest } from './arguments.ts'
 import { closingOf, quitQuestion, shouldAskToKeepRunning } from './closing.ts'
@@ -99,7 +99,7 @@ export class DesktopApp {
     if (this.#ending === null) this.#closeChannel = publishChannel(device, notes)
     // The device may still be reading its log; a window shows the list meanwhile.
     this.#tray.setStatus(await device.status())
-    await takeInbox(notes, device)
+    await importInbox(notes, device)
   }
 
   async #openFirst(request: StartRequest): Promise<void> {
@@ -112,7 +112,7 @@ export class DesktopApp {
   /** Handles the request of a second instance or a link. False: this instance is quitting, so the next must handle it. */
   async handleStartRequest(request: StartRequest): Promise<boolean> {
     const { device, notes } = this.#ports
-    if (this.#ending === null) await takeInbox(notes, device)
+    if (this.#ending === null) await importInbox(notes, device)
     if (request.isAdding || request.isBackground) return true
     if (this.#ending !== null) return false
     if (request.note !== null) this.#windows.showNote(request.note)

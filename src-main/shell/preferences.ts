@@ -42,7 +42,7 @@ export class Preferences {
     const { colours, spelling, quickNoteKeys: hasKeys } = ports.settings.get()
     nativeTheme.themeSource = colours
     checkSpelling(platform, spelling)
-    if (hasKeys) this.#takeKeys()
+    if (hasKeys) this.#registerShortcut()
     if (isLoginItemStale(platform)) void this.#openAtLogin(true)
     this.#showMenu()
   }
@@ -91,7 +91,7 @@ export class Preferences {
         break
       case 'quickNoteKeys':
         globalShortcut.unregister(quickNote.accelerator)
-        settings.change({ quickNoteKeys: on && this.#takeKeys() })
+        settings.change({ quickNoteKeys: on && this.#registerShortcut() })
         if (on && !settings.get().quickNoteKeys)
           await showQuestion(shortcutUnavailable(), windows.front)
         break
@@ -135,7 +135,7 @@ export class Preferences {
   }
 
   /** False: another app has the shortcut, or a Wayland desktop cannot identify this app. Electron gives no reason. */
-  #takeKeys(): boolean {
+  #registerShortcut(): boolean {
     return globalShortcut.register(quickNote.accelerator, () => this.#ports.windows.openQuick())
   }
 

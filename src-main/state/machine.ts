@@ -50,7 +50,7 @@ export interface MachineEvents {
 
 /** A restore in progress. The machine keeps its old state until `finish`, which may throw `SnapshotUnreadable`. */
 export interface Restoring {
-  take(record: StateRecord): void
+  addRecord(record: StateRecord): void
   finish(metadata: SnapshotMetadata): void
 }
 
@@ -117,13 +117,13 @@ export class StateMachine implements Machine {
     for (const entry of entries) {
       const assembling = this.#assembling(entry)
       const assembled = assembling === null ? undefined : await assembling
-      let applied = this.#take(entry, assembled)
+      let applied = this.#apply(entry, assembled)
       while (applied.kind === 'resting') {
         // Loading may be slow, so let readers see the full effect of the earlier entries meanwhile.
         this.#events.settled()
         await this.#texts.wake(applied.noteId)
         for (const id of applied.others ?? []) await this.#texts.wake(id)
-        applied = this.#take(entry, assembled)
+        applied = this.#apply(entry, assembled)
       }
       if (applied.kind === 'newer') return this.#waitForUpdate(applied.version, entry.index)
       if (applied.kind === 'part') this.#seriesSeen.add(applied.client)
@@ -167,7 +167,7 @@ export class StateMachine implements Machine {
     isOwn = false,
   ): Promise<void> {
     const restoring = this.restoring(isOwn)
-    for await (const record of records) restoring.take(record)
+    for await (const record of records) restoring.addRecord(record)
     restoring.finish(metadata)
   }
 
@@ -176,7 +176,7 @@ export class StateMachine implements Machine {
     const reading = snapshotReader(isOwn)
     let error: SnapshotError | null = null
     return {
-      take: ({ bytes }) => {
+      addRecord: ({ bytes }) => {
         if (bytes === null || error !== null) return
         const read = readRecord(reading, bytes)
         if (!read.ok) error = read.error
@@ -184,7 +184,7 @@ export class StateMachine implements Machine {
       finish: (metadata) => {
         const finished = error === null ? finishReading(reading) : fail(error)
         if (!finished.ok) throw new SnapshotUnreadable(finished.error)
-        reading.seen.clear() // the journal keeps `take`, and with it a key for each note
+        reading.seen.clear() // the journal keeps `addRecord`, and with it a key for each note
         this.#begin(finished.value, metadata)
       },
     }
@@ -233,7 +233,7 @@ export class StateMachine implements Machine {
     return this.#offload.run(assemble, assembly)
   }
 
-  #take(entry: Entry, assembled?: Assembled): Applied {
+  #apply(entry: Entry, assembled?: Assembled): Applied {
     const before = this.#index
     this.#moveTo(entry.index)
     const applied = applyEntry(this.#state, entry.data, entry, assembled)

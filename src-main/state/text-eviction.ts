@@ -107,7 +107,7 @@ export class RestingTexts implements TextLoader {
       this.#mayAnyRest = resting.length > 0
       if (!this.#mayAnyRest) return
       // Reading the note files one by one would take seconds.
-      await this.#inSnapshot(resting, (note, found) => this.#takeBack(note, found))
+      await this.#inSnapshot(resting, (note, found) => this.#restoreText(note, found))
       for (const note of resting) if (this.#notes.get(note.id) === note) await this.#wake(note)
     }
   }
@@ -160,10 +160,10 @@ export class RestingTexts implements TextLoader {
     const found = await this.#read(note)
     // Meanwhile the state may have been replaced, or another caller may have loaded the text.
     if (this.#notes.get(note.id) !== note) return
-    this.#takeBack(note, found ?? this.#lost(note))
+    this.#restoreText(note, found ?? this.#lost(note))
   }
 
-  #takeBack(note: RestingNote, found: Note): void {
+  #restoreText(note: RestingNote, found: Note): void {
     this.#woken.set(note, found)
     if (this.#notes.get(note.id) === note) this.#ports.machine.exchange(found)
   }
@@ -185,7 +185,7 @@ export class RestingTexts implements TextLoader {
 
   async #inSnapshot(
     resting: readonly RestingNote[],
-    take: (note: RestingNote, found: Note) => void,
+    onLoaded: (note: RestingNote, found: Note) => void,
   ): Promise<void> {
     const requested = new Map(resting.map((note) => [noteKey(note.id), note]))
     try {
@@ -197,7 +197,7 @@ export class RestingTexts implements TextLoader {
           if (note === undefined || bytes === null) continue
           const copy = noteIn(bytes)
           const found = copy === null ? null : wokenFrom(note, copy)
-          if (found !== null) take(note, found)
+          if (found !== null) onLoaded(note, found)
         }
       } finally {
         await reader.close()

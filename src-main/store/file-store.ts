@@ -240,7 +240,7 @@ export class NoteFileStore {
     } catch (cause) {
       if (!(cause instanceof DiskFailed)) throw cause
       failure = cause
-      this.#takeFailure(cause)
+      this.#handleFailure(cause)
     }
     this.#running = null
     this.#notBefore = failure === null ? 0 : this.#clock.now() + retryMs
@@ -251,7 +251,7 @@ export class NoteFileStore {
     return failure
   }
 
-  #takeFailure(failure: DiskFailed): void {
+  #handleFailure(failure: DiskFailed): void {
     for (const [id, each] of this.#inFlight) this.#waiting.restore(id, each)
     this.#inFlight.clear()
     if (isTransient(failure)) return

@@ -43,7 +43,7 @@ export function createNotesStore(
   /** Events received while the list was loading; they may be newer than the list. */
   let early: Events['notes'][] | null = null
 
-  const take = (events: readonly Events['notes'][]): void => {
+  const applyEvents = (events: readonly Events['notes'][]): void => {
     const byId = new Map(store.get().byId)
     for (const { changed, gone } of events) {
       for (const note of changed) byId.set(note.id, note)
@@ -53,7 +53,7 @@ export function createNotesStore(
     const purged = events.flatMap((event) => event.gone)
     if (purged.length > 0) onPurged(purged)
   }
-  const gather = gathering(take)
+  const gather = gathering(applyEvents)
   const showFirst = async (): Promise<void> => {
     const first = await bridge.call('notes/first', null).catch(() => []) // `notes/list` reports errors
     if (store.get().phase === 'loading') store.merge({ first })
@@ -66,7 +66,7 @@ export function createNotesStore(
     store.set({ phase: 'ready', first: [], byId: new Map(list.map((note) => [note.id, note])) })
     const missedPurges = [...before.keys()].filter((id) => !store.get().byId.has(id))
     if (missedPurges.length > 0) onPurged(missedPurges)
-    take(early)
+    applyEvents(early)
     early = null
   }
   const follow = (): void => {
@@ -115,13 +115,13 @@ export function createNotesStore(
 const gatherMs = 200
 
 /** Throttles events: delivers the first at once, and later ones in batches. */
-function gathering<E>(take: (events: readonly E[]) => void): (event: E) => void {
+function gathering<E>(applyEvents: (events: readonly E[]) => void): (event: E) => void {
   let waiting: E[] | null = null
   const release = (): void => {
     const events = waiting ?? []
     waiting = null
     if (events.length === 0) return
-    take(events)
+    applyEvents(events)
     hold()
   }
   const hold = (): void => {
@@ -132,7 +132,7 @@ function gathering<E>(take: (events: readonly E[]) => void): (event: E) => void 
     if (waiting !== null) {
       waiting.push(event)
     } else {
-      take([event])
+      applyEvents([event])
       hold()
     }
   }

@@ -162,7 +162,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
   const leaving = new WeakSet<NoteSummary>()
 
   /** Opens a neighbouring note before removing these, so that the keyboard focus is kept. */
-  const takeAway = async (
+  const removeNotes = async (
     ids: readonly NoteId[],
     action: (ids: readonly NoteId[]) => Promise<ErrorMessage>,
   ): Promise<boolean> => {
@@ -232,7 +232,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     },
     focusText: workspace.focus,
     trash: async (id) => {
-      if (!(await takeAway([id], store.trash))) return
+      if (!(await removeNotes([id], store.trash))) return
       notices.notify(
         t('Moved to Trash.'),
         undoAction(() => {
@@ -252,7 +252,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     },
     visibleIds: () => notes.listed().filter((id) => store.get().byId.get(id)?.trashed === false),
     trashAll: async (ids) => {
-      if (!(await takeAway(ids, store.trash))) return
+      if (!(await removeNotes(ids, store.trash))) return
       organise.picked.set(new Set())
       notices.notify(
         t('Moved {count, plural, one {# note} other {# notes}} to Trash.', { count: ids.length }),
@@ -265,7 +265,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
         t('{count, plural, one {Restored.} other {Restored # notes.}}', { count: ids.length }),
       )
     },
-    purge: (ids) => takeAway(ids, store.purge),
+    purge: (ids) => removeNotes(ids, store.purge),
   }
   // Opening another note clears the selection. Notes that leave the list are deselected, so commands affect no hidden note.
   let viewed = browse.get().current

@@ -97,7 +97,7 @@ class LineReader {
     if (blockStart.test(rest) || (heading !== undefined && rest.endsWith('#'))) return null
     if (heading !== undefined) this.#endBlock()
     else if (bullet !== undefined) {
-      if (!this.#takeItem(indent.replaceAll('\t', '    ').length, bullet)) return null
+      if (!this.#consumeItem(indent.replaceAll('\t', '    ').length, bullet)) return null
     } else {
       this.#last = marks === '' ? 'paragraph' : 'quote'
       this.#itemIndent = null
@@ -112,7 +112,7 @@ class LineReader {
   }
 
   /** False if the line may be code, or the rest of a paragraph. */
-  #takeItem(indent: number, bullet: string): boolean {
+  #consumeItem(indent: number, bullet: string): boolean {
     const above = this.#itemIndent
     const isInside =
       above !== null && (indent === above || (indent <= above + 4 && indent > above + 1))

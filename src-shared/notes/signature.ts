@@ -115,13 +115,13 @@ const plain: (string | undefined)[] = new Array(0x10000)
 /** Cache of `strictLetters`. */
 const strict = new Map<number, string>()
 
-function forEachRun(text: string, take: (hash: number) => void): void {
+function forEachRun(text: string, onHash: (hash: number) => void): void {
   // Hashes of the one- and two-letter runs that end at the previous letter; 0: none.
   let one = 0
   let two = 0
   for (let at = 0; at < text.length; at++) {
     const unit = text.charCodeAt(at)
-    if (unit > 0x7f) forEachAccent(unit, take)
+    if (unit > 0x7f) forEachAccent(unit, onHash)
     plain[unit] ??= plainLetters(text.charAt(at))
     const letters = plain[unit]
     for (let position = 0; position < letters.length; position++) {
@@ -129,20 +129,20 @@ function forEachRun(text: string, take: (hash: number) => void): void {
       const three = two && mixed(two, letter)
       two = one && mixed(one, letter)
       one = mixed(0, letter)
-      take(one)
-      if (two !== 0) take(two)
-      if (three !== 0) take(three)
+      onHash(one)
+      if (two !== 0) onHash(two)
+      if (three !== 0) onHash(three)
     }
   }
 }
 
-function forEachAccent(unit: number, take: (hash: number) => void): void {
+function forEachAccent(unit: number, onHash: (hash: number) => void): void {
   const accents = strict.get(unit) ?? strictLetters(String.fromCharCode(unit))
   strict.set(unit, accents)
   for (let position = 0; position < accents.length; position++) {
     for (let hash = 0, bits = 0; bits < bitsPerAccent; bits++) {
       hash = mixed(hash, accents.charCodeAt(position))
-      take(hash)
+      onHash(hash)
     }
   }
 }

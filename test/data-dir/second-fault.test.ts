@@ -119,7 +119,7 @@ test('a fetch resumed after a failed fsync is intact after a power cut', async (
   const hash = createHash('sha256').update(bytes).digest('hex')
   const arriving = () => new Contents({ disk, warn: ignore }).arriving(hash, bytes.length)
   const first = await arriving()
-  await first?.take(bytes)
+  await first?.append(bytes)
   disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)
   await first?.finish().catch(ignore)
   disk.fault = () => null

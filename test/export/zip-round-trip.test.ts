@@ -42,7 +42,7 @@ test('hundreds of real files come back byte for byte, through a zip in and a zip
     undecodable,
   ])
   const bench = await ImportBench.open()
-  expect(await bench.takeZip(once(zip))).toMatchObject({
+  expect(await bench.importZip(once(zip))).toMatchObject({
     imported: files.length,
     refused: [
       {
@@ -57,10 +57,10 @@ test('hundreds of real files come back byte for byte, through a zip in and a zip
     expect(out[path] === Buffer.from(bytes).toString('latin1'), path).toBe(true)
   }
   const all = { imported: 0, unchanged: files.length, refused: [] }
-  expect(await bench.takeZip(bench.zip())).toMatchObject(all)
+  expect(await bench.importZip(bench.zip())).toMatchObject(all)
   // A folder picked in the window takes the same way.
   const folder = Object.fromEntries(files.map(({ path, bytes }) => [path, bytes]))
-  expect(await bench.take(folder)).toMatchObject(all)
+  expect(await bench.import(folder)).toMatchObject(all)
 })
 
 test('a zip is generated lazily, as it is read', async () => {
@@ -83,7 +83,7 @@ test('a zip is generated lazily, as it is read', async () => {
 
 test('no notes give an empty zip, and dates too early for zip are handled', async () => {
   const bench = await ImportBench.open()
-  expect(await bench.takeZip(zipOfNotes([]))).toMatchObject({ imported: 0, refused: [] })
+  expect(await bench.importZip(zipOfNotes([]))).toMatchObject({ imported: 0, refused: [] })
   const old = [note(1, { updatedAt: '1970-01-01T00:00:00.000Z' }), note(2, { updatedAt: 'never' })]
-  expect(await bench.takeZip(zipOfNotes(old))).toMatchObject({ imported: 2, refused: [] })
+  expect(await bench.importZip(zipOfNotes(old))).toMatchObject({ imported: 2, refused: [] })
 })

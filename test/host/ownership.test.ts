@@ -1,7 +1,7 @@
 /** The order of a takeover on a share without locks. Real processes are in directory-lock.test.ts. */
 
 import { expect, test } from 'vitest'
-import { type SharedDirectory, signMsMax, takeOwnership } from '../../src-main/host/ownership.ts'
+import { acquireOwnership, type SharedDirectory, signMsMax } from '../../src-main/host/ownership.ts'
 import { turns } from '../app/support/desk.ts'
 import { value } from '../app/support/devices.ts'
 import { HandClock } from '../net/hand-clock.ts'
@@ -22,7 +22,7 @@ async function scene() {
   const start = (name: string, of = clock) => {
     const renewFiles: SharedDirectory['renewFiles'] = async () => void did.push(`${name} renews`)
     const directory = { ...share.seenBy(new Machine(1), of), renewFiles }
-    return takeOwnership(directory, () => did.push(`${name} ends`))
+    return acquireOwnership(directory, () => did.push(`${name} ends`))
   }
   const owning = start('the owner', ownersClock)
   await pass(1_000, ownersClock)
@@ -57,7 +57,7 @@ test('a process that has the system lock and cannot write its record is not ende
     write: async () => false,
   }
   const lost: unknown[] = []
-  const owned = await takeOwnership(directory, (pid) => lost.push(pid))
+  const owned = await acquireOwnership(directory, (pid) => lost.push(pid))
   clock.advance(signMsMax)
   expect([owned.ok, lost]).toEqual([true, []])
 })
@@ -67,7 +67,7 @@ test('an owner whose successor has come and gone during its pause ends too', asy
   const lost: unknown[] = []
   let pausedMs = 0
   const paused = { ...directory, now: () => pausedMs, wait: async () => null }
-  const owned = value(await takeOwnership(paused, (pid) => lost.push(pid)))
+  const owned = value(await acquireOwnership(paused, (pid) => lost.push(pid)))
   pausedMs = signMsMax
   await directory.remove()
   owned.check()
@@ -87,7 +87,7 @@ test('a process that released the directory neither reclaims it nor exits', asyn
   const lost: unknown[] = []
   let now = 0
   const timed = { ...directory, now: () => now, wait: async () => null }
-  const owned = value(await takeOwnership(timed, (pid) => lost.push(pid)))
+  const owned = value(await acquireOwnership(timed, (pid) => lost.push(pid)))
   await owned.release()
   for (now of [signMsMax / 2, 2 * signMsMax]) owned.check()
   expect([lost, directory.record()]).toEqual([[], null])

@@ -93,7 +93,7 @@ const clean = '---\ntitle: Café\ntags: [a, b]\ncreated: 2020-03-04T05:06:00Z\n-
 
 test('files that are spelled differently give the title, tags and date of a clean one', async () => {
   const bench = await ImportBench.open()
-  const report = await bench.take({
+  const report = await bench.import({
     'clean.md': clean,
     'notepad.md': Buffer.from(`\ufeff${clean}`, 'utf16le'),
     'ansi.md': Buffer.from(clean, 'latin1'),
@@ -117,7 +117,7 @@ test('the report names an ambiguous date and the tags that were cut or left out'
   const bench = await ImportBench.open()
   const tags = (count: number) =>
     `---\ntags: [${Array.from({ length: count }, (_, at) => `t${at}`).join(', ')}]\n---\n`
-  const report = await bench.take({
+  const report = await bench.import({
     'null.md': '---\ntags: null\ncreated: "{{date}}"\n---\n',
     'commas.md': '---\ntags: a b, c\n---\n',
     'all.md': tags(tagsMax),

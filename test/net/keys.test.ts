@@ -135,8 +135,8 @@ test('[N10] nothing is sent to a host with another key at a member’s old addre
   let calls = 0
   stranger.admitMembers({
     knows: () => true,
-    takePipe: () => false,
-    take: ({ link }: { link: PeerLink }) => {
+    acceptPipe: () => false,
+    accept: ({ link }: { link: PeerLink }) => {
       calls += 1
       link.listen({
         frame: ({ kind }) => received.push(kind),

@@ -22,7 +22,7 @@ class World implements SocketPorts {
     this.sockets.push(socket)
     return socket
   }
-  async takesToken() {
+  async acceptsToken() {
     return this.taken
   }
   after(ms: number, call: () => void) {

@@ -85,7 +85,7 @@ const unlimited: SnapshotLimits = {
 }
 
 /** Has a log of ten entries of ten bytes each, and applied it. */
-function taker(limits: Partial<SnapshotLimits>, needsLog = () => false) {
+function acceptor(limits: Partial<SnapshotLimits>, needsLog = () => false) {
   const storage = new MemoryStorage()
   const data = new Uint8Array(10)
   const entries = entriesOf(1, ...Array<number>(10).fill(1)).map((entry) => ({ ...entry, data }))
@@ -113,7 +113,7 @@ test.each<[string, Partial<SnapshotLimits>, readonly number[]]>([
   ['bytes', { bytes: 100 }, [90, 9, 1]],
 ])('a snapshot is due exactly at the threshold of %s, and then counts anew', async (...row) => {
   const [, limits, sizes] = row
-  const { snapshots, take } = taker(limits)
+  const { snapshots, take } = acceptor(limits)
   const due = sizes.map((size) => {
     snapshots.applied([{ ...entryOf(1, 1), data: new Uint8Array(size) }])
     return snapshots.isDue
@@ -131,7 +131,7 @@ test.each([
   ['all but the first', { trailingBytes: 99 }, 2],
   ['nothing', { trailingEntries: 0 }, 11],
 ])('behind a snapshot the log keeps %s', async (_, limits, first) => {
-  const { storage, journal, entries, take } = taker(limits)
+  const { storage, journal, entries, take } = acceptor(limits)
   journal.entries = [...entries]
   await take(10)
   expect([storage.snapshotMetadata().index, storage.firstIndex()]).toEqual([10, first])
@@ -157,7 +157,7 @@ function holdSnapshots(journal: MemoryJournal) {
 }
 
 test('one snapshot is taken at a time, and none when nothing is new', async () => {
-  const { snapshots, journal, entries, machine, take } = taker({ entries: 1 })
+  const { snapshots, journal, entries, machine, take } = acceptor({ entries: 1 })
   const { saved, release } = holdSnapshots(journal)
   const state = () => snapshots.maybeTake(5, votersAlone(1n), machine)
   state()
@@ -176,7 +176,7 @@ test('one snapshot is taken at a time, and none when nothing is new', async () =
 })
 
 test('two snapshots that are asked for in one turn are written one after the other', async () => {
-  const { journal, take } = taker({ entries: 1 })
+  const { journal, take } = acceptor({ entries: 1 })
   const { saved, release } = holdSnapshots(journal)
   const both = [take(5), take(10)]
   await new Promise((resolve) => setImmediate(resolve))
@@ -189,7 +189,7 @@ test('two snapshots that are asked for in one turn are written one after the oth
 test.each([10, 20])(
   'a local snapshot that finishes after a received one at %i replaced it changes nothing',
   async (index) => {
-    const { journal, storage, take } = taker({ trailingEntries: 0 })
+    const { journal, storage, take } = acceptor({ trailingEntries: 0 })
     const { release } = holdSnapshots(journal)
     const taken = take(10)
     await Promise.resolve()
@@ -220,7 +220,7 @@ test('33 (etcd#2819): a snapshot that a full disk has no room for fails nobody; 
 test.each([{ entries: 1 }, { bytes: 1 }])(
   'a log that is needed is kept longer than %o, but not for ever',
   (limits) => {
-    const { snapshots } = taker(limits, () => true)
+    const { snapshots } = acceptor(limits, () => true)
     const due = Array.from({ length: heldBackFactor }, () => {
       snapshots.applied([{ ...entryOf(1, 1), data: new Uint8Array(1) }])
       return snapshots.isDue

@@ -272,7 +272,7 @@ export class Links implements MemberNetwork {
     this.#lastReceivedAt.set(id, clock.now())
     if (!wasOnline) this.#options.events.onPresence(id, true)
     const decoded = decodeFrame(bytes)
-    const fault = decoded.ok ? this.#take(id, decoded.value, from) : decoded.error
+    const fault = decoded.ok ? this.#handleFrame(id, decoded.value, from) : decoded.error
     if (fault !== null) throw new Error(`${this.#options.self.nodeId} hears from ${id} ${fault}`)
     return null
   }
@@ -311,7 +311,7 @@ export class Links implements MemberNetwork {
   }
 
   /** Answers what no honest device sends, or null. */
-  #take(id: DeviceId, frame: PeerFrame, from: Links): string | null {
+  #handleFrame(id: DeviceId, frame: PeerFrame, from: Links): string | null {
     const { events } = this.#options
     switch (frame.kind) {
       case 'raft':

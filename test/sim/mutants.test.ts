@@ -44,9 +44,9 @@ test('the source is restored after a mutant is planted', () => {
   const mutant = named('votes without a look at the log')
   const file = join(copy.directory, mutant.file)
   const before = readFileSync(file, 'utf8')
-  const takeOut = plant(copy.directory, mutant)
+  const restore = plant(copy.directory, mutant)
   expect(readFileSync(file, 'utf8')).toContain(mutant.to)
-  takeOut()
+  restore()
   expect(readFileSync(file, 'utf8')).toBe(before)
 })
 
@@ -56,9 +56,9 @@ for (const name of [
   'a command that was applied is applied again',
 ]) {
   test(`the simulation detects the mutant: ${name}`, async () => {
-    const takeOut = plant(copy.directory, named(name))
+    const restore = plant(copy.directory, named(name))
     const { killedBy } = await tryMutant(copy.directory, named(name), seedsMax)
-    takeOut()
+    restore()
     expect(killedBy).toMatch(/^seed \d+: /)
   })
 }

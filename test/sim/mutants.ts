@@ -63,12 +63,12 @@ async function isSound(chosen: readonly Mutant[]): Promise<boolean> {
 
 export async function attempt(directory: string, mutant: Mutant, seeds: number): Promise<Row> {
   const started = performance.now()
-  const takeOut = plant(directory, mutant)
+  const restore = plant(directory, mutant)
   try {
     const verdict = await tryMutant(directory, mutant, seeds)
     return { mutant, ...verdict, seconds: (performance.now() - started) / 1_000 }
   } finally {
-    takeOut()
+    restore()
   }
 }
 

@@ -39,7 +39,7 @@ export async function releaseProgram(commit: string): Promise<string> {
   const lock = `${folder}.lock`
   await mkdir(cache, { recursive: true })
   while (!existsSync(program)) {
-    if (!takeLock(lock)) {
+    if (!acquireLock(lock)) {
       await wait(200)
       continue
     }
@@ -87,7 +87,7 @@ async function build(commit: string, folder: string): Promise<void> {
 }
 
 /** True if the lock was acquired. Removes a dead owner's lock, so that the next attempt can succeed. */
-function takeLock(lock: string): boolean {
+function acquireLock(lock: string): boolean {
   try {
     writeFileSync(lock, String(process.pid), { flag: 'wx' })
     return true

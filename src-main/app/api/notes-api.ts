@@ -131,7 +131,7 @@ export class NotesApi {
   }
 
   /** Creates a note from a text that was left for this device; idempotent by `id`. Resolves when it is durable. */
-  async takeText(id: NoteId, body: string): Promise<Outcome<null, ApiError>> {
+  async importText(id: NoteId, body: string): Promise<Outcome<null, ApiError>> {
     const member = await this.#ports.member()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)

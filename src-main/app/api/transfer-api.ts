@@ -33,13 +33,13 @@ export class TransferApi {
     this.#access = access
     this.#disk = disk
     this.#uploads = new Uploads({
-      take: async (zip, { source, confirmed = false }, by) =>
+      consume: async (zip, { source, confirmed = false }, by) =>
         (await this.importing()).upload(zip, { source, isConfirmed: confirmed }, by),
       atOnceMax: 1,
       givenUp,
     })
     this.#attaching = new Uploads({
-      take: async (bytes, first, by) => (await this.importing()).attachment(first, bytes, by),
+      consume: async (bytes, first, by) => (await this.importing()).attachment(first, bytes, by),
       atOnceMax: 1,
       givenUp,
     })

@@ -229,7 +229,7 @@ export class Device {
     this.#saveSettings({})
     await this.pairing.start()
     this.#neighbourhood.start()
-    if (this.#ports.requestedName !== null) void this.#takeName(this.#ports.requestedName)
+    if (this.#ports.requestedName !== null) void this.#applyName(this.#ports.requestedName)
     return ok(null)
   }
 
@@ -412,7 +412,7 @@ export class Device {
   }
 
   /** Waits for a leader, because device names are replicated. */
-  async #takeName(name: string): Promise<void> {
+  async #applyName(name: string): Promise<void> {
     const member = this.#memberships.current
     const isReady = () =>
       member.self.leaderId !== null && member.machine.state.members.has(member.selfId)

@@ -13,7 +13,7 @@ import { isTransient } from '../../disk/durable.ts'
 import { createIdentity, openIdentity } from '../../identity/identity.ts'
 import type { StoredInvitation } from '../../pairing/invitation-file.ts'
 import { readInvitation, saveInvitation } from '../../pairing/invitation-file.ts'
-import { noResponseMessage, takenBack } from '../../pairing/join-messages.ts'
+import { noResponseMessage, revokedMessage } from '../../pairing/join-messages.ts'
 import { arrival, arrivedAt } from '../../pairing/join-progress.ts'
 import { migrateNotes } from '../../pairing/migration/migrate-notes.ts'
 import type { Joining } from '../../pairing/pairing-member.ts'
@@ -124,13 +124,13 @@ async function awaitEntry(
   stored: StoredInvitation,
 ): Promise<Outcome<null, Text>> {
   const { host } = stored
-  const isOver = () => stored.isHeard || isHeard(joining) || isTakenBack(joining)
+  const isOver = () => stored.isHeard || isHeard(joining) || isRevoked(joining)
   const leftOff = fail(message('joining.abandoned', 'Joining {host} was canceled.', { host }))
   while (!(await joining.conditions.until(isOver, joinPollMs))) {
     if (joining.self.isClosed) return leftOff
   }
   if (memberships.entering?.member !== joining || memberships.isSwitching) return leftOff
-  if (isTakenBack(joining)) return stay(memberships, joining, host)
+  if (isRevoked(joining)) return stay(memberships, joining, host)
   return memberships.switch(moveIn(memberships, joining, stored))
 }
 
@@ -143,7 +143,7 @@ async function stay(
   memberships.ports.log.warn(`app: ${selfId} is no member of ${identity.clusterId} any more`)
   await memberships.abandonJoin()
   memberships.current.self.isLeaving = false
-  return fail(takenBack(host))
+  return fail(revokedMessage(host))
 }
 
 async function moveIn(
@@ -165,7 +165,7 @@ async function moveIn(
   try {
     await memberships.takeOver(joining, { migrate, aside: memberships.current.selfId })
   } catch (error) {
-    if (isTakenBack(joining) && !memberships.current.self.isClosed)
+    if (isRevoked(joining) && !memberships.current.self.isClosed)
       return stay(memberships, joining, stored.host)
     throw error
   }
@@ -177,6 +177,6 @@ function isHeard({ machine, selfId }: Membership): boolean {
   return hasSpoken(machine.state.members.get(selfId))
 }
 
-function isTakenBack(joining: Membership): boolean {
+function isRevoked(joining: Membership): boolean {
   return joining.self.isRemoved || joining.self.isDisowned
 }

@@ -31,7 +31,7 @@ export class Arriving {
     return this.at >= this.#ports.size
   }
 
-  take(bytes: Uint8Array, isSynced = false): Promise<void> {
+  append(bytes: Uint8Array, isSynced = false): Promise<void> {
     return this.#file.append(bytes, isSynced)
   }
 

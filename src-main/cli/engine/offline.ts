@@ -4,7 +4,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { type DeviceOptions, openDevice } from '../../app/device/open-device.ts'
 import { invitationFile } from '../../data-dir/layout.ts'
 import type { ChannelAddress } from '../../serve/channel-file.ts'
-import { takeInbox } from '../../serve/inbox.ts'
+import { importInbox } from '../../serve/inbox.ts'
 import { openChannel } from '../../serve/private-channel.ts'
 import { exitOnSignal } from '../interruption.ts'
 
@@ -48,7 +48,7 @@ export async function openOffline(
     process.umask(umask)
   }
   try {
-    await takeInbox(dataDir, device)
+    await importInbox(dataDir, device)
     const { members } = await device.status()
     const { address, close } = await openChannel(device)
     const isAlone = members.every(({ isSelf, removed }) => isSelf !== removed)

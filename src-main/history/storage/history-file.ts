@@ -44,15 +44,15 @@ export function noteIdIn(name: string): NoteId {
   return name.slice(0, name.lastIndexOf('.'))
 }
 
-/** Reads the note's file from its beginning; `take` gets every sound frame. */
+/** Reads the note's file from its beginning; `onFrame` gets every sound frame. */
 export async function readHistory(
   disk: Disk,
   names: readonly string[],
-  take: (frame: HistoryFrame) => void,
+  onFrame: (frame: HistoryFrame) => void,
   offload = noOffload,
 ): Promise<FileState> {
   for (const name of names) {
-    const state = await readFile(disk, name, take, offload)
+    const state = await readFile(disk, name, onFrame, offload)
     if (state !== null) return state
   }
   return noFile
@@ -61,7 +61,7 @@ export async function readHistory(
 async function readFile(
   disk: Disk,
   name: string,
-  take: (frame: HistoryFrame) => void,
+  onFrame: (frame: HistoryFrame) => void,
   offload: Offload,
 ): Promise<FileState | null> {
   const head = await readIfThere(disk, name, 0, headerBytes)
@@ -72,7 +72,7 @@ async function readFile(
   for (let [walk, size, requested] = [beginning, headerBytes, chunkBytes]; ; ) {
     const bytes = await disk.read(name, size, size + requested)
     const chunk = await offloadFor(offload, bytes.length).run(walked, walk, bytes)
-    for (const frame of chunk.frames) take(frame)
+    for (const frame of chunk.frames) onFrame(frame)
     walk = chunk.walk
     size += chunk.length
     if (chunk.next === null || bytes.length < requested) {

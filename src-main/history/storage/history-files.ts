@@ -58,8 +58,8 @@ export class HistoryFiles {
   }
 
   /** Reads the note's file from its beginning. */
-  async scan(id: NoteId, take: (frame: HistoryFrame) => void): Promise<FileState> {
-    const state = await readHistory(this.#disk, this.#namesOf(id), take, this.#offload)
+  async scan(id: NoteId, onFrame: (frame: HistoryFrame) => void): Promise<FileState> {
+    const state = await readHistory(this.#disk, this.#namesOf(id), onFrame, this.#offload)
     this.#files.set(id, state)
     return state
   }

@@ -18,7 +18,7 @@ export class AttachmentImporter {
   }
 
   /** `named`: the name to assign in the group. The name is durable after `settle`. */
-  async take(
+  async import(
     { path, bytes }: SourceAttachment,
     named: Pick<NamedFile, 'source' | 'path'>,
   ): Promise<Outcome<null, Reason>> {
@@ -38,7 +38,7 @@ export class AttachmentImporter {
     }
     this.#attachments.named(file.hash)
     if (standing === 'has') return ok(null)
-    if (standing === 'taken') return fail(taken)
+    if (standing === 'taken') return fail(nameTakenReason)
     const record = this.#attachments.record(file)
     const back = record === null ? ok(null) : await this.#attachments.mark(record, 'kept')
     return back.ok ? back : fail(causeOf(back.error))
@@ -53,7 +53,7 @@ export class AttachmentImporter {
   }
 }
 
-const taken: Reason = message(
+const nameTakenReason: Reason = message(
   'import.name-taken',
   'Another file already has this name, ignoring upper and lower case. Rename it and import it again.',
 )

@@ -4,7 +4,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ImportUndone, ReportLine } from '../../../src-shared/ipc/imports.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
-import type { TakenFile } from '../../notes/writes/imported-file.ts'
+import type { ImportedFile } from '../../notes/writes/imported-file.ts'
 import type { Writes } from '../../notes/writes/writes.ts'
 
 export type ImportedChange =
@@ -19,11 +19,11 @@ export type ImportedChange =
       readonly after: string
       /** The file's text at the import before; null: unknown. */
       readonly base: string | null
-      readonly file: Pick<TakenFile, 'source' | 'path' | 'bom'>
+      readonly file: Pick<ImportedFile, 'source' | 'path' | 'bom'>
     }
 
 export interface UndoPorts {
-  readonly writes: Pick<Writes, 'takeFile' | 'editMetadata'>
+  readonly writes: Pick<Writes, 'importFile' | 'editMetadata'>
   notes(): Iterable<NoteSummary>
   text(id: NoteId): Promise<string | null>
 }
@@ -94,7 +94,7 @@ export class ImportUndo {
     file,
   }: ImportedChange & { kind: 'changed' }): Promise<Text | null> {
     const merge = (from: string, text: string) =>
-      this.#ports.writes.takeFile(id, { ...file, base: from, text, hash: textHash(text) }, wait)
+      this.#ports.writes.importFile(id, { ...file, base: from, text, hash: textHash(text) }, wait)
     let written = await merge(after, before)
     // Records the earlier file as the origin, so that importing the newer one again brings its changes again.
     if (written.ok && base !== null && base !== before) written = await merge(base, base)

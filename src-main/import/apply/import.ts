@@ -120,7 +120,7 @@ export class Importing {
   ): Promise<Outcome<ImportReport, ApiError>> {
     const importer = await this.#importerOf(run, by)
     if (!importer.ok) return importer
-    return ok(await importer.value.take(files.map((file) => ({ kind: 'file', file }))))
+    return ok(await importer.value.import(files.map((file) => ({ kind: 'file', file }))))
   }
 
   /** Streams one attachment of a multi-part import that is too large for a single message. */
@@ -131,7 +131,7 @@ export class Importing {
   ): Promise<Outcome<ImportReport, ApiError>> {
     const importer = await this.#importerOf({ run, source }, by)
     if (!importer.ok) return importer
-    return ok(await importer.value.take([{ kind: 'attachment', file: { path, bytes } }]))
+    return ok(await importer.value.import([{ kind: 'attachment', file: { path, bytes } }]))
   }
 
   async #run(
@@ -144,7 +144,7 @@ export class Importing {
     if (!found.ok) return found
     const member = found.value
     const ports = () => this.#ports(member, language, by)
-    const { report, changes } = await takeAll(opened, ports, control)
+    const { report, changes } = await importAll(opened, ports, control)
     const id = randomUUID()
     const undo = new ImportUndo(changes, {
       writes: member.writes(),
@@ -168,10 +168,10 @@ export class Importing {
     const written = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
     const ports = (): ImporterPorts => ({
       ...this.#ports(member.value, language),
-      writes: { create: written, takeFile: written, editMetadata: written },
-      files: { take: async () => ok(null), settle: async () => undefined },
+      writes: { create: written, importFile: written, editMetadata: written },
+      files: { import: async () => ok(null), settle: async () => undefined },
     })
-    const { files, refused, warnings = [] } = (await takeAll(opened, ports, control)).report
+    const { files, refused, warnings = [] } = (await importAll(opened, ports, control)).report
     const notes = [...files.created, ...files.changed, ...files.unchanged]
     return ok({
       ...describe(opened),
@@ -238,7 +238,7 @@ function systemLanguage(): string {
 }
 
 /** `ports` is called for each export, so that it sees the notes of those before it. */
-async function takeAll(
+async function importAll(
   opened: readonly OpenedImport[],
   ports: () => ImporterPorts,
   control: ImportControl,
@@ -254,7 +254,7 @@ async function takeAll(
   const changes: ImportedChange[][] = []
   for (const { source, items } of opened) {
     const importer = new NoteImporter(ports(), source)
-    report.add(await importer.take(counted(items())))
+    report.add(await importer.import(counted(items())))
     changes.push(importer.changes)
   }
   return { report: report.summary, changes: changes.flat() }

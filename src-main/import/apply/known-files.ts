@@ -1,7 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { linkKey } from '../../../src-shared/links/name-table.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
-import type { Origin, Taken } from '../../../src-shared/notes/replicated/note.ts'
+import type { ImportState, Origin } from '../../../src-shared/notes/replicated/note.ts'
 import { misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import type { ManifestEntry } from '../../export/manifest.ts'
 import type { MarkdownText } from '../../export/markdown-file.ts'
@@ -123,12 +123,12 @@ export async function sameNote(
     const path = note.path === file.path ? (origin?.path ?? file.path) : file.path
     const shown = await texts.text(id)
     if (shown === null) continue
-    const isRecorded = origin === null || isAsTaken(file, origin)
+    const isRecorded = origin === null || isAsImported(file, origin)
     if (shown === file.text) return { id, path, isChanged: false, isRecorded }
     const isExported = file.entry?.id === id || file.keyedId === id
     // A note written in Quire matches only by title. With different text, the file is a different note.
     if (origin === null && !isExported) continue
-    if (origin !== null && isAsTaken(file, origin))
+    if (origin !== null && isAsImported(file, origin))
       return { id, path, isChanged: false, isRecorded }
     const base = await baseOf(file, note, texts)
     if (base === file.text) return { id, path, isChanged: false, isRecorded: true }
@@ -139,7 +139,7 @@ export async function sameNote(
   return changed
 }
 
-function isAsTaken({ hash, bom }: KnownFile, origin: Origin): boolean {
+function isAsImported({ hash, bom }: KnownFile, origin: Origin): boolean {
   return origin.bom === bom && origin.taken.text === hash
 }
 
@@ -152,7 +152,7 @@ async function baseOf(file: KnownFile, note: KnownNote, texts: Texts): Promise<s
     // Check the hash, because revision numbers differ between groups.
     if (text !== null && textHash(text) === entry.text) return text
   }
-  const { rev, changes }: Pick<Taken, 'rev' | 'changes'> = origin?.taken ?? { rev: 1 }
+  const { rev, changes }: Pick<ImportState, 'rev' | 'changes'> = origin?.taken ?? { rev: 1 }
   const text = await texts.version(id, rev)
   if (text === null || (changes ?? null) === null) return text
   return misfit(changes ?? [], text) === null ? splice(text, changes ?? []) : text

@@ -51,14 +51,14 @@ export interface ImporterPorts {
   readonly clock: Clock
   /** Decodes and hashes long files. */
   readonly offload: Offload
-  readonly writes: Pick<Writes, 'create' | 'takeFile' | 'editMetadata'>
+  readonly writes: Pick<Writes, 'create' | 'importFile' | 'editMetadata'>
   /** The existing notes, without the trash. */
   readonly known: Iterable<KnownNote>
   /** The text including pending edits; null if the note no longer exists. */
   text(id: NoteId): Promise<string | null>
   /** Whether any note has or had this id. */
   isGiven(id: NoteId): boolean
-  readonly files: Pick<AttachmentImporter, 'take' | 'settle'>
+  readonly files: Pick<AttachmentImporter, 'import' | 'settle'>
   /** The user's language, to guess encodings. */
   readonly language: string
   /** The text at a revision; null if no reachable device has it. */
@@ -92,7 +92,7 @@ export class NoteImporter {
   }
 
   /** Imports the files through ordinary create and edit commands. */
-  async take(items: AsyncIterable<ImportItem> | Iterable<ImportItem>): Promise<ImportReport> {
+  async import(items: AsyncIterable<ImportItem> | Iterable<ImportItem>): Promise<ImportReport> {
     const report = new Report()
     const inFlight = new Set<Promise<void>>()
     const failures: unknown[] = []
@@ -105,16 +105,16 @@ export class NoteImporter {
         // Attachments share one reader, so each must finish before the next starts.
         else if (item.kind === 'attachment') await this.#attachment(item.file, report, item.source)
         else {
-          const taking =
+          const importing =
             item.kind === 'file'
               ? this.#file(item.file, report)
               : this.#note(item.note, report, item.source)
-          inFlight.add(taking)
+          inFlight.add(importing)
           const ended = (): void => {
-            inFlight.delete(taking)
+            inFlight.delete(importing)
             freed()
           }
-          taking.then(ended, (cause: unknown) => {
+          importing.then(ended, (cause: unknown) => {
             failures.push(cause)
             ended()
           })
@@ -197,7 +197,7 @@ export class NoteImporter {
     const path = this.#checked(given, report)
     if (path === null) return
     const named = this.#manifest.files.get(path) ?? { source, path }
-    const taken = await this.#ports.files.take({ path, bytes }, named)
+    const taken = await this.#ports.files.import({ path, bytes }, named)
     if (taken.ok) report.attached.push(displayPath(path))
     else report.refused.push(rejectedFile(path, taken.error))
   }
@@ -230,7 +230,7 @@ export class NoteImporter {
     const { source, path } = origin ?? { source: file.source, path: same.path }
     const base = same.isChanged ? same.base : text
     const before = same.isChanged ? await this.#ports.text(id) : null
-    const written = await this.#ports.writes.takeFile(
+    const written = await this.#ports.writes.importFile(
       id,
       { base, text, hash, bom, source, path },
       this.#wait(),

@@ -24,7 +24,7 @@ export function prepareNotionPage(root: HtmlElement, properties: PageProperties)
     while (wrapper.firstChild) wrapper.parentNode?.insertBefore(wrapper.firstChild, wrapper)
     remove(wrapper)
   }
-  for (const table of withClass(root, 'table', 'properties')) takeProperties(table, properties)
+  for (const table of withClass(root, 'table', 'properties')) extractProperties(table, properties)
   for (const icon of withClass(root, 'img', 'icon'))
     if (/^https?:/.test(icon.getAttribute('src') ?? '')) remove(icon)
   for (const element of [
@@ -91,7 +91,7 @@ export function prepareNotionPage(root: HtmlElement, properties: PageProperties)
 }
 
 /** A row with links stays in the text, where they work. */
-function takeProperties(table: HtmlElement, properties: PageProperties): void {
+function extractProperties(table: HtmlElement, properties: PageProperties): void {
   for (const row of selectAll(table, 'tr')) {
     const [name, value] = Array.from(row.children)
     if (value === undefined) continue

@@ -150,7 +150,7 @@ export class Documents {
       return pushed
     }
     open.windows.add(window)
-    this.#notes.take(open, pushed.value)
+    this.#notes.setDocument(open, pushed.value)
     this.#gather(open)
     return ok({ version: open.document.version })
   }
@@ -252,7 +252,7 @@ export class Documents {
 
   /** Takes a local edit. Resolves when it is durable; rejects if the write fails. */
   edit(open: OpenNote, document: Document): Promise<void> {
-    this.#notes.take(open, document)
+    this.#notes.setDocument(open, document)
     return this.#ports.proposer.save(open)
   }
 
@@ -287,7 +287,7 @@ export class Documents {
       const steps: TextStep[] =
         text === before.text ? [] : [{ author: unknownAuthor, changes: diff(text, before.text) }]
       open.document = before
-      this.#notes.take(open, withSteps(before, steps))
+      this.#notes.setDocument(open, withSteps(before, steps))
     }
   }
 

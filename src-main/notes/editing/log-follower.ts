@@ -108,7 +108,7 @@ export class LogFollower {
 
   #advanced(open: OpenNote, document: Document): void {
     const { pending } = open.document
-    this.#notes.take(open, document)
+    this.#notes.setDocument(open, document)
     renumberWaiters(open, pending)
     this.#notes.moved(open, this.#notes.withoutOutdated(open))
   }

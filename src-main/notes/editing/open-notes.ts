@@ -89,7 +89,7 @@ export class OpenNotes {
   }
 
   /** Replaces the document, and sends the new steps to its windows. */
-  take(open: OpenNote, document: Document): void {
+  setDocument(open: OpenNote, document: Document): void {
     const before = open.document
     open.document = this.#withSeen(document)
     noteWhenMade(open, this.#ports.clock.now())
@@ -123,7 +123,7 @@ export class OpenNotes {
   }
 
   moved(open: OpenNote, document: Document): void {
-    this.take(open, document)
+    this.setDocument(open, document)
     this.#ports.proposer.moved(open)
   }
 

@@ -80,13 +80,13 @@ async function stateWith(
   commitPosition: LogPosition,
 ): Promise<NotesState | null> {
   let records: Uint8Array[] = []
-  const take = ({ key, bytes }: StateRecord): void => {
+  const onRecord = ({ key, bytes }: StateRecord): void => {
     const isNeeded = key === noteKey(id) || !/^(note|files)\//.test(key)
     if (isNeeded && bytes !== null) records.push(bytes.slice())
   }
   const scanned = await scanDirectory(disk, () => {
     records = []
-    return take
+    return onRecord
   })
   if (!scanned.ok || scanned.value.kind !== 'log') return null
   const { snapshot, hardState, entries } = recoveredFrom(scanned.value.scan)

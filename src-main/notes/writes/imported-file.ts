@@ -6,7 +6,7 @@ import { withMetadataEdits } from './metadata-edit.ts'
 import type { PlannedEdit } from './planned-edit.ts'
 
 /** The current content of a file that a note was imported from. */
-export interface TakenFile {
+export interface ImportedFile {
   readonly source: string
   readonly path: string
   readonly bom: boolean
@@ -20,7 +20,7 @@ export interface TakenFile {
 /** Plans to merge what changed in the file with what the screen shows, and to record the file as the note's origin. */
 export function planFile(
   { text: screen, note }: Document,
-  { source, path, bom, base, text, hash }: TakenFile,
+  { source, path, bom, base, text, hash }: ImportedFile,
 ): PlannedEdit<Parameters<typeof rebasedFile>, RebasedFile> {
   const committed = note?.body === screen ? undefined : note?.body
   return {

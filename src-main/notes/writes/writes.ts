@@ -17,7 +17,7 @@ import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../editing/documents.ts'
 import type { Fate, OpenNote, Waiter } from '../editing/open-note.ts'
 import { type IsLive, planChanges, planText } from './based-edit.ts'
-import { planFile, type TakenFile } from './imported-file.ts'
+import { type ImportedFile, planFile } from './imported-file.ts'
 import { doesNotFit, metadataEditsOf, withMetadataEdits } from './metadata-edit.ts'
 import { type Edit, offloaded } from './planned-edit.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
@@ -105,7 +105,7 @@ export class Writes {
   }
 
   /** Merges the changes in an imported file with the edits made to its note. */
-  takeFile(id: NoteId, file: TakenFile, wait: Wait): Promise<Result> {
+  importFile(id: NoteId, file: ImportedFile, wait: Wait): Promise<Result> {
     const plan = (document: Document) => ok(planFile(document, file))
     return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
   }

@@ -165,7 +165,7 @@ function closing(fence: number): string {
 const anyFence = /^ {0,3}(?:`{3,}|~{3,})[ \t\r]*$/
 
 /** Consumes several lines as one node, because a node per line makes the tree slow to traverse. Returns their end position. */
-function takeLines(
+function consumeLines(
   context: BlockContext,
   line: Line,
   isLast: (text: string) => boolean = () => false,
@@ -203,7 +203,7 @@ const longFences: MarkdownExtension = {
       parse: (context, line) => {
         const start = context.lineStart
         if (context.parentType().name === 'LongCode') {
-          const end = takeLines(context, line, (text) => anyFence.test(text))
+          const end = consumeLines(context, line, (text) => anyFence.test(text))
           if (end > start) context.addElement(context.elt('LongCodeLines', start, end))
           return true
         }
@@ -251,7 +251,7 @@ const boundedBlocks: MarkdownExtension = {
         const from = context.lineStart + line.pos
         let end = context.lineStart + line.text.length
         // Inside a quote or list take only one line: the next may be outside the container.
-        if (isShort && context.depth === 1) end = takeLines(context, line)
+        if (isShort && context.depth === 1) end = consumeLines(context, line)
         else context.nextLine()
         context.addElement(context.elt('Paragraph', from, end))
         return true

@@ -66,11 +66,11 @@ const waitingFiles = StateField.define<DecorationSet>({
 
 export interface AddingPorts {
   /** Adds the files to the open note at position `at`. */
-  take(files: readonly File[], at: number): void
+  addFiles(files: readonly File[], at: number): void
 }
 
 /** Handles pasted files, and pictures dragged from a web page. */
-export function addingFiles({ take }: AddingPorts): Extension {
+export function addingFiles({ addFiles }: AddingPorts): Extension {
   return [
     waitingFiles,
     EditorView.domEventHandlers({
@@ -88,7 +88,7 @@ export function addingFiles({ take }: AddingPorts): Extension {
         const isText = !onlyNames(clipboardData?.getData('text/plain') ?? '', files)
         if (files.length === 0 || isText || view.state.readOnly) return false
         event.preventDefault()
-        take(files.map(named), view.state.selection.main.head)
+        addFiles(files.map(named), view.state.selection.main.head)
         return true
       },
     }),

@@ -97,7 +97,7 @@ export function createNoteFiles(
     if (error !== null) notices.notify(error)
   }
   const inText = [
-    addingFiles({ take: (files, at) => void attach(files, at) }),
+    addingFiles({ addFiles: (files, at) => void attach(files, at) }),
     embeddedFiles({
       store,
       enlarge: (file, alt) => enlarged.set({ file, alt }),

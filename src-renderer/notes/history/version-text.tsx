@@ -54,7 +54,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
           : unifiedMergeView({
               original: textOf(before),
               mergeControls: hasParts
-                ? (type) => partButton(type, (at) => takePart(shown.current, at, take.current))
+                ? (type) => partButton(type, (at) => applyPart(shown.current, at, take.current))
                 : false,
               gutter: false,
               diffConfig,
@@ -100,7 +100,7 @@ function partButton(type: 'accept' | 'reject', run: (button: HTMLElement) => voi
   return button
 }
 
-function takePart(
+function applyPart(
   view: EditorView | null,
   button: HTMLElement,
   take: VersionTextProps['onPart'],

@@ -35,15 +35,15 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
     () =>
       listenForDrops(setOver, (event, items) => {
         const into = dropTargetOf(event, notes.editor.get())
-        if (into === null) return void fromDrop(items).then(notes.imports.take)
+        if (into === null) return void fromDrop(items).then(notes.imports.import)
         void notes.files.attach(into.files, into.at)
         const imported = into.imported.flatMap((file) => chosen(file.name, file))
-        if (imported.length > 0) void notes.imports.take(imported)
+        if (imported.length > 0) void notes.imports.import(imported)
       }),
     [notes],
   )
   const take = (input: HTMLInputElement): void => {
-    if (input.files !== null) void imports.take(fromInput(input.files))
+    if (input.files !== null) void imports.import(fromInput(input.files))
     input.value = ''
   }
   const choice = {

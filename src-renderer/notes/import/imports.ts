@@ -30,7 +30,7 @@ export type ImportState =
 
 export interface Imports extends Readable<ImportState> {
   /** Sends the files to the device and shows what they hold. Does nothing while another import is under way. */
-  take(files: readonly ChosenFile[]): Promise<void>
+  import(files: readonly ChosenFile[]): Promise<void>
   /** Reads the files again: with this code page, or after the user has accepted their size. */
   reread(options: { readonly codePage?: string; readonly confirmed?: true }): Promise<void>
   start(): Promise<void>
@@ -151,7 +151,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     get: store.get,
     subscribe: store.subscribe,
     start,
-    async take(files) {
+    async import(files) {
       if (isBusy()) return
       const run: Run = { run: crypto.randomUUID(), refused: [], options: {} }
       current = run

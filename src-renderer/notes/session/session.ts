@@ -209,7 +209,7 @@ export class NoteSession {
     const known = this.version - batch.version
     if (known < 0)
       void this.resume() // an event was missed
-    else this.#take(batch.steps.slice(known))
+    else this.#apply(batch.steps.slice(known))
   }
 
   /** Applies the steps that were held back during IME composition. */
@@ -321,7 +321,7 @@ export class NoteSession {
     this.#early = null
     if (missed === null) this.#resyncByDiff(opened.version, known ?? textOf(opened.text))
     else {
-      this.#take(missed.steps)
+      this.#apply(missed.steps)
       this.#inDoubtCount = 0
     }
     this.status.merge({ isEarly: false, problem: null })
@@ -353,17 +353,17 @@ export class NoteSession {
   }
 
   /** Applies steps. A step that the main process made at this window's request is added to the undo history. */
-  #take(steps: StepBatch['steps']): void {
+  #apply(steps: StepBatch['steps']): void {
     const own = steps.findIndex((step) => step.author === this.#ports.window())
-    if (own < 0) return this.#takeAll(steps)
-    this.#takeAll(steps.slice(0, own))
+    if (own < 0) return this.#applyAll(steps)
+    this.#applyAll(steps.slice(0, own))
     const before = this.#state.doc
-    this.#takeAll(steps.slice(own, own + 1))
+    this.#applyAll(steps.slice(own, own + 1))
     this.change((state) => recordUndoGroup(state, { before, after: state.doc }))
-    this.#take(steps.slice(own + 1))
+    this.#apply(steps.slice(own + 1))
   }
 
-  #takeAll(steps: StepBatch['steps']): void {
+  #applyAll(steps: StepBatch['steps']): void {
     if (steps.length === 0) return
     const received = []
     let doc = this.#base

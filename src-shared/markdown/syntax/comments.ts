@@ -1,6 +1,6 @@
 import { tags } from '@lezer/highlight'
 import type { MarkdownConfig } from '@lezer/markdown'
-import { hasOpenMark, pairedText, takePairedBlock } from './paired-blocks.ts'
+import { consumePairedBlock, hasOpenMark, pairedText } from './paired-blocks.ts'
 
 const mark = '%%'
 const delimiter = { resolve: 'PercentComment', mark: 'PercentCommentMark' }
@@ -32,7 +32,7 @@ export const comments: MarkdownConfig = {
       parse: (context, line) => {
         if (pairedText(context, line, mark) === null) return false
         let fence: string | null = null
-        return takePairedBlock(context, line, {
+        return consumePairedBlock(context, line, {
           mark,
           node: 'PercentCommentBlock',
           markNode: 'PercentCommentMark',

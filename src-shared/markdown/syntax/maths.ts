@@ -1,7 +1,7 @@
 import { tags } from '@lezer/highlight'
 import type { BlockContext, InlineContext, Line, MarkdownConfig } from '@lezer/markdown'
 import { matchAt } from './matching.ts'
-import { hasOpenMark, pairedText, takePairedBlock } from './paired-blocks.ts'
+import { consumePairedBlock, hasOpenMark, pairedText } from './paired-blocks.ts'
 
 const mark = '$$'
 /** A non-space just inside each dollar sign and no digit after the second, so that prices are not maths. */
@@ -49,7 +49,7 @@ export const maths: MarkdownConfig = {
       parse: (context, line) => {
         if (line.next !== 36) return false
         if (!wholeLine.test(line.text.slice(line.pos)) && !opensBlock(context, line)) return false
-        return takePairedBlock(context, line, {
+        return consumePairedBlock(context, line, {
           mark,
           node: 'MathBlock',
           markNode: 'MathMark',

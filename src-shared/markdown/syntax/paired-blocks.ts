@@ -36,7 +36,7 @@ export interface PairedBlock {
 }
 
 /** Consumes the block that begins on this line, up to its closing mark or the end of its quote or list. */
-export function takePairedBlock(context: BlockContext, line: Line, block: PairedBlock): true {
+export function consumePairedBlock(context: BlockContext, line: Line, block: PairedBlock): true {
   const from = context.lineStart + line.pos
   const children = [context.elt(block.markNode, from, from + 2)]
   let to = from

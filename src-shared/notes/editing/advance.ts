@@ -40,7 +40,7 @@ export function advance(
   settleCreation(walk)
   const path = pathTo(note, walk.base, received)
   if (path === null) jump(walk)
-  else for (const run of runsOf(path, document.client)) takeRun(walk, run)
+  else for (const run of runsOf(path, document.client)) applyRun(walk, run)
   settleRest(walk)
   const moved = arrived(document, walk)
   if (moved.pending === pending) return moved
@@ -162,7 +162,7 @@ function dropTemplate(walk: Walk, { body }: CreateNote, rest: readonly NoteComma
   walk.sentCount = 0 // Only the creation was sent, and it can no longer be applied.
   walk.base = 1
   walk.text = body
-  takeForeign(walk, unknownAuthor, remoteChangeOf(walk, diff(body, note.body), [2, note.rev]))
+  applyRemote(walk, unknownAuthor, remoteChangeOf(walk, diff(body, note.body), [2, note.rev]))
   // Nobody else has written yet, so there is nothing to review.
   if (note.rev === 1) walk.commands = walk.commands.map(withoutConflictRecord)
   walk.base = note.rev
@@ -231,14 +231,14 @@ function runsOf(path: readonly AppliedChange[], client: DeviceId): readonly Run[
   return runs
 }
 
-function takeRun(walk: Walk, run: Run): void {
+function applyRun(walk: Walk, run: Run): void {
   const [first] = run
   if (first.client === walk.client && confirmLocal(walk, first)) return
   const foreign = composeAll([first.changes, ...run.slice(1).map((change) => change.changes)])
   const last = (run.at(-1) as AppliedChange).rev
   const remote = remoteChangeOf(walk, foreign, [first.rev, last])
   const isOwn = first.client === walk.client
-  takeForeign(walk, first.client, isOwn ? { ...remote, offlineUpTo: noneOffline } : remote)
+  applyRemote(walk, first.client, isOwn ? { ...remote, offlineUpTo: noneOffline } : remote)
   walk.text = splice(walk.text, foreign)
   walk.base = last
 }
@@ -254,14 +254,14 @@ function confirmLocal(walk: Walk, change: AppliedChange): boolean {
     // Another app version mapped the command again after it was sent. The applied form wins.
     const expected = splice(walk.text, own.changes)
     const remote = remoteChangeOf(walk, diff(expected, text), [change.rev, change.rev])
-    takeForeign(walk, walk.client, { ...remote, text: expected, offlineUpTo: noneOffline })
+    applyRemote(walk, walk.client, { ...remote, text: expected, offlineUpTo: noneOffline })
   }
   walk.text = text
   walk.base = change.rev
   return true
 }
 
-function takeForeign(walk: Walk, author: string, remote: RemoteChange): void {
+function applyRemote(walk: Walk, author: string, remote: RemoteChange): void {
   const { commands, foreign, offlineMerges } = rebaseOnRemote(
     walk.commands,
     walk.sentCount,
@@ -295,7 +295,7 @@ function jump(walk: Walk): void {
   confirm(walk, at + 1)
   const foreign = diff(text, walk.note.body)
   const known = remoteChangeOf(walk, foreign, [walk.base + 1, walk.note.rev])
-  takeForeign(walk, unknownAuthor, { ...known, text, isGuess: at >= 0 })
+  applyRemote(walk, unknownAuthor, { ...known, text, isGuess: at >= 0 })
   walk.text = walk.note.body
   walk.base = walk.note.rev
 }

@@ -1,6 +1,6 @@
 /** Turns an edit that was made outside the editor into a change of the screen. Slow for long texts, so any thread may run it. */
 import type { MergedFrom } from '../replicated/command.ts'
-import { takenLengthMax } from '../replicated/limits.ts'
+import { importChangesLengthMax } from '../replicated/limits.ts'
 import { type Changes, splice, weightOf } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
 import { mapBoth } from './mapping.ts'
@@ -67,7 +67,7 @@ export function rebasedFile(
 ): RebasedFile {
   const { text } = merge(file.base, screen, file.text)
   const toFile = text === file.text ? null : diff(committed, file.text)
-  const isKept = toFile !== null && weightOf(toFile) <= takenLengthMax
+  const isKept = toFile !== null && weightOf(toFile) <= importChangesLengthMax
   return { changes: diff(screen, text), toFile: isKept ? toFile : null }
 }
 

@@ -7,14 +7,14 @@ import {
   bodyMaxLabel,
   conflictRecordLengthMax,
   fieldLengthMax,
+  importChangesLengthMax,
   pathLengthMax,
   sectionsMax,
   tagLengthMax,
   tagsMax,
-  takenLengthMax,
   titleLengthMax,
 } from './limits.ts'
-import type { Origin, Taken } from './note.ts'
+import type { ImportState, Origin } from './note.ts'
 import { isDigestHex } from './sha256.ts'
 import { type Changes, insertsWithin, weightOf } from './splice.ts'
 
@@ -111,11 +111,11 @@ function validateOrigin(origin: Origin | null): string | null {
   return validateImportState(taken)
 }
 
-function validateImportState({ source, text, rev, changes }: Taken): string | null {
+function validateImportState({ source, text, rev, changes }: ImportState): string | null {
   if (source.length > pathLengthMax) return 'the name of the source is too long'
   if (!isWellFormed(source)) return 'the name of the source holds half a surrogate pair'
   if (!isDigestHex(text) || rev === 0) return 'what was taken in is not named'
-  const isLong = (changes ?? null) !== null && weightOf(changes as Changes) > takenLengthMax
+  const isLong = (changes ?? null) !== null && weightOf(changes as Changes) > importChangesLengthMax
   return isLong ? 'the difference to the file is too long' : null
 }
 

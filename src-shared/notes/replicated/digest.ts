@@ -42,7 +42,7 @@ export function addToDigest(digest: Digest, record: Hashed): void {
   addHash(digest, hashOf(record))
 }
 
-export function takeFromDigest(digest: Digest, record: Hashed): void {
+export function subtractFromDigest(digest: Digest, record: Hashed): void {
   subtractHash(digest, hashOf(record))
 }
 

@@ -25,7 +25,7 @@ export const notebookLengthMax = pathLengthMax
 /** Applies to every field value, including those of unknown fields. */
 export const fieldLengthMax = 4096
 /** Size of the change set that a note keeps about its last imported file, so that the command fits in one entry. */
-export const takenLengthMax = 8_000
+export const importChangesLengthMax = 8_000
 /** Sections (kept, replaced) of one change set. */
 export const sectionsMax = 100_000
 /** Limits on `note.recent`: the number of changes, and their inserted plus removed text. */

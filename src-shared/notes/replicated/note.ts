@@ -105,11 +105,11 @@ export interface Origin {
   /** Relative path with `/`, as in the imported folder or zip. */
   readonly path: string
   readonly bom: boolean
-  readonly taken: Taken
+  readonly taken: ImportState
 }
 
 /** The file's state at its last import, so that the next import applies only later changes. */
-export interface Taken {
+export interface ImportState {
   /** Name of the imported folder or zip; "" if there was none. */
   readonly source: string
   /** SHA-256 (hex) of the file's text, in UTF-8. */

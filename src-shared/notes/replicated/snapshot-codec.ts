@@ -185,7 +185,7 @@ export function readRecord(
     switchToFormat2(reading.state)
     putRenames(reading.state, renames)
   }
-  const key = take(reading, kind, header, raw)
+  const key = addRecord(reading, kind, header, raw)
   if (key === null || reading.seen.has(key)) return malformed(`the record of kind ${kind}`)
   reading.seen.add(key)
   return ok(null)
@@ -221,7 +221,7 @@ function noteOf(header: Fields, raw: Uint8Array): Note | null {
 type Fields = Readonly<Record<string, unknown>>
 
 /** Adds the record to the state. Returns its key, or null if it is malformed. */
-function take(
+function addRecord(
   reading: SnapshotReading,
   kind: RecordKind,
   header: Fields,

@@ -16,8 +16,8 @@ import {
   purgedImprint,
   renameImprint,
   seriesImprint,
+  subtractFromDigest,
   subtractHash,
-  takeFromDigest,
 } from './digest.ts'
 import type { Note, Purged, Series } from './note.ts'
 import type { Rename } from './renaming.ts'
@@ -82,7 +82,7 @@ export function freeze(state: NotesState): FrozenNotesState {
 }
 
 export function putNote(state: NotesState, note: Note): void {
-  takeOut(state, state.notes.get(note.id))
+  removeFromDigest(state, state.notes.get(note.id))
   const hash = hashOf(noteImprint(note))
   addHash(state.digest, hash)
   state.hashes.set(note, hash)
@@ -107,14 +107,14 @@ export function exchangeNote(state: NotesState, note: HeldNote): void {
   state.notes.set(note.id, note)
 }
 
-function takeOut(state: NotesState, note: HeldNote | undefined): void {
+function removeFromDigest(state: NotesState, note: HeldNote | undefined): void {
   if (note === undefined) return
   subtractHash(state.digest, state.hashes.get(note) ?? hashOf(noteImprint(note)))
 }
 
 /** Replaces the note by a tombstone. */
 export function putPurged(state: NotesState, purged: Purged): void {
-  takeOut(state, state.notes.get(purged.id))
+  removeFromDigest(state, state.notes.get(purged.id))
   state.notes.delete(purged.id)
   addToDigest(state.digest, purgedImprint(purged))
   state.purged.set(purged.id, purged)
@@ -123,7 +123,7 @@ export function putPurged(state: NotesState, purged: Purged): void {
 /** Null deletes the client's series. */
 export function putSeries(state: NotesState, client: DeviceId, series: Series | null): void {
   const before = state.series.get(client)
-  if (before !== undefined) takeFromDigest(state.digest, seriesImprint(before))
+  if (before !== undefined) subtractFromDigest(state.digest, seriesImprint(before))
   if (series === null) state.series.delete(client)
   else {
     addToDigest(state.digest, seriesImprint(series))
@@ -134,14 +134,14 @@ export function putSeries(state: NotesState, client: DeviceId, series: Series | 
 export function putFile(state: NotesState, file: FileRecord): void {
   const key = fileKey(file)
   const before = state.files.get(key)
-  if (before !== undefined) takeFromDigest(state.digest, fileImprint(before))
+  if (before !== undefined) subtractFromDigest(state.digest, fileImprint(before))
   addToDigest(state.digest, fileImprint(file))
   state.files.set(key, file)
 }
 
 export function putMembers(state: NotesState, members: MemberTable): void {
   for (const member of state.members.values()) {
-    if (members.get(member.id) !== member) takeFromDigest(state.digest, memberImprint(member))
+    if (members.get(member.id) !== member) subtractFromDigest(state.digest, memberImprint(member))
   }
   for (const member of members.values()) {
     if (state.members.get(member.id) !== member) addToDigest(state.digest, memberImprint(member))
@@ -156,7 +156,7 @@ export function switchToFormat2(state: NotesState): void {
 
 export function putRenames(state: NotesState, renames: readonly Rename[]): void {
   for (const rename of state.renames) {
-    if (!renames.includes(rename)) takeFromDigest(state.digest, renameImprint(rename))
+    if (!renames.includes(rename)) subtractFromDigest(state.digest, renameImprint(rename))
   }
   for (const rename of renames) {
     if (!state.renames.includes(rename)) addToDigest(state.digest, renameImprint(rename))

@@ -67,24 +67,24 @@ export class ImportBench {
     return new ImportBench(await Desk.open('7'))
   }
 
-  async take(files: Files, source = ''): Promise<ImportReport> {
-    return this.takeFiles(
+  async import(files: Files, source = ''): Promise<ImportReport> {
+    return this.importFiles(
       Object.entries(files).map(([path, text]) => ({ path, bytes: bytesOf(text) })),
       source,
     )
   }
 
-  async takeFiles(files: readonly SourceFile[], source = ''): Promise<ImportReport> {
-    const taking = this.#importer(source).take(files.map((file) => ({ kind: 'file', file })))
+  async importFiles(files: readonly SourceFile[], source = ''): Promise<ImportReport> {
+    const taking = this.#importer(source).import(files.map((file) => ({ kind: 'file', file })))
     return this.#agreeingTo(taking)
   }
 
-  async takeZip(bytes: AsyncIterable<Uint8Array>, source = ''): Promise<ImportReport> {
+  async importZip(bytes: AsyncIterable<Uint8Array>, source = ''): Promise<ImportReport> {
     // In one piece: the lying disk remembers every write that was not synced.
     const whole = await buffer(bytes)
     const zip = { name: 'import.zip', bytes: Readable.from([whole]), source }
     const taking = withItems(new WatchedDisk(), zip, (members) =>
-      this.#importer(source).take(members),
+      this.#importer(source).import(members),
     )
     const taken = await this.#agreeingTo(taking)
     if (!taken.ok) throw new Error(taken.error.message)

@@ -133,8 +133,8 @@ test('[P4] no content is accepted after a failed fsync in the middle of a large 
   const { contents } = open(disk)
   const arriving = await contents.arriving(hashOf('a'), 2 * syncStepBytes)
   disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)
-  await arriving?.take(new Uint8Array(syncStepBytes - 1))
-  await expect(arriving?.take(new Uint8Array(1))).rejects.toThrow('sync')
+  await arriving?.append(new Uint8Array(syncStepBytes - 1))
+  await expect(arriving?.append(new Uint8Array(1))).rejects.toThrow('sync')
   arriving?.letGo()
   disk.fault = () => null
   expect(await contents.arriving(hashOf('a'), 2 * syncStepBytes)).toBeNull()
@@ -144,17 +144,17 @@ test('a fetch from another device resumes where it stopped and is verified by ha
   const disk = new LyingDisk()
   const hash = hashOf('hello world')
   const first = await open(disk).contents.arriving(hash, 11)
-  await first?.take(chunks('hello ')[0] as Uint8Array)
+  await first?.append(chunks('hello ')[0] as Uint8Array)
   const { contents } = open(disk.copy())
   expect(await contents.cutOff()).toEqual([])
   const second = await contents.arriving(hash, 11)
   if (second === null) throw new Error('nobody else brings it in')
   expect(await contents.arriving(hash, 11)).toBeNull()
   expect(second.at).toBe(6)
-  await second.take(chunks('wOrld')[0] as Uint8Array)
+  await second.append(chunks('wOrld')[0] as Uint8Array)
   expect(await second.finish()).toBe(false)
   expect([second.at, (await contents.hashes()).has(hash)]).toEqual([0, false])
-  await second.take(chunks('hello world')[0] as Uint8Array)
+  await second.append(chunks('hello world')[0] as Uint8Array)
   expect([second.isWhole, await second.finish()]).toEqual([true, true])
   expect(text(await contents.read(hash, 0, 11))).toBe('hello world')
 })
@@ -162,7 +162,7 @@ test('a fetch from another device resumes where it stopped and is verified by ha
 test('a resumed fetch rewrites its bytes once per run, and frees their space on a full disk', async () => {
   const disk = new LyingDisk()
   const hash = hashOf('hello world')
-  await (await open(disk).contents.arriving(hash, 11))?.take(chunks('hello ')[0] as Uint8Array)
+  await (await open(disk).contents.arriving(hash, 11))?.append(chunks('hello ')[0] as Uint8Array)
   const [later, full] = [disk.copy(), disk.copy()]
   let writes = 0
   later.fault = ({ verb }) => {

@@ -51,13 +51,17 @@ const vault = {
 
 test('a vault with images round-trips byte for byte, and importing it again changes nothing', async () => {
   const bench = await ImportBench.open()
-  const report = await bench.take(vault, 'Vault')
+  const report = await bench.import(vault, 'Vault')
   expect(report).toMatchObject({ imported: 2, refused: [] })
   expect([...report.files.attached].sort()).toEqual(Object.keys(vault).slice(2).sort())
   expect(await unpacked(bench.zip())).toEqual(hashed(vault))
-  expect(await bench.take(vault, 'Vault')).toMatchObject({ imported: 0, unchanged: 2, refused: [] })
+  expect(await bench.import(vault, 'Vault')).toMatchObject({
+    imported: 0,
+    unchanged: 2,
+    refused: [],
+  })
   const other = await ImportBench.open()
-  expect(await other.takeZip(bench.zip(), 'Quire')).toMatchObject({ imported: 2, refused: [] })
+  expect(await other.importZip(bench.zip(), 'Quire')).toMatchObject({ imported: 2, refused: [] })
   expect([...other.desk.machine.state.files.keys()].sort()).toEqual(
     [...bench.desk.machine.state.files.keys()].sort(),
   )
@@ -66,14 +70,14 @@ test('a vault with images round-trips byte for byte, and importing it again chan
 
 test('two vaults may use the same image name, and a changed image under the same name is rejected', async () => {
   const bench = await ImportBench.open()
-  await bench.take({ 'a.md': '![](image.png)', 'image.png': 'one' }, 'A')
-  await bench.take({ 'b.md': '![](image.png)', 'image.png': 'two' }, 'B')
+  await bench.import({ 'a.md': '![](image.png)', 'image.png': 'one' }, 'A')
+  await bench.import({ 'b.md': '![](image.png)', 'image.png': 'two' }, 'B')
   expect([...bench.desk.machine.state.files.keys()].sort()).toEqual(['a/image.png', 'b/image.png'])
-  const changed = await bench.take({ 'image.png': 'three' }, 'A')
+  const changed = await bench.import({ 'image.png': 'three' }, 'A')
   expect(changed.refused).toMatchObject([
     { path: 'image.png', reason: expect.stringContaining('Another file already has this name') },
   ])
-  const cases = await bench.take({ 'x.png': 'x', 'X.png': 'X' }, 'C')
+  const cases = await bench.import({ 'x.png': 'x', 'X.png': 'X' }, 'C')
   expect(cases.files.attached).toEqual(['x.png'])
   expect(cases.refused.map(({ path }) => path)).toEqual(['X.png'])
 })
@@ -107,7 +111,7 @@ testIf(existsSync(joplin), `there is no ${joplin}`)(
       }),
     )
     const bench = await ImportBench.open()
-    const { refused, files: told } = await bench.take(files, 'md_frontmatter')
+    const { refused, files: told } = await bench.import(files, 'md_frontmatter')
     expect(refused.map(({ path }) => path)).toEqual(['Garden/HTML note.html'])
     expect(told.attached.length).toBeGreaterThan(0)
     const { 'Garden/HTML note.html': _page, ...rest } = files
@@ -118,9 +122,9 @@ testIf(existsSync(joplin), `there is no ${joplin}`)(
 /** The export has these files, changes nothing where it came from, and gives an empty group the same notes and files. */
 async function expectExport(bench: ImportBench, files: Files): Promise<void> {
   expect(await unpacked(bench.zip())).toEqual(hashed(files))
-  expect(await bench.takeZip(bench.zip(), 'Quire')).toMatchObject({ imported: 0, refused: [] })
+  expect(await bench.importZip(bench.zip(), 'Quire')).toMatchObject({ imported: 0, refused: [] })
   const other = await ImportBench.open()
-  expect(await other.takeZip(bench.zip(), 'Quire')).toMatchObject({ refused: [] })
+  expect(await other.importZip(bench.zip(), 'Quire')).toMatchObject({ refused: [] })
   expect(other.files()).toEqual(bench.files())
   expect(await unpacked(other.zip())).toEqual(hashed(files))
 }
@@ -128,9 +132,9 @@ async function expectExport(bench: ImportBench, files: Files): Promise<void> {
 test('where two vaults use one path, each exported note shows its own picture', async () => {
   const bench = await ImportBench.open()
   const first = { 'a.md': '![](img/a.png)', 'img/a.png': 'one', 'x.png': 'x', 'logo.png': 'logo' }
-  await bench.take(first, 'A')
+  await bench.import(first, 'A')
   const text = '![](img/a.png) ![](./img/a.png#top) ![[a.png|30]] ![[x.png]] ![](logo.png)'
-  await bench.take(
+  await bench.import(
     { 'b.md': text, 'img/a.png': 'two', 'img/x.png': 'y', 'logo.png': 'logo' },
     'My B',
   )
@@ -146,7 +150,7 @@ test('where two vaults use one path, each exported note shows its own picture', 
 
 test('a link that would point outside the export is rewritten to its image', async () => {
   const bench = await ImportBench.open()
-  await bench.take({ 'Trips/Rome.md': '', 'img/a.png': 'a', 'Trips/b.png': 'b' }, 'A')
+  await bench.import({ 'Trips/Rome.md': '', 'img/a.png': 'a', 'Trips/b.png': 'b' }, 'A')
   const { origin } = bench.note('Rome')
   const moved = { title: null, body: '![](../img/a.png) ![](b.png)', tags: [], origin, fields: {} }
   await bench.desk.writes.create(moved, { ms: 0 })
@@ -163,7 +167,7 @@ test('a link that would point outside the export is rewritten to its image', asy
 test('names that Windows does not take are changed in the export, with their links', async () => {
   const bench = await ImportBench.open()
   const pictures = { 'img/a:b?.png': 'a', 'img/a_b_.png': 'b', 'aux/CON.png': 'c' }
-  await bench.take({ 'a.md': '![](img/a:b%3F.png) ![[CON.png]]', ...pictures }, 'A')
+  await bench.import({ 'a.md': '![](img/a:b%3F.png) ![[CON.png]]', ...pictures }, 'A')
   await expectExport(bench, {
     'a.md': '![](A/img/a%5Fb%5F.png) ![[aux_/CON_.png]]',
     'A/img/a_b_.png': 'a',
@@ -190,7 +194,7 @@ test('links as other editors write them go out byte for byte, with their files',
     ),
   }
   const bench = await ImportBench.open()
-  await bench.take(files, 'Vault')
+  await bench.import(files, 'Vault')
   expect(await unpacked(bench.zip())).toEqual(hashed(files))
   const shown = filesLinkedFrom(bench.notes(), bench.desk.machine.state.files.values())
   expect(shown.map(({ path }) => path)).toEqual(Object.keys(files).slice(1, -1))
@@ -198,15 +202,15 @@ test('links as other editors write them go out byte for byte, with their files',
 
 test('a note address is exported as a path and imported as an address again', async () => {
   const bench = await ImportBench.open()
-  await bench.take({ 'Work/My plan.md': 'Plan.', 'Journal/Monday.md': 'Monday.' }, 'Vault')
+  await bench.import({ 'Work/My plan.md': 'Plan.', 'Journal/Monday.md': 'Monday.' }, 'Vault')
   const body = `See [the plan](quire-note:${bench.note('My plan').id}).`
   await bench.write(bench.note('Monday').id, body)
   expect(await unpacked(bench.zip())).toMatchObject(
     hashed({ 'Journal/Monday.md': 'See [the plan](../Work/My%20plan.md).' }),
   )
-  expect(await bench.takeZip(bench.zip(), 'Quire')).toMatchObject({ imported: 0, unchanged: 2 })
+  expect(await bench.importZip(bench.zip(), 'Quire')).toMatchObject({ imported: 0, unchanged: 2 })
   const other = await ImportBench.open()
-  await other.takeZip(bench.zip(), 'Quire')
+  await other.importZip(bench.zip(), 'Quire')
   expect([other.note('Monday').body, other.note('My plan').id]).toEqual([
     body,
     bench.note('My plan').id,

@@ -13,8 +13,8 @@ import { testIf } from '../../support/skipping.ts'
 
 test('two folders with a file of the same name give two notes', async () => {
   const bench = await ImportBench.open()
-  await bench.take({ 'inbox.md': 'Call the dentist about Monday' }, 'vaultA')
-  const second = await bench.take({ 'inbox.md': 'Call the dentist about Tuesday' }, 'vaultB')
+  await bench.import({ 'inbox.md': 'Call the dentist about Monday' }, 'vaultA')
+  const second = await bench.import({ 'inbox.md': 'Call the dentist about Tuesday' }, 'vaultB')
   expect(second.files.created).toEqual(['inbox.md'])
   expect(bench.notes().map(({ body }) => body)).toHaveLength(2)
 })
@@ -22,21 +22,21 @@ test('two folders with a file of the same name give two notes', async () => {
 test('reimporting a folder keeps later edits and applies only what changed in its files', async () => {
   const bench = await ImportBench.open()
   const first = 'Shopping for Sunday\n\nmilk\n\nbread\n'
-  await bench.take({ 'list.md': first, 'other.md': 'stays as it is' }, 'vault')
+  await bench.import({ 'list.md': first, 'other.md': 'stays as it is' }, 'vault')
   const { id } = bench.note('list')
   await bench.write(id, `${first}\nwritten in Quire\n`)
   expect(
-    await bench.take({ 'list.md': first, 'other.md': 'stays as it is' }, 'vault'),
+    await bench.import({ 'list.md': first, 'other.md': 'stays as it is' }, 'vault'),
   ).toMatchObject({ imported: 0, unchanged: 2 })
   expect(bench.note('list').body).toContain('written in Quire')
 
   const changed = first.replace('milk', 'oat milk')
-  expect((await bench.take({ 'list.md': changed }, 'vault')).files.changed).toEqual(['list.md'])
+  expect((await bench.import({ 'list.md': changed }, 'vault')).files.changed).toEqual(['list.md'])
   expect(bench.note('list').body).toBe(`${changed}\nwritten in Quire\n`)
 
   // What was taken out here does not come back with the next change of the file.
   await bench.write(id, bench.note('list').body.replace('oat milk', 'water'))
-  await bench.take({ 'list.md': `${changed}\nfrom the file\n` }, 'vault')
+  await bench.import({ 'list.md': `${changed}\nfrom the file\n` }, 'vault')
   expect(bench.note('list').body).toContain('water')
   expect(bench.note('list').body).not.toContain('oat milk')
   expect(bench.note('list').body).toContain('from the file')
@@ -46,10 +46,10 @@ test('reimporting a folder keeps later edits and applies only what changed in it
 test('a file with a non-portable name is recognised under its exported name', async () => {
   const bench = await ImportBench.open()
   const text = 'Minutes of the meeting about the garden'
-  await bench.take({ 'Mon 12:30?.md': text }, 'vault')
+  await bench.import({ 'Mon 12:30?.md': text }, 'vault')
   expect(Object.keys(bench.files())).toEqual(['Mon 12_30_.md'])
   const edited = { 'Mon 12_30_.md': `${text}, and the fence` }
-  expect((await bench.take(edited, 'export')).files.changed).toEqual(['Mon 12_30_.md'])
+  expect((await bench.import(edited, 'export')).files.changed).toEqual(['Mon 12_30_.md'])
   expect(bench.notes()).toMatchObject([
     { body: `${text}, and the fence`, origin: { path: 'Mon 12:30?.md' } },
   ])
@@ -57,47 +57,49 @@ test('a file with a non-portable name is recognised under its exported name', as
 
 test('another text under the same name is another note', async () => {
   const bench = await ImportBench.open()
-  await bench.take({ 'a.md': 'Recipe for plum cake with butter' })
-  await bench.take({ 'a.md': 'Minutes of the meeting on Thursday' })
+  await bench.import({ 'a.md': 'Recipe for plum cake with butter' })
+  await bench.import({ 'a.md': 'Minutes of the meeting on Thursday' })
   expect(bench.notes()).toHaveLength(2)
-  const again = await bench.take({ 'a.md': 'Minutes of the meeting on Friday' })
+  const again = await bench.import({ 'a.md': 'Minutes of the meeting on Friday' })
   expect(again.files.changed).toEqual(['a.md'])
   expect(bench.notes()).toHaveLength(2)
 })
 
 test('a vault is imported once, whether as a folder, a zip of the folder or a zip of its contents', async () => {
   const bench = await ImportBench.open()
-  await bench.take({ 'inbox.md': 'one two three', 'sub/b.md': 'four five six' }, 'vault')
+  await bench.import({ 'inbox.md': 'one two three', 'sub/b.md': 'four five six' }, 'vault')
   const inFolder = { 'vault/inbox.md': 'one two three', 'vault/sub/b.md': 'four five six' }
   for (const source of ['backup', '']) {
-    expect(await bench.take(inFolder, source)).toMatchObject({ imported: 0, unchanged: 2 })
+    expect(await bench.import(inFolder, source)).toMatchObject({ imported: 0, unchanged: 2 })
   }
   const inside = { 'inbox.md': 'one two three', 'sub/b.md': 'four five six' }
-  expect(await bench.take(inside)).toMatchObject({ imported: 0, unchanged: 2 })
-  expect((await bench.take({ 'inbox.md': 'one two three four' })).files.changed).toHaveLength(1)
-  const again = await bench.take({ 'inbox.md': 'one two three four five' }, 'vault')
+  expect(await bench.import(inside)).toMatchObject({ imported: 0, unchanged: 2 })
+  expect((await bench.import({ 'inbox.md': 'one two three four' })).files.changed).toHaveLength(1)
+  const again = await bench.import({ 'inbox.md': 'one two three four five' }, 'vault')
   expect(again.files.changed).toHaveLength(1)
   expect(bench.notes()).toHaveLength(2)
 
   // Of two folders nobody can tell which one is meant.
-  await bench.take({ 'inbox.md': 'one two six' }, 'other')
-  expect(await bench.take({ 'inbox.md': 'one two six' })).toMatchObject({ unchanged: 1 })
-  await bench.take({ 'inbox.md': 'one two seven' })
+  await bench.import({ 'inbox.md': 'one two six' }, 'other')
+  expect(await bench.import({ 'inbox.md': 'one two six' })).toMatchObject({ unchanged: 1 })
+  await bench.import({ 'inbox.md': 'one two seven' })
   expect(bench.notes()).toHaveLength(4)
 })
 
 test('NFC and NFD spellings of a name identify the same file', async () => {
   const bench = await ImportBench.open()
   const [composed, apart] = ['caf\u00e9/th\u00e9.md', 'cafe\u0301/the\u0301.md']
-  await bench.take({ [composed]: 'green tea' }, 'vault')
-  expect(await bench.take({ [apart]: 'green tea' }, 'vault')).toMatchObject({ unchanged: 1 })
-  expect((await bench.take({ [apart]: 'green tea, hot' }, 'vault')).files.changed).toEqual([apart])
+  await bench.import({ [composed]: 'green tea' }, 'vault')
+  expect(await bench.import({ [apart]: 'green tea' }, 'vault')).toMatchObject({ unchanged: 1 })
+  expect((await bench.import({ [apart]: 'green tea, hot' }, 'vault')).files.changed).toEqual([
+    apart,
+  ])
   expect(bench.notes()).toHaveLength(1)
 
   const both = { 'o\u0308.md': 'one', '\u00f6.md': 'two' }
-  expect((await bench.take(both, 'both')).files.created).toHaveLength(2)
+  expect((await bench.import(both, 'both')).files.created).toHaveLength(2)
   const changed = { '\u00f6.md': 'two three', 'o\u0308.md': 'one four' }
-  expect((await bench.take(changed, 'both')).files.changed).toHaveLength(2)
+  expect((await bench.import(changed, 'both')).files.changed).toHaveLength(2)
   expect(
     bench
       .notes()
@@ -118,7 +120,7 @@ test('folders are notebooks, and front matter says tags and dates, key by key', 
     '---',
     'body',
   ].join('\n')
-  await bench.take({ 'Garden/ Beds /x.md': text, 'Buy milk.md': '' })
+  await bench.import({ 'Garden/ Beds /x.md': text, 'Buy milk.md': '' })
   expect(bench.note('1.50')).toMatchObject({
     title: null,
     notebook: 'Garden/Beds',
@@ -135,7 +137,7 @@ test('dates come from front matter, or else from the file', async () => {
   const [old, older] = ['2019-03-01T08:30:15.000Z', '2015-01-01T00:00:00.000Z']
   const begun = '---\ncreated: 2018-01-01T00:00:00Z\n---\n'
   const take = (path: string, text: string, modifiedAt: string) =>
-    bench.takeFiles([{ path, bytes: bytesOf(text), modifiedAt }])
+    bench.importFiles([{ path, bytes: bytesOf(text), modifiedAt }])
   await take('plain.md', 'x', old)
   await take('begun.md', begun, old)
   await take('copied.md', begun, older)
@@ -153,30 +155,30 @@ test('dates come from front matter, or else from the file', async () => {
   const zip = new ZipFile()
   zip.addBuffer(Buffer.from('x'), 'zipped.md', { mtime: new Date(old) })
   zip.end()
-  await other.takeZip(Readable.from(zip.outputStream))
+  await other.importZip(Readable.from(zip.outputStream))
   expect(other.note('zipped')).toMatchObject({ createdAt: old, updatedAt: old })
 })
 
 test('a moved or trashed note is exported from its current location and reimported correctly', async () => {
   const bench = await ImportBench.open()
-  await bench.take({ 'Garden/x.md': 'about the beds' }, 'vault')
+  await bench.import({ 'Garden/x.md': 'about the beds' }, 'vault')
   const { id } = bench.note('x')
   await bench.desk.writes.edit(id, { notebook: 'Work/Old' }, { ms: 0 })
   await bench.settle()
   expect(Object.keys(bench.files())).toEqual(['Work/Old/x.md'])
-  expect(await bench.take({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
+  expect(await bench.import({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
     unchanged: 1,
   })
   await bench.desk.writes.editMetadata(id, { kind: 'trash' }, { ms: 0 })
   await bench.settle()
-  expect(await bench.take({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
+  expect(await bench.import({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
     imported: 1,
   })
 })
 
 test('an export gives the same notes in an empty group, and nothing new where it was made', async () => {
   const bench = await ImportBench.open()
-  await bench.take({ 'a/one.md': '\ufeffone\r\n', 'two.txt': 'two' }, 'vault')
+  await bench.import({ 'a/one.md': '\ufeffone\r\n', 'two.txt': 'two' }, 'vault')
   const own = { title: 'Given', body: 'words', tags: ['t'], fields: { pinned: true }, origin: null }
   await bench.desk.writes.create({ ...own, fields: { notebook: 'Own' } }, { ms: 0 })
   await bench.desk.writes.create({ ...own, title: null, body: '# First line' }, { ms: 0 })
@@ -184,15 +186,21 @@ test('an export gives the same notes in an empty group, and nothing new where it
   await bench.desk.writes.create(odd, { ms: 0 })
   await bench.settle()
   const before = bench.notes()
-  expect(await bench.takeZip(bench.zip())).toMatchObject({ imported: 0, unchanged: 5, refused: [] })
+  expect(await bench.importZip(bench.zip())).toMatchObject({
+    imported: 0,
+    unchanged: 5,
+    refused: [],
+  })
   expect(bench.notes()).toEqual(before)
 
   const other = await ImportBench.open()
-  expect(await other.takeZip(bench.zip(), 'Quire')).toMatchObject({ imported: 5, refused: [] })
+  expect(await other.importZip(bench.zip(), 'Quire')).toMatchObject({ imported: 5, refused: [] })
   const metadata = (notes: readonly object[]) => notes.map((note) => ({ ...note, rev: 1 }))
   expect(metadata(other.notes()).sort(byId)).toEqual(metadata(before).sort(byId))
   expect(other.files()).toEqual(bench.files())
-  expect(await other.take({ 'a/one.md': '\ufeffone\r\n' }, 'vault')).toMatchObject({ unchanged: 1 })
+  expect(await other.import({ 'a/one.md': '\ufeffone\r\n' }, 'vault')).toMatchObject({
+    unchanged: 1,
+  })
 })
 
 test('a manifest field of an unexpected type is ignored without affecting the others', () => {
@@ -212,11 +220,11 @@ test('reimporting an edited export merges its changes with local edits', async (
   await bench.settle()
   const files: Record<string, Uint8Array> = {}
   const elsewhere = await ImportBench.open()
-  await elsewhere.takeZip(bench.zip())
+  await elsewhere.importZip(bench.zip())
   const { id } = bench.note('Plan')
   await elsewhere.write(id, body.replace('third', 'last'))
   await bench.write(id, body.replace('first', 'very first'))
-  await bench.takeZip(elsewhere.zip())
+  await bench.importZip(elsewhere.zip())
   expect(files).toEqual({})
   expect(bench.note('Plan').body).toBe('very first line\n\nsecond line\n\nlast line\n')
   expect(bench.notes()).toHaveLength(1)
@@ -224,7 +232,7 @@ test('reimporting an edited export merges its changes with local edits', async (
 
 test('other apps’ trash and settings are skipped silently, and other unsupported files are reported', async () => {
   const bench = await ImportBench.open()
-  const report = await bench.take({
+  const report = await bench.import({
     '.obsidian/app.json': '{}',
     '.trash/old.md': 'gone',
     '__MACOSX/._a.md': 'x',
@@ -259,7 +267,7 @@ testIf(existsSync(joplin), `there is no ${joplin}`)(
   async () => {
     const bench = await ImportBench.open()
     const files = folder(joplin)
-    const report = await bench.take(files, 'md_frontmatter')
+    const report = await bench.import(files, 'md_frontmatter')
     expect(report.imported).toBe(43)
     expect(report.refused.map(({ path }) => path)).toContain('Garden/HTML note.html')
     expect(bench.titles).not.toContain('---')
@@ -273,10 +281,13 @@ testIf(existsSync(joplin), `there is no ${joplin}`)(
       updatedAt: '2021-07-04T21:05:06.000Z',
     })
     const before = bench.notes()
-    expect(await bench.take(files, 'md_frontmatter')).toMatchObject({ imported: 0, unchanged: 43 })
+    expect(await bench.import(files, 'md_frontmatter')).toMatchObject({
+      imported: 0,
+      unchanged: 43,
+    })
     expect(bench.notes()).toEqual(before)
     const other = await ImportBench.open()
-    await other.takeZip(bench.zip())
+    await other.importZip(bench.zip())
     expect(other.notes().sort(byId)).toEqual(before.sort(byId))
     for (const [path, text] of Object.entries(other.files())) {
       expect(text).toBe(Buffer.from(files[path] ?? []).toString('latin1'))
@@ -312,7 +323,10 @@ test('any imported folder is exported byte for byte, and reimporting it changes 
       const own = { title: 'One', body: 'own', tags: [], fields: {}, origin: null }
       await bench.desk.writes.create(own, { ms: 0 })
       const files = Object.fromEntries(parts.map(({ path, text }) => [path, text]))
-      expect(await bench.take(files, 'any')).toMatchObject({ imported: parts.length, refused: [] })
+      expect(await bench.import(files, 'any')).toMatchObject({
+        imported: parts.length,
+        refused: [],
+      })
       const out = bench.files()
       // Some have another name, which every system takes.
       const names = exportPaths(bench.notes()).map(({ path, note }) => [note.origin?.path, path])
@@ -320,9 +334,9 @@ test('any imported folder is exported byte for byte, and reimporting it changes 
       for (const { path, text } of parts) {
         expect(out[nameOf.get(path) ?? '']).toBe(Buffer.from(text).toString('latin1'))
       }
-      expect(await bench.take(files, 'any')).toMatchObject({ unchanged: parts.length })
+      expect(await bench.import(files, 'any')).toMatchObject({ unchanged: parts.length })
       const before = bench.notes()
-      expect(await bench.takeZip(bench.zip())).toMatchObject({ unchanged: parts.length + 1 })
+      expect(await bench.importZip(bench.zip())).toMatchObject({ unchanged: parts.length + 1 })
       expect(bench.notes()).toEqual(before)
     }),
     { numRuns: 40 },

@@ -36,7 +36,7 @@ test('a purge is withdrawn when the change arrives in a snapshot', async () => {
   desk.isLed = false
   value(await desk.writes.editMetadata(id, { kind: 'purge' }, now))
   const restoring = desk.machine.restoring()
-  for (const record of other.machine.freeze().records(0)) restoring.take(await record)
+  for (const record of other.machine.freeze().records(0)) restoring.addRecord(await record)
   desk.isLed = true
   restoring.finish({ index: log.entries.length, term: 1 })
   await turns()

@@ -92,7 +92,7 @@ test('a text for an older revision keeps what is typed while a thread works, and
 test('a long file is merged in a thread, and its note can give the text of the file again', async () => {
   const { desk, log, id, text, type } = await typedInto()
   const file = { source: 'Vault', path: 'Long.md', bom: false, base: page, text: edited }
-  const taking = desk.writes.takeFile(id, { ...file, hash: textHash(edited) }, now)
+  const taking = desk.writes.importFile(id, { ...file, hash: textHash(edited) }, now)
   await type()
   await finish(desk)
   expect(text()).toBe(`x${page}`)

@@ -2,8 +2,11 @@ import { expect, test } from 'vitest'
 import { decodeEntry, encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
-import { notebookLengthMax, takenLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
-import type { Taken } from '../../../src-shared/notes/replicated/note.ts'
+import {
+  importChangesLengthMax,
+  notebookLengthMax,
+} from '../../../src-shared/notes/replicated/limits.ts'
+import type { ImportState } from '../../../src-shared/notes/replicated/note.ts'
 import {
   encodeState,
   finishReading,
@@ -14,7 +17,7 @@ import { freeze } from '../../../src-shared/notes/replicated/state.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
 import { command, create, Log } from './commands.ts'
 
-const taken: Taken = { source: 'vault', text: textHash('hello'), rev: 1 }
+const taken: ImportState = { source: 'vault', text: textHash('hello'), rev: 1 }
 const origin = { path: 'a/b.md', bom: true, taken }
 const placed = create({
   origin,
@@ -49,12 +52,12 @@ test('a note’s origin survives the log and a snapshot', () => {
 })
 
 test('origin fields are limited at their exact edges', () => {
-  const said = (other: Partial<Taken>) => {
+  const said = (other: Partial<ImportState>) => {
     const log = new Log()
     return log.apply(create({ origin: { ...origin, taken: { ...taken, ...other } } })).result.kind
   }
-  expect(said({ changes: [[0, 'x'.repeat(takenLengthMax - 1)]] })).toBe('applied')
-  expect(said({ changes: [[0, 'x'.repeat(takenLengthMax)]] })).toBe('invalid')
+  expect(said({ changes: [[0, 'x'.repeat(importChangesLengthMax - 1)]] })).toBe('applied')
+  expect(said({ changes: [[0, 'x'.repeat(importChangesLengthMax)]] })).toBe('invalid')
   for (const other of [{ rev: 0 }, { text: 'x' }, { source: '\ud800' }]) {
     expect(said(other), JSON.stringify(other)).toBe('invalid')
   }
@@ -63,7 +66,7 @@ test('origin fields are limited at their exact edges', () => {
       seq: 2,
       origin: {
         ...origin,
-        taken: { ...taken, changes: [[0, '\u0001'.repeat(takenLengthMax - 1)]] },
+        taken: { ...taken, changes: [[0, '\u0001'.repeat(importChangesLengthMax - 1)]] },
       },
     }),
   )

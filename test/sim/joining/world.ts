@@ -3,7 +3,7 @@
  * that are made up. What is asked of them is what a window can ask.
  */
 import { checkedClock, openLocked } from '../../../src-main/app/device/open-device.ts'
-import { takeOwnership } from '../../../src-main/host/ownership.ts'
+import { acquireOwnership } from '../../../src-main/host/ownership.ts'
 import type { Log } from '../../../src-main/replica/ports.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Call, Fault } from '../../support/lying-disk.ts'
@@ -121,7 +121,7 @@ export class JoiningWorld {
       life.isAlive = false
       this.wires.died(life, true)
     }
-    const owned = await takeOwnership(share.seenBy(machine, clock), ends)
+    const owned = await acquireOwnership(share.seenBy(machine, clock), ends)
     return owned.ok ? owned.value.check : null
   }
 

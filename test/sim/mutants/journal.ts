@@ -70,8 +70,8 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'the hard state is written before what it speaks of',
     file: log,
-    from: '    let end = this.#end\n    for (const { append } of taken) {',
-    to: "    let end = this.#end\n    const newest = taken.findLast(({ append }) => append.kind === 'save' && append.hardState !== null)?.append\n    if (newest?.kind === 'save' && newest.hardState !== null) batch.add(recordTypes.hardState, encodeHardState(newest.hardState))\n    for (const { append } of taken) {",
+    from: '    let end = this.#end\n    for (const { append } of appends) {',
+    to: "    let end = this.#end\n    const newest = appends.findLast(({ append }) => append.kind === 'save' && append.hardState !== null)?.append\n    if (newest?.kind === 'save' && newest.hardState !== null) batch.add(recordTypes.hardState, encodeHardState(newest.hardState))\n    for (const { append } of appends) {",
     tests: ['test/torture/crash-images.test.ts'],
   },
   {

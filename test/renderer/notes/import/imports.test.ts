@@ -64,7 +64,7 @@ test('a batch is limited in files and bytes, and a large file is split', async (
 
 test('bytes are sent as they are, and a file over the limit is named without being sent', async () => {
   const { imports, calls } = importsWith()
-  await imports.take([
+  await imports.import([
     file('a.md', '\ufeffä\r\n'),
     { ...file('b.enex'), file: { size: fileBytesMax + 1 } as Blob },
   ])
@@ -79,10 +79,10 @@ test('bytes are sent as they are, and a file over the limit is named without bei
 
 test('one plain file is imported at once; several wait for the user', async () => {
   const one = importsWith()
-  await one.imports.take([file('a.md')])
+  await one.imports.import([file('a.md')])
   expect(one.imports.get()).toEqual({ kind: 'done', report })
   const two = importsWith()
-  await two.imports.take([file('a.md'), file('b.md')])
+  await two.imports.import([file('a.md'), file('b.md')])
   two.imports.cancel()
   expect(two.names()).toEqual(['imports/add', 'imports/preview', 'imports/cancel'])
   expect(two.imports.get()).toEqual({ kind: 'idle' })
@@ -90,10 +90,10 @@ test('one plain file is imported at once; several wait for the user', async () =
 
 test('cancelling while files are sent stops sending; cancelling the import shows its report', async () => {
   const sending = importsWith({ 'imports/add': () => sending.imports.cancel() })
-  await sending.imports.take([file('a.enex', 3 * importBatchBytes)])
+  await sending.imports.import([file('a.enex', 3 * importBatchBytes)])
   expect(sending.names()).toEqual(['imports/add', 'imports/cancel'])
   const importing = importsWith({ 'imports/start': () => ok({ ...report, isCancelled: true }) })
-  await importing.imports.take([file('a.enex')])
+  await importing.imports.import([file('a.enex')])
   const started = importing.imports.start()
   importing.imports.cancel()
   await started
@@ -106,7 +106,7 @@ test('a zip that unpacks to far more than its size is asked about, and not sent 
     'imports/preview': ({ confirmed }: { confirmed?: true }) =>
       confirmed ? ok(preview) : fail({ kind: 'to-confirm', message: 'It is large.' }),
   })
-  await imports.take([file('a.zip')])
+  await imports.import([file('a.zip')])
   expect(imports.get()).toEqual({ kind: 'asking', question: 'It is large.' })
   await imports.reread({ confirmed: true })
   expect(imports.get().kind).toBe('preview')
