@@ -6,7 +6,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile, syncDirOrFail } from '../disk/durable.ts'
 import { RewrittenFile } from '../disk/rewritten-file.ts'
-import type { PastLife } from '../net/hello-verdict.ts'
+import type { KnownIncarnation } from '../net/hello-verdict.ts'
 import type { StatusTable } from '../net/member-messages.ts'
 import type { Log } from '../replica/ports.ts'
 
@@ -30,16 +30,16 @@ export interface PeerRecordsPorts {
  */
 export class PeerRecords {
   readonly #ports: PeerRecordsPorts
-  readonly #lives: Map<DeviceId, PastLife>
+  readonly #incarnations: Map<DeviceId, KnownIncarnation>
   readonly #file: RewrittenFile
   #isChanged = false
   #stopClock: (() => void) | null = null
 
-  private constructor(ports: PeerRecordsPorts, lives: Map<DeviceId, PastLife>) {
+  private constructor(ports: PeerRecordsPorts, incarnations: Map<DeviceId, KnownIncarnation>) {
     this.#ports = ports
-    this.#lives = lives
+    this.#incarnations = incarnations
     this.#file = new RewrittenFile(
-      () => replaceFile(ports.disk, file, encode(lives)),
+      () => replaceFile(ports.disk, file, encode(incarnations)),
       (error) => ports.log.warn(`app: ${file}: ${String(error)}`),
     )
   }
@@ -58,33 +58,33 @@ export class PeerRecords {
     return ok(new PeerRecords(ports, new Map()))
   }
 
-  get(id: DeviceId): PastLife | undefined {
-    return this.#lives.get(id)
+  get(id: DeviceId): KnownIncarnation | undefined {
+    return this.#incarnations.get(id)
   }
 
-  set(id: DeviceId, life: PastLife): void {
-    const before = this.#lives.get(id)
-    this.#lives.set(id, life)
-    if (before?.boot !== life.boot || before.session !== life.session) this.#write()
+  set(id: DeviceId, incarnation: KnownIncarnation): void {
+    const before = this.#incarnations.get(id)
+    this.#incarnations.set(id, incarnation)
+    if (before?.boot !== incarnation.boot || before.session !== incarnation.session) this.#write()
   }
 
   /** An older copy of the member was refused, and the member has not been here since. Its next welcome hello ends that. */
   disown(id: DeviceId): void {
-    const life = this.#lives.get(id)
-    if (life === undefined || life.isDisowned) return
-    this.#lives.set(id, { ...life, isDisowned: true })
+    const incarnation = this.#incarnations.get(id)
+    if (incarnation === undefined || incarnation.isDisowned) return
+    this.#incarnations.set(id, { ...incarnation, isDisowned: true })
     this.#write()
   }
 
   /** Records the leader's match indices, capped at the commit index: uncommitted entries may legally be truncated. */
   record({ commit, rows }: StatusTable): void {
     for (const { id, match, boot } of rows) {
-      const life = this.#lives.get(id)
+      const incarnation = this.#incarnations.get(id)
       const acknowledged = Math.min(match, commit)
-      if (life === undefined || acknowledged <= life.acknowledged) continue
+      if (incarnation === undefined || acknowledged <= incarnation.acknowledged) continue
       // Skip a boot that we have not met yet: its first hello may still be in flight, with a lower index.
-      if (boot !== null && boot > life.boot) continue
-      this.#lives.set(id, { ...life, acknowledged })
+      if (boot !== null && boot > incarnation.boot) continue
+      this.#incarnations.set(id, { ...incarnation, acknowledged })
       this.#isChanged = true
     }
     if (!this.#isChanged || this.#stopClock !== null) return
@@ -107,9 +107,9 @@ export class PeerRecords {
   }
 }
 
-function encode(lives: ReadonlyMap<DeviceId, PastLife>): Uint8Array {
+function encode(incarnations: ReadonlyMap<DeviceId, KnownIncarnation>): Uint8Array {
   const met = Object.fromEntries(
-    [...lives].map(([id, { boot, session, acknowledged, isDisowned }]) => [
+    [...incarnations].map(([id, { boot, session, acknowledged, isDisowned }]) => [
       id,
       [boot, session, acknowledged, ...(isDisowned ? [true] : [])],
     ]),
@@ -118,18 +118,23 @@ function encode(lives: ReadonlyMap<DeviceId, PastLife>): Uint8Array {
 }
 
 /** Null: the file is damaged. */
-function parse(bytes: Uint8Array): Map<DeviceId, PastLife> | 'newer' | null {
+function parse(bytes: Uint8Array): Map<DeviceId, KnownIncarnation> | 'newer' | null {
   const value = readJson(bytes)
   if (!isFields(value) || !isCount(value.version)) return null
   if (value.version > version) return 'newer'
   const { met } = value
   if (!isFields(met) || crc32(writeJson(met)) !== value.crc32) return null
-  const lives = new Map<DeviceId, PastLife>()
-  for (const [id, life] of Object.entries(met)) {
-    if (!isDeviceId(id) || !Array.isArray(life)) return null
-    const [boot, session, acknowledged, isDisowned] = life as unknown[]
+  const incarnations = new Map<DeviceId, KnownIncarnation>()
+  for (const [id, incarnation] of Object.entries(met)) {
+    if (!isDeviceId(id) || !Array.isArray(incarnation)) return null
+    const [boot, session, acknowledged, isDisowned] = incarnation as unknown[]
     if (!isCount(boot) || typeof session !== 'string' || !isCount(acknowledged)) return null
-    lives.set(id, { boot, session, acknowledged, ...(isDisowned === true && { isDisowned }) })
+    incarnations.set(id, {
+      boot,
+      session,
+      acknowledged,
+      ...(isDisowned === true && { isDisowned }),
+    })
   }
-  return lives
+  return incarnations
 }

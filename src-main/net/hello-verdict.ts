@@ -7,23 +7,23 @@ import type { Bye, ByeReason, Hello } from './hello.ts'
 import { logIndexMax, termLeapMax } from './limits.ts'
 
 /** One run of a device's program, as its hello names it. */
-export interface Life {
+export interface Incarnation {
   readonly boot: number
   readonly session: string
 }
 
 /** A member's last known run, and the highest committed index that the member has acknowledged. */
-export interface PastLife extends Life {
+export interface KnownIncarnation extends Incarnation {
   readonly acknowledged: number
   /** An older copy has come since. */
   readonly isDisowned?: boolean
 }
 
 export interface Judging {
-  readonly self: { readonly clusterId: ClusterId; readonly nodeId: DeviceId } & Life
+  readonly self: { readonly clusterId: ClusterId; readonly nodeId: DeviceId } & Incarnation
   readonly members: readonly MemberRecord[]
   /** The newest known run of each member. Survives our restarts. */
-  readonly lives: { get(id: DeviceId): PastLife | undefined }
+  readonly incarnations: { get(id: DeviceId): KnownIncarnation | undefined }
 }
 
 export type HelloVerdict =
@@ -32,14 +32,14 @@ export type HelloVerdict =
 
 /** Decides whether to accept a peer. A device that is not in the member table does not even learn our id. */
 export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging): HelloVerdict {
-  const { self, members, lives } = judging
+  const { self, members, incarnations } = judging
   if (hello.cluster !== self.clusterId) return reject('foreign-cluster')
   if (hello.id === self.nodeId) return reject(hello.session === self.session ? 'self' : 'clone')
   const record = members.find((member) => member.id === hello.id)
   if (record === undefined) return reject('unknown-member')
   if (record.pin !== proof.pin) return reject('wrong-key')
   if (record.removedAt !== null) return { kind: 'refuse', bye: removedBye(self.nodeId, record) }
-  const before = lives.get(hello.id)
+  const before = incarnations.get(hello.id)
   if (before !== undefined && isClone(hello, before)) return reject('clone', self.nodeId)
   if (before !== undefined && isForgetful(hello, before)) return reject('forgetful', self.nodeId)
   return { kind: 'welcome', record }
@@ -54,7 +54,7 @@ export function removedBye(from: DeviceId, record: MemberRecord): Bye {
  * A device increments its boot counter durably before it sends anything. So a lower counter means an old copy of its files, and
  * the same counter from another process means a second running copy. Either could vote twice in a term.
  */
-function isClone(hello: Life, before: Life): boolean {
+function isClone(hello: Incarnation, before: Incarnation): boolean {
   return (
     hello.boot < before.boot || (hello.boot === before.boot && hello.session !== before.session)
   )
@@ -64,7 +64,7 @@ function isClone(hello: Life, before: Life): boolean {
  * A quorum may have relied on this device's acknowledgements. Committed entries are never truncated, so a shorter log has lost
  * data and its device must not vote. The same run is exempt: a delayed hello can be older than an acknowledgement.
  */
-function isForgetful({ lastIndex, session }: Hello, before: PastLife): boolean {
+function isForgetful({ lastIndex, session }: Hello, before: KnownIncarnation): boolean {
   return session !== before.session && lastIndex !== null && lastIndex < before.acknowledged
 }
 

@@ -12,7 +12,7 @@ export interface IntroductionHandlers {
   /** Whether any member is still offline. Checked after connecting, before we send our hello. */
   isSearching(): boolean
   /** The peer's hello was accepted and ours was sent. Call `link.listen` before returning. */
-  onConnected(link: PeerLink, hello: Hello, isNewLife: boolean): void
+  onConnected(link: PeerLink, hello: Hello, isNewIncarnation: boolean): void
   onRejected(bye: Bye, link: PeerLink): void
 }
 
@@ -129,7 +129,7 @@ export class Introductions {
     const verdict = judgeHello(hello, link.proof, {
       self: { ...self, boot: self.bootCounter, session: this.#session },
       members: members(),
-      lives: this.#options.lives,
+      incarnations: this.#options.incarnations,
     })
     if (verdict.kind === 'welcome') return true
     const { bye } = verdict
@@ -142,10 +142,10 @@ export class Introductions {
   }
 
   #connect(link: PeerLink, hello: Hello): void {
-    const { lives } = this.#options
-    const before = lives.get(hello.id)
+    const { incarnations } = this.#options
+    const before = incarnations.get(hello.id)
     const { boot, session } = hello
-    lives.set(hello.id, { boot, session, acknowledged: before?.acknowledged ?? 0 })
+    incarnations.set(hello.id, { boot, session, acknowledged: before?.acknowledged ?? 0 })
     this.#handlers.onConnected(
       link,
       hello,

@@ -8,7 +8,7 @@ import type { Message } from '../raft/message.ts'
 import type { Log, SnapshotReceiver, StagedSnapshot } from '../replica/ports.ts'
 import type { SecureChannel } from './channel.ts'
 import type { Bye, Hello } from './hello.ts'
-import type { PastLife } from './hello-verdict.ts'
+import type { KnownIncarnation } from './hello-verdict.ts'
 import type { PeerListener } from './listener.ts'
 import type { PeerError, StatusTable } from './member-messages.ts'
 
@@ -27,7 +27,7 @@ export interface PeerNetworkOptions {
   /** Owned by the install: it outlives a membership, so that a device that joins keeps its address. Already started. */
   readonly listener: Pick<PeerListener, 'addresses' | 'admitMembers' | 'zones'>
   /** Durable record of each member's newest run. `set` is called before any message of that run is handled. */
-  readonly lives: Lives
+  readonly incarnations: Incarnations
   /** Current last index of our log. */
   readonly lastIndex: () => number
   /** The term that we are in. */
@@ -41,9 +41,9 @@ export interface PeerNetworkOptions {
   readonly events: NetworkEvents
 }
 
-export interface Lives {
-  get(id: DeviceId): PastLife | undefined
-  set(id: DeviceId, life: PastLife): unknown
+export interface Incarnations {
+  get(id: DeviceId): KnownIncarnation | undefined
+  set(id: DeviceId, incarnation: KnownIncarnation): unknown
 }
 
 export interface NetworkEvents {

@@ -60,7 +60,8 @@ export class PeerNetwork implements Transport {
     const { clock, random } = options
     this.#introductions = new Introductions(options, toHex(random.bytes(16)), {
       isSearching: () => this.#dialCandidates() !== null,
-      onConnected: (link, hello, isNewLife) => this.#onConnected(link, hello, isNewLife),
+      onConnected: (link, hello, isNewIncarnation) =>
+        this.#onConnected(link, hello, isNewIncarnation),
       onRejected: (bye, link) => this.#onRejected(bye, link),
     })
     this.#dialler = new Dialler({
@@ -287,7 +288,7 @@ export class PeerNetwork implements Transport {
 
   // ---- presence --- -----------------------------------------------------------------------------
 
-  #onConnected(link: PeerLink, hello: Hello, isNewLife: boolean): void {
+  #onConnected(link: PeerLink, hello: Hello, isNewIncarnation: boolean): void {
     const { id, session, addresses } = hello
     const at = link.isDialled ? [link.address, ...addresses] : seenFirst(link.address, addresses)
     this.#peerAddresses.onConnected(id, session, at)
@@ -295,11 +296,11 @@ export class PeerNetwork implements Transport {
       this.#clocks.set(id, { theirs: hello.wall, ours: this.#options.clock.wall() })
     }
     const peer = this.#peer(id)
-    if (isNewLife) {
+    if (isNewIncarnation) {
       peer.requests.failAll('lost')
       this.#snapshots.restarted(id)
     }
-    peer.attach(link, this.#selfId, isNewLife)
+    peer.attach(link, this.#selfId, isNewIncarnation)
     this.#options.events.onHello(id, hello)
   }
 

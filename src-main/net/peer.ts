@@ -93,8 +93,8 @@ export class PeerMember {
     return this.#isPresent ? this.#clock.wall() : this.#lastSeen
   }
 
-  /** Adds a link whose hello was accepted. `isNewLife`: the peer has restarted, so its older links are dead. */
-  attach(link: PeerLink, self: DeviceId, isNewLife: boolean): void {
+  /** Adds a link whose hello was accepted. `isNewIncarnation`: the peer has restarted, so its older links are dead. */
+  attach(link: PeerLink, self: DeviceId, isNewIncarnation: boolean): void {
     const older = this.#links
     this.#links = [...older, link]
     this.#queue.restart()
@@ -112,7 +112,7 @@ export class PeerMember {
       closed: (reason) => this.#closed(link, reason),
     })
     for (const old of older) {
-      if (isNewLife) old.terminate('its device was started anew')
+      if (isNewIncarnation) old.terminate('its device was started anew')
       else if (this.#isDecider) {
         old.close({ reason: 'superseded', from: self, index: null, by: null })
       }

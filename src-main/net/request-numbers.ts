@@ -1,5 +1,5 @@
 /** Numbers that one life of a device gives out before it reaches those of its next life. */
-export const numbersPerLife = 2 ** 20
+export const numbersPerIncarnation = 2 ** 20
 
 /**
  * Numbers for requests and transfers, by which a response finds what it belongs to: 32 bits, counting up. Each life of a device
@@ -8,6 +8,6 @@ export const numbersPerLife = 2 ** 20
  * @param boot How often the device has started.
  */
 export function requestNumbers(boot: number): () => number {
-  let last = boot * numbersPerLife
+  let last = boot * numbersPerIncarnation
   return () => ++last % 2 ** 32
 }

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
 import type { ChannelProof } from '../../src-main/net/channel.ts'
-import { judgeHello, judgeMessage, type PastLife } from '../../src-main/net/hello-verdict.ts'
+import {
+  judgeHello,
+  judgeMessage,
+  type KnownIncarnation,
+} from '../../src-main/net/hello-verdict.ts'
 import { logIndexMax, termLeapMax } from '../../src-main/net/limits.ts'
 import type { Entry, Snapshot } from '../../src-main/raft/entry.ts'
 import { messageTypes, newMessage } from '../../src-main/raft/message.ts'
@@ -18,7 +22,7 @@ function judge(
   said: Parameters<typeof judgeHello>[0],
   more: {
     proof?: ChannelProof
-    lives?: Map<string, PastLife>
+    incarnations?: Map<string, KnownIncarnation>
     members?: ReturnType<typeof member>[]
   } = {},
 ) {
@@ -26,7 +30,7 @@ function judge(
   const verdict = judgeHello(said, more.proof ?? proven, {
     self,
     members,
-    lives: more.lives ?? new Map(),
+    incarnations: more.incarnations ?? new Map(),
   })
   return verdict.kind === 'welcome' ? 'welcome' : verdict.bye
 }
@@ -72,38 +76,38 @@ test('a removed device with a wrong key learns nothing, not even that it was rem
 })
 
 test('one incarnation of a member may connect twice, and a later one replaces it', () => {
-  const lives = new Map([['2', { boot: 5, session: 'a'.repeat(32), acknowledged: 0 }]])
-  expect(judge(hello('2', { boot: 5, session: 'a'.repeat(32) }), { lives })).toBe('welcome')
-  expect(judge(hello('2', { boot: 6, session: 'b'.repeat(32) }), { lives })).toBe('welcome')
+  const incarnations = new Map([['2', { boot: 5, session: 'a'.repeat(32), acknowledged: 0 }]])
+  expect(judge(hello('2', { boot: 5, session: 'a'.repeat(32) }), { incarnations })).toBe('welcome')
+  expect(judge(hello('2', { boot: 6, session: 'b'.repeat(32) }), { incarnations })).toBe('welcome')
 })
 
 test('[N5] a clone, with an equal or lower boot counter, is refused', () => {
-  const lives = new Map([['2', { boot: 5, session: 'a'.repeat(32), acknowledged: 0 }]])
+  const incarnations = new Map([['2', { boot: 5, session: 'a'.repeat(32), acknowledged: 0 }]])
   for (const boot of [5, 4, 0]) {
-    expect(judge(hello('2', { boot, session: 'b'.repeat(32) }), { lives })).toMatchObject({
+    expect(judge(hello('2', { boot, session: 'b'.repeat(32) }), { incarnations })).toMatchObject({
       reason: 'clone',
     })
   }
-  expect(judge(hello('2', { boot: 4, session: 'a'.repeat(32) }), { lives })).toMatchObject({
+  expect(judge(hello('2', { boot: 4, session: 'a'.repeat(32) }), { incarnations })).toMatchObject({
     reason: 'clone',
   })
 })
 
 test('a member whose log ends before its acknowledged index is rejected, unless it reports no index', () => {
-  const lives = new Map([['2', { boot: 5, session: 'a'.repeat(32), acknowledged: 40 }]])
+  const incarnations = new Map([['2', { boot: 5, session: 'a'.repeat(32), acknowledged: 40 }]])
   const later = { boot: 6, session: 'b'.repeat(32) }
-  expect(judge(hello('2', { ...later, lastIndex: 39 }), { lives })).toMatchObject({
+  expect(judge(hello('2', { ...later, lastIndex: 39 }), { incarnations })).toMatchObject({
     reason: 'forgetful',
     from: '1',
   })
-  expect(judge(hello('2', { ...later, lastIndex: 40 }), { lives })).toBe('welcome')
-  expect(judge(hello('2', { ...later, lastIndex: null }), { lives })).toBe('welcome')
+  expect(judge(hello('2', { ...later, lastIndex: 40 }), { incarnations })).toBe('welcome')
+  expect(judge(hello('2', { ...later, lastIndex: null }), { incarnations })).toBe('welcome')
 })
 
 test('a delayed hello of the same incarnation may report less than was acknowledged since', () => {
   const same = { boot: 5, session: 'a'.repeat(32) }
-  const lives = new Map([['2', { ...same, acknowledged: 40 }]])
-  expect(judge(hello('2', { ...same, lastIndex: 39 }), { lives })).toBe('welcome')
+  const incarnations = new Map([['2', { ...same, acknowledged: 40 }]])
+  expect(judge(hello('2', { ...same, lastIndex: 39 }), { incarnations })).toBe('welcome')
 })
 
 test('dialling our own address is recognised, and our id from another process is a clone', () => {

@@ -1,7 +1,7 @@
 import type { Bye, Hello } from '../../src-main/net/hello.ts'
 import { PeerListener } from '../../src-main/net/listener.ts'
 import type { PeerError, StatusTable } from '../../src-main/net/member-messages.ts'
-import type { Lives, NetworkEvents } from '../../src-main/net/network.ts'
+import type { Incarnations, NetworkEvents } from '../../src-main/net/network.ts'
 import { PeerNetwork } from '../../src-main/net/peer-network.ts'
 import { tlsChannel } from '../../src-main/net/tls-channel.ts'
 import type { Message } from '../../src-main/raft/message.ts'
@@ -42,7 +42,7 @@ export interface DeviceOptions {
   readonly clock: HandClock
   readonly cluster?: string
   readonly boot?: number
-  readonly lives?: Lives
+  readonly incarnations?: Incarnations
   readonly lastIndex?: number
   readonly seed?: number
   readonly port?: number
@@ -110,7 +110,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
         isJoining: false,
       },
       members: () => made.table,
-      lives: options.lives ?? new Map(),
+      incarnations: options.incarnations ?? new Map(),
       slowdown: () => 1,
       lastIndex: () => options.lastIndex ?? 0,
       term: () => 1,

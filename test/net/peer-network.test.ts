@@ -183,8 +183,8 @@ test('[N3] a removed member is told so with index and remover, and cut off in th
 
 test('[N5] a member whose log ends before its acknowledged index is rejected, also by a restarted peer', async () => {
   const clock = new HandClock()
-  const lives = new Map([['2', { boot: 1, session: '5'.repeat(32), acknowledged: 40 }]])
-  const a = await device('1', { clock, lives })
+  const incarnations = new Map([['2', { boot: 1, session: '5'.repeat(32), acknowledged: 40 }]])
+  const a = await device('1', { clock, incarnations })
   const b = await device('2', { clock, boot: 2, lastIndex: 39 })
   acquaint(a, b)
   b.network.start()

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { fileOf } from '../../src-main/attachments/storage/content-file.ts'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
 import { type FileRecord, fileKey } from '../../src-shared/files/file.ts'
-import type { Life } from './agenda.ts'
+import type { Incarnation } from './agenda.ts'
 import type { Member } from './member.ts'
 import type { Process } from './process.ts'
 import type { World } from './world.ts'
@@ -25,7 +25,7 @@ export class AddedFiles {
   readonly #given: { readonly key: string; readonly hash: string; readonly member: number }[] = []
   readonly #purgedKeys = new Set<string>()
   /** Lives in which somebody waits for an answer, once for each file. */
-  readonly waiting = new Map<symbol, Life>()
+  readonly waiting = new Map<symbol, Incarnation>()
 
   get isNone(): boolean {
     return this.#holders.size === 0
@@ -70,19 +70,24 @@ export class AddedFiles {
 
 /** Somebody adds a picture to a note. */
 export function addFileAt(world: World, member: Member): void {
-  const { process, life } = member
-  if (process?.isOpen !== true || life === null || life.pausedUntil > world.schedule.now) return
+  const { process, incarnation } = member
+  if (
+    process?.isOpen !== true ||
+    incarnation === null ||
+    incarnation.pausedUntil > world.schedule.now
+  )
+    return
   const { dice } = world
   const bytes = picture(dice.below(picturesMax))
   const name = dice.pick(names)
   const home = { source: '', folder: '' }
   const hash = createHash('sha256').update(bytes).digest('hex')
   const asked = Symbol(name)
-  world.added.waiting.set(asked, life)
+  world.added.waiting.set(asked, incarnation)
   process.attachments
     .add(home, name, [bytes])
     .then((added) => {
-      if (!life.isAlive || !added.ok) return
+      if (!incarnation.isAlive || !added.ok) return
       world.added.told(hash, member.id, added.value.name)
       world.log(`${member.id} has added ${added.value.name}`)
     })

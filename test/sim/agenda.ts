@@ -6,11 +6,11 @@ export interface Happening {
   readonly what: string
   readonly run: () => void
   /** Whose it is: it falls away with a process that has died, and waits for one that is paused. */
-  readonly life: Life | null
+  readonly incarnation: Incarnation | null
 }
 
 /** One process from its start to its end. */
-export interface Life {
+export interface Incarnation {
   readonly id: number
   isAlive: boolean
   /** Nothing of it happens before this moment. */
@@ -30,8 +30,8 @@ export class Agenda {
     return this.#heap.length
   }
 
-  plan(at: number, what: string, life: Life | null, run: () => void): void {
-    this.#push({ at, order: this.#order++, what, run, life })
+  plan(at: number, what: string, incarnation: Incarnation | null, run: () => void): void {
+    this.#push({ at, order: this.#order++, what, run, incarnation })
   }
 
   /** The same, later; it keeps its place among those that are put off to the same moment. */

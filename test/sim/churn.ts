@@ -12,7 +12,7 @@ export function requestChange(world: World): void {
   const { dice } = world
   const host = dice.pick(world.all)
   const { process } = host
-  if (process?.isOpen !== true || (host.life?.pausedUntil ?? 0) > world.schedule.now) return
+  if (process?.isOpen !== true || (host.incarnation?.pausedUntil ?? 0) > world.schedule.now) return
   const { group, roster } = process
   const ids = roster.memberIds()
   const id = ids.length === 0 ? String(host.id) : dice.pick(ids)
@@ -46,7 +46,7 @@ export function invite(world: World, host: Member): void {
   const { nodeId: id, name, credential } = identityFor(joiner.id)
   world.log(`${host.id} asks to add ${id}`)
   joiner.seeds = process.roster.addressBook()
-  if (joiner.life === null) world.start(joiner)
+  if (joiner.incarnation === null) world.start(joiner)
   process.group
     .add({ id, name, addresses: [], pin: credential.pin })
     .then((outcome) => world.log(`${host.id} is told: ${outcome.ok ? 'done' : outcome.error.kind}`))
@@ -91,7 +91,7 @@ export function changeBare(world: World): void {
   }
   for (const { nodeId } of changes) {
     const member = world.member(Number(nodeId))
-    if (member.standing === 'down' && member.life === null) world.start(member)
+    if (member.standing === 'down' && member.incarnation === null) world.start(member)
   }
   const told = changes.map(({ type, nodeId }) => `${type} ${nodeId}`).join(', ')
   world.log(`${leader.id} proposes ${told}`)

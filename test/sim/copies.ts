@@ -15,7 +15,7 @@ export function copySomebody(world: World): void {
   const original = dice.pick(world.all)
   const image = original.disk.copy()
   const boot = bootIn(image.files())
-  if (original.life?.isAlive !== true || boot === null) return
+  if (original.incarnation?.isAlive !== true || boot === null) return
   world.log(`the directory of ${original.id} is copied in life ${boot}`)
   world.crash(original)
   const look = (): void => {

@@ -14,7 +14,7 @@ export function beginFaults(world: World): void {
     member.onElected = () => {
       if (!world.injectsFaults || profile.readEveryMs === 0) return
       const read = (): void => readAt(world, member)
-      world.schedule.after(world.dice.below(20_000), 'reads', member.life, read)
+      world.schedule.after(world.dice.below(20_000), 'reads', member.incarnation, read)
     }
   }
   nowAndThen(world, profile.crashEveryMs, () => crashSomebody(world))
@@ -77,26 +77,27 @@ function pauseSomebody(world: World): void {
   const member = somebody(world)
   const ms = 1 + dice.below(profile.pauseMsMax)
   world.pause(member, ms)
-  const { life } = member
-  schedule.after(ms * 1_000, 'wakes', life, () => {
-    if (life !== null && dice.chance(50)) life.aheadMs += dice.below(profile.sleepMsMax + 1)
+  const { incarnation } = member
+  schedule.after(ms * 1_000, 'wakes', incarnation, () => {
+    if (incarnation !== null && dice.chance(50))
+      incarnation.aheadMs += dice.below(profile.sleepMsMax + 1)
     readAt(world, member)
   })
 }
 
 function starveSomebody(world: World): void {
   const member = somebody(world)
-  if (member.life === null) return
+  if (member.incarnation === null) return
   const ms = 1 + world.dice.below(4_000)
   world.log(`${member.id} starves for ${ms} ms`)
-  member.life.starvedUntil = world.schedule.now + ms * 1_000
+  member.incarnation.starvedUntil = world.schedule.now + ms * 1_000
 }
 
 /** Entries that mean nothing to anybody make logs that differ: at all who believe to lead, an old one too. */
 function makeNoise(world: World): void {
   const count = 1 + world.dice.below(8)
-  for (const { isLeader, process, life } of world.running) {
-    if (!isLeader || (life?.pausedUntil ?? 0) > world.schedule.now) continue
+  for (const { isLeader, process, incarnation } of world.running) {
+    if (!isLeader || (incarnation?.pausedUntil ?? 0) > world.schedule.now) continue
     for (let n = 0; n < count; n++) process?.replica.propose(new Uint8Array([1]))
   }
 }

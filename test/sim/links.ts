@@ -18,7 +18,7 @@ import { decodeMessage, encodeMessage } from '../../src-main/raft/wire/message.t
 import type { SnapshotReader } from '../../src-main/replica/ports.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import type { Life } from './agenda.ts'
+import type { Incarnation } from './agenda.ts'
 
 /** What carries bytes between the processes. */
 export interface Transport {
@@ -40,9 +40,9 @@ export interface Transport {
 export interface LinksOptions
   extends Pick<
     PeerNetworkOptions,
-    'self' | 'members' | 'lives' | 'lastIndex' | 'term' | 'clock' | 'log' | 'events'
+    'self' | 'members' | 'incarnations' | 'lastIndex' | 'term' | 'clock' | 'log' | 'events'
   > {
-  readonly life: Life
+  readonly incarnation: Incarnation
   readonly transport: Transport
   /** Drawn anew at each start. */
   readonly session: string
@@ -73,8 +73,8 @@ export class Links implements MemberNetwork {
     this.#snapshots = new SnapshotTraffic(options, (to, frame) => this.#put(to, frame))
   }
 
-  get life(): Life {
-    return this.#options.life
+  get incarnation(): Incarnation {
+    return this.#options.incarnation
   }
 
   /** Its member takes part. */
@@ -124,7 +124,7 @@ export class Links implements MemberNetwork {
   moved(): void {}
   wake(): void {}
   roundTripMs(id: DeviceId): number | null {
-    return this.#options.transport.roundTripMs(this.life.id, Number(id))
+    return this.#options.transport.roundTripMs(this.incarnation.id, Number(id))
   }
   lastSeen(): null {
     return null
@@ -279,7 +279,7 @@ export class Links implements MemberNetwork {
 
   /** Somebody introduces itself, for the first time or over a new link. */
   #connect(bytes: Uint8Array, from: Links): Bye | null {
-    const { self, session, members, lives, events } = this.#options
+    const { self, session, members, incarnations, events } = this.#options
     const frame = decodeFrame(bytes)
     if (!frame.ok || frame.value.kind !== 'hello') throw new Error('a hello can be read')
     const { hello } = frame.value
@@ -287,13 +287,13 @@ export class Links implements MemberNetwork {
     const judging = {
       self: { ...self, boot: self.bootCounter, session },
       members: members(),
-      lives,
+      incarnations,
     }
     const verdict = judgeHello(hello, proof, judging)
     if (verdict.kind === 'refuse') return verdict.bye
-    const before = lives.get(hello.id)
+    const before = incarnations.get(hello.id)
     const acknowledged = before?.acknowledged ?? 0
-    lives.set(hello.id, { boot: hello.boot, session: hello.session, acknowledged })
+    incarnations.set(hello.id, { boot: hello.boot, session: hello.session, acknowledged })
     if (before !== undefined && before.session !== hello.session) {
       this.#snapshots.restarted(hello.id)
     }

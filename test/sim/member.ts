@@ -6,7 +6,7 @@ import type { Ready } from '../../src-main/raft/ready.ts'
 import type { Recovered } from '../../src-main/replica/ports.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
-import type { Life } from './agenda.ts'
+import type { Incarnation } from './agenda.ts'
 import { LogModel } from './checkers/log-model.ts'
 import type { Checker, Saving, Witnessed } from './checkers/witness.ts'
 import type { Process } from './process.ts'
@@ -27,7 +27,7 @@ export class Member implements Witnessed {
   isLeader = false
   term = 0
   disk: LyingDisk
-  life: Life | null = null
+  incarnation: Incarnation | null = null
   process: Process | null = null
   standing: Standing = 'down'
   /** A bit of its disk has flipped: it may refuse to start, and edits that only it had may be lost. */
@@ -123,6 +123,6 @@ export class Member implements Witnessed {
 
   /** What a process thinks of after the power went is nobody's any more. */
   #isDead(): boolean {
-    return this.life?.isAlive !== true
+    return this.incarnation?.isAlive !== true
   }
 }

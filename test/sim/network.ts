@@ -51,7 +51,7 @@ export class Network implements Transport {
 
   /** A process takes part: it meets everybody that it can reach. */
   connectAll(station: Links): void {
-    const own = station.life.id
+    const own = station.incarnation.id
     for (const id of this.#options.ids()) {
       if (id !== own) station.greet(String(id))
       this.#connect(id, own)
@@ -68,10 +68,10 @@ export class Network implements Transport {
   }
 
   send(station: Links, sent: Message): void {
-    const { life } = station
-    if (!life.isAlive) return
+    const { incarnation } = station
+    if (!incarnation.isAlive) return
     const { dice, profile, schedule, injectsFaults } = this.#options
-    this.#options.sent(life.id, sent)
+    this.#options.sent(incarnation.id, sent)
     const message = this.censor(sent)
     if (message === null) return
     const to = Number(message.to)
@@ -82,27 +82,27 @@ export class Network implements Transport {
     schedule.note(frame)
     for (let copy = 0; copy < copies; copy++) {
       const arrive = (): void => this.#deliver(station, to, frame)
-      schedule.after(this.delay(life.id, to), 'arrives', null, arrive)
+      schedule.after(this.delay(incarnation.id, to), 'arrives', null, arrive)
     }
   }
 
   /** What is no message of raft comes once and in order over a way that is open. */
   put(station: Links, to: number, frame: Uint8Array): void {
-    if (!station.life.isAlive || !this.#isThere(station, to)) return
+    if (!station.incarnation.isAlive || !this.#isThere(station, to)) return
     this.#options.schedule.note(frame)
-    const { id } = station.life
+    const { id } = station.incarnation
     const wait = this.#inOrder(id, to, this.delay(id, to))
     this.#options.schedule.after(wait, 'arrives', null, () => this.#deliver(station, to, frame))
   }
 
   #isThere(station: Links, to: number): boolean {
     const { dice, schedule } = this.#options
-    const { life } = station
-    if (this.isOpen(life.id, to) && this.#options.station(to) !== null) return true
-    const isSilent = this.#cut.get(`${life.id} ${to}`) === true
+    const { incarnation } = station
+    if (this.isOpen(incarnation.id, to) && this.#options.station(to) !== null) return true
+    const isSilent = this.#cut.get(`${incarnation.id} ${to}`) === true
     // Half of the broken ways are known to be broken.
     if (!isSilent && dice.chance(50)) {
-      schedule.after(1, 'unreachable', life, () => station.unreachable(String(to)))
+      schedule.after(1, 'unreachable', incarnation, () => station.unreachable(String(to)))
     }
     return false
   }
@@ -113,8 +113,8 @@ export class Network implements Transport {
     message: Message,
     stream: { readonly reader: SnapshotReader; settled(arrived: boolean): void },
   ): void {
-    if (!station.life.isAlive) return
-    this.#options.sent(station.life.id, message)
+    if (!station.incarnation.isAlive) return
+    this.#options.sent(station.incarnation.id, message)
     station.stream(message, stream.reader, stream.settled)
   }
 
@@ -143,16 +143,16 @@ export class Network implements Transport {
 
   #deliver(from: Links, to: number, frame: Uint8Array): void {
     const station = this.#options.station(to)
-    if (station === null || !this.isOpen(from.life.id, to)) return
+    if (station === null || !this.isOpen(from.incarnation.id, to)) return
     const { schedule } = this.#options
-    const wait = station.life.pausedUntil - schedule.now
+    const wait = station.incarnation.pausedUntil - schedule.now
     if (wait > 0) {
       schedule.after(wait, 'waited', null, () => this.#deliver(from, to, frame))
       return
     }
     const bye = station.receive(from, frame)
-    if (bye === null || !this.isOpen(to, from.life.id)) return
+    if (bye === null || !this.isOpen(to, from.incarnation.id)) return
     const refuse = (): void => from.onRejected(bye, station)
-    schedule.after(this.delay(to, from.life.id), 'refused', from.life, refuse)
+    schedule.after(this.delay(to, from.incarnation.id), 'refused', from.incarnation, refuse)
   }
 }

@@ -19,9 +19,9 @@ const pasteLength = 70_000
 const renameBelowMs = 100
 
 /** Null when nobody can work at this device just now. */
-function at(world: World, { process, life }: Member): Process | null {
-  const isThere = process?.isOpen === true && life !== null
-  return isThere && life.pausedUntil <= world.schedule.now ? process : null
+function at(world: World, { process, incarnation }: Member): Process | null {
+  const isThere = process?.isOpen === true && incarnation !== null
+  return isThere && incarnation.pausedUntil <= world.schedule.now ? process : null
 }
 
 /** Somebody writes a character into a note of that device, or makes a note of it. Answers null when the device is not there. */
@@ -87,10 +87,14 @@ interface Put {
   readonly written: ReturnType<Process['writes']['create']>
 }
 
-function hear(world: World, { id, life, process }: Member, { word, taken, written }: Put): void {
+function hear(
+  world: World,
+  { id, incarnation, process }: Member,
+  { word, taken, written }: Put,
+): void {
   written
     .then((outcome) => {
-      if (life?.isAlive !== true || !outcome.ok) return
+      if (incarnation?.isAlive !== true || !outcome.ok) return
       const { state } = outcome.value
       const index = outcome.value.state === 'applied' ? outcome.value.index : 0
       word.noteId ??= outcome.value.id
@@ -165,13 +169,13 @@ export function purgeAt(world: World, member: Member): void {
 export function readAt(world: World, member: Member): void {
   const process = at(world, member)
   if (process === null) return
-  const { life } = member
+  const { incarnation } = member
   const { acknowledgedIndex } = world.history
   const called = world.schedule.now
   process.replica
     .read(30)
     .then(async (outcome) => {
-      if (life?.isAlive !== true || !outcome.ok) return
+      if (incarnation?.isAlive !== true || !outcome.ok) return
       await process.texts.wakeAll()
       const { index, state } = process.machine
       const texts = new Map(Array.from(state.notes.values(), (note) => [note.id, awake(note).body]))

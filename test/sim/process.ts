@@ -23,7 +23,7 @@ import type { MemberRecord } from '../../src-shared/members/member.ts'
 import type { Applied } from '../../src-shared/notes/replicated/apply-entry.ts'
 import { digestHex } from '../../src-shared/notes/replicated/digest.ts'
 import { slowOffload } from '../support/slow-offload.ts'
-import type { Life } from './agenda.ts'
+import type { Incarnation } from './agenda.ts'
 import { identityFor, memberContext } from './devices.ts'
 import { Links } from './links.ts'
 import type { Member } from './member.ts'
@@ -34,7 +34,7 @@ import { witnessed } from './witnessed-journal.ts'
 
 export interface ProcessOptions {
   readonly member: Member
-  readonly life: Life
+  readonly incarnation: Incarnation
   readonly clock: Clock
   readonly random: Random
   readonly profile: Profile
@@ -93,7 +93,7 @@ const quiet: Log = {
 
 /** From the files to a member that takes part. Refused: the disk is damaged, or fails. */
 export async function startProcess(options: ProcessOptions): Promise<Outcome<null, string>> {
-  const { member, life, clock, random, profile } = options
+  const { member, incarnation, clock, random, profile } = options
   const { disk } = member
   const known = await withRoom(disk, () => openIdentity(disk, fileVault))
   if (!known.ok) return fail(`identity: ${known.error.message}`)
@@ -101,7 +101,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
   const self = { ...identity, version: '1', isJoining: false }
   const { session, network: transport, met } = options
   const link = {
-    life,
+    incarnation,
     transport,
     self,
     session,

@@ -68,7 +68,7 @@ export async function rest(world: World): Promise<void> {
   world.network.healAll()
   for (const member of world.all) {
     member.disk.capacity = Number.POSITIVE_INFINITY
-    const wasThere = member.isFounder || member.life !== null
+    const wasThere = member.isFounder || member.incarnation !== null
     if (wasThere && member.standing === 'down') world.start(member)
   }
   const isAtRest = await comesToRest(world)

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import { Agenda, type Life } from './agenda.ts'
+import { Agenda, type Incarnation } from './agenda.ts'
 
 /** Some ten milliseconds of the real clock. */
 const eventsPerTurn = 200
@@ -24,8 +24,13 @@ export class Schedule {
     return this.#hash
   }
 
-  after(microseconds: number, what: string, life: Life | null, run: () => void): void {
-    this.#agenda.plan(this.#now + microseconds, what, life, run)
+  after(
+    microseconds: number,
+    what: string,
+    incarnation: Incarnation | null,
+    run: () => void,
+  ): void {
+    this.#agenda.plan(this.#now + microseconds, what, incarnation, run)
   }
 
   /** Something of a run that must be the same in the next run of the same seed. */
@@ -48,11 +53,11 @@ export class Schedule {
   async step(): Promise<boolean> {
     const next = this.#agenda.next()
     if (next === undefined) return false
-    const { life } = next
-    if (life !== null && !life.isAlive) return true
+    const { incarnation } = next
+    if (incarnation !== null && !incarnation.isAlive) return true
     this.#now = Math.max(this.#now, next.at)
-    if (life !== null && life.pausedUntil > this.#now) {
-      this.#agenda.putOff(next, life.pausedUntil)
+    if (incarnation !== null && incarnation.pausedUntil > this.#now) {
+      this.#agenda.putOff(next, incarnation.pausedUntil)
       return true
     }
     this.#events++

@@ -1,5 +1,5 @@
 import type { Call, Fault } from '../support/lying-disk.ts'
-import type { Life } from './agenda.ts'
+import type { Incarnation } from './agenda.ts'
 import type { Dice } from './editing/dice.ts'
 import type { Profile } from './profile.ts'
 import type { Schedule } from './schedule.ts'
@@ -8,7 +8,7 @@ export interface Slowness {
   readonly schedule: Schedule
   readonly dice: Dice
   readonly profile: Profile
-  readonly life: Life
+  readonly incarnation: Incarnation
   /** False once the world is healed. */
   injectsFaults(): boolean
   /** The power goes, at this very verb. */
@@ -20,17 +20,17 @@ const million = 1_000_000
 
 /** What a disk does with a call of a process: it takes its time, and sometimes it fails. A dead process never hears of it. */
 export function slowness(options: Slowness): (call: Call) => Promise<Fault | null> {
-  const { schedule, dice, profile, life } = options
+  const { schedule, dice, profile, incarnation } = options
   return (call) =>
     new Promise((resolve) => {
-      if (!life.isAlive) return
+      if (!incarnation.isAlive) return
       const isChange = !reading.has(call.verb)
       if (isChange && options.injectsFaults() && dice.below(million) < profile.crashAtVerb) {
         return options.crash()
       }
       const mayFail = options.injectsFaults() && call.verb !== 'list'
       const fault = mayFail ? faultOf(call, dice, profile) : null
-      schedule.after(latency(call, dice, profile), call.verb, life, () => resolve(fault))
+      schedule.after(latency(call, dice, profile), call.verb, incarnation, () => resolve(fault))
     })
 }
 

@@ -1,5 +1,5 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
-import type { Life } from './agenda.ts'
+import type { Incarnation } from './agenda.ts'
 import type { Schedule } from './schedule.ts'
 
 export interface Wrongness {
@@ -11,7 +11,7 @@ export interface Wrongness {
 /** The time of one process: the world's, going a little wrong. Timers die with the process. */
 export function virtualClock(
   schedule: Schedule,
-  life: Life,
+  incarnation: Incarnation,
   { driftPercent, wallOffMs }: Wrongness,
 ): Clock {
   // Never nothing: who looks again when its time has come, and finds it a moment early, must not look for ever.
@@ -19,7 +19,7 @@ export function virtualClock(
 
   function after(ms: number, call: () => void): () => void {
     let isCancelled = false
-    schedule.after(stretched(Math.max(0, ms)), 'timer', life, () => {
+    schedule.after(stretched(Math.max(0, ms)), 'timer', incarnation, () => {
       if (!isCancelled) call()
     })
     return () => {
@@ -28,15 +28,15 @@ export function virtualClock(
   }
 
   return {
-    now: () => schedule.now / 1_000 + life.aheadMs,
-    wall: () => wallAt(schedule.now / 1_000 + life.aheadMs + wallOffMs),
+    now: () => schedule.now / 1_000 + incarnation.aheadMs,
+    wall: () => wallAt(schedule.now / 1_000 + incarnation.aheadMs + wallOffMs),
     after,
     every(ms, call) {
       let cancel: () => void = () => undefined
       // Armed again after it has fired: beats that were missed in a pause are dropped.
       const beat = (): void => {
         cancel = after(ms, beat)
-        if (schedule.now >= life.starvedUntil) call()
+        if (schedule.now >= incarnation.starvedUntil) call()
       }
       cancel = after(ms, beat)
       return () => cancel()

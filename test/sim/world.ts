@@ -12,7 +12,7 @@ import { fail } from '../../src-shared/base/outcome.ts'
 import { flipBit, type LyingDisk, luck, misdirect } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { AddedFiles, seeFiles } from './added-files.ts'
-import type { Life } from './agenda.ts'
+import type { Incarnation } from './agenda.ts'
 import { leaderAppendsOnly } from './checkers/append-only.ts'
 import { type CommittedLog, committedStays } from './checkers/committed.ts'
 import { configurationsAgree } from './checkers/configurations.ts'
@@ -170,21 +170,29 @@ export class World {
   // ---- processes ---------------------------------------------------------------------------------------------------
 
   start(member: Member): void {
-    if (member.standing === 'gone' || member.life?.isAlive === true) return
-    const life: Life = { id: member.id, isAlive: true, pausedUntil: 0, starvedUntil: 0, aheadMs: 0 }
-    member.life = life
+    if (member.standing === 'gone' || member.incarnation?.isAlive === true) return
+    const incarnation: Incarnation = {
+      id: member.id,
+      isAlive: true,
+      pausedUntil: 0,
+      starvedUntil: 0,
+      aheadMs: 0,
+    }
+    member.incarnation = incarnation
     member.standing = 'up'
     const { schedule, dice, profile } = this
     member.disk.fault = slowness({
       schedule,
       dice,
       profile,
-      life,
+      incarnation,
       injectsFaults: () => this.injectsFaults,
       crash: () => this.crash(member),
     })
     this.log(`${member.id} starts`)
-    this.#boot(member, life).catch((error: unknown) => this.#halted(member, life, error))
+    this.#boot(member, incarnation).catch((error: unknown) =>
+      this.#halted(member, incarnation, error),
+    )
   }
 
   /** A second process with the identity of a member. It starts once: who counts on in the dark passes the device itself. */
@@ -199,15 +207,15 @@ export class World {
     this.start(copy)
   }
 
-  async #boot(member: Member, life: Life): Promise<void> {
+  async #boot(member: Member, incarnation: Incarnation): Promise<void> {
     const { profile, network } = this
     const { tickDriftPercent: drift, wallOffMsMax } = profile
     const session = Buffer.from(this.#random.bytes(16)).toString('hex')
     if (member.isCopy) this.#copied.set(session, this.members.size)
     const options = {
       member,
-      life,
-      clock: virtualClock(this.schedule, life, {
+      incarnation,
+      clock: virtualClock(this.schedule, incarnation, {
         driftPercent: this.dice.below(2 * drift + 1) - drift,
         wallOffMs: this.dice.below(2 * wallOffMsMax + 1) - wallOffMsMax,
       }),
@@ -218,13 +226,13 @@ export class World {
         ? this.all.filter((each) => each.isFounder).map(({ id }) => id)
         : [],
       seeds: member.seeds,
-      halted: (error: unknown) => this.#halted(member, life, error),
+      halted: (error: unknown) => this.#halted(member, incarnation, error),
       session,
       met: (session: string) => {
         if (member.id > (this.#copied.get(session) ?? Number.POSITIVE_INFINITY)) return
         if (this.#copied.has(session)) this.accuse('a copy is not heard', `${member.id} hears one`)
       },
-      silenced: (reason: ByeReason) => this.#silenced(member, life, reason),
+      silenced: (reason: ByeReason) => this.#silenced(member, incarnation, reason),
       applied: member.isCopy ? () => undefined : this.#once,
       files: (contents: Contents) => void seeFiles(this, member, contents),
     }
@@ -233,7 +241,7 @@ export class World {
       return fail(`disk: ${cause.message}`) // whoever starts it is told, and tries again
     })
     if (started.ok) return
-    if (!life.isAlive) return // it died over its files, and says nothing any more
+    if (!incarnation.isAlive) return // it died over its files, and says nothing any more
     this.log(`${member.id} refuses to start: ${started.error}`)
     if (started.error.startsWith('disk:') || started.error.includes('unreadable')) {
       if (profile.brokenVerb > 0 || profile.fullEveryMs > 0) return this.crash(member)
@@ -245,7 +253,7 @@ export class World {
 
   /** The power goes, and what was not synced may be lost; or the process alone is killed, and it stays unsynced. It starts again after a while, unless it is to stay down. */
   crash(member: Member, restartMs = 1 + this.dice.below(this.profile.restartMsMax)): void {
-    if (member.life?.isAlive !== true) return
+    if (member.incarnation?.isAlive !== true) return
     const { killPercent } = this.profile
     const isKilled = killPercent > 0 && this.dice.chance(killPercent)
     this.log(`${member.id} ${isKilled ? 'is killed' : 'crashes'}`)
@@ -261,9 +269,9 @@ export class World {
 
   /** The process is no more. */
   end(member: Member, keepsPower = false): void {
-    const { life } = member
-    if (life === null) return
-    life.isAlive = false
+    const { incarnation } = member
+    if (incarnation === null) return
+    incarnation.isAlive = false
     member.process = null
     member.isLeader = false
     if (keepsPower) return
@@ -273,9 +281,9 @@ export class World {
   }
 
   pause(member: Member, ms: number): void {
-    if (member.life?.isAlive !== true) return
+    if (member.incarnation?.isAlive !== true) return
     this.log(`${member.id} pauses for ${ms} ms`)
-    member.life.pausedUntil = this.schedule.now + ms * usPerMs
+    member.incarnation.pausedUntil = this.schedule.now + ms * usPerMs
   }
 
   /** A bit of a file flips, or a sector was written to the place of another. */
@@ -302,8 +310,8 @@ export class World {
     this.log(`${member.id} finds a sector of ${name} at ${at} in ${other} at ${to}`)
   }
 
-  #halted(member: Member, life: Life, error: unknown): void {
-    if (!life.isAlive) return
+  #halted(member: Member, incarnation: Incarnation, error: unknown): void {
+    if (!incarnation.isAlive) return
     const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error)
     this.log(`${member.id} halts: ${text}`)
     // A full disk is none: it has space again sooner or later.
@@ -312,18 +320,18 @@ export class World {
       this.accuse('nobody halts without a reason', `${member.id}: ${text}`)
       return
     }
-    this.schedule.after(1, 'halted', life, () => this.crash(member))
+    this.schedule.after(1, 'halted', incarnation, () => this.crash(member))
   }
 
   /** What it was told to be is told by a member: it says nothing more. */
-  #silenced(member: Member, life: Life, reason: ByeReason): void {
-    if (!life.isAlive) return
+  #silenced(member: Member, incarnation: Incarnation, reason: ByeReason): void {
+    if (!incarnation.isAlive) return
     this.log(`${member.id} is told that it is ${reason}`)
     if (member.isCopy) this.recognised++
     else if (reason !== 'removed') {
       this.accuse('nobody is taken for a copy of itself', `${member.id}: ${reason}`)
     }
-    this.schedule.after(1, 'falls silent', life, () => {
+    this.schedule.after(1, 'falls silent', incarnation, () => {
       this.end(member)
       member.standing = 'gone'
     })

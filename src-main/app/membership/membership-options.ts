@@ -50,7 +50,7 @@ export interface MemberOptions {
 /** What a member tells its network about itself, and hears from it. */
 export type NetworkWiring = Pick<
   PeerNetworkOptions,
-  'members' | 'lives' | 'lastIndex' | 'term' | 'slowdown' | 'events'
+  'members' | 'incarnations' | 'lastIndex' | 'term' | 'slowdown' | 'events'
 >
 
 /** The network as a member uses it: the real one, or the simulator's. */

@@ -87,7 +87,7 @@ export function createReplicationParts(
   })
   const network: MemberNetwork = options.network({
     members: () => roster.addressBook(),
-    lives: peerRecords,
+    incarnations: peerRecords,
     lastIndex: () => storage.lastIndex(),
     term: () => replica.basicStatus()?.hardState.term ?? 0,
     slowdown: () => ticker.slowdown,

@@ -1,6 +1,6 @@
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
-import type { Life } from '../agenda.ts'
+import type { Incarnation } from '../agenda.ts'
 import type { Share } from './share.ts'
 import { addressOf } from './wires.ts'
 
@@ -9,7 +9,7 @@ export class Machine {
   readonly number: number
   readonly name: string
   disk: LyingDisk
-  life: Life | null = null
+  incarnation: Incarnation | null = null
   /** Null while it is off, or starts. */
   device: Device | null = null
   /** Where it is reached. */

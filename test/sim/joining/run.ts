@@ -79,7 +79,9 @@ async function heal(world: JoiningWorld): Promise<void> {
   world.injectsFaults = false
   world.wires.heal()
   for (const machine of world.machines) machine.changesLeft = Number.POSITIVE_INFINITY
-  const pausedUntil = Math.max(...world.kept.map(({ life }) => life?.pausedUntil ?? 0))
+  const pausedUntil = Math.max(
+    ...world.kept.map(({ incarnation }) => incarnation?.pausedUntil ?? 0),
+  )
   await world.run(100 + Math.max(0, pausedUntil - world.schedule.now) / 1_000)
   for (const machine of world.kept) world.start(machine)
   await introduceMoved(world)

@@ -7,7 +7,7 @@ import { Duplex } from 'node:stream'
 import type { Credential } from '../../../src-main/identity/credential.ts'
 import type { ChannelProof, Connected, SecureChannel } from '../../../src-main/net/channel.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { Life } from '../agenda.ts'
+import type { Incarnation } from '../agenda.ts'
 import type { Dice } from '../editing/dice.ts'
 import type { Schedule } from '../schedule.ts'
 
@@ -20,7 +20,7 @@ export function addressOf(host: number): string {
 }
 
 interface Listening {
-  readonly life: Life
+  readonly incarnation: Incarnation
   readonly server: Server
   readonly pin: string
   readonly proofs: WeakMap<Duplex, ChannelProof>
@@ -35,7 +35,7 @@ export class Wires {
   readonly #held: (() => void)[] = []
   #connections = 0
   /** Hears of every process that says something. */
-  said: (life: Life) => void = () => undefined
+  said: (incarnation: Incarnation) => void = () => undefined
 
   constructor(schedule: Schedule, dice: Dice) {
     this.#schedule = schedule
@@ -43,19 +43,19 @@ export class Wires {
   }
 
   /** The channel of one key in one process. */
-  channel(life: Life, host: string, { pin }: Credential): SecureChannel {
+  channel(incarnation: Incarnation, host: string, { pin }: Credential): SecureChannel {
     const proofs = new WeakMap<Duplex, ChannelProof>()
     return {
       createServer: (options) => {
         const server = createServer(options)
-        return Object.assign(server, this.#port({ life, server, pin, proofs }))
+        return Object.assign(server, this.#port({ incarnation, server, pin, proofs }))
       },
       accepted: (socket) => {
         const proof = proofs.get(socket)
         return proof === undefined ? fail('it has shown no certificate') : ok(proof)
       },
       connect: (to, _port, ms, taking) => {
-        const connecting = this.#connect({ life, host, pin }, to, ms)
+        const connecting = this.#connect({ incarnation, host, pin }, to, ms)
         if (taking === undefined) return connecting
         return connecting.then((connected) => {
           if (connected.ok) connected.value.socket.on('data', taking)
@@ -75,9 +75,9 @@ export class Wires {
   }
 
   /** A process is no more. The others are told by its system, unless that went with it. */
-  died(life: Life, isTold: boolean): void {
+  died(incarnation: Incarnation, isTold: boolean): void {
     for (const end of [...this.#ends]) {
-      if (end.life !== life) continue
+      if (end.incarnation !== incarnation) continue
       this.#ends.delete(end)
       if (isTold) this.carry(end, 'reset', () => end.other.destroy())
     }
@@ -90,9 +90,9 @@ export class Wires {
     from.arrival = at
     const arrive = (): void => {
       if (this.#isCut(from.host, other.host)) this.#held.push(arrive)
-      else if (!other.destroyed && other.life.isAlive) deliver()
+      else if (!other.destroyed && other.incarnation.isAlive) deliver()
     }
-    this.#schedule.after(at - this.#schedule.now, what, other.life, arrive)
+    this.#schedule.after(at - this.#schedule.now, what, other.incarnation, arrive)
   }
 
   #isCut(one: string, other: string): boolean {
@@ -105,7 +105,7 @@ export class Wires {
     const listen = ({ host }: { host: string }, opened: () => void): Server => {
       address = host
       const before = this.#listening.get(host)
-      if (before?.life.isAlive === true) throw new Error(`${host} is taken`)
+      if (before?.incarnation.isAlive === true) throw new Error(`${host} is taken`)
       this.#listening.set(host, own)
       process.nextTick(opened)
       return own.server
@@ -119,7 +119,7 @@ export class Wires {
   }
 
   #connect(
-    own: { readonly life: Life; readonly host: string; readonly pin: string },
+    own: { readonly incarnation: Incarnation; readonly host: string; readonly pin: string },
     to: string,
     ms: number,
   ): Promise<Outcome<Connected, string>> {
@@ -129,27 +129,29 @@ export class Wires {
         isOver = true
         settle(outcome)
       }
-      this.#schedule.after(1_000 * ms, 'gives up', own.life, () => end(fail('no answer in time')))
+      this.#schedule.after(1_000 * ms, 'gives up', own.incarnation, () =>
+        end(fail('no answer in time')),
+      )
       const knock = (): void => {
         if (isOver || this.#isCut(own.host, to)) return
         const there = this.#listening.get(to)
-        if (there?.life.isAlive !== true) return end(fail('ECONNREFUSED'))
+        if (there?.incarnation.isAlive !== true) return end(fail('ECONNREFUSED'))
         end(ok(this.#connected(own, there, to)))
       }
-      this.#schedule.after(100 + this.#dice.below(delayUsMax), 'connects', own.life, knock)
+      this.#schedule.after(100 + this.#dice.below(delayUsMax), 'connects', own.incarnation, knock)
     })
   }
 
   #connected(
-    own: { readonly life: Life; readonly host: string; readonly pin: string },
+    own: { readonly incarnation: Incarnation; readonly host: string; readonly pin: string },
     there: Listening,
     to: string,
   ): Connected {
     const secret = ++this.#connections
     const exported = (_label: string, length: number): Uint8Array =>
       new Uint8Array(length).fill(secret)
-    const near = new End(this, own.life, own.host, secret)
-    const far = new End(this, there.life, to, secret)
+    const near = new End(this, own.incarnation, own.host, secret)
+    const far = new End(this, there.incarnation, to, secret)
     near.other = far
     far.other = near
     far.remoteAddress = own.host
@@ -160,14 +162,14 @@ export class Wires {
     }
     there.proofs.set(far, { pin: own.pin, exported })
     const accept = (): void => void there.server.emit('connection', far)
-    this.#schedule.after(1, 'is connected', there.life, accept)
+    this.#schedule.after(1, 'is connected', there.incarnation, accept)
     return { socket: near, proof: { pin: there.pin, exported } }
   }
 }
 
 /** One end of a connection, in one process. */
 class End extends Duplex {
-  readonly life: Life
+  readonly incarnation: Incarnation
   readonly host: string
   readonly remotePort: number
   remoteAddress = ''
@@ -176,10 +178,10 @@ class End extends Duplex {
   arrival = 0
   readonly #wires: Wires
 
-  constructor(wires: Wires, life: Life, host: string, remotePort: number) {
+  constructor(wires: Wires, incarnation: Incarnation, host: string, remotePort: number) {
     super({ allowHalfOpen: false })
     this.#wires = wires
-    this.life = life
+    this.incarnation = incarnation
     this.host = host
     this.remotePort = remotePort
   }
@@ -188,18 +190,18 @@ class End extends Duplex {
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
     const bytes = Buffer.from(chunk)
-    if (this.life.isAlive) this.#wires.said(this.life)
-    if (this.life.isAlive) this.#wires.carry(this, 'arrives', () => this.other.push(bytes))
+    if (this.incarnation.isAlive) this.#wires.said(this.incarnation)
+    if (this.incarnation.isAlive) this.#wires.carry(this, 'arrives', () => this.other.push(bytes))
     done()
   }
 
   override _final(done: () => void): void {
-    if (this.life.isAlive) this.#wires.carry(this, 'ends', () => this.other.push(null))
+    if (this.incarnation.isAlive) this.#wires.carry(this, 'ends', () => this.other.push(null))
     done()
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
-    if (this.life.isAlive) this.#wires.carry(this, 'closes', () => this.other.destroy())
+    if (this.incarnation.isAlive) this.#wires.carry(this, 'closes', () => this.other.destroy())
     done(error)
   }
 }

@@ -9,7 +9,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Call, Fault } from '../../support/lying-disk.ts'
 import { luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
-import type { Life } from '../agenda.ts'
+import type { Incarnation } from '../agenda.ts'
 import { Dice } from '../editing/dice.ts'
 import { Schedule } from '../schedule.ts'
 import { virtualClock } from '../virtual-clock.ts'
@@ -22,7 +22,7 @@ const usPerMs = 1_000
 const realSetTimeout = globalThis.setTimeout
 const reading: ReadonlySet<string> = new Set(['read', 'list'])
 
-function newLife({ number: id }: Machine): Life {
+function newIncarnation({ number: id }: Machine): Incarnation {
   return { id, isAlive: true, pausedUntil: 0, starvedUntil: 0, aheadMs: 0 }
 }
 
@@ -43,15 +43,16 @@ export class JoiningWorld {
   /** The first machine that lost its copy of a word. */
   readonly #lostWith = new Map<Word, Machine>()
   /** Processes whose directory another one has taken over. */
-  readonly #replaced = new Set<Life>()
+  readonly #replaced = new Set<Incarnation>()
   /** The last computer that opened a directory of another one. */
   #elsewhere = 100
 
   constructor(seed: number, log?: (line: string) => void) {
     this.dice = new Dice(seed)
     this.wires = new Wires(this.schedule, this.dice)
-    this.wires.said = (life) => {
-      if (this.#replaced.has(life)) this.accuse('who was replaced is silent', `device ${life.id}`)
+    this.wires.said = (incarnation) => {
+      if (this.#replaced.has(incarnation))
+        this.accuse('who was replaced is silent', `device ${incarnation.id}`)
     }
     this.#log = log
   }
@@ -82,10 +83,10 @@ export class JoiningWorld {
   }
 
   start(machine: Machine): void {
-    if (machine.isLost || machine.life?.isAlive === true) return
-    machine.life = newLife(machine)
+    if (machine.isLost || machine.incarnation?.isAlive === true) return
+    machine.incarnation = newIncarnation(machine)
     this.log(`${machine.name} starts`)
-    this.#begin(machine, machine.life, machine.host)
+    this.#begin(machine, machine.incarnation, machine.host)
   }
 
   /** Another process opens the same directory, on another computer. The one that works there may be stopped for a while. */
@@ -93,20 +94,23 @@ export class JoiningWorld {
     machine: Machine,
     pausedMs = this.dice.pick([0, 3_000, 9_000, 15_000, 60_000]),
   ): void {
-    const { life, share, name } = machine
-    if (share === null || life?.isAlive !== true) return
+    const { incarnation, share, name } = machine
+    if (share === null || incarnation?.isAlive !== true) return
     this.log(`${name} is stopped for ${pausedMs} ms, and its directory opened elsewhere`)
-    life.pausedUntil = Math.max(life.pausedUntil, this.schedule.now + pausedMs * usPerMs)
-    this.#begin(machine, newLife(machine), addressOf(++this.#elsewhere))
+    incarnation.pausedUntil = Math.max(
+      incarnation.pausedUntil,
+      this.schedule.now + pausedMs * usPerMs,
+    )
+    this.#begin(machine, newIncarnation(machine), addressOf(++this.#elsewhere))
   }
 
-  #begin(machine: Machine, life: Life, host: string): void {
+  #begin(machine: Machine, incarnation: Incarnation, host: string): void {
     const open = async (): Promise<void> => {
-      await this.#open(machine, life, host).catch((error: unknown) => {
-        if (life.isAlive) this.accuse('a start does not throw', `${machine.name}: ${error}`)
+      await this.#open(machine, incarnation, host).catch((error: unknown) => {
+        if (incarnation.isAlive) this.accuse('a start does not throw', `${machine.name}: ${error}`)
       })
     }
-    this.schedule.after(1, 'begins', life, () => void open())
+    this.schedule.after(1, 'begins', incarnation, () => void open())
   }
 
   /** Null: another process works on the directory. */
@@ -114,36 +118,37 @@ export class JoiningWorld {
     machine: Machine,
     share: Share,
     clock: Clock,
-    life: Life,
+    incarnation: Incarnation,
   ): Promise<(() => void) | null> {
     const ends = (): void => {
       this.log(`${machine.name} finds that another process has taken over, and ends`)
-      life.isAlive = false
-      this.wires.died(life, true)
+      incarnation.isAlive = false
+      this.wires.died(incarnation, true)
     }
     const owned = await acquireOwnership(share.seenBy(machine, clock), ends)
     return owned.ok ? owned.value.check : null
   }
 
-  async #open(machine: Machine, life: Life, host: string): Promise<void> {
+  async #open(machine: Machine, incarnation: Incarnation, host: string): Promise<void> {
     const { name } = machine
-    const clock = virtualClock(this.schedule, life, { driftPercent: 0, wallOffMs: 0 })
+    const clock = virtualClock(this.schedule, incarnation, { driftPercent: 0, wallOffMs: 0 })
     const { share } = machine
-    const check = share === null ? () => undefined : await this.#own(machine, share, clock, life)
-    if (!life.isAlive || machine.isLost) return
+    const check =
+      share === null ? () => undefined : await this.#own(machine, share, clock, incarnation)
+    if (!incarnation.isAlive || machine.isLost) return
     if (check === null) {
-      life.isAlive = false
+      incarnation.isAlive = false
       return this.log(`the directory of ${name} is in use`)
     }
-    if (machine.life !== life) {
-      if (machine.life !== null) this.#replaced.add(machine.life)
+    if (machine.incarnation !== incarnation) {
+      if (machine.incarnation !== null) this.#replaced.add(machine.incarnation)
       this.log(`${name} goes on in another process`)
-      Object.assign(machine, { life, host, device: null })
+      Object.assign(machine, { incarnation, host, device: null })
     }
     const { disk } = machine
     disk.fault = (call) => {
       if (!reading.has(call.verb)) check()
-      return this.#disk(machine, life, call)
+      return this.#disk(machine, incarnation, call)
     }
     const print = (line: string): void => this.#log?.(`  ${name}: ${line}`)
     const log: Log = { debug: () => undefined, info: print, warn: print, error: print }
@@ -155,32 +160,32 @@ export class JoiningWorld {
         discovery: false,
         clock: checkedClock(clock, { check }),
         random: seededRandom(this.dice.below(2 ** 31)),
-        channel: (credential) => this.wires.channel(life, host, credential),
+        channel: (credential) => this.wires.channel(incarnation, host, credential),
       },
       disk,
       log,
       release: async () => undefined,
     })
-    if (!life.isAlive) return
-    if (machine.life !== life) return
+    if (!incarnation.isAlive) return
+    if (machine.incarnation !== incarnation) return
     if (opened.ok) machine.device = opened.value
     else this.accuse('a sound directory opens', `${name}: ${opened.error.message}`)
   }
 
-  #disk(machine: Machine, life: Life, { verb }: Call): Promise<Fault | null> {
+  #disk(machine: Machine, incarnation: Incarnation, { verb }: Call): Promise<Fault | null> {
     return new Promise((resolve) => {
-      if (!life.isAlive) return
-      const isChange = machine.life === life && !reading.has(verb)
+      if (!incarnation.isAlive) return
+      const isChange = machine.incarnation === incarnation && !reading.has(verb)
       if (isChange && machine.changesLeft-- <= 0) return this.crash(machine)
       const most = verb.startsWith('sync') ? 4_000 : 100
-      this.schedule.after(1 + this.dice.below(most), verb, life, () => resolve(null))
+      this.schedule.after(1 + this.dice.below(most), verb, incarnation, () => resolve(null))
     })
   }
 
   /** The process is killed, or the power goes; it starts again after a while. */
   crash(machine: Machine, restartMs = 10 + this.dice.below(this.dice.pick([100, 3_000, 90_000]))) {
-    const { life } = machine
-    if (life?.isAlive !== true) return
+    const { incarnation } = machine
+    if (incarnation?.isAlive !== true) return
     const isPower = this.dice.chance(50)
     this.log(`${machine.name} ${isPower ? 'has no power' : 'is killed'}`)
     this.crashes++
@@ -203,12 +208,12 @@ export class JoiningWorld {
   }
 
   end(machine: Machine, isPower: boolean): void {
-    const { life } = machine
-    if (life === null) return
-    life.isAlive = false
+    const { incarnation } = machine
+    if (incarnation === null) return
+    incarnation.isAlive = false
     machine.device = null
     machine.changesLeft = Number.POSITIVE_INFINITY
-    this.wires.died(life, !isPower)
+    this.wires.died(incarnation, !isPower)
     // What a killed process had not synced stays so, for the next power cut.
     if (isPower) machine.disk = machine.disk.crash(luck(seededRandom(this.dice.below(2 ** 31))))
   }
@@ -277,30 +282,30 @@ export class JoiningWorld {
 
   /** Somebody makes a note of one word. */
   write(machine: Machine): void {
-    const { device, life } = machine
-    if (device === null || life === null) return
+    const { device, incarnation } = machine
+    if (device === null || incarnation === null) return
     const text = `word ${++this.#written}.`
     const done = device.notes.create({ body: text }, { ms: this.dice.pick([0, 5_000]) })
     const received = done.then((outcome) => {
       device.checkOwner() // as every shell does before it answers
-      if (!life.isAlive || !outcome.ok) return
+      if (!incarnation.isAlive || !outcome.ok) return
       const { id: noteId } = outcome.value
       this.words.push({ text, noteId, writer: machine, at: this.schedule.now, isForgiven: false })
       this.log(`${machine.name} has ${outcome.value.state} ${text}`)
     })
-    received.catch((error: unknown) => this.#threw(life, error))
+    received.catch((error: unknown) => this.#threw(incarnation, error))
   }
 
   /** Two people with two devices: one shows a code, the other types it. Answers whether it is said to be done. */
   async pair(host: Machine, joiner: Machine): Promise<boolean> {
-    const { life } = host
+    const { incarnation } = host
     const shown = await joiner.device?.pairing.open()
     if (shown?.ok !== true || shown.value.code === null) return false
     const { code, address } = shown.value
     void this.#noteDesertion(host, joiner)
     this.log(`${host.name} adds ${joiner.name}`)
     const added = await host.device?.pairing.add({ ref: null, address, code, bring: true })
-    if (life?.isAlive === true) {
+    if (incarnation?.isAlive === true) {
       this.log(`${host.name} is told: ${added?.ok ? 'added' : added?.error.message}`)
     }
     return added?.ok === true
@@ -315,8 +320,8 @@ export class JoiningWorld {
   }
 
   /** Of a process that may be dead by now, or die of it. */
-  #threw(life: Life, error: unknown): void {
-    if (life.isAlive) this.accuse('an ask does not throw', String(error))
+  #threw(incarnation: Incarnation, error: unknown): void {
+    if (incarnation.isAlive) this.accuse('an ask does not throw', String(error))
   }
 
   // ---- time --------------------------------------------------------------------------------------------------------

@@ -40,7 +40,7 @@ export const replicaMutants: readonly Mutant[] = [
   {
     name: 'an answer to the last life of a device is taken for a new one',
     file: 'src-main/net/request-numbers.ts',
-    from: 'boot * numbersPerLife',
+    from: 'boot * numbersPerIncarnation',
     to: '0',
     tests: ['test/net/peer-network.test.ts'],
   },

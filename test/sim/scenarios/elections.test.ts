@@ -156,7 +156,7 @@ test('7 (etcd#20418): a leader that slept and was replaced answers no read from 
   world.pause(sleeper, 8_000)
   const next = await leaderOf(world, [sleeper.id])
   await writeThrough(world, next)
-  await world.until(() => sleeper.life?.pausedUntil === world.schedule.now, 10_000)
+  await world.until(() => sleeper.incarnation?.pausedUntil === world.schedule.now, 10_000)
   for (let n = 0; n < 20; n++) {
     readAt(world, sleeper)
     await world.run(50)

@@ -160,8 +160,8 @@ test('51 (vorta#2537): a leader that slept, and whose clock says that no time we
   world.pause(sleeper, 60_000)
   const next = await leaderOf(world, [sleeper.id])
   await writeThrough(world, next)
-  await world.until(() => sleeper.life?.pausedUntil === world.schedule.now, 90_000)
-  await world.until(() => (sleeper.life?.pausedUntil ?? 0) <= world.schedule.now, 90_000)
+  await world.until(() => sleeper.incarnation?.pausedUntil === world.schedule.now, 90_000)
+  await world.until(() => (sleeper.incarnation?.pausedUntil ?? 0) <= world.schedule.now, 90_000)
   // It wakes and is asked before it has heard anybody.
   world.network.censor = (message) => (message.to === BigInt(sleeper.id) ? null : message)
   expect(sleeper.isLeader).toBe(true)
