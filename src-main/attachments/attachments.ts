@@ -20,7 +20,7 @@ import type { AddedFile, FileInfo } from '../../src-shared/ipc/contract.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
-import { isAwake } from '../../src-shared/notes/resting.ts'
+import { isLoaded } from '../../src-shared/notes/resting.ts'
 import type { Disk } from '../disk/disk.ts'
 import type { Peers } from '../net/peer-requests.ts'
 import type { Log } from '../replica/ports.ts'
@@ -85,7 +85,7 @@ export class Attachments {
     this.links = new NoteLinks(
       () => state().files.size > 0 || this.naming.hasPending,
       () => this.names,
-      () => [...state().notes.values()].filter(isAwake),
+      () => [...state().notes.values()].filter(isLoaded),
     )
     this.#fetcher = new Fetcher({
       contents,

@@ -10,7 +10,7 @@ import type { AddedFile, FileInfo, ListedFile, WindowId } from '../../src-shared
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import type { NoteDraft } from '../../src-shared/notes/editing/draft.ts'
 import { portablePath } from '../../src-shared/notes/file-names.ts'
-import { isAwake } from '../../src-shared/notes/resting.ts'
+import { isLoaded } from '../../src-shared/notes/resting.ts'
 import type { LocalMember } from '../cluster/local-member.ts'
 import type { History } from '../history/storage/history.ts'
 import { textsBefore } from '../history/storage/note-history.ts'
@@ -138,7 +138,7 @@ export class FileApi {
     const unused = new Map((await this.list({ note: null, unused: true })).map((f) => [f.path, 0]))
     for (const { id } of unused.size === 0 ? [] : member.view.all()) {
       const note = machine.state.notes.get(id)
-      if (note === undefined || !isAwake(note) || note.rev === 1) continue
+      if (note === undefined || !isLoaded(note) || note.rev === 1) continue
       const home = homeIn(member, id)
       for (const text of textsBefore(await history.read(note))) {
         for (const record of attachments.names.usedBy(text, home)) {

@@ -20,7 +20,7 @@ interface Links {
 export class NoteLinks {
   readonly #areFiles: () => boolean
   readonly #names: () => FileNames
-  readonly #awake: () => Iterable<Note>
+  readonly #loadedNotes: () => Iterable<Note>
   /** Set by the first scan after the group got a file. */
   #isOn = false
   readonly #links = new Map<NoteId, Links>()
@@ -28,11 +28,11 @@ export class NoteLinks {
   /** The notes of `#changed` that were not scanned since the last reset. */
   readonly #unseen = new Set<NoteId>()
 
-  /** `awake`: the notes whose texts are in memory. */
-  constructor(areFiles: () => boolean, names: () => FileNames, awake: () => Iterable<Note>) {
+  /** `loadedNotes`: the notes whose texts are in memory. */
+  constructor(areFiles: () => boolean, names: () => FileNames, loadedNotes: () => Iterable<Note>) {
     this.#areFiles = areFiles
     this.#names = names
-    this.#awake = awake
+    this.#loadedNotes = loadedNotes
   }
 
   /** Call after all notes were replaced, while their texts are in memory. The texts are scanned lazily. */
@@ -42,7 +42,7 @@ export class NoteLinks {
     this.#unseen.clear()
     this.#isOn = this.#areFiles()
     if (!this.#isOn) return
-    for (const note of this.#awake()) {
+    for (const note of this.#loadedNotes()) {
       this.#changed.set(note.id, note)
       this.#unseen.add(note.id)
     }

@@ -13,7 +13,7 @@ import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import { draftOf, type NoteDraft } from '../../src-shared/notes/editing/draft.ts'
 import { fieldsWithDefaults } from '../../src-shared/notes/fields.ts'
 import { byAge } from '../../src-shared/notes/list-order.ts'
-import { isAwake } from '../../src-shared/notes/resting.ts'
+import { isLoaded } from '../../src-shared/notes/resting.ts'
 import { headOf } from '../../src-shared/notes/title.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import { filesLinkedFrom } from '../export/export-files.ts'
@@ -161,7 +161,7 @@ function notesIn({ state, pending }: OpenedBackup): readonly BackedUpNote[] {
     const { id, updatedAt, trashed } = note
     notes.set(id, {
       id,
-      title: (isAwake(note) ? headOf(note) : note.body.head).title,
+      title: (isLoaded(note) ? headOf(note) : note.body.head).title,
       updatedAt,
       trashed,
     })
@@ -169,7 +169,7 @@ function notesIn({ state, pending }: OpenedBackup): readonly BackedUpNote[] {
   for (const each of pending) {
     const { noteId: id } = each
     const note = state.notes.get(id)
-    const draft = draftOf(note !== undefined && isAwake(note) ? note : null, each)
+    const draft = draftOf(note !== undefined && isLoaded(note) ? note : null, each)
     if (draft === null) continue
     const { updatedAt, trashed, text } = draft
     notes.set(id, { id, title: headOf({ ...draft, body: text }).title, updatedAt, trashed })

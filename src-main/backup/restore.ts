@@ -22,7 +22,7 @@ import { createIdentity, soloIdentity } from '../identity/identity.ts'
 import { fileVault, type Vault } from '../identity/vault.ts'
 import { openJournal } from '../journal/open.ts'
 import { openOutbox } from '../outbox/outbox.ts'
-import { allAwake } from '../state/frozen-records.ts'
+import { allLoaded } from '../state/frozen-records.ts'
 import { pendingUnder } from '../upgrade/pending-edits.ts'
 import { chunksOf, hashOf, writeChunksAtomically } from './data-file.ts'
 import { BackupError, explained } from './errors.ts'
@@ -137,7 +137,7 @@ async function writeGroup(
     if ((state.files.get(fileKey(file))?.state ?? 'purged') !== 'purged') continue
     putFile(state, { ...file, state: 'kept', client: identity.nodeId, at, changedAt: index })
   }
-  const whole: typeof allAwake.whole = async ({ id }) => {
+  const whole: typeof allLoaded.whole = async ({ id }) => {
     const note = await backup.note(id)
     assert(note !== null, 'a note of the state has a record')
     return note
@@ -149,7 +149,7 @@ async function writeGroup(
     name,
     addresses: [],
     at,
-    freezing: { ...allAwake, whole },
+    freezing: { ...allLoaded, whole },
   })
   return pending
 }

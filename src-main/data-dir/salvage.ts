@@ -5,7 +5,7 @@ import {
   readRecord,
   snapshotReader,
 } from '../../src-shared/notes/replicated/snapshot-codec.ts'
-import { awakeNote, type NotesState, newState } from '../../src-shared/notes/replicated/state.ts'
+import { loadedNote, type NotesState, newState } from '../../src-shared/notes/replicated/state.ts'
 import type { FilesOut } from '../attachments/exported-files.ts'
 import { contentIn, isSoundIn } from '../attachments/storage/content-file.ts'
 import type { Disk } from '../disk/disk.ts'
@@ -73,7 +73,7 @@ function exportedFrom(state: NotesState, pendings: readonly PendingNote[]): Expo
   const pendingOf = new Map(pendings.map((pending) => [pending.noteId, pending]))
   const ids = new Set([...state.notes.keys(), ...pendingOf.keys()])
   return [...ids].flatMap((id) => {
-    const note = exportedNote(id, awakeNote(state, id) ?? null, pendingOf.get(id) ?? null)
+    const note = exportedNote(id, loadedNote(state, id) ?? null, pendingOf.get(id) ?? null)
     return note === null ? [] : [note]
   })
 }

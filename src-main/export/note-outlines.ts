@@ -8,10 +8,10 @@ import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { isNoteFile } from '../../src-shared/notes/file-names.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import {
-  awake,
+  asLoaded,
   copyString,
   type HeldNote,
-  isAwake,
+  isLoaded,
   type RestingNote,
 } from '../../src-shared/notes/resting.ts'
 import { derivedTitle } from '../../src-shared/notes/title.ts'
@@ -35,7 +35,7 @@ export function* exportedNotes(
     const note = source.note(id)
     const exported = toExported(
       id,
-      note === undefined ? null : awake(note),
+      note === undefined ? null : asLoaded(note),
       source.pending(id) ?? null,
     )
     if (exported !== null) yield exported
@@ -46,7 +46,7 @@ export function* exportedNotes(
 export function capture(source: NoteSource, id: NoteId): () => Promise<ExportedNote | null> {
   const [note = null, pending = null] = [source.note(id), source.pending(id)]
   return async () =>
-    exportedNote(id, note === null || isAwake(note) ? note : await source.whole(note), pending)
+    exportedNote(id, note === null || isLoaded(note) ? note : await source.whole(note), pending)
 }
 
 /** Other work gets a turn this often, in ms. */

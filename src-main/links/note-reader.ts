@@ -4,7 +4,7 @@ import type { NamingInfo } from '../../src-shared/links/note-names.ts'
 import { type Document, draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
-import { isAwake, type RestingNote } from '../../src-shared/notes/resting.ts'
+import { isLoaded, type RestingNote } from '../../src-shared/notes/resting.ts'
 import { derivedTitle } from '../../src-shared/notes/title.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 
@@ -43,7 +43,7 @@ export function createNoteReader({ state, documents, load }: NoteReaderPorts): N
       if (document !== null) return readDocument(document)
       const note = state().notes.get(id)
       if (note === undefined) return null
-      if (isAwake(note)) return readNote(id, note, note.body, note.rev)
+      if (isLoaded(note)) return readNote(id, note, note.body, note.rev)
       return readNote(id, { ...note, displayTitle: note.body.head.title }, null, note.rev)
     },
     text: (id) => {
@@ -51,7 +51,7 @@ export function createNoteReader({ state, documents, load }: NoteReaderPorts): N
       if (document !== null) return document.text
       const note = state().notes.get(id)
       if (note === undefined) return null
-      return isAwake(note) ? note.body : load(note).then(({ body }) => body)
+      return isLoaded(note) ? note.body : load(note).then(({ body }) => body)
     },
   }
 }

@@ -9,7 +9,7 @@ import {
   encodeSeries,
 } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import type { FrozenNotesState } from '../../src-shared/notes/replicated/state.ts'
-import { awake, isAwake, type RestingNote } from '../../src-shared/notes/resting.ts'
+import { asLoaded, isLoaded, type RestingNote } from '../../src-shared/notes/resting.ts'
 import type { FrozenState as Records, StateRecord } from '../replica/ports.ts'
 
 export interface Freezing {
@@ -22,9 +22,9 @@ export interface Freezing {
 }
 
 /** For a state whose texts are all in memory. */
-export const allAwake: Freezing = {
+export const allLoaded: Freezing = {
   seriesSeen: new Set(),
-  whole: async (note) => awake(note),
+  whole: async (note) => asLoaded(note),
   offload: noOffload,
 }
 
@@ -32,7 +32,7 @@ export const allAwake: Freezing = {
  * The state as snapshot records: all of it, or only the changes after an index for an incremental snapshot. A resting text is
  * loaded only while its record is written.
  */
-export function frozenRecords(frozen: FrozenNotesState, freezing = allAwake): Records {
+export function frozenRecords(frozen: FrozenNotesState, freezing = allLoaded): Records {
   return { records: (since) => recordsSince(frozen, freezing, since) }
 }
 
@@ -46,7 +46,7 @@ function* recordsSince(
   yield* encodeHead(frozen)
   for (const note of frozen.notes) {
     if (touchedAt(note) <= since) continue
-    yield isAwake(note) ? encode(note) : whole(note).then(encode)
+    yield isLoaded(note) ? encode(note) : whole(note).then(encode)
   }
   if (since > 0) yield* removedSince(frozen, seriesSeen, since)
   for (const series of frozen.series) yield encodeSeries(series)

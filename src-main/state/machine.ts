@@ -32,7 +32,7 @@ import type { HeldNote, RestingNote } from '../../src-shared/notes/resting.ts'
 import type { ConfChangeV2, ConfState, Entry, SnapshotMetadata } from '../raft/entry.ts'
 import type { FrozenState, Machine, StateRecord } from '../replica/ports.ts'
 import { contextOf, memberChangeOf } from './change-context.ts'
-import { allAwake, frozenRecords } from './frozen-records.ts'
+import { allLoaded, frozenRecords } from './frozen-records.ts'
 import { type StateHash, StateHashes } from './state-hashes.ts'
 
 export interface MachineEvents {
@@ -276,4 +276,4 @@ class Outdated extends Error {
 }
 
 /** For a state whose texts are all in memory. */
-const noneRests: TextLoader = { wake: () => null, whole: allAwake.whole }
+const noneRests: TextLoader = { wake: () => null, whole: allLoaded.whole }

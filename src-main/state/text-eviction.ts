@@ -3,10 +3,10 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { touchedAt } from '../../src-shared/notes/replicated/purging.ts'
 import { noteIn, noteKey } from '../../src-shared/notes/replicated/snapshot-codec.ts'
-import { awakeNote } from '../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../src-shared/notes/replicated/state.ts'
 import {
   type HeldNote,
-  isAwake,
+  isLoaded,
   type RestingNote,
   rested,
   wokenFrom,
@@ -90,12 +90,12 @@ export class RestingTexts implements TextLoader {
   wake(id: NoteId): Promise<void> | null {
     this.#usedAt.set(id, this.#ports.clock.now())
     const note = this.#notes.get(id)
-    return note === undefined || isAwake(note) ? null : this.#wake(note)
+    return note === undefined || isLoaded(note) ? null : this.#wake(note)
   }
 
   async note(id: NoteId): Promise<Note | undefined> {
     await this.wake(id)
-    return awakeNote(this.#ports.machine.state, id)
+    return loadedNote(this.#ports.machine.state, id)
   }
 
   /** Loads all texts. They stay for `idleMs` at least. */
@@ -103,7 +103,7 @@ export class RestingTexts implements TextLoader {
     for (;;) {
       this.#allUsedAt = this.#ports.clock.now()
       if (!this.#mayAnyRest) return
-      const resting = [...this.#notes.values()].filter((note) => !isAwake(note)) as RestingNote[]
+      const resting = [...this.#notes.values()].filter((note) => !isLoaded(note)) as RestingNote[]
       this.#mayAnyRest = resting.length > 0
       if (!this.#mayAnyRest) return
       // Reading the note files one by one would take seconds.
@@ -128,7 +128,7 @@ export class RestingTexts implements TextLoader {
     for (const id of [...this.#notes.keys()]) {
       if (length <= this.#limits.loadedLengthMax || this.#stopClock === null) break
       const note = this.#notes.get(id)
-      if (note === undefined || !isAwake(note) || !this.#mayRest(note)) continue
+      if (note === undefined || !isLoaded(note) || !this.#mayRest(note)) continue
       machine.exchange(rested(note))
       this.#mayAnyRest = true
       length -= note.body.length

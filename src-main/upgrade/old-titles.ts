@@ -6,13 +6,13 @@ import { textOf } from '../../src-shared/notes/editing/queue.ts'
 import { titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { isInsidePair } from '../../src-shared/notes/replicated/splice.ts'
 import { type NotesState, putNote } from '../../src-shared/notes/replicated/state.ts'
-import { awake } from '../../src-shared/notes/resting.ts'
+import { asLoaded } from '../../src-shared/notes/resting.ts'
 import { derivedTitle, onOneLine } from '../../src-shared/notes/title.ts'
 
 /** Makes the title that the user knows explicit. A note with front matter was shown as "---", which is not worth keeping. */
 export function keepTitles(state: NotesState, pendings: readonly PendingNote[]): void {
   const pendingOf = new Map(pendings.map((pending) => [pending.noteId, pending]))
-  for (const note of Array.from(state.notes.values(), awake)) {
+  for (const note of Array.from(state.notes.values(), asLoaded)) {
     const pending = pendingOf.get(note.id)
     const isRetitled = pending?.commands.some(({ kind }) => kind === 'note.title')
     if (note.title !== null || note.origin === null || isRetitled) continue

@@ -6,7 +6,7 @@ import { inherited } from '../../src-shared/notes/editing/inherit.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { raisesRev, textOf, withCommands } from '../../src-shared/notes/editing/queue.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
-import { awakeNote } from '../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../src-shared/notes/replicated/state.ts'
 import type { OldNotes } from './old-directory.ts'
 
 /** Drops the commands that the log has already. A start turns the edits of a deleted note into a new note. */
@@ -16,7 +16,7 @@ export function pendingUnder(
 ): readonly PendingNote[] {
   const moved = old.pending.map((pending): PendingNote => {
     const { noteId, base } = pending
-    const note = awakeNote(old.state, noteId)
+    const note = loadedNote(old.state, noteId)
     const before = (pending.commands[0] as NoteCommand).client
     if (note !== undefined && note.rev >= base) {
       return inherited(pending, note, { before, now: client })

@@ -24,13 +24,13 @@ export interface RestingNote extends Omit<Note, keyof Evicted> {
 
 export type HeldNote = Note | RestingNote
 
-export function isAwake(note: HeldNote): note is Note {
+export function isLoaded(note: HeldNote): note is Note {
   return typeof note.body === 'string'
 }
 
 /** The caller must have loaded the note's text. */
-export function awake(note: HeldNote): Note {
-  assert(isAwake(note), '[W1] a text is woken before it is read')
+export function asLoaded(note: HeldNote): Note {
+  assert(isLoaded(note), '[W1] a text is woken before it is read')
   return note
 }
 

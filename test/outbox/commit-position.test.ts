@@ -1,7 +1,7 @@
 /** What the outbox lets go of, and what a start shows then. */
 import { expect, test } from 'vitest'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
-import { awake } from '../../src-shared/notes/resting.ts'
+import { asLoaded } from '../../src-shared/notes/resting.ts'
 import { Desk, deskWithNote, PaperLog, turns } from '../app/support/desk.ts'
 import { value } from '../app/support/devices.ts'
 
@@ -16,7 +16,7 @@ async function restarted(desk: Desk, log: PaperLog): Promise<Desk> {
 
 function shown(desk: Desk, id: string): string | undefined {
   const committed = desk.machine.state.notes.get(id)
-  return desk.documents.get(id)?.text ?? (committed && awake(committed).body)
+  return desk.documents.get(id)?.text ?? (committed && asLoaded(committed).body)
 }
 
 async function settled({ outbox }: Desk): Promise<void> {

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { replacing } from '../../src-shared/notes/replicated/splice.ts'
-import { awake, isAwake } from '../../src-shared/notes/resting.ts'
+import { asLoaded, isLoaded } from '../../src-shared/notes/resting.ts'
 import { mayLose } from './copies.ts'
 import { History } from './history.ts'
 import type { Member } from './member.ts'
@@ -21,7 +21,7 @@ import { growingSegment, type World } from './world.ts'
 
 /** The only note, as this device has it. */
 function noteAt(member: Member): Note | undefined {
-  return Array.from(member.process?.machine.state.notes.values() ?? [], awake)[0]
+  return Array.from(member.process?.machine.state.notes.values() ?? [], asLoaded)[0]
 }
 
 /** Types at the end of the only note, or where `find` is and in its place; the answer says what became of it. */
@@ -107,7 +107,7 @@ test('seed 901114: an edit of a text that the disk cannot give back is refused, 
   const leader = await leaderOf(world)
   await writeThrough(world, leader)
   const { process, disk } = leader
-  const resting = () => [...(process?.machine.state.notes.values() ?? [])].find((n) => !isAwake(n))
+  const resting = () => [...(process?.machine.state.notes.values() ?? [])].find((n) => !isLoaded(n))
   expect(await world.until(() => resting() !== undefined, 20_000)).toBe(true)
   const usual = disk.fault
   disk.fault = (call) => (call.verb === 'read' ? { kind: 'fail', failure: 'broken' } : usual(call))

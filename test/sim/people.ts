@@ -3,7 +3,7 @@
 import { DiskFailed } from '../../src-main/disk/disk.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { removedBy, replacing } from '../../src-shared/notes/replicated/splice.ts'
-import { awake, isAwake } from '../../src-shared/notes/resting.ts'
+import { asLoaded, isLoaded } from '../../src-shared/notes/resting.ts'
 import type { Word } from './history.ts'
 import type { Member } from './member.ts'
 import type { Process } from './process.ts'
@@ -43,7 +43,7 @@ function put(
   const word = process === null ? null : world.history.next(member.id, world.schedule.now)
   if (process === null || word === null) return null
   const { dice } = world
-  const notes = awakeAt(process)
+  const notes = loadedAt(process)
   const { size } = process.machine.state.notes
   const isNew = notes.length === 0 || (size < notesMax && dice.chance(10))
   // On a line of its own: a line that two devices rewrite apart may stay in both versions, with its words twice.
@@ -66,10 +66,10 @@ function put(
 }
 
 /** Those that rest are woken, as by somebody who looks at them, and can be written into the next time. */
-function awakeAt({ machine, texts }: Process): readonly Note[] {
+function loadedAt({ machine, texts }: Process): readonly Note[] {
   const notes = [...machine.state.notes.values()]
   for (const { id } of notes) texts.wake(id)?.catch(() => undefined) // the process has halted
-  return notes.filter(isAwake)
+  return notes.filter(isLoaded)
 }
 
 function changeOf({ dice }: World, { body }: Note, line: string, deletePercent: number) {
@@ -118,7 +118,7 @@ function checkThere(
   if (
     word.taken !== 'not' ||
     note === undefined ||
-    !isAwake(note) ||
+    !isLoaded(note) ||
     note.body.includes(word.character)
   )
     return
@@ -155,7 +155,7 @@ export function tidyAt(world: World, member: Member): void {
 /** Somebody throws a note away for ever, whatever others are about to write into it. */
 export function purgeAt(world: World, member: Member): void {
   const process = at(world, member)
-  const notes = process === null ? [] : awakeAt(process)
+  const notes = process === null ? [] : loadedAt(process)
   if (process === null || notes.length < 2) return
   const note = world.dice.pick(notes)
   world.history.purge(note.id, note.body)
@@ -178,7 +178,9 @@ export function readAt(world: World, member: Member): void {
       if (incarnation?.isAlive !== true || !outcome.ok) return
       await process.texts.wakeAll()
       const { index, state } = process.machine
-      const texts = new Map(Array.from(state.notes.values(), (note) => [note.id, awake(note).body]))
+      const texts = new Map(
+        Array.from(state.notes.values(), (note) => [note.id, asLoaded(note).body]),
+      )
       world.history.look({ member: member.id, called, answered: world.schedule.now }, texts)
       if (index < acknowledgedIndex || index < outcome.value) {
         const what = `${member.id} reads at ${index}, acknowledged before: ${acknowledgedIndex}`

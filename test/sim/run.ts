@@ -2,7 +2,7 @@ import { targetVoterCount } from '../../src-main/cluster/roles.ts'
 import type { StateRecord } from '../../src-main/replica/ports.ts'
 import type { NoteStore } from '../../src-main/store/note-store.ts'
 import { voterLimitOf } from '../../src-shared/members/table.ts'
-import { awake } from '../../src-shared/notes/resting.ts'
+import { asLoaded } from '../../src-shared/notes/resting.ts'
 import { examineAdded } from './added-files.ts'
 import { boundsBroken, type Held } from './checkers/bounds.ts'
 import { formatConfState } from './checkers/configurations.ts'
@@ -177,7 +177,7 @@ function examine(world: World): void {
   if (images.size > 1) world.accuse('states are equal to the byte', `${images.size} of them`)
   for (const what of unbounded(world)) world.accuse('what is kept is bounded', what)
   const state = members[0]?.process?.machine.state
-  const texts = Array.from(state?.notes.values() ?? [], (note) => awake(note).body)
+  const texts = Array.from(state?.notes.values() ?? [], (note) => asLoaded(note).body)
   const faults = world.history.faults(texts, ({ told, member }) => {
     const { standing, isRotten } = world.member(member)
     return (
@@ -197,7 +197,7 @@ async function examineFiles(world: World): Promise<void> {
   const endless = await everywhere(world, async ({ store, machine }, { id, disk }) => {
     // A disk that failed for good before all was healed: they are rebuilt at the next start.
     if ((await written(store)) === 'failed' && world.profile.brokenVerb > 0) return
-    const notes = Array.from(machine.state.notes.values(), awake)
+    const notes = Array.from(machine.state.notes.values(), asLoaded)
     const what = await filesDiffer(disk, notes)
     if (what !== null) accuse(id, what)
   })

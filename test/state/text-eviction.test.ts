@@ -9,7 +9,7 @@ import {
   readRecord,
   snapshotReader,
 } from '../../src-shared/notes/replicated/snapshot-codec.ts'
-import { awakeNote, freeze } from '../../src-shared/notes/replicated/state.ts'
+import { freeze, loadedNote } from '../../src-shared/notes/replicated/state.ts'
 import { at, RestingBench } from '../app/support/resting.ts'
 import { setting } from '../shared/notes/commands.ts'
 import { noteId } from '../store/examples.ts'
@@ -25,7 +25,7 @@ function create(number: number, body: string): NoteCommand {
 
 /** The next command on a note as the witness has it: a word at its end. */
 function typed({ witness }: RestingBench, number: number, word: string): NoteCommand {
-  const note = awakeNote(witness, noteId(number))
+  const note = loadedNote(witness, noteId(number))
   if (note === undefined) return create(number, word)
   const seq = (note.seqs[client]?.seq ?? 0) + 1
   const changes = [...(note.body === '' ? [] : [note.body.length]), [0, word]] as const
@@ -151,7 +151,7 @@ test('[W2] under any evictions, restarts and faults, texts and digests match tho
       const bench = await RestingBench.begin()
       for (const { kind, number, word } of steps) {
         const id = noteId(number)
-        const note = awakeNote(bench.witness, id)
+        const note = loadedNote(bench.witness, id)
         const seq = (note?.seqs[client]?.seq ?? 0) + 1
         if (kind === 'type') await bench.run(typed(bench, number, word))
         if (kind === 'pin')

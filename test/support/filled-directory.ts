@@ -12,7 +12,7 @@ import { StateMachine } from '../../src-main/state/machine.ts'
 import { encodeMemberContext } from '../../src-shared/members/context.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
-import { awake } from '../../src-shared/notes/resting.ts'
+import { asLoaded } from '../../src-shared/notes/resting.ts'
 import { seededRandom } from './seeded-random.ts'
 
 export interface Filling {
@@ -58,7 +58,7 @@ export async function fillDirectory(dataDir: string, filling: Filling): Promise<
   await reached(replica, 2)
   await propose(replica, commandsOf(id, filling))
   await replica.stop()
-  store.reconcile(Array.from(machine.state.notes.values(), awake), machine.index)
+  store.reconcile(Array.from(machine.state.notes.values(), asLoaded), machine.index)
   await close({ journal, outbox, store })
   await disk.close()
 }

@@ -1,8 +1,8 @@
 /** The views that follow the notes: a new one is one more row in `derivedViews`. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
-import { awake } from '../../../src-shared/notes/resting.ts'
+import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
+import { asLoaded } from '../../../src-shared/notes/resting.ts'
 import { allOf, type NoteObserver } from '../../notes/note-observer.ts'
 import type { StateMachine } from '../../state/machine.ts'
 import type { FeatureParts } from './feature-parts.ts'
@@ -37,8 +37,8 @@ export function derivedViews(member: FeatureParts): NoteObserver {
 }
 
 /** All notes. Only valid right after the state was loaded or replaced, when every text is in memory. */
-export function awakeNotes({ state }: StateMachine): readonly Note[] {
-  return Array.from(state.notes.values(), awake)
+export function loadedNotes({ state }: StateMachine): readonly Note[] {
+  return Array.from(state.notes.values(), asLoaded)
 }
 
 /** A view of the group's copy alone, without pending edits. */
@@ -50,7 +50,7 @@ function appliedObserver(machine: StateMachine, view: AppliedView): NoteObserver
   return {
     ...view,
     changed: (id, layer) => {
-      const note = layer === 'applied' ? awakeNote(machine.state, id) : undefined
+      const note = layer === 'applied' ? loadedNote(machine.state, id) : undefined
       if (note !== undefined) view.changed(note)
     },
   }

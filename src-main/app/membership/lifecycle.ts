@@ -6,7 +6,7 @@ import type { Disowned } from '../../cluster/fenced-file.ts'
 import { readDisowned, saveFenced } from '../../cluster/fenced-file.ts'
 import { markUnsent } from '../../data-dir/unsent-mark.ts'
 import type { ConfState } from '../../raft/entry.ts'
-import { awakeNotes } from './derived-views.ts'
+import { loadedNotes } from './derived-views.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Leadership } from './leadership.ts'
@@ -51,7 +51,7 @@ export class Lifecycle {
     )
     parts.documents.resume(files.pending)
     files.store.onFailureChange(() => options.events.status())
-    files.store.reconcile(awakeNotes(machine), machine.index)
+    files.store.reconcile(loadedNotes(machine), machine.index)
     self.isStoreBased = true
     parts.texts.start()
     parts.view.searchIndex.start()

@@ -4,7 +4,7 @@ import { isDifference } from '../../cluster/failure.ts'
 import { snapshotScanMs } from '../../history/history-fetcher.ts'
 import type { NoteObserver } from '../../notes/note-observer.ts'
 import type { MachineEvents } from '../../state/machine.ts'
-import { awakeNotes } from './derived-views.ts'
+import { loadedNotes } from './derived-views.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Lifecycle } from './lifecycle.ts'
@@ -33,7 +33,7 @@ export function machineEvents(
       if (change.added.length + change.removed.length > 0) allNotesChanged()
     },
     restored: (metadata) => {
-      const notes = awakeNotes(machine)
+      const notes = loadedNotes(machine)
       views.reset()
       member.history.replaced(notes)
       member.fetcher.scheduleScan(snapshotScanMs)

@@ -14,7 +14,7 @@ import type { RawNode } from '../../raft/raw-node.ts'
 import type { MachineEvents } from '../../state/machine.ts'
 import { StateMachine } from '../../state/machine.ts'
 import { createCore } from './core.ts'
-import { awakeNotes, derivedViews } from './derived-views.ts'
+import { derivedViews, loadedNotes } from './derived-views.ts'
 import { createEditingParts } from './editing-parts.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import { createFeatureParts } from './feature-parts.ts'
@@ -96,7 +96,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
   const fromNetwork: NetworkEvents = networkEvents(parts, lifecycle)
   const ticks: Ticks = createTicks(parts)
   parts.byIndex.reset(machine.state.notes.values())
-  parts.history.begin(awakeNotes(machine))
+  parts.history.begin(loadedNotes(machine))
   parts.attachments.links.reset()
   return { ...parts, lifecycle, machineEvents: machineEvents(parts, lifecycle, views) }
 }

@@ -11,7 +11,7 @@ import { withdrawOutdated } from '../../../src-shared/notes/editing/withdrawal.t
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
-import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
 import type { GroupContact } from './group-contact.ts'
 import type { LongMerges } from './long-merges.ts'
 import type { OpenNote } from './open-note.ts'
@@ -85,7 +85,7 @@ export class OpenNotes {
 
   /** The note in the applied state. An open note's text is always in memory. */
   committedNote(id: NoteId): Note | null {
-    return awakeNote(this.#ports.state(), id) ?? null
+    return loadedNote(this.#ports.state(), id) ?? null
   }
 
   /** Replaces the document, and sends the new steps to its windows. */

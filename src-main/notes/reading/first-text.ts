@@ -8,7 +8,7 @@ import {
   readRecord,
   snapshotReader,
 } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
-import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import type { Disk, HostDisk } from '../../disk/disk.ts'
 import { diskUnder } from '../../disk/disk-under.ts'
 import { recoveredFrom } from '../../journal/recovered.ts'
@@ -66,7 +66,7 @@ export async function readOneText(
   if (!outbox.ok) return null
   const state = await stateWith(disk, noteId, outbox.value.agreed)
   if (state === null || state.purged.has(noteId)) return null
-  const note = awakeNote(state, noteId) ?? null
+  const note = loadedNote(state, noteId) ?? null
   const pending = outbox.value.pending.find((each) => each.noteId === noteId) ?? null
   const document = openDocument({ noteId, client, note, pending, version: 0 })
   const draft = draftOfDocument(document)

@@ -19,8 +19,8 @@ import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { type Age, byAge, topOf } from '../../../src-shared/notes/list-order.ts'
 import { queryLengthMax, readQuery } from '../../../src-shared/notes/query.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
-import { type HeldNote, isAwake } from '../../../src-shared/notes/resting.ts'
+import { loadedNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
+import { type HeldNote, isLoaded } from '../../../src-shared/notes/resting.ts'
 import { hasTag, isInNotebook, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { type Head, headOf } from '../../../src-shared/notes/title.ts'
 import { durabilityOf, type Holdings } from '../../cluster/replication/replication-status.ts'
@@ -213,7 +213,7 @@ export class NotesView {
   }
 
   #textOf(id: NoteId): string {
-    return awakeNote(this.#ports.state(), id)?.body ?? ''
+    return loadedNote(this.#ports.state(), id)?.body ?? ''
   }
 
   #noteSummary(note: HeldNote, group: NotesGroup): NoteSummary {
@@ -232,7 +232,7 @@ export class NotesView {
   }
 
   #head(note: HeldNote): Head {
-    if (!isAwake(note)) return note.body.head
+    if (!isLoaded(note)) return note.body.head
     const known = this.#heads.get(note)
     if (known !== undefined) return known
     const head = headOf(note)

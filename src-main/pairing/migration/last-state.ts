@@ -6,7 +6,7 @@ import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { LogPosition } from '../../../src-shared/notes/replicated/chain.ts'
 import {
-  awakeNote,
+  loadedNote,
   type NotesState,
   putSeries,
 } from '../../../src-shared/notes/replicated/state.ts'
@@ -143,7 +143,7 @@ function pendingOn(state: NotesState, { documents, selfId }: OldGroup): Map<Note
   const pendings = new Map<NoteId, PendingNote>()
   for (const document of documents.withPending()) {
     const { noteId } = document
-    const note = awakeNote(state, noteId) ?? null
+    const note = loadedNote(state, noteId) ?? null
     const isSame = note === null || note === document.note
     const opening = { noteId, client: selfId, note, pending: document.pending, version: 0 }
     const { pending } = isSame ? document : openDocument(opening)

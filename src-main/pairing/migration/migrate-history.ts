@@ -4,7 +4,7 @@ import type { NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
 import { resolvedBy } from '../../../src-shared/notes/editing/resolving.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
-import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
 import { type Author, authorField } from '../../history/storage/authors.ts'
 import { historyWith } from '../../history/storage/note-history.ts'
 import type { KnownToGroup } from './known-to-group.ts'
@@ -49,7 +49,7 @@ export async function migrateDiverged(
   const history = await known.history(id)
   const theirs = new Set((await known.commands(id)).map(withoutSender))
   await to.texts.wake(id)
-  const note = awakeNote(to.machine.state, id)
+  const note = loadedNote(to.machine.state, id)
   if (history === null || note === undefined) return 'nothing'
   const common = commonVersion(local.versions, historyWith(history, note))
   if (common === null) return 'nothing'
@@ -108,7 +108,7 @@ async function readLocal(from: LastState, draft: MigratedNote): Promise<LocalNot
   const localName = state.members.get(selfId)?.name
   const named = ({ deviceId, deviceName = state.members.get(deviceId)?.name }: Author) =>
     deviceName === undefined || deviceName === localName ? null : { deviceId, deviceName }
-  const note = awakeNote(state, draft.id) ?? null
+  const note = loadedNote(state, draft.id) ?? null
   const frames = note === null ? [] : await from.frames(draft.id)
   return localNote({ note, frames, pending: from.pending.get(draft.id) ?? null, draft, named })
 }

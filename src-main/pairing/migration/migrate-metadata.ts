@@ -5,7 +5,7 @@ import {
   applyMetadataEdit,
   type MetadataEdit,
 } from '../../../src-shared/notes/editing/metadata-edits.ts'
-import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
 import { authorField } from '../../history/storage/authors.ts'
 import type { MigratedNote, Sides } from './migrate-history.ts'
 import type { NewGroup } from './new-group.ts'
@@ -13,7 +13,7 @@ import type { NewGroup } from './new-group.ts'
 /** True if an attempt before a crash already brought the note. Other members may have edited it since. */
 export function wasMigrated(to: NewGroup, id: NoteId): boolean {
   const isPending = (to.documents.get(id)?.pending.commands.length ?? 0) > 0
-  return isPending || awakeNote(to.machine.state, id)?.seqs[to.selfId] !== undefined
+  return isPending || loadedNote(to.machine.state, id)?.seqs[to.selfId] !== undefined
 }
 
 /** Gives the note in the new group the title, tags and fields that it lacks. Replaces nothing. */

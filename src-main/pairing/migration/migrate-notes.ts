@@ -5,8 +5,8 @@ import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { LastSeq, Note } from '../../../src-shared/notes/replicated/note.ts'
-import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
-import { awake } from '../../../src-shared/notes/resting.ts'
+import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
+import { asLoaded } from '../../../src-shared/notes/resting.ts'
 import type { Parent } from '../../data-dir/parent-file.ts'
 import { planText, textAt } from '../../notes/writes/based-edit.ts'
 import { KnownToGroup } from './known-to-group.ts'
@@ -56,7 +56,7 @@ export async function migrateNotes(
   const isShared = (id: NoteId): boolean => isSameGroup && isContained(id)
   // An index in the shared part of the log proves nothing alone: a restored directory may have gone on by itself.
   const isNewer = (id: NoteId): boolean =>
-    (awakeNote(from.state, id)?.index ?? 0) > shared || !isContained(id)
+    (loadedNote(from.state, id)?.index ?? 0) > shared || !isContained(id)
   const written = [...draftsOf(from)].filter(({ id }) => isNewer(id) || from.pending.has(id))
   const notes = written.map(({ text, origin }) => ({ body: text, origin }))
   const relink = await migrateFiles(from, to, { index: shared, notes })
@@ -92,7 +92,7 @@ export async function migrateNotes(
   ): Promise<unknown> | 'nothing' => {
     const { id, text } = draft
     if (wasMigrated(to, id)) return 'nothing'
-    const isSameText = awakeNote(to.machine.state, id)?.body === text
+    const isSameText = loadedNote(to.machine.state, id)?.body === text
     if (isSameText && !changesOnlyMetadata(from.pending.get(id))) return 'nothing'
     const merged = migrateSince(move, draft, !isNewer(id))
     return merged ?? (isSameText || older.has(id) ? 'nothing' : migrateAsNew(move, relinked))
@@ -139,8 +139,8 @@ async function forkedNotes(
   isUnknownForked: boolean,
 ): Promise<Set<NoteId>> {
   const forked = new Set<NoteId>()
-  for (const mine of Array.from(from.state.notes.values(), awake)) {
-    const theirs = awakeNote(to.machine.state, mine.id)
+  for (const mine of Array.from(from.state.notes.values(), asLoaded)) {
+    const theirs = loadedNote(to.machine.state, mine.id)
     if (theirs === undefined || textAt(theirs, mine.rev) !== null) continue
     const then = await known.textAt(mine.id, mine.rev)
     if (then === null ? isUnknownForked : then !== mine.body) forked.add(mine.id)
@@ -173,9 +173,9 @@ function changesOnlyMetadata(pending: PendingNote | undefined): boolean {
  * for a cloned directory: both clones commit on their own under the same group id.
  */
 function isContainedInGroup({ from, to }: Sides, id: NoteId, shared: number): boolean {
-  const mine = awakeNote(from.state, id)
+  const mine = loadedNote(from.state, id)
   if (mine === undefined || to.machine.state.purged.has(id)) return true
-  const theirs = awakeNote(to.machine.state, id)
+  const theirs = loadedNote(to.machine.state, id)
   if (theirs === undefined) return false
   const isKnown = ([client, { seq, at, index }]: [string, LastSeq]): boolean => {
     if (mine.index <= shared && index > shared) return true // a command after the split that changed nothing
@@ -220,8 +220,8 @@ function migrateSince(
   isOlder: boolean,
 ): Promise<unknown> | 'nothing' | null {
   const { from, to } = move
-  const mine = awakeNote(from.state, id)
-  const theirs = awakeNote(to.machine.state, id)
+  const mine = loadedNote(from.state, id)
+  const theirs = loadedNote(to.machine.state, id)
   if (mine === undefined) return null
   const left = from.pending.get(id)
   const unsent = () => (left === undefined ? 'nothing' : adopt(move, left))
@@ -259,7 +259,7 @@ function* pendingOf(from: LastState) {
 /** Every note with its pending edits applied, including trashed notes. */
 function* draftsOf({ state, pending }: LastState, withPurged = false) {
   for (const id of new Set([...state.notes.keys(), ...pending.keys()])) {
-    const draft = draftOf(awakeNote(state, id) ?? null, pending.get(id) ?? null)
+    const draft = draftOf(loadedNote(state, id) ?? null, pending.get(id) ?? null)
     if (draft === null || (draft.purged && !withPurged)) continue
     yield { id, ...draft }
   }

@@ -13,7 +13,7 @@ import {
   isTombstoned,
   type MemberChange,
 } from '../../members/table.ts'
-import { isAwake } from '../resting.ts'
+import { isLoaded } from '../resting.ts'
 import { type AppliedNote, applyNote } from './apply.ts'
 import { type AppliedRename, applyRename } from './apply-rename.ts'
 import { type ChainLink, chainAfter, chainStart, type LogPosition, rememberLink } from './chain.ts'
@@ -99,7 +99,7 @@ function applyFiles(state: NotesState, command: FileCommand, index: number): App
 
 function needsEvictedText(state: NotesState, { noteId }: NoteCommand): Applied | null {
   const note = state.notes.get(noteId)
-  return note === undefined || isAwake(note) ? null : { kind: 'resting', noteId }
+  return note === undefined || isLoaded(note) ? null : { kind: 'resting', noteId }
 }
 
 /** The author of a command in format 1 knew of no rename: it would have used format 2. */

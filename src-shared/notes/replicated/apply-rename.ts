@@ -1,6 +1,6 @@
 import type { NoteId } from '../../base/ids.ts'
 import { isTombstoned } from '../../members/table.ts'
-import { awake, isAwake } from '../resting.ts'
+import { asLoaded, isLoaded } from '../resting.ts'
 import { editedTags } from './apply.ts'
 import { chainAfter, type LogPosition } from './chain.ts'
 import type { EditTags, SetField } from './command.ts'
@@ -45,11 +45,11 @@ export function applyRename(
     const move = moveOf(note, rename)
     return move === null ? [] : [{ move, note }]
   })
-  const [noteId, ...others] = moves.flatMap(({ note }) => (isAwake(note) ? [] : [note.id]))
+  const [noteId, ...others] = moves.flatMap(({ note }) => (isLoaded(note) ? [] : [note.id]))
   if (noteId !== undefined) return { kind: 'resting', noteId, others }
   const moved = moves.map(({ move, note }) => ({
     command: move,
-    note: afterMove(awake(note), move, at),
+    note: afterMove(asLoaded(note), move, at),
   }))
   for (const { note } of moved) putNote(state, note)
   const renames = [...state.renames, { id, client, index: at.index, what, from, to }]

@@ -36,7 +36,7 @@ import {
 import type { AppliedChange, ConflictRecord, LastSeq, Note } from './note.ts'
 import { changedSinceSeen, isChangedByOthers } from './purging.ts'
 import { misfit, removedBy, splice, weightOf } from './splice.ts'
-import { awakeNote, type NotesState, putNote, putPurged } from './state.ts'
+import { loadedNote, type NotesState, putNote, putPurged } from './state.ts'
 
 export interface AppliedNote {
   readonly result: Result
@@ -53,7 +53,7 @@ export function applyNote(
   at: LogPosition,
   seen?: number,
 ): AppliedNote {
-  const note = awakeNote(state, command.noteId) ?? null
+  const note = loadedNote(state, command.noteId) ?? null
   const error = checkCommand(state, note, command)
   if (error !== null) return { result: error, note, change: null }
   if (command.kind === 'note.purge') {

@@ -15,7 +15,7 @@ import { recordFrom, recordToTuple, trustedRecordFrom } from '../../files/codec.
 import { type FileRecord, fileKey } from '../../files/file.ts'
 import type { MemberEntry } from '../../members/member.ts'
 import { sortedMembers } from '../../members/table.ts'
-import { awake } from '../resting.ts'
+import { asLoaded } from '../resting.ts'
 import { originToTuple } from './command-tuple.ts'
 import { digestFromHex, digestHex } from './digest.ts'
 import type { Note, Series } from './note.ts'
@@ -55,7 +55,7 @@ type RecordKind = (typeof kinds)[number]
 /** Yields the records lazily. Later applies do not affect the frozen state. */
 export function* encodeState(state: FrozenNotesState): Generator<KeyedRecord> {
   yield* encodeHead(state)
-  for (const note of state.notes) yield encodeNote(awake(note))
+  for (const note of state.notes) yield encodeNote(asLoaded(note))
   for (const series of state.series) yield encodeSeries(series)
   yield* encodeFiles(state.files)
 }

@@ -2,7 +2,7 @@ import { assert } from '../../base/assert.ts'
 import type { DeviceId, NoteId } from '../../base/ids.ts'
 import { type FileRecord, fileKey } from '../../files/file.ts'
 import type { MemberTable } from '../../members/member.ts'
-import { awake, type HeldNote } from '../resting.ts'
+import { asLoaded, type HeldNote } from '../resting.ts'
 import {
   addHash,
   addToDigest,
@@ -90,9 +90,9 @@ export function putNote(state: NotesState, note: Note): void {
 }
 
 /** The caller must have loaded the note's text. */
-export function awakeNote({ notes }: Pick<NotesState, 'notes'>, id: NoteId): Note | undefined {
+export function loadedNote({ notes }: Pick<NotesState, 'notes'>, id: NoteId): Note | undefined {
   const note = notes.get(id)
-  return note === undefined ? undefined : awake(note)
+  return note === undefined ? undefined : asLoaded(note)
 }
 
 /** Swaps a note between its loaded and resting forms. The digest does not change. */

@@ -5,7 +5,7 @@ import { emptyConfState } from '../../../src-main/raft/log/memory-storage.ts'
 import { decodedConfChange } from '../../../src-main/replica/conf-change.ts'
 import { StateMachine } from '../../../src-main/state/machine.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { awakeNote, putNote } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote, putNote } from '../../../src-shared/notes/replicated/state.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 
 const log = { debug() {}, info() {}, warn() {}, error() {} }
@@ -44,7 +44,7 @@ export async function damageNote(
     if (entry.type === 'EntryNormal') await machine.apply([entry])
     else await machine.applyConfChange(entry, decodedConfChange(entry), emptyConfState)
   }
-  const note = awakeNote(machine.state, id)
+  const note = loadedNote(machine.state, id)
   if (note === undefined) throw new Error('there is no such note')
   putNote(machine.state, damage(note))
   const term = storage.term(machine.index)

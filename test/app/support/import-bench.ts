@@ -18,7 +18,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { noOffload } from '../../../src-shared/base/offload.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
-import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { withItems } from '../../import/items.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
@@ -135,7 +135,7 @@ export class ImportBench {
         files: new AttachmentImporter(this.attachments),
         text: async (id) => this.#text(id),
         version: async (id, rev) => {
-          const note = awakeNote(this.desk.machine.state, id) ?? null
+          const note = loadedNote(this.desk.machine.state, id) ?? null
           return rev > (note?.rev ?? 0) ? null : textAt(note, rev)
         },
       },
@@ -145,14 +145,14 @@ export class ImportBench {
 
   #text(id: NoteId): string | null {
     const { documents, machine } = this.desk
-    return documents.get(id)?.text ?? awakeNote(machine.state, id)?.body ?? null
+    return documents.get(id)?.text ?? loadedNote(machine.state, id)?.body ?? null
   }
 
   notes(): ExportedNote[] {
     const { state } = this.desk.machine
     return [...state.notes.keys()].flatMap((id) => {
       const pending = this.desk.documents.get(id)?.pending ?? null
-      return exportedNote(id, awakeNote(state, id) ?? null, pending) ?? []
+      return exportedNote(id, loadedNote(state, id) ?? null, pending) ?? []
     })
   }
 

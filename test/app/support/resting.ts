@@ -7,7 +7,7 @@ import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
-import { awake, isAwake } from '../../../src-shared/notes/resting.ts'
+import { asLoaded, isLoaded } from '../../../src-shared/notes/resting.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
@@ -63,7 +63,7 @@ export class RestingBench {
       const after = storage.entries(this.machine.index + 1, last + 1, Number.POSITIVE_INFINITY)
       if (after.ok) await this.machine.apply(after.value)
     }
-    store.reconcile(Array.from(this.machine.state.notes.values(), awake), this.machine.index)
+    store.reconcile(Array.from(this.machine.state.notes.values(), asLoaded), this.machine.index)
     this.texts = new RestingTexts({ ...this.#ports(), limits: this.#limits })
     this.texts.start()
     this.machine.restIn(this.texts)
@@ -94,7 +94,7 @@ export class RestingBench {
     for (const { noteId } of commands) {
       const note = this.machine.state.notes.get(noteId)
       if (note === undefined) store.purged(noteId, index)
-      else if (isAwake(note)) store.reflect(note)
+      else if (isLoaded(note)) store.reflect(note)
     }
   }
 
@@ -117,7 +117,7 @@ export class RestingBench {
 
   resting(): string[] {
     const notes = [...this.machine.state.notes.values()]
-    return notes.filter((note) => !isAwake(note)).map(({ id }) => id)
+    return notes.filter((note) => !isLoaded(note)).map(({ id }) => id)
   }
 
   #ports() {

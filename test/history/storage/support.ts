@@ -10,7 +10,11 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
-import { awakeNote, type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
+import {
+  loadedNote,
+  type NotesState,
+  newState,
+} from '../../../src-shared/notes/replicated/state.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 import { at, create, noteId, one } from '../../shared/notes/commands.ts'
 import type { LyingDisk } from '../../support/lying-disk.ts'
@@ -30,7 +34,7 @@ export class Author {
   }
 
   get note(): Note {
-    const note = awakeNote(this.state, noteId)
+    const note = loadedNote(this.state, noteId)
     if (note === undefined) throw new Error('no note')
     return note
   }

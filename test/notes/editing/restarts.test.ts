@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { diskRetryMs } from '../../../src-main/notes/editing/disk-retry.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
-import { awake } from '../../../src-shared/notes/resting.ts'
+import { asLoaded } from '../../../src-shared/notes/resting.ts'
 import { Desk, PaperLog, turns } from '../../app/support/desk.ts'
 import { value } from '../../app/support/devices.ts'
 import { Dice } from '../../sim/editing/dice.ts'
@@ -25,7 +25,7 @@ function shown(desk: Desk, id: string): { readonly text: string; readonly title:
   if (draft !== null) return { text: draft.text, title: draft.title }
   return note === undefined
     ? { text: '', title: null }
-    : { text: awake(note).body, title: note.title }
+    : { text: asLoaded(note).body, title: note.title }
 }
 
 function wordsIn(text: string): string[] {
@@ -167,7 +167,7 @@ class Scene {
     await this.#other.learn(this.#log)
     const note = this.#other.machine.state.notes.get(id)
     if (!this.#isShared || note === undefined) return
-    const { body } = awake(note)
+    const { body } = asLoaded(note)
     const word = this.#word()
     value(await this.#other.writes.putText(id, { body: `${word}\n${body}`, baseRev: null }, now))
     others.push(word)
@@ -181,7 +181,7 @@ class Scene {
     const note = this.#other.machine.state.notes.get(id)
     const mayGo = this.#isShared && this.#written.size > 1 && this.#dice.chance(40)
     if (!mayGo || note === undefined) return
-    for (const word of wordsIn(awake(note).body)) this.#lost.seen.add(word)
+    for (const word of wordsIn(asLoaded(note).body)) this.#lost.seen.add(word)
     for (const word of own) if (!unsaved.has(word)) this.#lost.words.add(word)
     value(await this.#other.writes.editMetadata(id, { kind: 'purge' }, now))
     this.#written.delete(id)
@@ -231,7 +231,7 @@ class Scene {
     }
     // Nobody can have meant to delete what he had not seen: it is in a note of its own.
     const notes = [...this.#desk.machine.state.notes.values()]
-    const there = notes.flatMap((note) => wordsIn(awake(note).body))
+    const there = notes.flatMap((note) => wordsIn(asLoaded(note).body))
     for (const word of this.#lost.words) {
       const times = there.filter((each) => each === word).length
       expect(times, word).toBeLessThanOrEqual(1)

@@ -5,7 +5,7 @@ import { encodeCommand } from '../../../src-shared/notes/replicated/command-code
 import type { Command } from '../../../src-shared/notes/replicated/command-tuple.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { bodyBytesMax, entryBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { awakeNote, newState } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote, newState } from '../../../src-shared/notes/replicated/state.ts'
 import { at, change, create, noteId, one, two } from './commands.ts'
 
 class Entries {
@@ -127,7 +127,7 @@ test('two devices send long commands at once without getting mixed up', () => {
     log.apply(twos[at] as Uint8Array)
   })
   expect(log.state.notes.get(noteId)?.body).toBe(long().body)
-  expect(awakeNote(log.state, other)?.body.startsWith('two ')).toBe(true)
+  expect(loadedNote(log.state, other)?.body.startsWith('two ')).toBe(true)
 })
 
 test('parts with matching headers and mismatched content are not applied', () => {

@@ -7,7 +7,11 @@ import type {
 } from '../../../src-shared/notes/replicated/command.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
-import { awakeNote, type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
+import {
+  loadedNote,
+  type NotesState,
+  newState,
+} from '../../../src-shared/notes/replicated/state.ts'
 
 export const noteId = 'a'.repeat(32)
 export const one = '1001'
@@ -66,7 +70,7 @@ export class Log {
   }
 
   get note() {
-    const note = awakeNote(this.state, noteId)
+    const note = loadedNote(this.state, noteId)
     if (note === undefined) throw new Error('no note')
     return note
   }

@@ -16,7 +16,7 @@ import { push } from '../../../src-shared/notes/editing/window-steps.ts'
 import type { NoteCommand, Result } from '../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
-import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
 import { at, type Log, noteId } from './commands.ts'
 
 /** A device at its desk: one document, typed into by hand, its outbox always durable at once. */
@@ -34,7 +34,7 @@ export class Desk {
 
   /** Opens the note of the log. */
   static open(log: Log, client: string, pending: PendingNote | null = null): Desk {
-    const note = awakeNote(log.state, noteId) ?? null
+    const note = loadedNote(log.state, noteId) ?? null
     return new Desk(log, client, openDocument({ noteId, client, note, pending, version: 0 }))
   }
 
@@ -119,7 +119,7 @@ export class Desk {
   /** Power off and on: what the outbox held, on the note as this device knows it. */
   restart(
     pending: PendingNote | null = this.pending,
-    note: Note | null = awakeNote(this.log.state, noteId) ?? null,
+    note: Note | null = loadedNote(this.log.state, noteId) ?? null,
   ): this {
     const { client } = this
     this.document = openDocument({ noteId, client, note, pending, version: 2 ** 32 })

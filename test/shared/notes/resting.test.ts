@@ -4,7 +4,7 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { exchangeNote, freeze, recount } from '../../../src-shared/notes/replicated/state.ts'
-import { awake, rested, wokenFrom } from '../../../src-shared/notes/resting.ts'
+import { asLoaded, rested, wokenFrom } from '../../../src-shared/notes/resting.ts'
 import { change, create, Log, noteId } from './commands.ts'
 
 function resting(): Log {
@@ -42,7 +42,7 @@ test('[W1] an entry for an evicted text changes nothing until the text is loaded
 test('[W1] an evicted text cannot be read by mistake', () => {
   const log = resting()
   expect(() => log.note).toThrow('woken before it is read')
-  expect(() => Array.from(log.state.notes.values(), awake)).toThrow('woken before it is read')
+  expect(() => Array.from(log.state.notes.values(), asLoaded)).toThrow('woken before it is read')
 })
 
 test('[W2] eviction does not change the digest, also when it is recomputed', () => {

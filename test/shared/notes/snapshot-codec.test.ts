@@ -18,8 +18,8 @@ import {
   snapshotVersion,
 } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import {
-  awakeNote,
   freeze,
+  loadedNote,
   type NotesState,
   putFile,
   putMembers,
@@ -132,7 +132,7 @@ test('[S1] every record has its own key, and a note on its own makes the same re
     `note/${noteId}`,
     `series/${one}`,
   ])
-  const note = awakeNote(state, noteId)
+  const note = loadedNote(state, noteId)
   if (note === undefined) throw new Error('no note')
   expect(encodeNote(note)).toEqual(records[3])
 })
@@ -150,7 +150,7 @@ test('a record that is missing, there twice, or not the one that was counted is 
 })
 
 test('a note whose ring of changes has a gap or ends at another revision is rejected', () => {
-  const note = awakeNote(fullState(), noteId)
+  const note = loadedNote(fullState(), noteId)
   if (note === undefined) throw new Error('no note')
   const reads = (recent: typeof note.recent) =>
     readRecord(snapshotReader(), encodeNote({ ...note, rev: 4, recent }).bytes).ok
@@ -183,7 +183,7 @@ test('a snapshot of a newer version says so', () => {
 
 test('only the deep digest compares texts, and the running one relies on the chain', () => {
   const state = fullState()
-  const note = awakeNote(state, noteId)
+  const note = loadedNote(state, noteId)
   if (note === undefined) throw new Error('no note')
   const before = [digestHex(state.digest), deepDigest(freeze(state))]
   state.notes.set(noteId, { ...note, body: note.body.replace('h', 'H') })

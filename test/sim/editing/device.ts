@@ -20,8 +20,8 @@ import {
 } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import {
-  awakeNote,
   freeze,
+  loadedNote,
   type NotesState,
   newState,
 } from '../../../src-shared/notes/replicated/state.ts'
@@ -83,7 +83,7 @@ export class Device {
   document(noteId: string): Document {
     const known = this.documents.get(noteId)
     if (known !== undefined) return known
-    const note = awakeNote(this.state, noteId) ?? null
+    const note = loadedNote(this.state, noteId) ?? null
     const pending = this.#disk.get(noteId) ?? null
     const opening = { noteId, client: this.id, note, pending }
     const document = openDocument({ ...opening, version: this.#nextVersion() })
@@ -205,7 +205,7 @@ export class Device {
 
   #advance(noteId: string, received: readonly AppliedChange[], offlineUpTo: number): void {
     const document = this.documents.get(noteId)
-    const note = awakeNote(this.state, noteId)
+    const note = loadedNote(this.state, noteId)
     if (document === undefined || note === undefined) return
     const after = advance(document, note, received, offlineUpTo)
     this.documents.set(noteId, after)

@@ -2,7 +2,7 @@
  * Devices that keep one diary, offline for days. Its entries differ in their first line and repeat the rest, so a merge that
  * mistakes equal lines for one line shows here, and not among the unique words of `world.ts`.
  */
-import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
 import { Device } from './device.ts'
 import { Dice } from './dice.ts'
 import { Merges } from './merges.ts'
@@ -83,7 +83,7 @@ export function runDiary(seed: number): DiaryOutcome {
   }
   for (const device of devices) connect(device)
 
-  const text = awakeNote((devices.at(-1) as Device).state, noteId)?.body ?? ''
+  const text = loadedNote((devices.at(-1) as Device).state, noteId)?.body ?? ''
   const expected = [...entries.values()].map((lines) => `\n${lines.join('\n')}\n`)
   const missing = expected.filter((entry) => !text.includes(`\n${entry}`)).length
   const hasMore = text.length !== 'Log\n'.length + expected.join('').length

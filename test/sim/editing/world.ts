@@ -1,6 +1,6 @@
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
-import { awakeNote, freeze, newState } from '../../../src-shared/notes/replicated/state.ts'
+import { freeze, loadedNote, newState } from '../../../src-shared/notes/replicated/state.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
 import { Device, type Snapshot } from './device.ts'
 import { Dice } from './dice.ts'
@@ -110,7 +110,7 @@ export class World {
       this.#step(this.#dice.pick(this.#devices))
     this.#heal()
     const state = this.#devices[0]?.state ?? newState()
-    const tokens = this.#tokens.count(this.#notes.map((id) => awakeNote(state, id)?.body ?? ''))
+    const tokens = this.#tokens.count(this.#notes.map((id) => loadedNote(state, id)?.body ?? ''))
     const tags = this.#tags.count((id) => state.notes.get(id)?.tags ?? [])
     return {
       tokens: this.#tokens.all.length,
