@@ -81,7 +81,12 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   // What runs on every member over the same log knows nothing of how one device edits and merges.
   'src-shared/notes/replicated': {
-    modules: [...base, 'src-shared/members', 'src-shared/files', 'src-shared/notes/resting.ts'],
+    modules: [
+      ...base,
+      'src-shared/members',
+      'src-shared/files',
+      'src-shared/notes/evicted-text.ts',
+    ],
     packages: ['@noble/hashes'],
   },
   'src-shared/notes/editing/text.ts': {

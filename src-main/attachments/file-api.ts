@@ -9,8 +9,8 @@ import { message } from '../../src-shared/i18n/message.ts'
 import type { AddedFile, FileInfo, ListedFile, WindowId } from '../../src-shared/ipc/contract.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import type { NoteDraft } from '../../src-shared/notes/editing/draft.ts'
+import { isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../src-shared/notes/file-names.ts'
-import { isLoaded } from '../../src-shared/notes/resting.ts'
 import type { LocalMember } from '../cluster/local-member.ts'
 import type { History } from '../history/storage/history.ts'
 import { textsBefore } from '../history/storage/note-history.ts'
@@ -21,7 +21,7 @@ import type { ApiError } from '../requests/errors.ts'
 import { type UploadChunk, Uploads } from '../requests/uploads.ts'
 import type { Wait } from '../requests/wait.ts'
 import type { StateMachine } from '../state/machine.ts'
-import type { RestingTexts } from '../state/text-eviction.ts'
+import type { TextEviction } from '../state/text-eviction.ts'
 import type { Attachments } from './attachments.ts'
 import type { ByteSource } from './storage/contents.ts'
 import type { ProxyResolver } from './web/proxy.ts'
@@ -34,7 +34,7 @@ export interface FileParts {
   readonly self: Pick<LocalMember, 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'get'>
-  readonly texts: Pick<RestingTexts, 'wakeAll'>
+  readonly texts: Pick<TextEviction, 'wakeAll'>
   readonly view: Pick<NotesView, 'all'>
   readonly history: Pick<History, 'read'>
   readonly conditions: ConditionWaiter

@@ -1,8 +1,8 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../src-shared/files/file.ts'
 import { type FileNames, type LinkHome, linksIn, pathIn } from '../../src-shared/files/links.ts'
+import { copyString } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
-import { copyString } from '../../src-shared/notes/resting.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 
 /** Longer texts (in UTF-16 units) are scanned at most once a second instead of after each keystroke. */

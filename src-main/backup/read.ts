@@ -5,6 +5,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../src-shared/files/file.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import { rested } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import {
   finishReading,
@@ -14,7 +15,6 @@ import {
   snapshotReader,
 } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import { exchangeNote, type NotesState } from '../../src-shared/notes/replicated/state.ts'
-import { rested } from '../../src-shared/notes/resting.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { NodeDisk } from '../host/node-disk.ts'
 import { chunksOf, type DataRecord, dataFile, hashOf, readData } from './data-file.ts'

@@ -5,15 +5,15 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../src-shared/files/file.ts'
 import { FileNames, linksIn } from '../../src-shared/files/links.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
-import { isNoteFile } from '../../src-shared/notes/file-names.ts'
-import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import {
   asLoaded,
   copyString,
+  type EvictedNote,
   type HeldNote,
   isLoaded,
-  type RestingNote,
-} from '../../src-shared/notes/resting.ts'
+} from '../../src-shared/notes/evicted-text.ts'
+import { isNoteFile } from '../../src-shared/notes/file-names.ts'
+import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { derivedTitle } from '../../src-shared/notes/title.ts'
 import { chosenNote, type ExportedNote, exportedNote } from './export-paths.ts'
 
@@ -22,7 +22,7 @@ export interface NoteSource {
   note(id: NoteId): HeldNote | undefined
   pending(id: NoteId): PendingNote | undefined
   /** Reads an evicted text, and leaves it evicted. */
-  whole(note: RestingNote): Promise<Note>
+  whole(note: EvictedNote): Promise<Note>
 }
 
 /** The named notes, or all outside the trash, with their pending edits. Their texts must be in memory. */

@@ -11,7 +11,7 @@ import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { noSuchNote } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
-import type { RestingTexts } from '../state/text-eviction.ts'
+import type { TextEviction } from '../state/text-eviction.ts'
 import type { HistoryView, ListVersions } from './history-view.ts'
 import type { ResolveReview } from './reviews.ts'
 import { resolveReview } from './reviews.ts'
@@ -19,7 +19,7 @@ import { resolveReview } from './reviews.ts'
 /** What versions and reviews need of the current membership. */
 export interface VersionsParts {
   readonly historyView: HistoryView
-  readonly texts: Pick<RestingTexts, 'note'>
+  readonly texts: Pick<TextEviction, 'note'>
   writes(by?: WindowId): Writes
 }
 

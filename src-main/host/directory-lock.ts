@@ -78,14 +78,14 @@ async function isOnShare(path: string): Promise<boolean> {
 }
 
 /** Never written to by a running device, or only read by people. */
-const resting: ReadonlySet<string> = new Set(['logs', 'old', 'set-aside'])
+const skippedDirs: ReadonlySet<string> = new Set(['logs', 'old', 'set-aside'])
 
 async function renewFiles(path: string): Promise<void> {
   const copy = join(path, 'lock.copy')
   const renewBelow = async (dir: string): Promise<void> => {
     for (const entry of await promises.readdir(dir, { withFileTypes: true })) {
       const file = join(dir, entry.name)
-      if (dir === path && (resting.has(entry.name) || entry.name.startsWith('lock'))) continue
+      if (dir === path && (skippedDirs.has(entry.name) || entry.name.startsWith('lock'))) continue
       if (entry.isDirectory()) await renewBelow(file)
       if (!entry.isFile()) continue
       await promises.copyFile(file, copy, constants.COPYFILE_FICLONE)

@@ -15,7 +15,7 @@ export class Turns {
   readonly #waiting = new Set<Waiting>()
   /** Hosts by their last turn, the latest last. */
   readonly #served = new Set<string>()
-  #isResting = false
+  #isPaused = false
 
   constructor(clock: Clock, gapMs: number) {
     this.#clock = clock
@@ -36,16 +36,16 @@ export class Turns {
   }
 
   #serveNext(): void {
-    if (this.#isResting) return
+    if (this.#isPaused) return
     const order = [...this.#served]
     const [next] = [...this.#waiting].sort((a, b) => order.indexOf(a.host) - order.indexOf(b.host))
     if (next === undefined) return
     this.#waiting.delete(next)
     this.#served.delete(next.host)
     this.#served.add(next.host)
-    this.#isResting = true
+    this.#isPaused = true
     this.#clock.after(this.#gapMs, () => {
-      this.#isResting = false
+      this.#isPaused = false
       this.#serveNext()
     })
     next.go()

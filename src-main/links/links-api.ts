@@ -10,7 +10,7 @@ import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { noSuchNote, notNow } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
-import type { RestingTexts } from '../state/text-eviction.ts'
+import type { TextEviction } from '../state/text-eviction.ts'
 import { findBacklinks, findMentions, mentionEdits, withSentences } from './backlinks.ts'
 import { exportLocations } from './export-locations.ts'
 import {
@@ -29,7 +29,7 @@ export interface LinksApiParts {
   readonly links: Links
   readonly attachments: Pick<Attachments, 'names' | 'records'>
   readonly documents: Pick<Documents, 'get'>
-  readonly texts: Pick<RestingTexts, 'wakeAll'>
+  readonly texts: Pick<TextEviction, 'wakeAll'>
   writes(): Writes
 }
 

@@ -19,7 +19,7 @@ import { homeOfNote } from '../notes/note-home.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import type { Log } from '../replica/ports.ts'
 import type { StateMachine } from '../state/machine.ts'
-import type { RestingTexts } from '../state/text-eviction.ts'
+import type { TextEviction } from '../state/text-eviction.ts'
 import type { BacklinkPorts } from './backlinks.ts'
 import { LinkIndex } from './link-index.ts'
 import { createNoteReader } from './note-reader.ts'
@@ -48,7 +48,7 @@ export interface LinksPorts {
   readonly self: Pick<LocalMember, 'isClosed' | 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Documents
-  readonly texts: Pick<RestingTexts, 'note' | 'whole'>
+  readonly texts: Pick<TextEviction, 'note' | 'whole'>
   readonly byIndex: Pick<NotesByIndex, 'indexOf'>
   readonly historyView: Pick<HistoryView, 'reviews' | 'forReview'>
   readonly attachments: Pick<Attachments, 'names'>

@@ -2,9 +2,9 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { NamingInfo } from '../../src-shared/links/note-names.ts'
 import { type Document, draftOfDocument } from '../../src-shared/notes/editing/document.ts'
+import { type EvictedNote, isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
-import { isLoaded, type RestingNote } from '../../src-shared/notes/resting.ts'
 import { derivedTitle } from '../../src-shared/notes/title.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 
@@ -28,7 +28,7 @@ export interface NoteReader {
 export interface NoteReaderPorts {
   state(): NotesState
   readonly documents: Pick<Documents, 'get' | 'uncreated'>
-  load(note: RestingNote): Promise<Note>
+  load(note: EvictedNote): Promise<Note>
 }
 
 export function createNoteReader({ state, documents, load }: NoteReaderPorts): NoteReader {

@@ -46,7 +46,7 @@ export class PeerMember {
   #links: PeerLink[] = []
   readonly #rateLimit: RateLimit
   /** Links that the rate limit has paused. */
-  readonly #resting = new Set<PeerLink>()
+  readonly #paused = new Set<PeerLink>()
   readonly #paces = new WeakMap<PeerLink, SendWindow>()
   readonly #trip: RoundTrip
   #isPumpPlanned = false
@@ -182,11 +182,11 @@ export class PeerMember {
 
   #frame(frame: PeerFrame, parts: FrameParts, link: PeerLink): void {
     const restMs = this.#rateLimit.take()
-    if (restMs > 0 && !this.#resting.has(link)) {
-      this.#resting.add(link)
+    if (restMs > 0 && !this.#paused.has(link)) {
+      this.#paused.add(link)
       link.pause()
       this.#clock.after(restMs, () => {
-        this.#resting.delete(link)
+        this.#paused.delete(link)
         link.resume()
       })
     }

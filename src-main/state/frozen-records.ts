@@ -1,5 +1,6 @@
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
+import { asLoaded, type EvictedNote, isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { touchedAt } from '../../src-shared/notes/replicated/purging.ts'
 import {
@@ -9,14 +10,13 @@ import {
   encodeSeries,
 } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import type { FrozenNotesState } from '../../src-shared/notes/replicated/state.ts'
-import { asLoaded, isLoaded, type RestingNote } from '../../src-shared/notes/resting.ts'
 import type { FrozenState as Records, StateRecord } from '../replica/ports.ts'
 
 export interface Freezing {
   /** The clients that had a half-sent command at any time since this state was loaded. */
   readonly seriesSeen: ReadonlySet<DeviceId>
   /** Loads the text of a resting note. */
-  whole(note: RestingNote): Promise<Note>
+  whole(note: EvictedNote): Promise<Note>
   /** Encodes long notes. */
   readonly offload: Offload
 }

@@ -3,6 +3,7 @@ import type { DeviceId, NoteId } from '../../src-shared/base/ids.ts'
 import { noOffload, type Offload, turnLengthMax } from '../../src-shared/base/offload.ts'
 import { fail } from '../../src-shared/base/outcome.ts'
 import type { MemberChange } from '../../src-shared/members/table.ts'
+import type { EvictedNote, HeldNote } from '../../src-shared/notes/evicted-text.ts'
 import {
   type Applied,
   type Assembled,
@@ -28,7 +29,6 @@ import {
   newState,
   recount,
 } from '../../src-shared/notes/replicated/state.ts'
-import type { HeldNote, RestingNote } from '../../src-shared/notes/resting.ts'
 import type { ConfChangeV2, ConfState, Entry, SnapshotMetadata } from '../raft/entry.ts'
 import type { FrozenState, Machine, StateRecord } from '../replica/ports.ts'
 import { contextOf, memberChangeOf } from './change-context.ts'
@@ -59,7 +59,7 @@ export interface TextLoader {
   /** Loads the note's text into the state; null: already loaded. */
   wake(id: NoteId): Promise<void> | null
   /** Returns a note of a frozen state with its text, without changing the current state. */
-  whole(note: RestingNote): Promise<Note>
+  whole(note: EvictedNote): Promise<Note>
 }
 
 /**

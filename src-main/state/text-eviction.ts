@@ -1,16 +1,16 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import {
+  type EvictedNote,
+  type HeldNote,
+  isLoaded,
+  rested,
+  wokenFrom,
+} from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { touchedAt } from '../../src-shared/notes/replicated/purging.ts'
 import { noteIn, noteKey } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import { loadedNote } from '../../src-shared/notes/replicated/state.ts'
-import {
-  type HeldNote,
-  isLoaded,
-  type RestingNote,
-  rested,
-  wokenFrom,
-} from '../../src-shared/notes/resting.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import type { Journal, Log } from '../replica/ports.ts'
 import type { NoteStore } from '../store/note-store.ts'
@@ -25,7 +25,7 @@ export const loadedLengthMax = 1024 * 1024
 /** Other work gets a turn this often while texts are put to rest. */
 const sliceMs = 8
 
-export interface RestingTextsPorts {
+export interface TextEvictionPorts {
   readonly machine: StateMachine
   readonly store: Pick<NoteStore, 'holds' | 'read' | 'reflect'>
   readonly journal: Pick<Journal, 'openSnapshot'>
@@ -56,19 +56,19 @@ const realLimits: TextLimits = { pollMs, idleMs, loadedLengthMax }
  * [E15] A text is evicted only if both the newest snapshot and the note's own file hold its current version. A loaded copy must
  * match the note's chain. A file that does not match is rewritten from the snapshot; if neither matches, the member halts.
  */
-export class RestingTexts implements TextLoader {
-  readonly #ports: RestingTextsPorts
+export class TextEviction implements TextLoader {
+  readonly #ports: TextEvictionPorts
   readonly #limits: TextLimits
   readonly #usedAt = new Map<NoteId, number>()
   #allUsedAt = Number.NEGATIVE_INFINITY
   /** Loaded texts, for frozen states that still hold the resting note: the disk may have a newer version by now. */
-  readonly #woken = new WeakMap<RestingNote, Note>()
+  readonly #woken = new WeakMap<EvictedNote, Note>()
   #stopClock: (() => void) | null = null
   #isScanning = false
   /** Avoids a scan of all notes on each keystroke of a search. */
   #mayAnyRest = false
 
-  constructor(ports: RestingTextsPorts) {
+  constructor(ports: TextEvictionPorts) {
     this.#ports = ports
     this.#limits = ports.limits ?? realLimits
   }
@@ -103,16 +103,16 @@ export class RestingTexts implements TextLoader {
     for (;;) {
       this.#allUsedAt = this.#ports.clock.now()
       if (!this.#mayAnyRest) return
-      const resting = [...this.#notes.values()].filter((note) => !isLoaded(note)) as RestingNote[]
-      this.#mayAnyRest = resting.length > 0
+      const evicted = [...this.#notes.values()].filter((note) => !isLoaded(note)) as EvictedNote[]
+      this.#mayAnyRest = evicted.length > 0
       if (!this.#mayAnyRest) return
       // Reading the note files one by one would take seconds.
-      await this.#inSnapshot(resting, (note, found) => this.#restoreText(note, found))
-      for (const note of resting) if (this.#notes.get(note.id) === note) await this.#wake(note)
+      await this.#inSnapshot(evicted, (note, found) => this.#restoreText(note, found))
+      for (const note of evicted) if (this.#notes.get(note.id) === note) await this.#wake(note)
     }
   }
 
-  async whole(note: RestingNote): Promise<Note> {
+  async whole(note: EvictedNote): Promise<Note> {
     return this.#woken.get(note) ?? (await this.#read(note)) ?? this.#lost(note)
   }
 
@@ -156,20 +156,20 @@ export class RestingTexts implements TextLoader {
     return this.#ports.clock.now() - at >= this.#limits.idleMs
   }
 
-  async #wake(note: RestingNote): Promise<void> {
+  async #wake(note: EvictedNote): Promise<void> {
     const found = await this.#read(note)
     // Meanwhile the state may have been replaced, or another caller may have loaded the text.
     if (this.#notes.get(note.id) !== note) return
     this.#restoreText(note, found ?? this.#lost(note))
   }
 
-  #restoreText(note: RestingNote, found: Note): void {
+  #restoreText(note: EvictedNote, found: Note): void {
     this.#woken.set(note, found)
     if (this.#notes.get(note.id) === note) this.#ports.machine.exchange(found)
   }
 
   /** Null: neither the note's file nor the snapshot has the text. */
-  async #read(note: RestingNote): Promise<Note | null> {
+  async #read(note: EvictedNote): Promise<Note | null> {
     const { store, log } = this.#ports
     const stored = await store.read(note.id)
     let found = stored === null ? null : wokenFrom(note, stored.note)
@@ -184,10 +184,10 @@ export class RestingTexts implements TextLoader {
   }
 
   async #inSnapshot(
-    resting: readonly RestingNote[],
-    onLoaded: (note: RestingNote, found: Note) => void,
+    evicted: readonly EvictedNote[],
+    onLoaded: (note: EvictedNote, found: Note) => void,
   ): Promise<void> {
-    const requested = new Map(resting.map((note) => [noteKey(note.id), note]))
+    const requested = new Map(evicted.map((note) => [noteKey(note.id), note]))
     try {
       const reader = await this.#ports.journal.openSnapshot()
       if (reader === null) return
@@ -207,7 +207,7 @@ export class RestingTexts implements TextLoader {
     }
   }
 
-  #lost({ id }: RestingNote): never {
+  #lost({ id }: EvictedNote): never {
     const reason = 'it cannot be read, and neither can the snapshot that has the same text'
     const failure = new DiskFailed('broken', `notes/${id}.json`, reason)
     this.#ports.failed(failure)

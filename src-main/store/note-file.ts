@@ -1,6 +1,6 @@
 import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
+import type { HeldNote } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
-import type { HeldNote } from '../../src-shared/notes/resting.ts'
 
 /*
  * Names in the store's directory. It is one flat directory, so a round of many notes needs one directory fsync.

@@ -1,6 +1,6 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { HeldNote } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
-import type { HeldNote } from '../../src-shared/notes/resting.ts'
 import type { DiskFailed } from '../disk/disk.ts'
 import type { StoredNote } from './note-file.ts'
 

@@ -1,8 +1,8 @@
 import { Low } from 'lowdb'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
+import type { HeldNote } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
-import type { HeldNote } from '../../src-shared/notes/resting.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
   ifThere,

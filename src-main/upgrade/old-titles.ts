@@ -3,10 +3,10 @@
 import { frontMatterOf } from '../../src-shared/markdown/front-matter.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { textOf } from '../../src-shared/notes/editing/queue.ts'
+import { asLoaded } from '../../src-shared/notes/evicted-text.ts'
 import { titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { isInsidePair } from '../../src-shared/notes/replicated/splice.ts'
 import { type NotesState, putNote } from '../../src-shared/notes/replicated/state.ts'
-import { asLoaded } from '../../src-shared/notes/resting.ts'
 import { derivedTitle, onOneLine } from '../../src-shared/notes/title.ts'
 
 /** Makes the title that the user knows explicit. A note with front matter was shown as "---", which is not worth keeping. */

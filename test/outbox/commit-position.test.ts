@@ -1,7 +1,7 @@
 /** What the outbox lets go of, and what a start shows then. */
 import { expect, test } from 'vitest'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
-import { asLoaded } from '../../src-shared/notes/resting.ts'
+import { asLoaded } from '../../src-shared/notes/evicted-text.ts'
 import { Desk, deskWithNote, PaperLog, turns } from '../app/support/desk.ts'
 import { value } from '../app/support/devices.ts'
 

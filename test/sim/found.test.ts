@@ -1,9 +1,9 @@
 /** What seeds have found, told as stories: a seed is another run as soon as anything is drawn in another order. */
 
 import { expect, test } from 'vitest'
+import { asLoaded, isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { replacing } from '../../src-shared/notes/replicated/splice.ts'
-import { asLoaded, isLoaded } from '../../src-shared/notes/resting.ts'
 import { mayLose } from './copies.ts'
 import { History } from './history.ts'
 import type { Member } from './member.ts'
@@ -107,11 +107,11 @@ test('seed 901114: an edit of a text that the disk cannot give back is refused, 
   const leader = await leaderOf(world)
   await writeThrough(world, leader)
   const { process, disk } = leader
-  const resting = () => [...(process?.machine.state.notes.values() ?? [])].find((n) => !isLoaded(n))
-  expect(await world.until(() => resting() !== undefined, 20_000)).toBe(true)
+  const evicted = () => [...(process?.machine.state.notes.values() ?? [])].find((n) => !isLoaded(n))
+  expect(await world.until(() => evicted() !== undefined, 20_000)).toBe(true)
   const usual = disk.fault
   disk.fault = (call) => (call.verb === 'read' ? { kind: 'fail', failure: 'broken' } : usual(call))
-  const id = resting()?.id ?? ''
+  const id = evicted()?.id ?? ''
   let response = ''
   void process?.writes.edit(id, { pinned: true }, { ms: 0 }).then((outcome) => {
     response = outcome.ok ? outcome.value.state : outcome.error.kind

@@ -1,9 +1,9 @@
 /** What people do at their devices, and what they must never be told. */
 
 import { DiskFailed } from '../../src-main/disk/disk.ts'
+import { asLoaded, isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { removedBy, replacing } from '../../src-shared/notes/replicated/splice.ts'
-import { asLoaded, isLoaded } from '../../src-shared/notes/resting.ts'
 import type { Word } from './history.ts'
 import type { Member } from './member.ts'
 import type { Process } from './process.ts'

@@ -10,7 +10,7 @@ import {
   snapshotReader,
 } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import { freeze, loadedNote } from '../../src-shared/notes/replicated/state.ts'
-import { at, RestingBench } from '../app/support/resting.ts'
+import { at, EvictionBench } from '../app/support/eviction.ts'
 import { setting } from '../shared/notes/commands.ts'
 import { noteId } from '../store/examples.ts'
 import { deepDigest } from '../support/deep-digest.ts'
@@ -24,7 +24,7 @@ function create(number: number, body: string): NoteCommand {
 }
 
 /** The next command on a note as the witness has it: a word at its end. */
-function typed({ witness }: RestingBench, number: number, word: string): NoteCommand {
+function typed({ witness }: EvictionBench, number: number, word: string): NoteCommand {
   const note = loadedNote(witness, noteId(number))
   if (note === undefined) return create(number, word)
   const seq = (note.seqs[client]?.seq ?? 0) + 1
@@ -37,7 +37,7 @@ function fileOf(number: number): string {
 }
 
 test('[E15] a text is evicted once the snapshot and its file hold it, and reloaded on read', async () => {
-  const bench = await RestingBench.begin()
+  const bench = await EvictionBench.begin()
   await bench.run(create(1, '# One\nand more of it'), create(2, 'two'))
   await bench.texts.rest()
   expect(bench.resting()).toEqual([])
@@ -55,7 +55,7 @@ test('[E15] a text is evicted once the snapshot and its file hold it, and reload
 })
 
 test('a text that is open or changed since the snapshot is not evicted', async () => {
-  const bench = await RestingBench.begin()
+  const bench = await EvictionBench.begin()
   await bench.run(create(1, 'one'), create(2, 'two'), create(3, 'three'))
   await bench.snapshot()
   await bench.run(typed(bench, 2, '!'))
@@ -66,7 +66,7 @@ test('a text that is open or changed since the snapshot is not evicted', async (
 })
 
 test('a recently used text is evicted exactly when its grace period ends', async () => {
-  const bench = await RestingBench.begin({ pollMs, idleMs, loadedLengthMax: 0 })
+  const bench = await EvictionBench.begin({ pollMs, idleMs, loadedLengthMax: 0 })
   await bench.run(create(1, 'one'))
   await bench.settle()
   expect(bench.resting()).toEqual([noteId(1)])
@@ -81,7 +81,7 @@ test('a recently used text is evicted exactly when its grace period ends', async
 })
 
 test('texts are evicted only above the limit, and only as many as needed', async () => {
-  const bench = await RestingBench.begin({ pollMs, idleMs: 0, loadedLengthMax })
+  const bench = await EvictionBench.begin({ pollMs, idleMs: 0, loadedLengthMax })
   const half = loadedLengthMax / 2
   await bench.run(create(1, 'a'.repeat(half)), create(2, 'b'.repeat(half)))
   await bench.settle()
@@ -92,7 +92,7 @@ test('texts are evicted only above the limit, and only as many as needed', async
 })
 
 test('a damaged file of a note is written anew from the snapshot', async () => {
-  const bench = await RestingBench.begin()
+  const bench = await EvictionBench.begin()
   await bench.run(create(1, 'one'), create(2, 'two'))
   await bench.settle()
   const whole = bench.disk.files().get(fileOf(1)) as Buffer
@@ -108,7 +108,7 @@ test('a damaged file of a note is written anew from the snapshot', async () => {
 })
 
 test('a text that nothing on the disk has any more stops the member, and is never guessed at', async () => {
-  const bench = await RestingBench.begin()
+  const bench = await EvictionBench.begin()
   await bench.run(create(1, 'one'))
   await bench.settle()
   bench.disk.tamper(fileOf(1), null)
@@ -125,7 +125,7 @@ test('a text that nothing on the disk has any more stops the member, and is neve
 })
 
 test('a frozen state returns evicted texts as they were when it was frozen', async () => {
-  const bench = await RestingBench.begin()
+  const bench = await EvictionBench.begin()
   await bench.run(create(1, 'one'), create(2, 'two'), create(3, 'three'))
   await bench.settle()
   const before = deepDigest(freeze(bench.witness))
@@ -148,7 +148,7 @@ test('[W2] under any evictions, restarts and faults, texts and digests match tho
   })
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 40 }), async (steps) => {
-      const bench = await RestingBench.begin()
+      const bench = await EvictionBench.begin()
       for (const { kind, number, word } of steps) {
         const id = noteId(number)
         const note = loadedNote(bench.witness, id)

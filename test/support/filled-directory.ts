@@ -10,9 +10,9 @@ import type { Log, Transport } from '../../src-main/replica/ports.ts'
 import { Replica } from '../../src-main/replica/replica.ts'
 import { StateMachine } from '../../src-main/state/machine.ts'
 import { encodeMemberContext } from '../../src-shared/members/context.ts'
+import { asLoaded } from '../../src-shared/notes/evicted-text.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
-import { asLoaded } from '../../src-shared/notes/resting.ts'
 import { seededRandom } from './seeded-random.ts'
 
 export interface Filling {

@@ -1,8 +1,8 @@
 /** The views that follow the notes: a new one is one more row in `derivedViews`. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { asLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
-import { asLoaded } from '../../../src-shared/notes/resting.ts'
 import { allOf, type NoteObserver } from '../../notes/note-observer.ts'
 import type { StateMachine } from '../../state/machine.ts'
 import type { FeatureParts } from './feature-parts.ts'

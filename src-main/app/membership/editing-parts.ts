@@ -11,7 +11,7 @@ import { memberProgress } from '../../notes/renaming/member-progress.ts'
 import { Renames } from '../../notes/renaming/renames.ts'
 import type { WritesPorts } from '../../notes/writes/writes.ts'
 import { Writes } from '../../notes/writes/writes.ts'
-import { RestingTexts } from '../../state/text-eviction.ts'
+import { TextEviction } from '../../state/text-eviction.ts'
 import type { ReplicationParts } from './replication-parts.ts'
 
 /** The parts that hold this device's edits, and propose them to the group. */
@@ -19,7 +19,7 @@ export interface EditingParts extends ReplicationParts {
   readonly proposer: Proposer
   readonly documents: Documents
   readonly presence: PresenceExchange
-  readonly texts: RestingTexts
+  readonly texts: TextEviction
   readonly renames: Renames
   readonly keptNotes: KeptNotes
   /** All notes with their pending edits, to be read one at a time. */
@@ -78,7 +78,7 @@ export function createEditingParts(
     document: (id) => documents.get(id),
     changed: () => events.presence(),
   })
-  const texts = new RestingTexts({
+  const texts = new TextEviction({
     ...{ machine, store: files.store, journal: files.journal, clock, log, failed: halt },
     snapshotIndex: () => files.storage.snapshotMetadata().index,
     isOpen: (id) => documents.get(id) !== undefined,

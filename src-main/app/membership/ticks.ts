@@ -52,8 +52,8 @@ export function createTicks(member: Parts): Ticks {
     tick,
     isIdle: () => hasNothingWaiting(member) && (!isLeader() || haveAllCaughtUp(member)),
     announce: () => {
-      const { isResting, heartbeatMs } = member.ticker
-      member.contact.allowGap(isResting ? heartbeatMs : 0)
+      const { isIdle, heartbeatMs } = member.ticker
+      member.contact.allowGap(isIdle ? heartbeatMs : 0)
       member.progress.hurry()
       report()
     },

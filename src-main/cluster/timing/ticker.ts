@@ -34,7 +34,7 @@ export class Ticker {
   readonly #timers: LateTimers
   #tickedAt = 0
   #stopClock: (() => void) | null = null
-  #isResting = false
+  #isIdle = false
   #quiet = 0
   #leaderContactAt = 0
 
@@ -43,13 +43,13 @@ export class Ticker {
     this.#timers = new LateTimers(ports.tickMs)
   }
 
-  get isResting(): boolean {
-    return this.#isResting
+  get isIdle(): boolean {
+    return this.#isIdle
   }
 
   /** Current length of a tick, in normal ticks. */
   get slowdown(): number {
-    return this.#isResting ? restSlowdown : 1
+    return this.#isIdle ? restSlowdown : 1
   }
 
   /** The heartbeat interval that this member expects. */
@@ -61,13 +61,13 @@ export class Ticker {
     const { clock, tickMs } = this.#ports
     this.#stopClock?.()
     this.#tickedAt = clock.now()
-    const intervalMs = this.#isResting ? this.heartbeatMs : tickMs
+    const intervalMs = this.#isIdle ? this.heartbeatMs : tickMs
     this.#stopClock = clock.every(intervalMs, () => {
       const now = clock.now()
       this.#timers.record(now - this.#tickedAt - intervalMs)
       this.#tickedAt = now
       if (this.#timers.areLate) this.#tickLate(now)
-      else if (this.#isResting) this.#tickAtRest()
+      else if (this.#isIdle) this.#tickAtRest()
       else this.#tick()
     })
   }
@@ -80,7 +80,7 @@ export class Ticker {
   /** Called when there is work, or a link opens or closes. */
   wake(): void {
     this.#quiet = 0
-    if (this.#isResting) this.#switchTo('awake')
+    if (this.#isIdle) this.#switchTo('awake')
   }
 
   recordLeaderContact(): void {
@@ -91,8 +91,8 @@ export class Ticker {
   setPeerHeartbeat(heartbeatMs: number, isByLeader: boolean): void {
     const { tickMs, isIdle, announce } = this.#ports
     if (heartbeatMs <= heartbeatTicks * tickMs) {
-      if (this.#isResting) this.wake()
-    } else if (isByLeader && !this.#isResting) {
+      if (this.#isIdle) this.wake()
+    } else if (isByLeader && !this.#isIdle) {
       if (this.#quiet >= followerQuietTicks && isIdle()) this.#switchTo('resting')
       else announce()
     }
@@ -124,7 +124,7 @@ export class Ticker {
 
   #switchTo(pace: 'resting' | 'awake'): void {
     if (this.#stopClock === null) return
-    this.#isResting = pace === 'resting'
+    this.#isIdle = pace === 'resting'
     this.start()
     this.#ports.announce()
   }

@@ -12,7 +12,7 @@ import type { Documents } from '../../notes/editing/documents.ts'
 import type { NotesView } from '../../notes/reading/notes-view.ts'
 import type { Writes } from '../../notes/writes/writes.ts'
 import type { StateMachine } from '../../state/machine.ts'
-import type { RestingTexts } from '../../state/text-eviction.ts'
+import type { TextEviction } from '../../state/text-eviction.ts'
 import type { KnownNote } from './known-files.ts'
 
 /** What an import needs of the current membership. */
@@ -22,7 +22,7 @@ export interface ImportParts {
   readonly self: Pick<LocalMember, 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'get' | 'isGiven'>
-  readonly texts: Pick<RestingTexts, 'note'>
+  readonly texts: Pick<TextEviction, 'note'>
   readonly view: Pick<NotesView, 'all'>
   readonly historyView: Pick<HistoryView, 'version'>
   readonly attachments: Attachments

@@ -15,12 +15,12 @@ import type {
   SearchResult,
 } from '../../../src-shared/ipc/contract.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { type Age, byAge, topOf } from '../../../src-shared/notes/list-order.ts'
 import { queryLengthMax, readQuery } from '../../../src-shared/notes/query.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { loadedNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
-import { type HeldNote, isLoaded } from '../../../src-shared/notes/resting.ts'
 import { hasTag, isInNotebook, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { type Head, headOf } from '../../../src-shared/notes/title.ts'
 import { durabilityOf, type Holdings } from '../../cluster/replication/replication-status.ts'

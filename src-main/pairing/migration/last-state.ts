@@ -19,7 +19,7 @@ import type { Identity } from '../../identity/identity.ts'
 import type { Documents } from '../../notes/editing/documents.ts'
 import type { Replica } from '../../replica/replica.ts'
 import type { StateMachine } from '../../state/machine.ts'
-import type { RestingTexts } from '../../state/text-eviction.ts'
+import type { TextEviction } from '../../state/text-eviction.ts'
 
 /** The membership that is being replaced. */
 export interface OldGroup {
@@ -29,7 +29,7 @@ export interface OldGroup {
   readonly machine: Pick<StateMachine, 'state' | 'index' | 'isWaiting'>
   readonly replica: Pick<Replica, 'logEnd' | 'logAfter'>
   readonly documents: Pick<Documents, 'withPending'>
-  readonly texts: Pick<RestingTexts, 'wakeAll'>
+  readonly texts: Pick<TextEviction, 'wakeAll'>
   readonly attachments: Pick<Attachments, 'naming'>
   readonly history: Pick<History, 'frames'>
   isAlone(): boolean

@@ -6,7 +6,7 @@ import type { History } from '../../history/storage/history.ts'
 import type { Identity } from '../../identity/identity.ts'
 import type { Documents } from '../../notes/editing/documents.ts'
 import type { StateMachine } from '../../state/machine.ts'
-import type { RestingTexts } from '../../state/text-eviction.ts'
+import type { TextEviction } from '../../state/text-eviction.ts'
 
 /** The membership that the notes are carried into. */
 export interface NewGroup {
@@ -15,7 +15,7 @@ export interface NewGroup {
   readonly clock: Clock
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Documents
-  readonly texts: Pick<RestingTexts, 'note' | 'wake' | 'wakeAll'>
+  readonly texts: Pick<TextEviction, 'note' | 'wake' | 'wakeAll'>
   readonly attachments: Pick<Attachments, 'naming'>
   readonly history: Pick<History, 'read' | 'commands'>
   readonly fetcher: Pick<HistoryFetcher, 'fetch'>

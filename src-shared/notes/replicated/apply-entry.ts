@@ -13,7 +13,7 @@ import {
   isTombstoned,
   type MemberChange,
 } from '../../members/table.ts'
-import { isLoaded } from '../resting.ts'
+import { isLoaded } from '../evicted-text.ts'
 import { type AppliedNote, applyNote } from './apply.ts'
 import { type AppliedRename, applyRename } from './apply-rename.ts'
 import { type ChainLink, chainAfter, chainStart, type LogPosition, rememberLink } from './chain.ts'
@@ -148,8 +148,8 @@ function applyPart(
     return { kind: 'part', client }
   }
   const assembled = ahead ?? assemble(assemblyFor(state, series, at))
-  const resting = assembled.ok ? needsEvictedText(state, assembled.value.command) : null
-  if (resting !== null) return resting
+  const evicted = assembled.ok ? needsEvictedText(state, assembled.value.command) : null
+  if (evicted !== null) return evicted
   putSeries(state, client, null)
   if (!assembled.ok) return assembled.error
   const { command, link } = assembled.value

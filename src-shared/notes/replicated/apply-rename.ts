@@ -1,6 +1,6 @@
 import type { NoteId } from '../../base/ids.ts'
 import { isTombstoned } from '../../members/table.ts'
-import { asLoaded, isLoaded } from '../resting.ts'
+import { asLoaded, isLoaded } from '../evicted-text.ts'
 import { editedTags } from './apply.ts'
 import { chainAfter, type LogPosition } from './chain.ts'
 import type { EditTags, SetField } from './command.ts'

@@ -8,7 +8,7 @@
 import { folded } from '../../base/fold.ts'
 import { type DeviceId, isDeviceId } from '../../base/ids.ts'
 import { isCount, isWallTime } from '../../base/json.ts'
-import type { HeldNote } from '../resting.ts'
+import type { HeldNote } from '../evicted-text.ts'
 import type { EditTags, NoteCommand, SetField } from './command.ts'
 import { validateName } from './command-check.ts'
 import { notebookLengthMax, tagLengthMax } from './limits.ts'

@@ -15,7 +15,7 @@ import { recordFrom, recordToTuple, trustedRecordFrom } from '../../files/codec.
 import { type FileRecord, fileKey } from '../../files/file.ts'
 import type { MemberEntry } from '../../members/member.ts'
 import { sortedMembers } from '../../members/table.ts'
-import { asLoaded } from '../resting.ts'
+import { asLoaded } from '../evicted-text.ts'
 import { originToTuple } from './command-tuple.ts'
 import { digestFromHex, digestHex } from './digest.ts'
 import type { Note, Series } from './note.ts'

@@ -2,7 +2,7 @@ import { assert } from '../../base/assert.ts'
 import type { DeviceId, NoteId } from '../../base/ids.ts'
 import { type FileRecord, fileKey } from '../../files/file.ts'
 import type { MemberTable } from '../../members/member.ts'
-import { asLoaded, type HeldNote } from '../resting.ts'
+import { asLoaded, type HeldNote } from '../evicted-text.ts'
 import {
   addHash,
   addToDigest,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { rested } from '../../../src-shared/notes/evicted-text.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import {
   decodeEntry,
@@ -21,7 +22,6 @@ import {
   newState,
   recount,
 } from '../../../src-shared/notes/replicated/state.ts'
-import { rested } from '../../../src-shared/notes/resting.ts'
 
 const at = '2026-01-01T00:00:00.000Z'
 const idOf = (number) => number.toString(16).padStart(32, '0')

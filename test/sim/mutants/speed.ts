@@ -23,7 +23,7 @@ export const speedMutants: readonly Mutant[] = [
   {
     name: 'one member wakes and the others rest on',
     file: 'src-main/cluster/timing/ticker.ts',
-    from: 'if (this.#isResting) this.wake()',
+    from: 'if (this.#isIdle) this.wake()',
     to: '',
     tests: rest,
   },
@@ -58,7 +58,7 @@ export const speedMutants: readonly Mutant[] = [
   {
     name: 'rest is taken for sleep',
     file: 'src-main/app/membership/ticks.ts',
-    from: 'isResting ? heartbeatMs : 0',
+    from: 'isIdle ? heartbeatMs : 0',
     to: '0',
     tests: rest,
   },
@@ -106,10 +106,10 @@ export const speedMutants: readonly Mutant[] = [
   },
   {
     name: 'a text wakes without its recent changes',
-    file: 'src-shared/notes/resting.ts',
+    file: 'src-shared/notes/evicted-text.ts',
     from: '{ ...note, body, recent }',
     to: '{ ...note, body, recent: [] }',
-    tests: ['test/shared/notes/resting.test.ts'],
+    tests: ['test/shared/notes/eviction.test.ts'],
   },
   {
     name: 'a snapshot does not wait for the history of an import',

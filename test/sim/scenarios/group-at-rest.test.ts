@@ -4,10 +4,10 @@ import { writeAt } from '../people.ts'
 import type { World } from '../world.ts'
 import { endWell, forGood, leaderOf, openStory, others, writeThrough } from './story.ts'
 
-const resting = (world: World) => world.running.filter(({ process }) => process?.ticker.isResting)
+const idle = (world: World) => world.running.filter(({ process }) => process?.ticker.isIdle)
 
 async function comesToRest(world: World): Promise<void> {
-  expect(await world.until(() => resting(world).length === world.running.length, 15_000)).toBe(true)
+  expect(await world.until(() => idle(world).length === world.running.length, 15_000)).toBe(true)
 }
 
 async function atRest() {
@@ -42,7 +42,7 @@ test('an edit in an idle group commits at once, wakes all members, and does not 
   const { world, follower } = await atRest()
   const said = overheard(world)
   await writeThrough(world, follower, 50)
-  expect(resting(world)).toEqual([])
+  expect(idle(world)).toEqual([])
   expect(follower.process?.contact.madeOffline(world.schedule.now / 1_000)).toBe(false)
   await comesToRest(world)
   expect(said).not.toContain('MsgPreVote')
@@ -54,7 +54,7 @@ test('a frozen leader of an idle group is replaced within one election once some
   world.pause(leader, 30_000)
   const word = writeAt(world, follower, 5_000)
   await world.run(50)
-  expect(resting(world)).toEqual([leader])
+  expect(idle(world)).toEqual([leader])
   expect(await world.until(() => word?.told === 'applied', 2_200)).toBe(true)
   await endWell(world)
 })
@@ -69,7 +69,7 @@ test('a frozen leader of an idle group is replaced within eight seconds without 
 test('a frozen leader is also replaced when its links stay open', async () => {
   const { world, leader } = await atRest()
   world.network.censor = (message) => (message.from === BigInt(leader.id) ? null : message)
-  expect(await world.until(() => resting(world).length < 3, 6_100)).toBe(true)
+  expect(await world.until(() => idle(world).length < 3, 6_100)).toBe(true)
   await endWell(world)
 })
 
@@ -99,7 +99,7 @@ test('a follower with an undelivered edit keeps its leader from going idle', asy
   writeAt(world, follower, 0)
   await world.run(50)
   const isWrong = () =>
-    resting(world).includes(follower) || follower.process?.leader !== BigInt(leader.id)
+    idle(world).includes(follower) || follower.process?.leader !== BigInt(leader.id)
   expect(await world.until(isWrong, 20_000)).toBe(false)
   await endWell(world)
 })

@@ -2,12 +2,12 @@ import { type Recovery, recover } from '../../../src-main/data-dir/recover.ts'
 import type { Entry } from '../../../src-main/raft/entry.ts'
 import { emptyConfState } from '../../../src-main/raft/log/memory-storage.ts'
 import { StateMachine } from '../../../src-main/state/machine.ts'
-import { pollMs, RestingTexts, type TextLimits } from '../../../src-main/state/text-eviction.ts'
+import { pollMs, TextEviction, type TextLimits } from '../../../src-main/state/text-eviction.ts'
+import { asLoaded, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
-import { asLoaded, isLoaded } from '../../../src-shared/notes/resting.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
@@ -16,7 +16,7 @@ const log = { debug() {}, info() {}, warn() {}, error() {} }
 export const at = '2030-01-01T00:00:00.000Z'
 
 /** A machine whose texts rest, on its real files; beside it the same log in a state that keeps all in memory. */
-export class RestingBench {
+export class EvictionBench {
   readonly disk = new LyingDisk()
   readonly clock = new HandClock()
   readonly witness: NotesState = newState()
@@ -25,17 +25,17 @@ export class RestingBench {
   readonly #limits: TextLimits
   #files: Recovery | null = null
   machine = newMachine()
-  texts: RestingTexts
+  texts: TextEviction
 
   private constructor(limits: TextLimits) {
     this.#limits = limits
-    this.texts = new RestingTexts({ ...this.#ports(), limits })
+    this.texts = new TextEviction({ ...this.#ports(), limits })
   }
 
   static async begin(
     limits: TextLimits = { pollMs, idleMs: 0, loadedLengthMax: 0 },
-  ): Promise<RestingBench> {
-    const bench = new RestingBench(limits)
+  ): Promise<EvictionBench> {
+    const bench = new EvictionBench(limits)
     await bench.start()
     return bench
   }
@@ -64,7 +64,7 @@ export class RestingBench {
       if (after.ok) await this.machine.apply(after.value)
     }
     store.reconcile(Array.from(this.machine.state.notes.values(), asLoaded), this.machine.index)
-    this.texts = new RestingTexts({ ...this.#ports(), limits: this.#limits })
+    this.texts = new TextEviction({ ...this.#ports(), limits: this.#limits })
     this.texts.start()
     this.machine.restIn(this.texts)
   }
@@ -134,7 +134,7 @@ export class RestingBench {
       failed: (error) => this.failures.push(error),
       clock: this.clock,
       log,
-    } satisfies ConstructorParameters<typeof RestingTexts>[0]
+    } satisfies ConstructorParameters<typeof TextEviction>[0]
   }
 }
 

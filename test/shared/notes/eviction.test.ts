@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
+import { asLoaded, rested, wokenFrom } from '../../../src-shared/notes/evicted-text.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { exchangeNote, freeze, recount } from '../../../src-shared/notes/replicated/state.ts'
-import { asLoaded, rested, wokenFrom } from '../../../src-shared/notes/resting.ts'
 import { change, create, Log, noteId } from './commands.ts'
 
-function resting(): Log {
+function evicted(): Log {
   const log = new Log()
   log.apply(create({ body: '# Title\nand words' }))
   exchangeNote(log.state, rested(log.note))
@@ -26,7 +26,7 @@ function taken(log: Log, command: NoteCommand) {
 test('[W1] an entry for an evicted text changes nothing until the text is loaded', () => {
   const long = 'x'.repeat(200_000)
   for (const inserted of ['short', long]) {
-    const log = resting()
+    const log = evicted()
     const { body } = log.state.notes.get(noteId) ?? {}
     const command = change({ changes: [17, [0, inserted]] })
     expect(taken(log, command)).toEqual({ kind: 'resting', noteId })
@@ -40,13 +40,13 @@ test('[W1] an entry for an evicted text changes nothing until the text is loaded
 })
 
 test('[W1] an evicted text cannot be read by mistake', () => {
-  const log = resting()
+  const log = evicted()
   expect(() => log.note).toThrow('woken before it is read')
   expect(() => Array.from(log.state.notes.values(), asLoaded)).toThrow('woken before it is read')
 })
 
 test('[W2] eviction does not change the digest, also when it is recomputed', () => {
-  const log = resting()
+  const log = evicted()
   const before = digestHex(log.state.digest)
   const counting = recount(freeze(log.state))
   let step = counting.next()

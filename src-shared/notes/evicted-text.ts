@@ -8,7 +8,7 @@ import type { Note } from './replicated/note.ts'
 import { type Head, headOf } from './title.ts'
 
 /** The part of an evicted text that the list and the digest need. */
-export interface RestingText {
+export interface EvictedText {
   /** In UTF-16 units. */
   readonly length: number
   readonly head: Head
@@ -17,12 +17,12 @@ export interface RestingText {
 /** The fields of a note that leave memory. */
 type Evicted = Pick<Note, 'body' | 'recent'>
 
-export interface RestingNote extends Omit<Note, keyof Evicted> {
-  readonly body: RestingText
+export interface EvictedNote extends Omit<Note, keyof Evicted> {
+  readonly body: EvictedText
   readonly recent: { readonly length: number }
 }
 
-export type HeldNote = Note | RestingNote
+export type HeldNote = Note | EvictedNote
 
 export function isLoaded(note: HeldNote): note is Note {
   return typeof note.body === 'string'
@@ -34,7 +34,7 @@ export function asLoaded(note: HeldNote): Note {
   return note
 }
 
-export function rested(note: Note): RestingNote {
+export function rested(note: Note): EvictedNote {
   const { title, preview } = headOf(note)
   const head = { title: copyString(title), preview: copyString(preview) }
   const { body, recent, tags, fields, receipts } = note
@@ -53,7 +53,7 @@ const none: readonly never[] = []
 const noFields = {}
 
 /** The note with the evicted fields of a stored copy; null if the copy is of another version. */
-export function wokenFrom(note: RestingNote, copy: Evicted & Pick<Note, 'chain'>): Note | null {
+export function wokenFrom(note: EvictedNote, copy: Evicted & Pick<Note, 'chain'>): Note | null {
   const { body, recent, chain } = copy
   const isSame = chain === note.chain && recent.length === note.recent.length
   return isSame ? { ...note, body, recent } : null
