@@ -15,7 +15,7 @@ export const markName = 'wal/mark'
 
 /** The slot that is written without a sync of its own; the other changes only after this was synced. */
 const ridingSlot = 0
-const steadySlot = 1
+const syncedSlot = 1
 
 export interface MarkRead {
   readonly mark: JournalMark
@@ -30,7 +30,7 @@ export async function readMark(disk: Disk): Promise<Outcome<MarkRead | null, Jou
   const read = await readIfThere(disk, markName, 0, markFileBytes + 1)
   if (read === null) return ok(null)
   const bytes = bufferOf(read)
-  const slots = [ridingSlot, steadySlot].map((slot) =>
+  const slots = [ridingSlot, syncedSlot].map((slot) =>
     decodeMark(bytes.subarray(slot * markSlotBytes, (slot + 1) * markSlotBytes)),
   )
   const newer = slots.find((slot) => !slot.ok && slot.error.kind === 'newer-format')
@@ -70,7 +70,7 @@ export class JournalMarkFile {
   readonly #disk: Disk
   #working: Promise<boolean> | null = null
   /** False at first, and after a failed write. */
-  #isSteadyChecked = false
+  #isSyncedSlotChecked = false
 
   constructor(disk: Disk) {
     this.#disk = disk
@@ -87,23 +87,23 @@ export class JournalMarkFile {
     while (this.#working !== null) await this.#working
     return this.#work(async () => {
       await this.#putRiding(mark)
-      await this.#putSteady(mark)
+      await this.#writeSyncedSlot(mark)
     })
   }
 
   /** A crash or a full disk may have torn the steady slot. The riding slot is then the only whole one, until that is mended. */
   async #putRiding(mark: JournalMark): Promise<void> {
-    if (!this.#isSteadyChecked) {
+    if (!this.#isSyncedSlotChecked) {
       const read = await readMark(this.#disk)
-      if (read.ok && read.value?.badSlots.includes(steadySlot)) await this.#putSteady(mark)
-      this.#isSteadyChecked = true
+      if (read.ok && read.value?.badSlots.includes(syncedSlot)) await this.#writeSyncedSlot(mark)
+      this.#isSyncedSlotChecked = true
     }
     await this.#put(ridingSlot, mark)
   }
 
-  async #putSteady(mark: JournalMark): Promise<void> {
+  async #writeSyncedSlot(mark: JournalMark): Promise<void> {
     await syncOrFail(this.#disk, markName)
-    await this.#put(steadySlot, mark)
+    await this.#put(syncedSlot, mark)
     await syncOrFail(this.#disk, markName)
   }
 
@@ -118,7 +118,7 @@ export class JournalMarkFile {
         (cause: unknown) => {
           // An older mark is still true, so a full disk need not stop the member.
           if (!isTransient(cause)) throw cause
-          this.#isSteadyChecked = false
+          this.#isSyncedSlotChecked = false
           return false
         },
       )

@@ -315,7 +315,7 @@ export interface Status
   /** Notes that stayed although this device deleted them permanently, until the user dismisses them. Absent: none. */
   readonly keptNotes?: readonly KeptNote[]
   readonly sentence: string
-  readonly steady: SteadyStatus
+  readonly steady: DisplayStatus
   readonly version: string
   /** Technical details (log size, addresses, paths), in display order. */
   readonly details: readonly { readonly label: string; readonly value: string }[]
@@ -325,7 +325,7 @@ export interface Status
 }
 
 /** A status for display that ignores changes younger than a second. The rest of `Status` is instantaneous. */
-export interface SteadyStatus extends Translatable<'sentence'> {
+export interface DisplayStatus extends Translatable<'sentence'> {
   readonly sentence: string
   /** Edits have waited on this device alone for a second. */
   readonly isWaiting: boolean

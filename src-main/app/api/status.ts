@@ -4,9 +4,9 @@ import { msg } from '../../../src-shared/i18n/translate.ts'
 import type {
   DeviceRole,
   Diagnostics,
+  DisplayStatus,
   MemberStatus,
   Status,
-  SteadyStatus,
 } from '../../../src-shared/ipc/contract.ts'
 import { currentMembers, sortedMembers, voterLimitOf } from '../../../src-shared/members/table.ts'
 import { failureText } from '../../cluster/failure.ts'
@@ -60,7 +60,7 @@ export function statusOf(about: StatusAbout): Status {
     ...(about.upgrade ? textField('upgrade', upgradeMessage(about.upgrade)) : {}),
     keptNotes: member.keptNotes.all,
     ...textField('sentence', sentence(groupView(about, commands))),
-    steady: steadyOf(about),
+    steady: displayStatusOf(about),
     version,
     details: detailsOf(about, hardState, diagnostics),
     diagnostics,
@@ -74,13 +74,13 @@ function votingStatus({ roster, machine }: Membership): Status['voting'] {
 
 type GroupAbout = Pick<StatusAbout, 'member' | 'isApart'>
 
-function steadyOf(about: GroupAbout): SteadyStatus {
+function displayStatusOf(about: GroupAbout): DisplayStatus {
   const { member } = about
-  const { steady, progress } = member
-  const isWaiting = steady.waiting > 0
+  const { debounced, progress } = member
+  const isWaiting = debounced.waiting > 0
   const view = groupView(about, member.self.isRemoved ? member.proposer.sizes.commands : 0)
   const members = view.members.map((each) => {
-    const holdsAll = each.holdsAll === null ? null : progress.holdsAll(each.id, steady.index)
+    const holdsAll = each.holdsAll === null ? null : progress.holdsAll(each.id, debounced.index)
     return { ...each, holdsAll }
   })
   return {

@@ -5,7 +5,7 @@ import { HistoryFetcher } from '../../history/history-fetcher.ts'
 import { HistoryView } from '../../history/history-view.ts'
 import type { Links } from '../../links/links.ts'
 import { createLinks } from '../../links/links.ts'
-import { Steady } from '../../notes/reading/debounced-status.ts'
+import { DebouncedStatus } from '../../notes/reading/debounced-status.ts'
 import { FirstRows } from '../../notes/reading/first-rows.ts'
 import { NotesView } from '../../notes/reading/notes-view.ts'
 import type { EditingParts } from './editing-parts.ts'
@@ -15,7 +15,7 @@ export interface FeatureParts extends EditingParts {
   readonly fetcher: HistoryFetcher
   readonly historyView: HistoryView
   readonly attachments: Attachments
-  readonly steady: Steady
+  readonly debounced: DebouncedStatus
   readonly view: NotesView
   readonly firstRows: FirstRows
   readonly links: Links
@@ -33,7 +33,7 @@ export function createFeatureParts(parts: EditingParts): FeatureParts {
     offload,
   })
   const attachments = createAttachments(parts)
-  const steady = new Steady({
+  const debounced = new DebouncedStatus({
     clock,
     byIndex,
     applied: () => machine.index,
@@ -42,7 +42,7 @@ export function createFeatureParts(parts: EditingParts): FeatureParts {
     status: () => events.status(),
   })
   const view: NotesView = new NotesView({
-    ...{ documents, holdings, clock, steady },
+    ...{ documents, holdings, clock, debounced },
     state: () => machine.state,
     group: () => ({ members: roster.memberIds(), applied: machine.index }),
     hasFiles: (id) => attachments.hasFiles(id),
@@ -58,7 +58,7 @@ export function createFeatureParts(parts: EditingParts): FeatureParts {
       events.notes([id])
     },
   })
-  return { ...parts, fetcher, historyView, attachments, steady, view, firstRows, links }
+  return { ...parts, fetcher, historyView, attachments, debounced, view, firstRows, links }
 }
 
 function createAttachments(parts: EditingParts): Attachments {

@@ -44,7 +44,7 @@ export function createTicks(member: Parts): Ticks {
     if (holdings.tick(silenceTicks)) events.status()
     // A learner never starts an election, so without this it would never forget a dead leader.
     if (!isLeader() && holdings.isSilent(silenceTicks)) replica.forgetLeader()
-    member.steady.tick()
+    member.debounced.tick()
     member.comparison.tick(member.ticker.slowdown)
     member.repair.tick()
   }

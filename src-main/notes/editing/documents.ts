@@ -93,10 +93,10 @@ export class Documents {
     return this.#notes.byId.get(id)?.document
   }
 
-  /** Whether a command of the note has been pending for `steadyMs`. */
-  isWaiting(id: NoteId, steady: { isWaiting(open: OpenNote): boolean }): boolean {
+  /** Whether a command of the note has been pending for `debounceMs`. */
+  isWaiting(id: NoteId, debounced: { isWaiting(open: OpenNote): boolean }): boolean {
     const open = this.#notes.byId.get(id)
-    return open !== undefined && steady.isWaiting(open)
+    return open !== undefined && debounced.isWaiting(open)
   }
 
   /** The disk refuses writes, and the note's latest edits are only in memory. */

@@ -4,9 +4,9 @@ import type { NotesByIndex } from '../../cluster/replication/notes-by-index.ts'
 import { type OpenNote, waitingSince } from '../editing/open-note.ts'
 
 /** The displayed durability ignores changes younger than this. */
-export const steadyMs = 1_000
+export const debounceMs = 1_000
 
-export interface SteadyPorts {
+export interface DebouncedStatusPorts {
   readonly clock: Clock
   readonly byIndex: NotesByIndex
   applied(): number
@@ -21,13 +21,13 @@ export interface SteadyPorts {
  * Keeps badges and the status sentence from flickering. Within milliseconds each keystroke is on one device, then on two, then
  * on all. So windows show only the durability of changes that are at least a second old; scripts get the current values.
  */
-export class Steady {
-  readonly #ports: SteadyPorts
+export class DebouncedStatus {
+  readonly #ports: DebouncedStatusPorts
   /** Samples of the applied index, back to one that is at least a second old. */
   #passed: { readonly at: number; readonly index: number }[] = []
   #sampledAt = Number.NEGATIVE_INFINITY
 
-  constructor(ports: SteadyPorts) {
+  constructor(ports: DebouncedStatusPorts) {
     this.#ports = ports
   }
 
@@ -69,13 +69,13 @@ export class Steady {
     const aged: NoteId[] = []
     for (const open of this.#ports.pending()) {
       const since = waitingSince(open)
-      const isNews = since !== null && since > this.#sampledAt - steadyMs && since <= this.#before
+      const isNews = since !== null && since > this.#sampledAt - debounceMs && since <= this.#before
       if (isNews) aged.push(open.document.noteId)
     }
     return aged
   }
 
   get #before(): number {
-    return this.#ports.clock.now() - steadyMs
+    return this.#ports.clock.now() - debounceMs
   }
 }

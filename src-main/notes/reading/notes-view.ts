@@ -29,7 +29,7 @@ import { search } from '../../search/search.ts'
 import { SearchIndex } from '../../search/search-index.ts'
 import type { Documents } from '../editing/documents.ts'
 import { AgeOrder } from './age-order.ts'
-import type { Steady } from './debounced-status.ts'
+import type { DebouncedStatus } from './debounced-status.ts'
 import type { ListNotes, NoteDetail, NotePage } from './note-list.ts'
 
 export interface NotesViewPorts {
@@ -38,7 +38,7 @@ export interface NotesViewPorts {
   readonly holdings: Holdings
   readonly clock: Clock
   readonly group: () => NotesGroup
-  readonly steady: Steady
+  readonly debounced: DebouncedStatus
   /** Whether a member has the files that the note shows; null: it shows none. */
   readonly hasFiles: (note: NoteId) => ((member: DeviceId) => boolean) | null
   /** As far as the link index knows them. */
@@ -53,7 +53,7 @@ export interface NotesGroup {
   readonly members: readonly DeviceId[]
   readonly applied: number
   /** If given, durability is reported as of a second ago, for display. */
-  readonly steady?: Steady
+  readonly debounced?: DebouncedStatus
 }
 
 export class NotesView {
@@ -101,13 +101,13 @@ export class NotesView {
 
   /** As a window shows it. */
   displaySummary(id: NoteId): NoteSummary | null {
-    return this.summary(id, { ...this.#ports.group(), steady: this.#ports.steady })
+    return this.summary(id, { ...this.#ports.group(), debounced: this.#ports.debounced })
   }
 
   /** As a window shows them, newest first by `updatedAt`, then by id. */
   all(): NoteSummary[] {
     const summaries: NoteSummary[] = []
-    const group = { ...this.#ports.group(), steady: this.#ports.steady }
+    const group = { ...this.#ports.group(), debounced: this.#ports.debounced }
     for (const id of this.#ids()) {
       const summary = this.summary(id, group)
       if (summary !== null) summaries.push(summary)
@@ -250,7 +250,7 @@ export class NotesView {
     const index = note?.index ?? 0
     const { documents } = this.#ports
     const isUnsaved = documents.isUnsaved(id)
-    const isYoung = group.steady !== undefined && !documents.isWaiting(id, group.steady)
+    const isYoung = group.debounced !== undefined && !documents.isWaiting(id, group.debounced)
     const waiting = isYoung && note !== null ? 0 : pending
     return {
       id,
@@ -270,7 +270,7 @@ export class NotesView {
   }
 
   #durability(id: NoteId, last: Parameters<typeof durabilityOf>[1], group: NotesGroup): Durability {
-    const index = Math.min(last.index, group.steady?.index ?? Number.POSITIVE_INFINITY)
+    const index = Math.min(last.index, group.debounced?.index ?? Number.POSITIVE_INFINITY)
     const hasFiles = this.#ports.hasFiles(id)
     const note = { ...last, index, ...(hasFiles === null ? {} : { hasFiles }) }
     return durabilityOf(this.#ports.holdings, note, group)

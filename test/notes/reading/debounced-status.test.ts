@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { NotesByIndex } from '../../../src-main/cluster/replication/notes-by-index.ts'
 import type { OpenNote } from '../../../src-main/notes/editing/open-note.ts'
-import { Steady, steadyMs } from '../../../src-main/notes/reading/debounced-status.ts'
+import { DebouncedStatus, debounceMs } from '../../../src-main/notes/reading/debounced-status.ts'
 
 const note = 'a'.repeat(32)
 
@@ -10,7 +10,7 @@ function scene() {
   const byIndex = new NotesByIndex()
   const told: string[] = []
   const now = { at: 5_000, index: 0, pending: [] as OpenNote[] }
-  const steady = new Steady({
+  const debounced = new DebouncedStatus({
     clock: { now: () => now.at } as never,
     byIndex,
     applied: () => now.index,
@@ -21,10 +21,10 @@ function scene() {
   const pass = (ms: number): void => {
     for (let left = ms; left > 0; left -= 100) {
       now.at += 100
-      steady.tick()
+      debounced.tick()
     }
   }
-  return { steady, byIndex, told, now, pass }
+  return { steady: debounced, byIndex, told, now, pass }
 }
 
 const pending = (since: number) =>
@@ -38,11 +38,11 @@ test('the debounced index is unlimited for the first second, then lags by a seco
   now.index = 7
   steady.tick()
   expect(steady.index).toBe(Number.POSITIVE_INFINITY)
-  pass(steadyMs)
+  pass(debounceMs)
   expect(steady.index).toBe(7)
   now.index = 8
   byIndex.touch(note, 8)
-  pass(steadyMs - 100)
+  pass(debounceMs - 100)
   expect(steady.index).toBe(7)
   expect(told).toEqual([])
   pass(200)
@@ -57,7 +57,7 @@ test('during typing the index lags by a second and keeps advancing', () => {
     now.index = key
     pass(100)
   }
-  expect(steady.index).toBeGreaterThanOrEqual(100 - steadyMs / 100 - 1)
+  expect(steady.index).toBeGreaterThanOrEqual(100 - debounceMs / 100 - 1)
   expect(steady.index).toBeLessThan(100)
 })
 
@@ -65,9 +65,9 @@ test('an edit pending for a second is reported as waiting, once', () => {
   const { steady, told, now, pass } = scene()
   steady.tick()
   now.pending = [pending(now.at)]
-  pass(steadyMs - 100)
+  pass(debounceMs - 100)
   expect(steady.waiting).toBe(0)
-  pass(2 * steadyMs)
+  pass(2 * debounceMs)
   expect(steady.waiting).toBe(1)
   expect(told).toEqual([note])
 })
