@@ -7,13 +7,13 @@ import { readSmallFile, replaceFile } from '../disk/durable.ts'
  */
 const files = { clone: 'identity/refused-as-copy', forgetful: 'identity/refused-as-incomplete' }
 
-export type Disowned = keyof typeof files
+export type FenceReason = keyof typeof files
 
-export function saveFenced(disk: Disk, as: Disowned): Promise<void> {
+export function saveFenced(disk: Disk, as: FenceReason): Promise<void> {
   return replaceFile(disk, files[as], new Uint8Array(0))
 }
 
-export async function readDisowned(disk: Disk): Promise<Disowned | null> {
+export async function readFenced(disk: Disk): Promise<FenceReason | null> {
   for (const as of ['clone', 'forgetful'] as const) {
     if ((await readSmallFile(disk, files[as])) !== null) return as
   }

@@ -32,7 +32,7 @@ export class LocalMember {
   }
 
   /** The group rejects this identity: its files are a copy, or have lost data. */
-  get isDisowned(): boolean {
+  get isFenced(): boolean {
     return isLeftBehind(this.failure)
   }
 

@@ -5,7 +5,7 @@ import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Peers } from '../net/peer-requests.ts'
 
 /** Retry interval for a removal that failed. */
-export const disownedAgainMs = 10_000
+export const removalRetryMs = 10_000
 /** A dead link is detected within this time. */
 export const deadLinkMs = 60_000
 
@@ -84,8 +84,8 @@ export class OutdatedMembers {
     const isOver = () => this.#isClosed || !isMember(id) || isBack()
     // The original's return may be what gives us a leader, and a removal that was already waiting for one would go through.
     while (!isOver()) {
-      if (!hasLeader()) await conditions.until(() => isOver() || hasLeader(), disownedAgainMs)
-      else if (!(await remove(id)).ok) await conditions.until(isOver, disownedAgainMs)
+      if (!hasLeader()) await conditions.until(() => isOver() || hasLeader(), removalRetryMs)
+      else if (!(await remove(id)).ok) await conditions.until(isOver, removalRetryMs)
     }
     if (!isMember(id) || !isBack()) return
     this.#all.delete(id)

@@ -69,7 +69,7 @@ export class PeerRecords {
   }
 
   /** An older copy of the member was refused, and the member has not been here since. Its next welcome hello ends that. */
-  disown(id: DeviceId): void {
+  fence(id: DeviceId): void {
     const incarnation = this.#incarnations.get(id)
     if (incarnation === undefined || incarnation.isDisowned) return
     this.#incarnations.set(id, { ...incarnation, isDisowned: true })

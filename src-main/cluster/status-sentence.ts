@@ -12,7 +12,7 @@ export interface MemberView {
   /** The member holds the last change of every note; null if unknown. */
   readonly holdsAll: boolean | null
   /** The member returned with an older copy of its files, so its id no longer counts. */
-  readonly isDisowned?: boolean
+  readonly isFenced?: boolean
   /** Discovery sees the member, but no link can be established. */
   readonly isApart?: boolean
   /** Whole hours without contact. */
@@ -116,17 +116,17 @@ function leaderlessSentence({ members, pending }: GroupView): Message {
   const voters = members.filter(({ role }) => role === 'voter')
   const missing = voters.filter((member) => !member.isSelf && member.online !== true)
   const needed = majority(voters.length) - (voters.length - missing.length)
-  const disowned = missing.filter(({ isDisowned }) => isDisowned)
-  const awaited = missing.filter(({ isDisowned }) => !isDisowned)
+  const fenced = missing.filter(({ isFenced }) => isFenced)
+  const awaited = missing.filter(({ isFenced }) => !isFenced)
   const offline = awaited.filter(({ isApart }) => !isApart)
   const recent = awaited.filter(({ awayHours = 0 }) => awayHours < recoverAfterHours)
   const [first, ...others] = [
-    disowned.length === 0
+    fenced.length === 0
       ? null
       : message(
           'status.older-copy',
           '{names} reconnected with an older copy of the notes and can no longer sync.',
-          { names: nameList(disowned) },
+          { names: nameList(fenced) },
         ),
     offline.length === 0 ? null : offlineSentence(offline),
     firewallSentence(awaited),

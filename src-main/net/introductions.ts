@@ -137,7 +137,7 @@ export class Introductions {
     link.close(bye)
     const isOutdated = bye.reason === 'clone' || bye.reason === 'forgetful'
     // A copy of this device says nothing against the files of this device.
-    if (isOutdated && hello.id !== self.nodeId) events.onDisowned(hello.id)
+    if (isOutdated && hello.id !== self.nodeId) events.onFenced(hello.id)
     return false
   }
 

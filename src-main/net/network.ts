@@ -60,7 +60,7 @@ export interface NetworkEvents {
   /** A peer refused us: removed, foreign, clone, forgetful. Trust it only if `known`: sent by a member with its own key. */
   onRejected(bye: Bye, known: boolean): void
   /** A peer with this member's identity was refused, because its files are a copy or have lost data. */
-  onDisowned(id: DeviceId): void
+  onFenced(id: DeviceId): void
   /** Null: not wanted (old, or no space). `message` is the MsgSnap, its snapshot without data. */
   receiveSnapshot(from: DeviceId, message: Message): Promise<SnapshotReceiver | null>
   /** The bytes are here, checked and durable. */

@@ -300,9 +300,9 @@ export class Joiner {
    */
   #isMemberOf({ members }: Invitation, hostId: DeviceId): boolean {
     const { selfId, roster, self } = this.#ports.member()
-    const { isRemoved, isDisowned } = self
+    const { isRemoved, isFenced } = self
     const isOurs = hostId !== selfId && roster.memberIds().includes(hostId)
-    if (!isOurs || isRemoved || isDisowned) return false
+    if (!isOurs || isRemoved || isFenced) return false
     return members.some(({ id, removedAt }) => id === selfId && removedAt === null)
   }
 
@@ -323,9 +323,9 @@ export class Joiner {
     const notes = { hasNotes: hasNotes(), reads: commandVersion }
     const card = { id, name: name(), addresses: listener.addresses, pin, ...notes }
     const { selfId, identity, roster, self } = this.#ports.member()
-    const { isRemoved, isDisowned } = self
+    const { isRemoved, isFenced } = self
     const others = roster.memberIds().filter((each) => each !== selfId)
-    if (others.length === 0 || isRemoved || isDisowned) return card
+    if (others.length === 0 || isRemoved || isFenced) return card
     return { ...card, present: { clusterId: identity.clusterId, id: selfId, others } }
   }
 

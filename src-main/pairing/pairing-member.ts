@@ -18,7 +18,7 @@ import type { StateMachine } from '../state/machine.ts'
 export interface PairingMember {
   readonly selfId: DeviceId
   readonly identity: Identity
-  readonly self: Pick<LocalMember, 'leaderId' | 'isRemoved' | 'isDisowned' | 'writeBlocker'>
+  readonly self: Pick<LocalMember, 'leaderId' | 'isRemoved' | 'isFenced' | 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly roster: Pick<Roster, 'members' | 'memberIds' | 'addressBook' | 'joined'>
   readonly group: Pick<Group, 'add' | 'remove' | 'canChange'>

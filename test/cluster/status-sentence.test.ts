@@ -86,9 +86,9 @@ test('an offline learner is not listed as awaited', () => {
   expect(leaderless({ ...self, role: 'learner' }, ...two, other('Attic', unknown))).toBe(
     `Attic, Desktop and NAS are offline. ${kept} when 2 of them are back.`,
   )
-  const old = copy('Old', { ...unknown, isDisowned: true })
+  const old = copy('Old', { ...unknown, isFenced: true })
   expect(leaderless(...three, old)).not.toContain('Recover')
-  const restored = other('Desktop', { ...unknown, isDisowned: true })
+  const restored = other('Desktop', { ...unknown, isFenced: true })
   expect(leaderless(self, restored, other('NAS', unknown))).toBe(
     `Desktop reconnected with an older copy of the notes and can no longer sync. NAS is offline. ${kept} when it is back.`,
   )
@@ -109,7 +109,7 @@ test('Recover is offered once a majority has been away for the limit, and not an
 })
 
 test('Recover is offered at once when waiting cannot help', () => {
-  const restored = other('Desktop', { ...unknown, isDisowned: true })
+  const restored = other('Desktop', { ...unknown, isFenced: true })
   expect(sentence(group([self, restored], { leaderId: null }))).toContain('Recover')
 })
 

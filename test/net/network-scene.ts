@@ -83,7 +83,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
     onHello: (from, hello) => received.hellos.push({ from, hello }),
     onPresence: (of, online) => received.presence.push({ id: of, online }),
     onRejected: (bye, known) => received.refused.push({ bye, known }),
-    onDisowned: (of) => received.disowned.push(of),
+    onFenced: (of) => received.disowned.push(of),
     receiveSnapshot: async () => {
       const receiver = new ByteReceiver()
       received.receivers.push(receiver)

@@ -242,7 +242,7 @@ export class PairingApi {
     if (neighbourhood.isDiscovering) await neighbourhood.search()
     const member = await this.#ports.memberships.settled()
     // A device that its group rejects may still type a member's code; `invite` refuses it any other.
-    const isRejected = (member.self.isRemoved || member.self.isDisowned) && !member.self.isLeaving
+    const isRejected = (member.self.isRemoved || member.self.isFenced) && !member.self.isLeaving
     const error = isRejected ? null : member.self.writeBlocker()
     if (error !== null) return fail(error)
     const addresses = this.#ports.neighbourhood.addressesOf(request)

@@ -96,7 +96,7 @@ export function groupView({ member, isApart }: GroupAbout, pending: number): Gro
   return {
     members: member.roster.members().map((each) => ({
       ...each,
-      isDisowned: member.outdatedMembers.has(each.id),
+      isFenced: member.outdatedMembers.has(each.id),
       isApart: isApart(each.id),
       awayHours: member.roster.awayHours(each.id),
     })),

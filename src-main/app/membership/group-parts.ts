@@ -73,7 +73,7 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
       events.status()
     },
     lost: (id) => {
-      files.peerRecords.disown(id)
+      files.peerRecords.fence(id)
       holdings.lost(id)
       events.notes(machine.state.notes.keys())
       events.status()

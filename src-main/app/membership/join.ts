@@ -178,5 +178,5 @@ function isHeard({ machine, selfId }: Membership): boolean {
 }
 
 function isRevoked(joining: Membership): boolean {
-  return joining.self.isRemoved || joining.self.isDisowned
+  return joining.self.isRemoved || joining.self.isFenced
 }

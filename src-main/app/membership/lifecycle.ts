@@ -2,8 +2,8 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Removal } from '../../cluster/conf-state.ts'
 import { removalIn } from '../../cluster/conf-state.ts'
 import { clone, forgetful, haltedBy } from '../../cluster/failure.ts'
-import type { Disowned } from '../../cluster/fenced-file.ts'
-import { readDisowned, saveFenced } from '../../cluster/fenced-file.ts'
+import type { FenceReason } from '../../cluster/fenced-file.ts'
+import { readFenced, saveFenced } from '../../cluster/fenced-file.ts'
 import { markUnsent } from '../../data-dir/unsent-mark.ts'
 import type { ConfState } from '../../raft/entry.ts'
 import { loadedNotes } from './derived-views.ts'
@@ -59,8 +59,8 @@ export class Lifecycle {
     await Promise.all([attachments.start(), parts.keptNotes.open(), parts.renames.open()])
     if (self.isRemoved) parts.proposer.stop()
     if (self.isSilent) return
-    const disowned = await readDisowned(options.disk)
-    if (disowned !== null) return this.disown(disowned)
+    const fenced = await readFenced(options.disk)
+    if (fenced !== null) return this.fence(fenced)
     parts.network.start()
     parts.ticker.start()
     parts.fetcher.begin()
@@ -150,7 +150,7 @@ export class Lifecycle {
   }
 
   /** The group rejects this identity: go offline until the next start. */
-  disown(as: Disowned): void {
+  fence(as: FenceReason): void {
     const { self, options } = this.#parts
     self.health.stop(as === 'clone' ? clone : forgetful)
     self.leaderId = null
@@ -158,9 +158,9 @@ export class Lifecycle {
     options.events.status()
   }
 
-  /** Like `disown`, also after a restart. */
-  disownForGood(as: Disowned): void {
-    this.disown(as)
+  /** Like `fence`, also after a restart. */
+  fencePermanently(as: FenceReason): void {
+    this.fence(as)
     const { disk, log } = this.#parts.options
     this.#savingFenced ??= saveFenced(disk, as).catch((error: unknown) => log.warn(`app: ${error}`))
   }

@@ -67,9 +67,10 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       member.options.log.warn(`app: refused by ${bye.from ?? 'a stranger'}: ${bye.reason}`)
       if (!known) return
       if (bye.reason === 'removed') lifecycle.retire({ index: bye.index ?? 0, by: bye.by })
-      if (bye.reason === 'clone' || bye.reason === 'forgetful') lifecycle.disownForGood(bye.reason)
+      if (bye.reason === 'clone' || bye.reason === 'forgetful')
+        lifecycle.fencePermanently(bye.reason)
     },
-    onDisowned: (id) => {
+    onFenced: (id) => {
       member.options.log.warn(`app: ${id} came with an older copy of its files`)
       void member.outdatedMembers.add(id)
     },
@@ -106,8 +107,8 @@ function standStill(
 ): void {
   member.options.log.warn(`app: the log of ${from} shows that this one has lost entries`)
   // Stored only if proven: a stale leader can look so too.
-  if (how.isProven) lifecycle.disownForGood('forgetful')
-  else lifecycle.disown('forgetful')
+  if (how.isProven) lifecycle.fencePermanently('forgetful')
+  else lifecycle.fence('forgetful')
 }
 
 async function receiveSnapshot(

@@ -65,7 +65,7 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'a member is let into its own group under a second name',
     file: 'src-main/pairing/joiner.ts',
-    from: 'if (!isOurs || isRemoved || isDisowned) return false',
+    from: 'if (!isOurs || isRemoved || isFenced) return false',
     to: "if (hostId !== '') return false",
     tests,
   },
