@@ -1,5 +1,5 @@
 import type { Notes } from '../notes/notes.ts'
-import { plainly } from '../ui/number-format.ts'
+import { escapeBidi } from '../ui/number-format.ts'
 
 /** Keeps the open note's title in the window or tab title. Returns a function that unsubscribes. */
 export function followTitle({ store, browse }: Notes): () => void {
@@ -8,7 +8,7 @@ export function followTitle({ store, browse }: Notes): () => void {
     const title = store.get().byId.get(browse.get().current ?? '')?.title ?? ''
     if (title === shown) return // even an unchanged title costs a message to the browser process
     shown = title
-    document.title = title === '' ? 'Quire' : `${plainly(title)} · Quire`
+    document.title = title === '' ? 'Quire' : `${escapeBidi(title)} · Quire`
   }
   const stops = [store.subscribe(show), browse.subscribe(show)]
   show()

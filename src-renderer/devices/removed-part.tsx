@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Unsent } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
-import { plainly } from '../ui/number-format.ts'
+import { escapeBidi } from '../ui/number-format.ts'
 import { useDevices } from './devices-store.ts'
 import { DrasticDialog } from './drastic-dialog.tsx'
 import { JoinerCode } from './joiner-code.tsx'
@@ -34,7 +34,7 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
             {unsent.map(({ id, title, pending }) => (
               <li key={id} className="unsent-line">
                 <span className="unsent-title">
-                  {title === '' ? t('Untitled') : plainly(title)}
+                  {title === '' ? t('Untitled') : escapeBidi(title)}
                 </span>
                 <span className="unsent-count">
                   {t('{count, plural, one {# edit} other {# edits}}', { count: pending })}

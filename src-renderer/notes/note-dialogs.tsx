@@ -3,7 +3,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../src-shared/ipc/contract.ts'
 import { Confirm } from '../ui/confirm.tsx'
-import { listed, plainly } from '../ui/number-format.ts'
+import { escapeBidi, listed } from '../ui/number-format.ts'
 import { useStore } from '../ui/store.ts'
 import { TemplateDialogs } from './daily/template-picker.tsx'
 import { destination, safeLink } from './editor/links.ts'
@@ -48,7 +48,7 @@ function PurgeDialog({ notes }: { readonly notes: Notes }) {
   if (note === undefined) return null
   const close = () => notes.openDialog.set(null)
   const count = ids.length
-  const title = note.title === '' ? t('Empty note') : plainly(note.title)
+  const title = note.title === '' ? t('Empty note') : escapeBidi(note.title)
   return (
     <Confirm
       title={t(
@@ -186,7 +186,7 @@ function LinkDialog({ notes, address }: { readonly notes: Notes; readonly addres
         onConfirm={close}
       >
         <p>{t('Quire opens only web and email links. This link points to:')}</p>
-        <p className="link-address">{plainly(address)}</p>
+        <p className="link-address">{escapeBidi(address)}</p>
       </Confirm>
     )
   }
@@ -202,7 +202,7 @@ function LinkDialog({ notes, address }: { readonly notes: Notes; readonly addres
         notes.openLink(url)
       }}
     >
-      <p className="link-host">{plainly(destination(url))}</p>
+      <p className="link-host">{escapeBidi(destination(url))}</p>
       <p className="link-address">{url.href}</p>
     </Confirm>
   )

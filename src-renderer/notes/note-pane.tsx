@@ -4,7 +4,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { Button, IconButton } from '../ui/button.tsx'
-import { plainly } from '../ui/number-format.ts'
+import { escapeBidi } from '../ui/number-format.ts'
 import { useSelected, useStore } from '../ui/store.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../ui/time.ts'
 import { NotSavedBadge, useNotSaved } from './badge.tsx'
@@ -78,11 +78,11 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
                     className="note-notebook"
                     disabled={!isWritable}
                     title={t('In {notebook}. Click to move to another notebook.', {
-                      notebook: plainly(note.notebook),
+                      notebook: escapeBidi(note.notebook),
                     })}
                     onClick={() => notes.openDialog.set('notebook')}
                   >
-                    <Book size={13} aria-hidden /> <span>{plainly(note.notebook)}</span>
+                    <Book size={13} aria-hidden /> <span>{escapeBidi(note.notebook)}</span>
                   </button>
                 )}
                 <TagsField note={note} isWritable={isWritable} />

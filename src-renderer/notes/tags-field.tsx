@@ -17,7 +17,7 @@ import { useStore } from '../ui/store.ts'
 import { sidebarCountsOf } from './list/browse.ts'
 import { useNotes } from './notes.ts'
 import './tags-field.css'
-import { plainly } from '../ui/number-format.ts'
+import { escapeBidi } from '../ui/number-format.ts'
 
 /** The note's tags with remove buttons, and an input that suggests the tags of other notes. */
 export function TagsField({
@@ -53,16 +53,16 @@ export function TagsField({
             <button
               type="button"
               className="tag-name"
-              title={t('Show notes tagged “{tag}”', { tag: plainly(tag) })}
+              title={t('Show notes tagged “{tag}”', { tag: escapeBidi(tag) })}
               onClick={() => notes.browse.show({ kind: 'tag', tag })}
             >
-              #{plainly(tag)}
+              #{escapeBidi(tag)}
             </button>
             {isWritable ? (
               <button
                 type="button"
                 className="tag-off"
-                aria-label={t('Remove tag {tag}', { tag: plainly(tag) })}
+                aria-label={t('Remove tag {tag}', { tag: escapeBidi(tag) })}
                 title={t('Remove tag')}
                 onClick={() => void edit([], [tag])}
               >
@@ -199,7 +199,7 @@ function TagInput({ taken, onAdd, onEnd }: TagInputProps) {
       />
       <datalist id={known}>
         {counts.tags
-          .filter(({ tag }) => !taken.includes(tag) && plainly(tag) === tag)
+          .filter(({ tag }) => !taken.includes(tag) && escapeBidi(tag) === tag)
           .map(({ tag }) => (
             <option key={tag} value={tag} />
           ))}

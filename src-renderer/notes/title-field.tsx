@@ -4,7 +4,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { errorMessage } from '../bridge.ts'
-import { plainly } from '../ui/number-format.ts'
+import { escapeBidi } from '../ui/number-format.ts'
 import { useSelected, useStore } from '../ui/store.ts'
 import { useNotes } from './notes.ts'
 import type { NoteSession } from './session/session.ts'
@@ -97,11 +97,11 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
       title={
         given === ''
           ? t('The title comes from the first line or the file name. Type to change it.')
-          : plainly(given)
+          : escapeBidi(given)
       }
-      placeholder={plainly(placeholder)}
+      placeholder={escapeBidi(placeholder)}
       // While it is edited it holds the marks themselves, or the signs would be saved in their place.
-      value={typed ?? (isFocused ? given || derived : plainly(given))}
+      value={typed ?? (isFocused ? given || derived : escapeBidi(given))}
       maxLength={titleLengthMax}
       readOnly={!isWritable}
       onChange={(event) => setTyped(event.target.value)}

@@ -1,5 +1,5 @@
 import { t } from '../../src-shared/i18n/translate.ts'
-import { plainly } from './number-format.ts'
+import { escapeBidi } from './number-format.ts'
 import { createStore, type Readable } from './store.ts'
 
 /** A short message at the bottom of the window, also announced to screen readers. It has at most one action. */
@@ -34,7 +34,7 @@ export function createNotices(): Notices {
     clear: () => store.set(null),
     notify: (text, action = null) => {
       last += 1
-      store.set({ id: last, text: plainly(text), action })
+      store.set({ id: last, text: escapeBidi(text), action })
     },
   }
 }

@@ -66,7 +66,7 @@ function prepare(operations: readonly Operation[], initial: readonly string[]): 
     steps.push({ name: nameOf(operation), kind, tokens, called, answered, lastReader: null })
   }
   narrow(steps, unique)
-  const reason = plainly(steps, unique)
+  const reason = obviousViolation(steps, unique)
   if (reason !== null) return reason
   const traced = steps.filter((step) => !isWithoutTrace(step, unique))
   return { steps: traced, initial: bitsOf(initial), unique }
@@ -97,7 +97,7 @@ function narrow(steps: readonly Step[], unique: bigint): void {
 }
 
 /** What needs no search: something is found before it began, or after something else took it away or did not find it. */
-function plainly(steps: readonly Step[], unique: bigint): string | null {
+function obviousViolation(steps: readonly Step[], unique: bigint): string | null {
   for (const step of steps) {
     const { lastReader, name } = step
     if (step.answered < step.called) return `${name} is seen too early or too late`

@@ -5,7 +5,7 @@ import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { LinkContext, LinkingNotes } from '../../../src-shared/ipc/links.ts'
 import { errorMessageOf } from '../../bridge.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useLiveQuery } from '../live-query.ts'
 import { useNotes } from '../notes.ts'
@@ -131,9 +131,9 @@ function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
             {contexts.map((context) => (
               <div key={context.from} className="backlink-context">
                 <OpenButton id={id} at={{ offset: context.from }} className="backlink-sentence">
-                  {plainly(context.before)}
-                  <mark>{plainly(context.match)}</mark>
-                  {plainly(context.after)}
+                  {escapeBidi(context.before)}
+                  <mark>{escapeBidi(context.match)}</mark>
+                  {escapeBidi(context.after)}
                 </OpenButton>
                 {action?.(id, displayTitle(title), context)}
               </div>

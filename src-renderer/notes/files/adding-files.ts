@@ -8,7 +8,7 @@ import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemir
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/contract.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import type { NoteSession } from '../session/session.ts'
 import { droppedPicture } from './dropped-picture.ts'
 import type { FilesView } from './file-store.ts'
@@ -127,7 +127,7 @@ export async function addFiles(
   const waitFor = (left: readonly File[], at: number) => {
     const label =
       left.length === 1
-        ? t('Adding {name}…', { name: plainly(left[0]?.name ?? '') })
+        ? t('Adding {name}…', { name: escapeBidi(left[0]?.name ?? '') })
         : t('Adding {count, plural, one {# file} other {# files}}…', { count: left.length })
     return left.length === 0 ? [] : [begin.of({ id, at, label })]
   }

@@ -3,7 +3,7 @@ import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile, FileInfo, ListedFile } from '../../../src-shared/ipc/contract.ts'
 import { errorMessage, LostConnection, type WindowBridge } from '../../bridge.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { base64Of, importBatchBytes } from '../import/sending.ts'
 
@@ -131,7 +131,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
 
 /** The name to show, or to offer for a saved copy. */
 export function nameOf({ path }: Pick<FileInfo, 'path'>): string {
-  return plainly(path.slice(path.lastIndexOf('/') + 1))
+  return escapeBidi(path.slice(path.lastIndexOf('/') + 1))
 }
 
 function outside(file: FileInfo) {

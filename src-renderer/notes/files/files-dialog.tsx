@@ -7,7 +7,7 @@ import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
 import { nameOf } from './file-store.ts'
@@ -162,7 +162,7 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
               notes.open(id, 'text')
             }}
           >
-            {plainly(byId.get(id)?.title ?? '') || t('Empty note')}
+            {escapeBidi(byId.get(id)?.title ?? '') || t('Empty note')}
           </Button>
         ))}
         {file.notes.length > notesMax ? (

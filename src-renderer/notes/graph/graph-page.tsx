@@ -1,7 +1,7 @@
 import { type ReactNode, useDeferredValue, useEffect, useMemo, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { Segments } from '../../ui/segments.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored-choice.ts'
@@ -55,7 +55,7 @@ export function GraphPage({ around, before }: GraphPageProps) {
       <header className="pane-bar page-bar">
         {before}
         <div className="page-title">
-          <h2 dir="auto">{plainly(title)}</h2>
+          <h2 dir="auto">{escapeBidi(title)}</h2>
           <span role="status">{data === null ? t('Loading links…') : figures}</span>
         </div>
         <Segments

@@ -2,7 +2,7 @@
 
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { calendarDate, clockTime } from '../../ui/time.ts'
 import type { VersionGroup } from './version-groups.ts'
 
@@ -33,7 +33,7 @@ export function lossSentence(
   { versionGroup, kept }: { readonly versionGroup: VersionGroup; readonly kept: RetainedHistory },
 ): string {
   const count = versionGroup.oldest.rev - kept.from
-  const title = note.title === '' ? t('Empty note') : plainly(note.title)
+  const title = note.title === '' ? t('Empty note') : escapeBidi(note.title)
   const before = dateAndTime(versionGroup.oldest.at)
   return kept.at === null
     ? t(

@@ -5,7 +5,7 @@ import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { listed, plainly } from '../../ui/number-format.ts'
+import { escapeBidi, listed } from '../../ui/number-format.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
 import type { ResolvedAs } from './history-calls.ts'
 import './review.css'
@@ -106,8 +106,8 @@ interface SidesProps extends Names {
 function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
   if (review.kind === 'title') {
     const conflict = {
-      mine: plainly(review.title ?? ''),
-      theirs: plainly(review.lost),
+      mine: escapeBidi(review.title ?? ''),
+      theirs: escapeBidi(review.lost),
       before: '',
       after: '',
     }

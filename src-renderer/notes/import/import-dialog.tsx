@@ -5,7 +5,7 @@ import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
 import { FileList } from './import-lists.tsx'
@@ -29,7 +29,7 @@ export function ImportDialog() {
           onConfirm={() => void imports.reread({ confirmed: true })}
           onClose={imports.cancel}
         >
-          <p>{plainly(state.question)}</p>
+          <p>{escapeBidi(state.question)}</p>
         </Confirm>
       )
     case 'preview':
@@ -98,7 +98,7 @@ export function ImportDialog() {
     case 'failed':
       return (
         <Result title={state.title} onClose={imports.cancel}>
-          <p>{plainly(state.message)}</p>
+          <p>{escapeBidi(state.message)}</p>
         </Result>
       )
   }

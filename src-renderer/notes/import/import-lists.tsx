@@ -1,7 +1,7 @@
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ReportLine } from '../../../src-shared/ipc/imports.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 
 /** Limits the size of the DOM; users do not read longer lists. */
 const listedMax = 500
@@ -29,7 +29,8 @@ export function FileList({ lines, summary, isOpen = false }: FileListProps) {
       <ul aria-label={message} tabIndex={0}>
         {visible.map(({ at, path, reason }) => (
           <li key={at}>
-            <code>{plainly(path)}</code> {reason === null ? null : <span>{plainly(reason)}</span>}
+            <code>{escapeBidi(path)}</code>{' '}
+            {reason === null ? null : <span>{escapeBidi(reason)}</span>}
           </li>
         ))}
         {lines.length > listedMax ? (

@@ -3,7 +3,7 @@ import type { CodePageGuess, ImportPreview } from '../../../src-shared/ipc/impor
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { inFigures, listed, plainly } from '../../ui/number-format.ts'
+import { escapeBidi, inFigures, listed } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { FileList } from './import-lists.tsx'
 import type { Imports } from './imports.ts'
@@ -129,7 +129,7 @@ function CodePage({
       <select value={guess.used} onChange={(event) => onChoose(event.currentTarget.value)}>
         {guess.choices.map(({ name, label, sample }) => (
           <option key={name} value={name}>
-            {t(label)}: {plainly(sample)}
+            {t(label)}: {escapeBidi(sample)}
           </option>
         ))}
       </select>

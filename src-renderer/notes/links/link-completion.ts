@@ -21,7 +21,7 @@ import { blockIdsOf, headingsOf } from '../../../src-shared/markdown/structure.t
 import { plainLine } from '../../../src-shared/notes/title.ts'
 import { errorMessageOf, unlessLost, type WindowBridge } from '../../bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { noteOf } from '../session/note-of.ts'
 import { randomHex } from '../session/sessions.ts'
 import type { LinkStore } from './link-store.ts'
@@ -86,21 +86,24 @@ async function nameOptions({ bridge }: Ports, query: string, from: NoteId | null
       const isTitle = link === title || link.endsWith(`/${title}`)
       const detail = [alias === null ? null : title, notebook].filter((each) => each !== null)
       return {
-        label: plainly(alias ?? title),
-        detail: plainly(detail.join(' · ')),
+        label: escapeBidi(alias ?? title),
+        detail: escapeBidi(detail.join(' · ')),
         apply: inserting(link, alias ?? (isTitle ? null : title)),
       }
     })
   const name = query.trim()
   if (name === '' || matches.some(({ isExact }) => isExact)) return options
-  return [...options, { label: plainly(name), detail: t('New note'), apply: inserting(name, null) }]
+  return [
+    ...options,
+    { label: escapeBidi(name), detail: t('New note'), apply: inserting(name, null) },
+  ]
 }
 
 function headingOptions(text: string, start: string): Completion[] {
   return headingsOf(text)
     .filter((heading) => wikiSpelling(heading.text) !== '')
     .map(({ text: heading, level }) => ({
-      label: plainly(heading),
+      label: escapeBidi(heading),
       detail: `H${level}`,
       apply: inserting(start + wikiSpelling(heading).replace(/^\^+/, ''), null),
     }))
@@ -116,7 +119,7 @@ interface Blocks {
 
 function blockOptions({ bridge, notices }: Ports, { id, name, text, typed }: Blocks): Completion[] {
   const labelOf = (source: string) =>
-    plainly(plainLine(source.slice(0, 4 * labelLengthMax)).slice(0, labelLengthMax))
+    escapeBidi(plainLine(source.slice(0, 4 * labelLengthMax)).slice(0, labelLengthMax))
   const named = blockIdsOf(text).map(({ id: block, block: { from, to } }) => ({
     label: labelOf(text.slice(from, to).replace(`^${block}`, '')) || block,
     detail: `^${block}`,

@@ -10,7 +10,7 @@ import { frontMatterOf, listUnder } from '../../../src-shared/markdown/front-mat
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { startBehindTitle } from '../../../src-shared/notes/title.ts'
 import { unlessLost } from '../../bridge.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { asNoteLink } from '../editor/preview/link-targets.ts'
 import { fileOf, fileWidget, followToFile, hasFileEnding } from '../files/embedded-files.ts'
 import { renderMarkdown } from '../render/render-markdown.ts'
@@ -52,7 +52,7 @@ export function linkedContent(
   outer: readonly string[],
 ): LinkedContent {
   const name = [target.title || t('Untitled'), ...(anchor.heading?.split('#') ?? [])].join(' › ')
-  const title = element('a', 'linked-title', [plainly(name)])
+  const title = element('a', 'linked-title', [escapeBidi(name)])
   title.dir = 'auto'
   onFollow(title, (event) => ports.following.open(target.id, anchor, event))
   const body = element('div', 'linked-body')
@@ -164,7 +164,7 @@ function innerPorts(
       })
     },
     address: (anchor, address) => {
-      anchor.title = plainly(address)
+      anchor.title = escapeBidi(address)
       onFollow(anchor, (event) => following.openAddress(address, event))
     },
     tag: (pill, name) => onFollow(pill, () => ports.showTag(name)),

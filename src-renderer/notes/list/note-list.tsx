@@ -3,7 +3,7 @@ import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useNotes } from '../notes.ts'
@@ -185,9 +185,9 @@ export function titleOf(filter: Filter): string {
     case 'review':
       return t('Conflicts')
     case 'notebook':
-      return plainly(filter.notebook)
+      return escapeBidi(filter.notebook)
     case 'tag':
-      return `#${plainly(filter.tag)}`
+      return `#${escapeBidi(filter.tag)}`
   }
 }
 
@@ -270,12 +270,12 @@ function emptyMessage(filter: Filter): readonly [string, string] {
       return [t('No conflicts'), t('Notes with conflicting edits from two devices appear here.')]
     case 'notebook':
       return [
-        t('No notes in “{notebook}”', { notebook: plainly(filter.notebook) }),
+        t('No notes in “{notebook}”', { notebook: escapeBidi(filter.notebook) }),
         t('Create a note, or drag notes to this notebook.'),
       ]
     case 'tag':
       return [
-        t('No notes tagged “{tag}”', { tag: plainly(filter.tag) }),
+        t('No notes tagged “{tag}”', { tag: escapeBidi(filter.tag) }),
         t('Add tags below a note’s title.'),
       ]
   }

@@ -4,7 +4,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { matchesOf } from '../../../src-shared/notes/search-matches.ts'
 import { classes } from '../../ui/button.tsx'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { exactTime, relativeTime } from '../../ui/time.ts'
 import { Badge } from '../badge.tsx'
 import { useNotes } from '../notes.ts'
@@ -69,7 +69,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
           {note.icon === null ? null : <bdi>{note.icon}</bdi>}
           {note.icon === null ? null : ' '}
           <Marked
-            text={note.title === '' ? t('Empty note') : plainly(note.title)}
+            text={note.title === '' ? t('Empty note') : escapeBidi(note.title)}
             highlights={highlights}
           />
         </span>
@@ -79,7 +79,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         {note.pinned ? <Pin size={13} aria-label={t('Pinned')} className="note-row-pin" /> : null}
       </span>
       <span className="note-row-preview" dir="auto">
-        <Marked text={plainly(hit?.excerpt || note.preview)} highlights={highlights} />
+        <Marked text={escapeBidi(hit?.excerpt || note.preview)} highlights={highlights} />
       </span>
       <span className="note-row-foot">
         <time dateTime={time} title={exactTime(time)}>

@@ -1,6 +1,6 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
@@ -26,7 +26,7 @@ export function NotebookPicker() {
     const found = all.filter(({ name }) => name.toLowerCase().includes(entered.toLowerCase()))
     const known: PickerItem[] = found.map(({ name, notes: number }) => ({
       key: `${named}${name}`,
-      label: plainly(name),
+      label: escapeBidi(name),
       hint:
         lieIn.size === 1 && lieIn.has(name)
           ? t('Current notebook')

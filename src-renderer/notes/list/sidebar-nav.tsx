@@ -15,7 +15,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import { folded, isSameName } from '../../../src-shared/notes/scope.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored-list.ts'
 import { useNotes } from '../notes.ts'
@@ -99,8 +99,8 @@ export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps)
             {saved.map((search) => (
               <SidebarRow
                 key={JSON.stringify([search.query, search.filter])}
-                label={plainly(search.query)}
-                name={plainly(search.name)}
+                label={escapeBidi(search.query)}
+                name={escapeBidi(search.name)}
                 icon={Search}
                 isCurrent={!isElsewhere && search === activeSearch}
                 onShow={() => {
@@ -166,7 +166,7 @@ function useBranches() {
       const toggle = () =>
         list.set(isOpen ? [...collapsed, key] : collapsed.filter((each) => each !== key))
       const branch = isOpen === null ? undefined : { isOpen, toggle }
-      return { path, label: plainly(path), name: plainly(name), depth, number, branch }
+      return { path, label: escapeBidi(path), name: escapeBidi(name), depth, number, branch }
     })
 }
 

@@ -4,7 +4,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { pathRank } from '../../../src-shared/links/name-ranking.ts'
 import { unlessLost } from '../../bridge.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { relativeTime, useNow } from '../../ui/time.ts'
@@ -45,8 +45,8 @@ export function useNoteChoices(max = visibleMax): (typed: string) => readonly Pi
       const time = relativeTime(note.updatedAt, now)
       return {
         key: note.id,
-        label: alias === null ? title : `${plainly(alias)} → ${title}`,
-        hint: note.notebook === null ? time : `${plainly(note.notebook)} · ${time}`,
+        label: alias === null ? title : `${escapeBidi(alias)} → ${title}`,
+        hint: note.notebook === null ? time : `${escapeBidi(note.notebook)} · ${time}`,
       }
     })
 }

@@ -1,6 +1,6 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { tagProblem } from '../name-problems.ts'
@@ -27,7 +27,7 @@ export function TagPicker() {
     return [
       ...found.map(({ tag }) => ({
         key: tag,
-        label: `#${plainly(tag)}`,
+        label: `#${escapeBidi(tag)}`,
         hint: hasAll(tag) ? t('Remove') : '',
       })),
       ...(isNew ? [made] : []),

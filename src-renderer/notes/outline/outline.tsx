@@ -7,7 +7,7 @@ import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { plainTextOfNode } from '../../../src-shared/markdown/plain-text.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { levelOf } from '../editor/folding/fold-ranges.ts'
 import { whenSettled } from '../editor/view-updates.ts'
 import './outline.css'
@@ -121,7 +121,7 @@ function Headings({ view, onClose }: OutlineProps & { readonly view: EditorView 
               aria-current={index === current ? 'location' : undefined}
               onClick={({ currentTarget }) => jump(index, currentTarget)}
             >
-              {plainly(text) || t('Untitled')}
+              {escapeBidi(text) || t('Untitled')}
             </button>
           </li>
         ))}

@@ -3,7 +3,7 @@ import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily-calls.ts'
 import { Button, classes } from '../../ui/button.tsx'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
@@ -122,7 +122,7 @@ function TaskRow({ task, tasks, today, closed, namesNote }: TaskRowProps) {
       <label className="task-box">
         <input
           type="checkbox"
-          aria-label={plainly(text)}
+          aria-label={escapeBidi(text)}
           checked={isDone}
           onChange={() =>
             closed === null ? void tasks.tick(task, !isDone) : notes.notices.notify(closed)
@@ -135,7 +135,7 @@ function TaskRow({ task, tasks, today, closed, namesNote }: TaskRowProps) {
         />
       </label>
       <OpenButton id={noteId} at={at} className="task-text">
-        <span>{plainly(text)}</span>
+        <span>{escapeBidi(text)}</span>
         {namesNote ? <small>{displayTitle(task.noteTitle)}</small> : null}
       </OpenButton>
       {due === null ? null : (

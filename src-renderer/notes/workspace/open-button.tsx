@@ -1,7 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { useNotes } from '../notes.ts'
 import { middleButton, type Target, whereFor } from './open-options.ts'
 
@@ -30,5 +30,5 @@ export function OpenButton({ id, at, className, children }: OpenButtonProps) {
 }
 
 export function displayTitle(title: string): string {
-  return title === '' ? t('Empty note') : plainly(title)
+  return title === '' ? t('Empty note') : escapeBidi(title)
 }

@@ -3,7 +3,7 @@ import { type DragEvent, type KeyboardEvent, useEffect, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { plainly } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected } from '../../ui/store.ts'
 import { draggedNotes, isNotes } from '../list/drag-out.ts'
 import { useNotes } from '../notes.ts'
@@ -84,7 +84,7 @@ interface TabButtonProps extends Pick<TabBarProps, 'keysOf'> {
 
 function TabButton({ tab, isSelected, keysOf }: TabButtonProps) {
   const { workspace, store } = useNotes()
-  const title = useSelected(store, (shown) => plainly(pageTitle(tab.page, shown)))
+  const title = useSelected(store, (shown) => escapeBidi(pageTitle(tab.page, shown)))
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (isSelected) box.current?.scrollIntoView({ inline: 'nearest', block: 'nearest' })

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { plainly } from '../../../src-renderer/ui/number-format.ts'
+import { escapeBidi } from '../../../src-renderer/ui/number-format.ts'
 
 test('bidi control characters are made visible, and nothing else changes', () => {
-  expect(plainly('invoice\u202efdp.exe')).toBe('invoice•fdp.exe')
-  expect(plainly('a\u2066b\u2069c\u200fd\u061ce')).toBe('a•b•c•d•e')
+  expect(escapeBidi('invoice\u202efdp.exe')).toBe('invoice•fdp.exe')
+  expect(escapeBidi('a\u2066b\u2069c\u200fd\u061ce')).toBe('a•b•c•d•e')
   const asTheyAre = 'שלום العربية 👨‍👩‍👧 naïve'
-  expect(plainly(asTheyAre)).toBe(asTheyAre)
+  expect(escapeBidi(asTheyAre)).toBe(asTheyAre)
 })

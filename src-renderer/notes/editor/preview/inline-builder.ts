@@ -10,7 +10,7 @@ import {
   type WidgetType,
 } from '@codemirror/view'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { plainly } from '../../../ui/number-format.ts'
+import { escapeBidi } from '../../../ui/number-format.ts'
 import { construct, type InlineDraw } from './construct.ts'
 import { addLayout, emptyLayout, type LineLayout } from './line-layout.ts'
 import { modeOf } from './mode.ts'
@@ -66,7 +66,7 @@ class Drawing implements InlineDraw {
       role: 'link',
       // While editing, Tab indents and the cursor reaches links.
       ...(this.mode === 'reading' ? { tabindex: '0' } : {}),
-      ...(title === undefined ? {} : { title: plainly(title) }),
+      ...(title === undefined ? {} : { title: escapeBidi(title) }),
     }
     this.add(Decoration.mark({ class: `${classes} md-clickable`, attributes }), from, to)
   }

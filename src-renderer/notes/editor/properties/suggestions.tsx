@@ -5,7 +5,7 @@ import type { EditorView } from '@codemirror/view'
 import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { plainly } from '../../../ui/number-format.ts'
+import { escapeBidi } from '../../../ui/number-format.ts'
 import { noteOf } from '../../session/note-of.ts'
 
 export interface Suggestion {
@@ -111,7 +111,7 @@ export function SuggestingBox({ view, isTags, onFocusChange, children }: Suggest
                 )
               }}
             >
-              {plainly(option.label)}
+              {escapeBidi(option.label)}
             </div>
           ))}
         </div>
