@@ -29,13 +29,13 @@ export interface StoredNote {
 }
 
 /** Identifies the note state in a file. The chain hashes all commands of the note, so equal chains mean equal states. */
-export interface Imprint {
+export interface Fingerprint {
   readonly index: number
   readonly chain: string
   /** Bytes of the file; 0 when not known. */
   readonly size: number
 }
 
-export function isImprintOf({ index, chain }: Imprint, note: HeldNote): boolean {
+export function isFingerprintOf({ index, chain }: Fingerprint, note: HeldNote): boolean {
   return index === note.index && chain === note.chain
 }

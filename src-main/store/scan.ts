@@ -2,7 +2,7 @@ import { Low } from 'lowdb'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
 import { DurableFile, RecordUnreadable } from './durable-file.ts'
-import { type Imprint, noteIdOf, quarantineDir, type StoredNote } from './note-file.ts'
+import { type Fingerprint, noteIdOf, quarantineDir, type StoredNote } from './note-file.ts'
 
 export interface DamagedFile {
   readonly noteId: NoteId
@@ -14,7 +14,7 @@ export interface DamagedFile {
 }
 
 export interface Scan {
-  readonly files: Map<NoteId, Imprint>
+  readonly files: Map<NoteId, Fingerprint>
   readonly damaged: readonly DamagedFile[]
   /** Paths of half-written files. */
   readonly litter: readonly string[]
@@ -26,7 +26,7 @@ export const readersMax = 8
 /** Reads every note's file. Rejects only when the directory cannot be listed. */
 export async function scan(disk: Disk, dir: string): Promise<Scan> {
   const entries = await disk.list(dir)
-  const files = new Map<NoteId, Imprint>()
+  const files = new Map<NoteId, Fingerprint>()
   const errors: { noteId: NoteId; file: string; reason: string }[] = []
   await inParallel(entries, readersMax, async ({ name, size }) => {
     const noteId = noteIdOf(name)

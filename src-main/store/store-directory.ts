@@ -13,8 +13,8 @@ import {
 } from '../disk/durable.ts'
 import { DurableFile } from './durable-file.ts'
 import {
-  type Imprint,
-  isImprintOf,
+  type Fingerprint,
+  isFingerprintOf,
   noteNameOf,
   quarantineDir,
   type StoredNote,
@@ -31,7 +31,7 @@ export class StoreDirectory {
   readonly #disk: Disk
   readonly #dir: string
   readonly #offload: Offload
-  readonly #files: Map<NoteId, Imprint>
+  readonly #files: Map<NoteId, Fingerprint>
   #damaged: readonly DamagedFile[]
   #litter: readonly string[]
   #hasDir = false
@@ -56,28 +56,30 @@ export class StoreDirectory {
 
   /** With `note` null: whether the note has no file. */
   holds(id: NoteId, note: HeldNote | null): boolean {
-    const imprint = this.#files.get(id)
-    if (imprint === undefined || note === null) return imprint === undefined && note === null
-    return isImprintOf(imprint, note)
+    const fingerprint = this.#files.get(id)
+    if (fingerprint === undefined || note === null)
+      return fingerprint === undefined && note === null
+    return isFingerprintOf(fingerprint, note)
   }
 
   /** Call for a note that its file holds: keeps the note's id and chain in place of the copies that were read from the file. */
   shareStrings({ id, chain }: Note): void {
-    const imprint = this.#files.get(id)
-    if (imprint === undefined) return
+    const fingerprint = this.#files.get(id)
+    if (fingerprint === undefined) return
     this.#files.delete(id)
-    this.#files.set(id, Object.assign(imprint, { chain }))
+    this.#files.set(id, Object.assign(fingerprint, { chain }))
   }
 
   async read(noteId: NoteId): Promise<StoredNote | null> {
-    const imprint = this.#files.get(noteId)
-    if (imprint === undefined) return null
-    const { size, chain } = imprint
+    const fingerprint = this.#files.get(noteId)
+    if (fingerprint === undefined) return null
+    const { size, chain } = fingerprint
     const read = await readNote(this.#disk, { noteId, file: this.#fileOf(noteId), size })
     const stored = typeof read === 'string' ? null : read
     if (stored?.note.chain === chain) return stored
     // Unless a write ran during the read, the file is damaged. An empty chain matches no note, so the file gets rewritten.
-    if (this.#files.get(noteId) === imprint) this.#files.set(noteId, { ...imprint, chain: '' })
+    if (this.#files.get(noteId) === fingerprint)
+      this.#files.set(noteId, { ...fingerprint, chain: '' })
     return stored
   }
 
@@ -99,7 +101,7 @@ export class StoreDirectory {
     for (const id of notes.keys())
       this.#files.set(id, { index: 0, size: 0, ...this.#files.get(id), chain: '' })
     this.#litter = Array.from(notes.keys(), (id) => this.#fileOf(id) + temporarySuffix)
-    const written = new Map<NoteId, Imprint | null>()
+    const written = new Map<NoteId, Fingerprint | null>()
     const write = async ([id, { note }]: readonly [NoteId, { readonly note: Note | null }]) => {
       written.set(id, note === null ? await this.#removeNote(id) : await this.#writeNote(note))
     }
@@ -117,9 +119,9 @@ export class StoreDirectory {
     )
     await syncDirOrFail(this.#disk, this.#dir)
     this.#litter = []
-    for (const [id, imprint] of written) {
-      if (imprint === null) this.#files.delete(id)
-      else this.#files.set(id, imprint)
+    for (const [id, fingerprint] of written) {
+      if (fingerprint === null) this.#files.delete(id)
+      else this.#files.set(id, fingerprint)
     }
   }
 
@@ -133,7 +135,7 @@ export class StoreDirectory {
     this.#damaged = []
   }
 
-  async #writeNote(note: Note): Promise<Imprint> {
+  async #writeNote(note: Note): Promise<Fingerprint> {
     const { index, chain } = note
     const location = { disk: this.#disk, name: this.#fileOf(note.id) }
     const file = new DurableFile<StoredNote>(

@@ -64,7 +64,7 @@ export function subtractHash(digest: Digest, hash: Digest): void {
   }
 }
 
-export function noteImprint(note: HeldNote): string {
+export function noteFingerprint(note: HeldNote): string {
   const { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt, chain, kept } = note
   const origin = note.origin === null ? null : originToTuple(note.origin)
   const seqs = Object.entries(note.seqs)
@@ -76,16 +76,16 @@ export function noteImprint(note: HeldNote): string {
   return JSON.stringify(['note', id, rev, index, ...metadata, ...history])
 }
 
-export function purgedImprint(purged: Purged): string {
+export function purgedFingerprint(purged: Purged): string {
   return JSON.stringify(['purged', purged.id, purged.index, purged.client, purged.seq])
 }
 
-export function seriesImprint(series: Series): string {
+export function seriesFingerprint(series: Series): string {
   const { client, noteId, seq, of, parts } = series
   return JSON.stringify(['series', client, noteId, seq, series.series, of, parts.length])
 }
 
-export function memberImprint(member: MemberEntry): string {
+export function memberFingerprint(member: MemberEntry): string {
   const { id, name, addresses, pin, addedAt, changedAt, removedAt, removedBy, reads, wish } = member
   const metadata = [id, name, addresses, pin, addedAt, changedAt, removedAt, removedBy]
   if (wish !== undefined) {
@@ -95,12 +95,12 @@ export function memberImprint(member: MemberEntry): string {
 }
 
 /** In the digest only once the group has switched, so that format 1 keeps its hashes. */
-export const format2Imprint = JSON.stringify(['format', 2])
+export const format2Fingerprint = JSON.stringify(['format', 2])
 
-export function renameImprint(rename: Rename): string {
+export function renameFingerprint(rename: Rename): string {
   return JSON.stringify(['rename', ...renameToTuple(rename)])
 }
 
-export function fileImprint(file: FileRecord): string {
+export function fileFingerprint(file: FileRecord): string {
   return JSON.stringify(['file', ...recordToTuple(file)])
 }

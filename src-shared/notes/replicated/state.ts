@@ -7,15 +7,15 @@ import {
   addHash,
   addToDigest,
   type Digest,
-  fileImprint,
-  format2Imprint,
+  fileFingerprint,
+  format2Fingerprint,
   hashOf,
-  memberImprint,
+  memberFingerprint,
   newDigest,
-  noteImprint,
-  purgedImprint,
-  renameImprint,
-  seriesImprint,
+  noteFingerprint,
+  purgedFingerprint,
+  renameFingerprint,
+  seriesFingerprint,
   subtractFromDigest,
   subtractHash,
 } from './digest.ts'
@@ -83,7 +83,7 @@ export function freeze(state: NotesState): FrozenNotesState {
 
 export function putNote(state: NotesState, note: Note): void {
   removeFromDigest(state, state.notes.get(note.id))
-  const hash = hashOf(noteImprint(note))
+  const hash = hashOf(noteFingerprint(note))
   addHash(state.digest, hash)
   state.hashes.set(note, hash)
   state.notes.set(note.id, note)
@@ -109,24 +109,24 @@ export function exchangeNote(state: NotesState, note: HeldNote): void {
 
 function removeFromDigest(state: NotesState, note: HeldNote | undefined): void {
   if (note === undefined) return
-  subtractHash(state.digest, state.hashes.get(note) ?? hashOf(noteImprint(note)))
+  subtractHash(state.digest, state.hashes.get(note) ?? hashOf(noteFingerprint(note)))
 }
 
 /** Replaces the note by a tombstone. */
 export function putPurged(state: NotesState, purged: Purged): void {
   removeFromDigest(state, state.notes.get(purged.id))
   state.notes.delete(purged.id)
-  addToDigest(state.digest, purgedImprint(purged))
+  addToDigest(state.digest, purgedFingerprint(purged))
   state.purged.set(purged.id, purged)
 }
 
 /** Null deletes the client's series. */
 export function putSeries(state: NotesState, client: DeviceId, series: Series | null): void {
   const before = state.series.get(client)
-  if (before !== undefined) subtractFromDigest(state.digest, seriesImprint(before))
+  if (before !== undefined) subtractFromDigest(state.digest, seriesFingerprint(before))
   if (series === null) state.series.delete(client)
   else {
-    addToDigest(state.digest, seriesImprint(series))
+    addToDigest(state.digest, seriesFingerprint(series))
     state.series.set(client, series)
   }
 }
@@ -134,32 +134,34 @@ export function putSeries(state: NotesState, client: DeviceId, series: Series | 
 export function putFile(state: NotesState, file: FileRecord): void {
   const key = fileKey(file)
   const before = state.files.get(key)
-  if (before !== undefined) subtractFromDigest(state.digest, fileImprint(before))
-  addToDigest(state.digest, fileImprint(file))
+  if (before !== undefined) subtractFromDigest(state.digest, fileFingerprint(before))
+  addToDigest(state.digest, fileFingerprint(file))
   state.files.set(key, file)
 }
 
 export function putMembers(state: NotesState, members: MemberTable): void {
   for (const member of state.members.values()) {
-    if (members.get(member.id) !== member) subtractFromDigest(state.digest, memberImprint(member))
+    if (members.get(member.id) !== member)
+      subtractFromDigest(state.digest, memberFingerprint(member))
   }
   for (const member of members.values()) {
-    if (state.members.get(member.id) !== member) addToDigest(state.digest, memberImprint(member))
+    if (state.members.get(member.id) !== member)
+      addToDigest(state.digest, memberFingerprint(member))
   }
   state.members = members
 }
 
 export function switchToFormat2(state: NotesState): void {
-  if (state.format === 1) addToDigest(state.digest, format2Imprint)
+  if (state.format === 1) addToDigest(state.digest, format2Fingerprint)
   state.format = 2
 }
 
 export function putRenames(state: NotesState, renames: readonly Rename[]): void {
   for (const rename of state.renames) {
-    if (!renames.includes(rename)) subtractFromDigest(state.digest, renameImprint(rename))
+    if (!renames.includes(rename)) subtractFromDigest(state.digest, renameFingerprint(rename))
   }
   for (const rename of renames) {
-    if (!state.renames.includes(rename)) addToDigest(state.digest, renameImprint(rename))
+    if (!state.renames.includes(rename)) addToDigest(state.digest, renameFingerprint(rename))
   }
   state.renames = renames
 }
@@ -168,16 +170,16 @@ export function putRenames(state: NotesState, renames: readonly Rename[]): void 
 export function* recount(frozen: FrozenNotesState): Generator<undefined, boolean> {
   const digest = newDigest()
   for (const note of frozen.notes) {
-    addToDigest(digest, noteImprint(note))
+    addToDigest(digest, noteFingerprint(note))
     yield
   }
-  for (const purged of frozen.purged) addToDigest(digest, purgedImprint(purged))
-  for (const series of frozen.series) addToDigest(digest, seriesImprint(series))
-  for (const member of frozen.members.values()) addToDigest(digest, memberImprint(member))
-  if (frozen.format === 2) addToDigest(digest, format2Imprint)
-  for (const rename of frozen.renames) addToDigest(digest, renameImprint(rename))
+  for (const purged of frozen.purged) addToDigest(digest, purgedFingerprint(purged))
+  for (const series of frozen.series) addToDigest(digest, seriesFingerprint(series))
+  for (const member of frozen.members.values()) addToDigest(digest, memberFingerprint(member))
+  if (frozen.format === 2) addToDigest(digest, format2Fingerprint)
+  for (const rename of frozen.renames) addToDigest(digest, renameFingerprint(rename))
   for (const file of frozen.files) {
-    addToDigest(digest, fileImprint(file))
+    addToDigest(digest, fileFingerprint(file))
     yield
   }
   return digest.every((word, at) => word === frozen.digest[at])

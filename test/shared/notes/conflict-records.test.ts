@@ -8,7 +8,7 @@ import { push } from '../../../src-shared/notes/editing/window-steps.ts'
 import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
-import { digestHex, noteImprint } from '../../../src-shared/notes/replicated/digest.ts'
+import { digestHex, noteFingerprint } from '../../../src-shared/notes/replicated/digest.ts'
 import {
   conflictRecordLengthMax,
   conflictRecordsLengthMax,
@@ -351,7 +351,7 @@ test('conflict records are part of the note’s record and fingerprint', () => {
   expect(readRecord(reading, record)).toMatchObject({ ok: true })
   expect(reading.state.notes.get(noteId)).toEqual(note)
   expect(digestHex(reading.state.digest)).not.toBe('0'.repeat(64))
-  expect(noteImprint({ ...log.note, receipts: [] })).not.toEqual(noteImprint(log.note))
+  expect(noteFingerprint({ ...log.note, receipts: [] })).not.toEqual(noteFingerprint(log.note))
 })
 
 test('a command with a conflict record is still a small entry', () => {

@@ -1,18 +1,18 @@
 /** What devices compare: nothing may differ in one state and not in its digest. */
 import { expect, test } from 'vitest'
 import {
-  noteImprint,
-  purgedImprint,
-  seriesImprint,
+  noteFingerprint,
+  purgedFingerprint,
+  seriesFingerprint,
 } from '../../../src-shared/notes/replicated/digest.ts'
 import type { Note, Purged, Series } from '../../../src-shared/notes/replicated/note.ts'
 import { encodeNote } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { at, change, create, Log, noteId, one, originAt, two } from './commands.ts'
 
-/** How many imprints there are of the record and of it with each of the changes. */
-function kinds<T>(imprint: (record: T) => string, record: T, changes: Partial<T>[]): number {
+/** How many fingerprints there are of the record and of it with each of the changes. */
+function kinds<T>(fingerprint: (record: T) => string, record: T, changes: Partial<T>[]): number {
   const all = [record, ...changes.map((each) => ({ ...record, ...each }))]
-  return new Set(all.map((each) => Buffer.from(imprint(each)).toString())).size
+  return new Set(all.map((each) => Buffer.from(fingerprint(each)).toString())).size
 }
 
 test('the fingerprint of a note changes with each of its fields', () => {
@@ -47,7 +47,7 @@ test('the fingerprint of a note changes with each of its fields', () => {
     }),
     { seqs: { [two]: last } },
   ]
-  expect(kinds(noteImprint, note, changes)).toBe(1 + changes.length)
+  expect(kinds(noteFingerprint, note, changes)).toBe(1 + changes.length)
 })
 
 test('the order in which devices wrote is in neither the digest nor the record', () => {
@@ -60,16 +60,16 @@ test('the order in which devices wrote is in neither the digest nor the record',
     { ...log.note, seqs: { [a]: last, [b]: last } },
     { ...log.note, seqs: { [b]: last, [a]: last } },
   ]
-  expect(noteImprint(first)).toEqual(noteImprint(second))
+  expect(noteFingerprint(first)).toEqual(noteFingerprint(second))
   expect(encodeNote(first)).toEqual(encodeNote(second))
 })
 
 test('the fingerprints of a purge and of a partly received command change with their fields', () => {
   const purged: Purged = { id: noteId, index: 1, client: one, seq: 2 }
   const others: Partial<Purged>[] = [{ index: 9 }, { client: two }, { seq: 9 }]
-  expect(kinds(purgedImprint, purged, others)).toBe(1 + others.length)
+  expect(kinds(purgedFingerprint, purged, others)).toBe(1 + others.length)
   const part = new Uint8Array(1)
   const series: Series = { client: one, noteId, seq: 1, series: at, of: 3, parts: [part] }
   const parts: Partial<Series>[] = [{ seq: 9 }, { series: 'x' }, { of: 9 }, { parts: [part, part] }]
-  expect(kinds(seriesImprint, series, parts)).toBe(1 + parts.length)
+  expect(kinds(seriesFingerprint, series, parts)).toBe(1 + parts.length)
 })

@@ -1,9 +1,9 @@
-import { imprint } from './log-model.ts'
+import { fingerprint } from './log-model.ts'
 import type { Accuse, Checker } from './witness.ts'
 
 interface Committed {
   readonly term: number
-  readonly imprint: number
+  readonly fingerprint: number
   /** A term in which it was committed for sure: the lowest in which anybody said so. */
   seenIn: number
 }
@@ -31,10 +31,10 @@ export function committedStays(accuse: Accuse, committed: CommittedLog): Checker
     },
     ready(member, ready) {
       for (const entry of ready.committedEntries) {
-        const own = { term: entry.term, imprint: imprint(entry), seenIn: member.term }
+        const own = { term: entry.term, fingerprint: fingerprint(entry), seenIn: member.term }
         const known = committed[entry.index]
         if (known === undefined) committed[entry.index] = own
-        else if (known.term !== own.term || known.imprint !== own.imprint) {
+        else if (known.term !== own.term || known.fingerprint !== own.fingerprint) {
           const terms = `terms ${known.term} and ${own.term}`
           accuse(
             'members commit the same',

@@ -1,4 +1,4 @@
-import { imprint } from './log-model.ts'
+import { fingerprint } from './log-model.ts'
 import type { Accuse, Checker } from './witness.ts'
 
 /**
@@ -6,7 +6,7 @@ import type { Accuse, Checker } from './witness.ts'
  * the term of the one before it, which by induction is all there is to say.
  */
 export function logsMatch(accuse: Accuse): Checker {
-  const known = new Map<string, { readonly before: number; readonly imprint: number }>()
+  const known = new Map<string, { readonly before: number; readonly fingerprint: number }>()
   return {
     ready(member, { entries }) {
       for (const entry of entries) {
@@ -15,11 +15,11 @@ export function logsMatch(accuse: Accuse): Checker {
           accuse('logs have no gaps', `${member.id} has ${entry.index} and not what is before it`)
           return
         }
-        const own = { before, imprint: imprint(entry) }
+        const own = { before, fingerprint: fingerprint(entry) }
         const key = `${entry.index} ${entry.term}`
         const other = known.get(key)
         if (other === undefined) known.set(key, own)
-        else if (other.before !== own.before || other.imprint !== own.imprint) {
+        else if (other.before !== own.before || other.fingerprint !== own.fingerprint) {
           accuse(
             'logs match',
             `${member.id} has another entry ${entry.index} of term ${entry.term}`,

@@ -56,7 +56,7 @@ export class LogModel {
 }
 
 /** Tells entries apart by what they carry. */
-export function imprint(entry: Entry): number {
+export function fingerprint(entry: Entry): number {
   const head = crc32(`${entry.type} ${entry.term}`)
   // Node's crc32 gives 0 for some empty arrays, whatever it starts from.
   return entry.data?.length ? crc32(entry.data, head) : head
