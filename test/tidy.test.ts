@@ -533,7 +533,7 @@ test('no file has to-do markers, skipped or focused tests, or suppressed type ch
 
 test('files are written only through the durable operations', () => {
   // Each with its reason beside the call: one write must not be continued, and a read-only disk holds what it has.
-  const own = ['src-main/journal/journal-writer.ts', 'src-main/journal/mend.ts']
+  const own = ['src-main/journal/journal-writer.ts', 'src-main/journal/repair.ts']
   const others = sources.filter(
     (file) => !/^src-main\/(disk|host)\//.test(file) && !own.includes(file),
   )

@@ -8,7 +8,7 @@ import {
   syncOrFail,
   writeAll,
 } from '../disk/durable.ts'
-import { quarantineDir } from '../journal/mend.ts'
+import { quarantineDir } from '../journal/repair.ts'
 import { withRoom } from '../journal/reserve.ts'
 import { litterIn } from './stale-files.ts'
 

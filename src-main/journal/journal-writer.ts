@@ -42,7 +42,7 @@ export interface LogWriterOptions {
   readonly end: LogEnd
   readonly segmentBytesMax: number
   /** A repair to run before the first write, or null. It must be safe to retry. */
-  readonly mend: (() => Promise<void>) | null
+  readonly repair: (() => Promise<void>) | null
   /** Called when `end` has advanced, so the mark is out of date. */
   onDurable(): void
   /** A new segment begins with this index. */
@@ -56,7 +56,7 @@ export class JournalWriter {
   #end: LogEnd
   /** The last index if all queued appends succeed. */
   #expected: number
-  #mend: (() => Promise<void>) | null
+  #repair: (() => Promise<void>) | null
   #draining: Promise<void> | null = null
   #failed: Error | null = null
 
@@ -64,7 +64,7 @@ export class JournalWriter {
     this.#options = options
     this.#end = options.end
     this.#expected = options.end.lastIndex
-    this.#mend = options.mend
+    this.#repair = options.repair
   }
 
   get end(): LogEnd {
@@ -93,7 +93,7 @@ export class JournalWriter {
    * `append` does.
    */
   async cutBack(): Promise<void> {
-    if (this.#mend !== null) await this.append({ kind: 'save', hardState: null, entries: [] })
+    if (this.#repair !== null) await this.append({ kind: 'save', hardState: null, entries: [] })
   }
 
   /** Stops all writing after a fatal error. */
@@ -137,8 +137,8 @@ export class JournalWriter {
   }
 
   async #write(appends: readonly Waiting[]): Promise<void> {
-    if (this.#mend !== null) await this.#mend()
-    this.#mend = null
+    if (this.#repair !== null) await this.#repair()
+    this.#repair = null
     if (this.#end.isSealed) await this.#beginSegment()
     const { disk } = this.#options
     const next = this.#encode(appends)
@@ -150,10 +150,10 @@ export class JournalWriter {
       await disk.truncate(segment.name, offset)
       await syncOrFail(disk, segment.name)
     }
-    this.#mend = cut
+    this.#repair = cut
     await this.#writeInOne(segment.name, offset, cut)
     await syncOrFail(disk, segment.name)
-    this.#mend = null
+    this.#repair = null
     this.#end = next
     this.#options.onDurable()
   }

@@ -20,7 +20,7 @@ export interface LogEnd {
   readonly snapshotSet: SnapshotPointers
 }
 
-/** The end of a surveyed log. It is durable once `mendDirectory` has run. */
+/** The end of a surveyed log. It is durable once `repairDirectory` has run. */
 export function endOf({ log, chains, isSpareUnread }: JournalScan): LogEnd {
   return {
     segment: log.last,

@@ -91,7 +91,7 @@ export class JournalMarkFile {
     })
   }
 
-  /** A crash or a full disk may have torn the steady slot. The riding slot is then the only whole one, until that is mended. */
+  /** A crash or a full disk may have torn the steady slot. The riding slot is then the only whole one, until that is repaired. */
   async #putRiding(mark: JournalMark): Promise<void> {
     if (!this.#isSyncedSlotChecked) {
       const read = await readMark(this.#disk)

@@ -12,9 +12,9 @@ import { segmentBytesMax } from './limits.ts'
 import { endOf, type LogEnd, markOf } from './log-end.ts'
 import { createMark, JournalMarkFile } from './mark-file.ts'
 import { MarkScheduler } from './mark-scheduler.ts'
-import { clean, mendDirectory, mendReserve, noticesOf } from './mend.ts'
 import type { Restore } from './read-snapshot-set.ts'
 import { recoveredFrom } from './recovered.ts'
+import { clean, noticesOf, repairDirectory, repairReserve } from './repair.ts'
 import { emptyHardState, type Replay } from './replay.ts'
 import { readReserve } from './reserve.ts'
 import { type JournalScan, scanDirectory, type Unborn } from './scan.ts'
@@ -85,7 +85,7 @@ async function begin(disk: Disk, options: JournalOptions, unborn: Unborn): Promi
   await createMark(disk, markOf(id, nothing))
   const make = { batch: new Batch(), journal: id, number: 1, end: young }
   const end: LogEnd = { ...young, ...(await createSegment(disk, make)) }
-  await mendReserve(disk)
+  await repairReserve(disk)
   const segments = [{ name: end.segment.name, firstIndex: 1 }]
   const journal = assemble(disk, options, {
     id,
@@ -93,7 +93,7 @@ async function begin(disk: Disk, options: JournalOptions, unborn: Unborn): Promi
     segments,
     snapshotStore: new SnapshotStore(disk, []),
     unread: null,
-    mend: null,
+    repair: null,
   }).journal
   return {
     journal,
@@ -108,8 +108,8 @@ async function goOn(
   scan: JournalScan,
 ): Promise<OpenedJournal> {
   const notices = noticesOf(scan)
-  const mend = () => mendDirectory(disk, scan)
-  const isMended = await mend().then(
+  const repair = () => repairDirectory(disk, scan)
+  const isRepaired = await repair().then(
     () => true,
     (cause: unknown) => {
       if (!isTransient(cause)) throw cause
@@ -117,7 +117,7 @@ async function goOn(
       return false
     },
   )
-  if (!scan.isReserveWhole) await mendReserve(disk)
+  if (!scan.isReserveWhole) await repairReserve(disk)
   const end = endOf(scan)
   const { snapshotSet, base } = scan.log.replay
   const { journal, writer } = assemble(disk, options, {
@@ -126,10 +126,10 @@ async function goOn(
     segments: scan.segments.map(({ name, firstIndex }) => ({ name, firstIndex })),
     snapshotStore: new SnapshotStore(disk, scan.chains),
     unread: scan.isSpareUnread ? { snapshotSet, base } : null,
-    mend: isMended ? null : mend,
+    repair: isRepaired ? null : repair,
   })
   for (const notice of notices) options.onNotice?.(notice)
-  if (isMended && scan.chains.length > 0 && scan.spoiled.length > 0) {
+  if (isRepaired && scan.chains.length > 0 && scan.spoiled.length > 0) {
     await reshelve(writer, scan)
   }
   return { journal, recovered: recoveredFrom(scan), notices }
@@ -162,7 +162,7 @@ function assemble(
     snapshotStore: SnapshotStore
     /** The snapshot set and base index from the log, if the spare snapshot is not verified yet. */
     unread: Pick<Replay, 'snapshotSet' | 'base'> | null
-    mend: (() => Promise<void>) | null
+    repair: (() => Promise<void>) | null
   },
 ): { journal: DiskJournal; writer: JournalWriter } {
   const writer = new JournalWriter({
@@ -170,7 +170,7 @@ function assemble(
     journal: own.id,
     end: own.end,
     segmentBytesMax: options.segmentBytesMax ?? segmentBytesMax,
-    mend: own.mend,
+    repair: own.repair,
     onDurable: () => mark.onDurable(),
     onSegment: ({ name, firstIndex }) => own.segments.push({ name, firstIndex }),
   })
@@ -195,7 +195,7 @@ function assemble(
         : () => checkSpare(disk, { unread, snapshotStore, log: writer, notify }),
     notify,
     closing: async () => {
-      if ((await readReserve(disk)) !== 'whole') await mendReserve(disk)
+      if ((await readReserve(disk)) !== 'whole') await repairReserve(disk)
     },
   })
   return { journal, writer }

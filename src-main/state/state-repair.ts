@@ -14,7 +14,7 @@ export const arrivalMs = 60_000
 /** Long enough for a working group to commit an entry. */
 export const aheadMs = 5_000
 /** Delay after a failed attempt, in ticks of 100 ms. */
-export const mendAgainTicks = 300
+export const repairRetryTicks = 300
 
 export interface StateRepairPorts {
   readonly selfId: DeviceId
@@ -33,7 +33,7 @@ export interface StateRepairPorts {
   /** A snapshot is on its way here. */
   isReceiving(): boolean
   readonly peers: Peers
-  mended(): void
+  onRepaired(): void
   /** On the leader: gets the applied index beyond `index`; false on timeout. */
   reach(index: number, ms: number): Promise<boolean>
   /** This member leads, and its own state is not in doubt. */
@@ -70,11 +70,11 @@ export class StateRepair {
     if (leader === null) return
     this.#isRunning = true
     if (leader === this.#ports.selfId) return this.#leadNoMore()
-    this.#mend(leader)
+    this.#repair(leader)
       .catch((error: unknown) => log.warn(`app: not mended: ${String(error)}`))
       .finally(() => {
         this.#isRunning = false
-        this.#ticksLeft = mendAgainTicks
+        this.#ticksLeft = repairRetryTicks
       })
   }
 
@@ -103,8 +103,9 @@ export class StateRepair {
       })
   }
 
-  async #mend(leader: DeviceId): Promise<void> {
-    const { quarantine, hold, lastIndex, leaderId, peers, conditions, mended, log } = this.#ports
+  async #repair(leader: DeviceId): Promise<void> {
+    const { quarantine, hold, lastIndex, leaderId, peers, conditions, onRepaired, log } =
+      this.#ports
     if (!this.#isQuarantined) await quarantine()
     this.#isQuarantined = true
     hold(true)
@@ -126,7 +127,7 @@ export class StateRepair {
     }
     log.warn(`app: the state was taken anew from ${leader}, at ${this.#restoredTo}`)
     this.#isQuarantined = false
-    mended()
+    onRepaired()
   }
 }
 

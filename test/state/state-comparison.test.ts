@@ -141,7 +141,7 @@ test('a device that finds a difference notifies the other, and the notifications
   ])
 })
 
-test('with three the one that differs is outvoted, and what was mended agrees again', async () => {
+test('with three the one that differs is outvoted, and what was repaired agrees again', async () => {
   const { judged, letters, tick } = devices('a', 'b', 'a')
   await tick(0, firstCompareTicks)
   await tick(1, 1)

@@ -3,7 +3,7 @@ import { Peers } from '../../src-main/net/peer-requests.ts'
 import {
   aheadMs,
   arrivalMs,
-  mendAgainTicks,
+  repairRetryTicks,
   StateRepair,
   sendRequest,
 } from '../../src-main/state/state-repair.ts'
@@ -31,7 +31,7 @@ function scene() {
       return ok(null)
     },
   })
-  const mending = new StateRepair({
+  const repair = new StateRepair({
     selfId: '1',
     isNeeded: () => now.isNeeded,
     leaderId: () => now.leader,
@@ -45,7 +45,7 @@ function scene() {
     hold: (isHeld) => did.push(isHeld ? 'hold' : 'let in'),
     isReceiving: () => now.isReceiving,
     peers,
-    mended: () => did.push('mended'),
+    onRepaired: () => did.push('mended'),
     reach: async () => true,
     canSend: () => now.canSend,
     send: async (to) => {
@@ -55,11 +55,11 @@ function scene() {
     log: { debug() {}, info() {}, warn() {}, error() {} },
   })
   const tick = async (times = 1): Promise<void> => {
-    for (let n = 0; n < times; n++) mending.tick()
+    for (let n = 0; n < times; n++) repair.tick()
     await turns()
   }
   const took = (): string[] => did.splice(0)
-  return { clock, conditions, now, peers, mending, tick, took }
+  return { clock, conditions, now, peers, mending: repair, tick, took }
 }
 
 const asks = ['set aside', 'hold', `${sendRequest} {"above":9} to 2`]
@@ -104,7 +104,7 @@ test.each<[string, (now: { leader: string | null; last: number }) => void]>([
     await turns()
     expect(took()).toEqual(['let in'])
     now.leader = '3'
-    await tick(mendAgainTicks - 1)
+    await tick(repairRetryTicks - 1)
     expect(took()).toEqual([])
     await tick()
     expect(took()).toEqual(['hold', `${sendRequest} {"above":${now.last}} to 3`])

@@ -102,7 +102,7 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     },
     hold: (isHeld) => replica.holdAppends(isHeld),
     isReceiving: () => network.incoming !== null,
-    mended: () => comparison.hurry(),
+    onRepaired: () => comparison.hurry(),
     reach: (index, ms) => {
       if (machine.index <= index) replica.propose(new Uint8Array(0))
       return conditions.until(() => machine.index > index, ms)

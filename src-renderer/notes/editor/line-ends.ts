@@ -92,7 +92,7 @@ interface Shift {
  */
 function withWholeLineEnds(transaction: Transaction) {
   const doc = transaction.startState.doc
-  const mended: { from: number; to: number; insert: Text }[] = []
+  const repaired: { from: number; to: number; insert: Text }[] = []
   const shifts: Shift[] = []
   transaction.changes.iterChanges((from, to, fromB, toB, inserted) => {
     const takesLineFeed = from < to && splitsLineEnd(doc, from)
@@ -101,14 +101,14 @@ function withWholeLineEnds(transaction: Transaction) {
     const isBare = inserted.lines > 1 && endsInPairs(doc, from)
     const insert = isBare ? pairedLines(inserted, fromB, shifts) : inserted
     if (takesReturn) shifts.push({ at: toB, by: 1 })
-    mended.push({ from: takesLineFeed ? from - 1 : from, to: takesReturn ? to - 1 : to, insert })
+    repaired.push({ from: takesLineFeed ? from - 1 : from, to: takesReturn ? to - 1 : to, insert })
   }, true)
   if (shifts.length === 0) return null
   const move = (at: number) =>
     at + shifts.reduce((sum, shift) => sum + (shift.at < at ? shift.by : 0), 0)
   const { newSelection } = transaction
   return {
-    changes: mended,
+    changes: repaired,
     selection: EditorSelection.create(
       newSelection.ranges.map((range) =>
         EditorSelection.range(move(range.anchor), move(range.head)),

@@ -104,7 +104,7 @@ export const journalMutants: readonly Mutant[] = [
   },
   {
     name: 'a torn tail stays where it is',
-    file: 'src-main/journal/mend.ts',
+    file: 'src-main/journal/repair.ts',
     from: '  await withRoom(disk, () => disk.truncate(log.last.name, log.end))\n',
     to: '',
     tests: ['test/journal/torn-tail.test.ts', 'test/journal/log.test.ts'],

@@ -59,7 +59,7 @@ export const propertiesField = StateField.define<PropertiesState>({
 function staysSource(before: PropertiesState, now: Properties | null, transaction: Transaction) {
   if (now === null || transaction.newSelection.main.head > fenceEnd(now)) return false
   if (before.isSource || transaction.isUserEvent('select.search')) return true
-  // Front matter that has just been typed or mended stays under the hand.
+  // Front matter that has just been typed or repaired stays under the hand.
   const wasText = before.properties === null || before.properties.problem !== null
   return wasText && (transaction.isUserEvent('input') || transaction.isUserEvent('delete'))
 }

@@ -81,17 +81,17 @@ export function cursorPosition(table: Table, at: number, before: number): number
 function withinCells(transaction: Transaction): TransactionSpec | null {
   const { startState: state } = transaction
   const changes: Change[] = []
-  let isMended = false
-  let last: Mended | null = null
+  let isRepaired = false
+  let last: RepairedEdit | null = null
   transaction.changes.iterChanges((from, to, _fromB, _toB, inserted) => {
     const change = { from, to, insert: inserted.toString() }
-    const mended = mend(state, change)
-    isMended ||= mended !== null
-    last = mended ?? { changes: [change], from, length: change.insert.length }
+    const repaired = repair(state, change)
+    isRepaired ||= repaired !== null
+    last = repaired ?? { changes: [change], from, length: change.insert.length }
     changes.push(...last.changes)
   })
-  if (!isMended || last === null) return null
-  const { from, length }: Mended = last
+  if (!isRepaired || last === null) return null
+  const { from, length }: RepairedEdit = last
   const set = state.changes(changes)
   return {
     changes: set,
@@ -102,14 +102,14 @@ function withinCells(transaction: Transaction): TransactionSpec | null {
   }
 }
 
-interface Mended {
+interface RepairedEdit {
   readonly changes: readonly Change[]
   /** The cursor goes `length` units behind what was at `from`. */
   readonly from: number
   readonly length: number
 }
 
-function mend(state: EditorState, change: Change): Mended | null {
+function repair(state: EditorState, change: Change): RepairedEdit | null {
   const { doc } = state
   const table = gridAt(state, change.from)
   if (table === null) return belowTable(state, change)
@@ -141,7 +141,7 @@ function mend(state: EditorState, change: Change): Mended | null {
 }
 
 /** Words typed on the empty line under a table would become a row, so they go one line further. */
-function belowTable(state: EditorState, change: Change): Mended | null {
+function belowTable(state: EditorState, change: Change): RepairedEdit | null {
   const line = state.doc.lineAt(change.from)
   if (line.number === 1 || change.to > line.to || !/^\r?$/.test(line.text)) return null
   if (/^[\s|]|^$/.test(change.insert) && !change.insert.includes('|\n')) return null
@@ -168,7 +168,11 @@ function touchedCells(table: Table, { from, to }: Change): readonly CellInRow[] 
   return touched
 }
 
-function inCell({ doc, selection }: EditorState, { row, cell }: CellInRow, change: Change): Mended {
+function inCell(
+  { doc, selection }: EditorState,
+  { row, cell }: CellInRow,
+  change: Change,
+): RepairedEdit {
   const { start, end } = visiblePart(cell, selection.main.empty ? selection.main.head : -1)
   // The browser may report a typed space as inserted on the other side of the padding.
   const isPlainInsert =

@@ -59,7 +59,7 @@ function cleanedNotice(file: string): JournalNotice {
  * Repairs the problems that a scan found. Every step is idempotent, so the caller may retry after a DiskFailed `full` or
  * `read-only`.
  */
-export async function mendDirectory(disk: Disk, scan: JournalScan): Promise<void> {
+export async function repairDirectory(disk: Disk, scan: JournalScan): Promise<void> {
   await syncRecovered(disk, scan)
   await rewrite(disk, scan.log.last.name, scan.log.markedEnd, scan.log.end)
   await clean(disk, [...scan.leftovers, ...scan.orphans])
@@ -99,7 +99,7 @@ async function syncRecovered(disk: Disk, { log }: JournalScan): Promise<void> {
 }
 
 /** The reserve is optional: the journal also works if there is no space for it. */
-export async function mendReserve(disk: Disk): Promise<void> {
+export async function repairReserve(disk: Disk): Promise<void> {
   try {
     await createReserve(disk)
   } catch (cause) {
@@ -124,7 +124,7 @@ async function cutTail(disk: Disk, { log, tornBytes, isReserveWhole }: JournalSc
   await withRoom(disk, () => disk.truncate(log.last.name, log.end))
   await syncOrFail(disk, log.last.name)
   if (isCopied) return
-  if (!isReserveWhole) await mendReserve(disk)
+  if (!isReserveWhole) await repairReserve(disk)
   await quarantineIfFits(disk, copy, bytes)
 }
 
