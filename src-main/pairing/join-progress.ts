@@ -1,13 +1,13 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
-import type { Holdings } from '../cluster/replication/replication-status.ts'
+import type { ReplicationStatus } from '../cluster/replication/replication-status.ts'
 import type { PeerNetwork } from '../net/peer-network.ts'
 import type { StateMachine } from '../state/machine.ts'
 
 /** What shows how far a new membership has caught up. */
 export interface JoiningMember {
   readonly network: Pick<PeerNetwork, 'incoming'>
-  readonly holdings: Pick<Holdings, 'commit'>
+  readonly replication: Pick<ReplicationStatus, 'commit'>
   readonly machine: Pick<StateMachine, 'index'>
 }
 
@@ -56,10 +56,10 @@ export function arrival({
 
 /** Catch-up progress; null until the total is known. */
 export function arrivedAt(member: JoiningMember): JoiningProgress | null {
-  const { network, holdings, machine } = member
+  const { network, replication, machine } = member
   const { incoming } = network
   if (incoming !== null) return { unit: 'bytes', ...incoming }
-  const total = holdings.commit
+  const total = replication.commit
   if (total === 0) return null
   return { unit: 'changes', done: Math.min(machine.index, total), total }
 }

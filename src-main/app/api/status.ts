@@ -128,13 +128,13 @@ function roleOf(member: Membership): DeviceRole {
 
 /** Everybody who is or was in the group, by id. */
 function memberStatuses({ member, isApart }: GroupAbout): readonly MemberStatus[] {
-  const { roster, holdings, network, selfId } = member
+  const { roster, replication, network, selfId } = member
   const { leaderId } = member.self
   const learners = new Set(member.replica.confState.learners.map(String))
   return sortedMembers(member.machine.state.members).map((record) => {
     const { id, name, removedAt } = record
     const isSelf = id === selfId
-    const matchIndex = holdings.held(id) ?? (isSelf ? member.machine.index : null)
+    const matchIndex = replication.held(id) ?? (isSelf ? member.machine.index : null)
     const knownAddresses = network.addressesOf(id)
     return {
       id,

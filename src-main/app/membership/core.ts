@@ -4,7 +4,7 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import { LocalMember } from '../../cluster/local-member.ts'
 import { NotesByIndex } from '../../cluster/replication/notes-by-index.ts'
-import { Holdings } from '../../cluster/replication/replication-status.ts'
+import { ReplicationStatus } from '../../cluster/replication/replication-status.ts'
 import { tickMs } from '../../cluster/timing/raft-settings.ts'
 import type { Recovery } from '../../data-dir/recover.ts'
 import type { TransientFailure } from '../../disk/disk.ts'
@@ -26,7 +26,7 @@ export interface Core {
   readonly offload: Offload
   readonly tickMs: number
   readonly conditions: ConditionWaiter
-  readonly holdings: Holdings
+  readonly replication: ReplicationStatus
   readonly byIndex: NotesByIndex
   readonly history: History
   readonly contact: GroupContact
@@ -44,7 +44,7 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
     selfId: identity.nodeId,
     tickMs: options.limits?.tickMs ?? tickMs,
     conditions: new ConditionWaiter(clock),
-    holdings: new Holdings(identity.nodeId),
+    replication: new ReplicationStatus(identity.nodeId),
     byIndex: new NotesByIndex(),
     history: new History(disk, {
       clock,

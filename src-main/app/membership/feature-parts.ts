@@ -22,7 +22,7 @@ export interface FeatureParts extends EditingParts {
 }
 
 export function createFeatureParts(parts: EditingParts): FeatureParts {
-  const { machine, documents, texts, history, holdings, peers, roster, byIndex } = parts
+  const { machine, documents, texts, history, replication, peers, roster, byIndex } = parts
   const { disk, clock, log, offload, events } = parts.options
   const fetcher = new HistoryFetcher({ history, clock, log, peers })
   const historyView = new HistoryView({
@@ -42,7 +42,7 @@ export function createFeatureParts(parts: EditingParts): FeatureParts {
     status: () => events.status(),
   })
   const view: NotesView = new NotesView({
-    ...{ documents, holdings, clock, debounced },
+    ...{ documents, replication, clock, debounced },
     state: () => machine.state,
     group: () => ({ members: roster.memberIds(), applied: machine.index }),
     hasFiles: (id) => attachments.hasFiles(id),

@@ -37,7 +37,7 @@ export interface GroupListeners {
 
 export function createGroupParts(parts: EditingParts, listeners: GroupListeners): GroupParts {
   const { options, files, machine, self, selfId, conditions } = parts
-  const { roster, replica, network, peers, holdings } = parts
+  const { roster, replica, network, peers, replication } = parts
   const { clock, log, events } = options
   const shared = {
     ...{ selfId, peers, conditions },
@@ -69,12 +69,12 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     sessionOf: (id) => files.peerRecords.get(id)?.session,
     hasLeader: () => self.leaderId !== null,
     found: (id) => {
-      holdings.found(id)
+      replication.found(id)
       events.status()
     },
     lost: (id) => {
       files.peerRecords.fence(id)
-      holdings.lost(id)
+      replication.lost(id)
       events.notes(machine.state.notes.keys())
       events.status()
     },

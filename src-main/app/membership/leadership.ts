@@ -20,14 +20,14 @@ export class Leadership {
 
   /** Leader, role or indices may have moved. */
   check(): void {
-    const { options, self, replica, comparison, holdings, contact, conditions } = this.#parts
+    const { options, self, replica, comparison, replication, contact, conditions } = this.#parts
     const status = replica.basicStatus()
     const lead = status === null || status.softState.lead === 0n ? null : status.softState.lead
     const leader = lead === null ? null : String(lead)
     if (leader !== self.leaderId) {
       self.leaderId = leader
       options.log.info(`app: ${leader ?? 'nobody'} leads`)
-      if (leader === null) holdings.forget()
+      if (leader === null) replication.forget()
       contact.led(leader !== null)
       if (leader !== null && !comparison.isFirstDone) void comparison.compare()
       this.#updateMayPropose(true)

@@ -45,7 +45,7 @@ export function createReplicationParts(
   raw: RawNode,
   listeners: ReplicationListeners,
 ): ReplicationParts {
-  const { options, files, machine, selfId, self, holdings, byIndex, history } = core
+  const { options, files, machine, selfId, self, replication, byIndex, history } = core
   const { addresses, beginning, clock, random, log, events } = options
   const { hints, hours, peerRecords, storage, journal } = files
   const ticker = new Ticker({
@@ -65,13 +65,13 @@ export function createReplicationParts(
     confState: () => replica.confState,
     seeds: beginning.kind === 'join' ? beginning.members : [],
     isLinked: (id) => network.isOnline(id),
-    row: (id) => holdings.row(id),
+    row: (id) => replication.row(id),
     holdsAll: (id) => progress.holdsAll(id),
     hints: (id) => (id === selfId ? addresses() : hints.of(id)),
     hours,
   })
   const progress: ProgressReports = new ProgressReports({
-    ...{ selfId, holdings, byIndex, hours },
+    ...{ selfId, replication, byIndex, hours },
     heartbeatMs: () => ticker.heartbeatMs,
     raft: () => replica.status(),
     applied: () => machine.index,

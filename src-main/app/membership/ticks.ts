@@ -29,7 +29,7 @@ export function createTicks(member: Parts): Ticks {
     else member.progress.reportUptime(member.replica.basicStatus()?.hardState.term ?? 0)
   }
   const tick = (): void => {
-    const { replica, holdings } = member
+    const { replica, replication } = member
     member.contact.tick()
     member.agreement.tick(member.self.leaderId !== null, () => member.others())
     replica.setElectionTick(electionTick(member, pace))
@@ -41,9 +41,9 @@ export function createTicks(member: Parts): Ticks {
     countHours(member)
     report()
     if (isLeader()) member.changes.settleRoles()
-    if (holdings.tick(silenceTicks)) events.status()
+    if (replication.tick(silenceTicks)) events.status()
     // A learner never starts an election, so without this it would never forget a dead leader.
-    if (!isLeader() && holdings.isSilent(silenceTicks)) replica.forgetLeader()
+    if (!isLeader() && replication.isSilent(silenceTicks)) replica.forgetLeader()
     member.debounced.tick()
     member.comparison.tick(member.ticker.slowdown)
     member.repair.tick()

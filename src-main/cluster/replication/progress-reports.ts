@@ -3,7 +3,7 @@ import type { StatusRow, StatusTable } from '../../net/member-messages.ts'
 import type { RaftStatus } from '../../raft/raw-node.ts'
 import type { Hours } from '../uptime.ts'
 import type { NotesByIndex } from './notes-by-index.ts'
-import type { Holdings } from './replication-status.ts'
+import type { ReplicationStatus } from './replication-status.ts'
 
 /** A leader reports progress on every change, and at least this often, in ticks. */
 export const statusTicks = 5
@@ -14,7 +14,7 @@ export interface ProgressReportsPorts {
   readonly selfId: DeviceId
   /** The heartbeat interval that this member expects. */
   heartbeatMs(): number
-  readonly holdings: Holdings
+  readonly replication: ReplicationStatus
   readonly byIndex: NotesByIndex
   readonly hours: Pick<Hours, 'local' | 'of' | 'silence'>
   /** Null once stopped. */
@@ -80,26 +80,26 @@ export class ProgressReports {
 
   /** Takes a leader's report, our own included. */
   receive(table: StatusTable): void {
-    const { holdings, byIndex, notes, status } = this.#ports
+    const { replication, byIndex, notes, status } = this.#ports
     this.#ports.onReport(table)
-    const wasKnown = holdings.isKnown
-    const moved = holdings.receive(table)
+    const wasKnown = replication.isKnown
+    const moved = replication.receive(table)
     if (moved !== null) notes(byIndex.between(moved.from, moved.to))
     if (moved !== null || !wasKnown) status()
   }
 
   /** Whether the member is known to hold every change to a note, or every one up to `upTo`. */
   holdsAll(id: DeviceId, upTo = Number.POSITIVE_INFINITY): boolean {
-    const { holdings, byIndex, applied } = this.#ports
-    return holdings.holds(id, Math.min(byIndex.newest(), upTo), applied())
+    const { replication, byIndex, applied } = this.#ports
+    return replication.holds(id, Math.min(byIndex.newest(), upTo), applied())
   }
 
   /** Notes whose last change no other present member is known to hold. */
   heldOnlyHere(): number {
-    const { holdings, byIndex, present, selfId } = this.#ports
+    const { replication, byIndex, present, selfId } = this.#ports
     let elsewhere = 0
     for (const id of present()) {
-      if (id !== selfId) elsewhere = Math.max(elsewhere, holdings.confirmed(id))
+      if (id !== selfId) elsewhere = Math.max(elsewhere, replication.confirmed(id))
     }
     return byIndex.between(elsewhere, Number.POSITIVE_INFINITY).length
   }

@@ -7,7 +7,7 @@ import type { StatusRow, StatusTable } from '../../net/member-messages.ts'
  * When its reports stop, current progress becomes unknown. Entries once known to be held still count, because a committed log
  * does not shrink.
  */
-export class Holdings {
+export class ReplicationStatus {
   readonly #selfId: DeviceId
   /** The highest committed index that each member has acknowledged. Stays valid without a leader. */
   readonly #floor = new Map<DeviceId, number>()
@@ -110,7 +110,7 @@ export class Holdings {
 
 /** The durability (badge) of a note whose last command is at `index`. */
 export function durabilityOf(
-  holdings: Holdings,
+  replication: ReplicationStatus,
   note: {
     readonly index: number
     readonly pending: number
@@ -123,10 +123,10 @@ export function durabilityOf(
   const members = group.members.length
   if (note.isUnsaved === true) return { state: 'unsaved', holders: 0, members }
   if (note.pending > 0) return { state: 'saved', holders: 1, members }
-  const withText = group.members.filter((id) => holdings.holds(id, note.index, group.applied))
+  const withText = group.members.filter((id) => replication.holds(id, note.index, group.applied))
   const holders = note.hasFiles ? withText.filter(note.hasFiles).length : withText.length
   const pendingFiles = holders < withText.length ? { filesOn: holders } : {}
-  const counted = holdings.isKnown || members <= 1 ? holders : null
+  const counted = replication.isKnown || members <= 1 ? holders : null
   const held = { holders: counted, members, ...pendingFiles }
   if (members <= 1 || holders < 2) return { state: 'saved', ...held }
   return { state: holders === members ? 'all' : 'safe', ...held }

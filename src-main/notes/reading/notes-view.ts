@@ -23,7 +23,10 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { loadedNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import { hasTag, isInNotebook, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { type Head, headOf } from '../../../src-shared/notes/title.ts'
-import { durabilityOf, type Holdings } from '../../cluster/replication/replication-status.ts'
+import {
+  durabilityOf,
+  type ReplicationStatus,
+} from '../../cluster/replication/replication-status.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import { search } from '../../search/search.ts'
 import { SearchIndex } from '../../search/search-index.ts'
@@ -35,7 +38,7 @@ import type { ListNotes, NoteDetail, NotePage } from './note-list.ts'
 export interface NotesViewPorts {
   readonly state: () => NotesState
   readonly documents: Documents
-  readonly holdings: Holdings
+  readonly replication: ReplicationStatus
   readonly clock: Clock
   readonly group: () => NotesGroup
   readonly debounced: DebouncedStatus
@@ -273,7 +276,7 @@ export class NotesView {
     const index = Math.min(last.index, group.debounced?.index ?? Number.POSITIVE_INFINITY)
     const hasFiles = this.#ports.hasFiles(id)
     const note = { ...last, index, ...(hasFiles === null ? {} : { hasFiles }) }
-    return durabilityOf(this.#ports.holdings, note, group)
+    return durabilityOf(this.#ports.replication, note, group)
   }
 }
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { Holdings } from '../../cluster/replication/replication-status.ts'
+import type { ReplicationStatus } from '../../cluster/replication/replication-status.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Peers } from '../../net/peer-requests.ts'
 import { hashesRequest } from '../../state/state-comparison.ts'
@@ -15,14 +15,14 @@ const hashesResponseSchema = z.object({ hashes: z.array(z.object({ index: z.numb
 interface Ports {
   readonly network: Pick<PeerNetwork, 'isOnline' | 'clocksRead'>
   readonly peers: Pick<Peers, 'request'>
-  readonly holdings: Pick<Holdings, 'held'>
+  readonly replication: Pick<ReplicationStatus, 'held'>
 }
 
 /** Finds out how far the other members have come. */
-export function memberProgress({ network, peers, holdings }: Ports): MemberProgress {
+export function memberProgress({ network, peers, replication }: Ports): MemberProgress {
   return {
     isLinked: (id) => network.isOnline(id),
-    held: (id) => holdings.held(id),
+    held: (id) => replication.held(id),
     // Every release answers this request, and its last hash is that of its applied index.
     applied: async (id) => {
       const response = await peers.request(id, hashesRequest, null, responseTimeoutMs)

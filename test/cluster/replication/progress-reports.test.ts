@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { NotesByIndex } from '../../../src-main/cluster/replication/notes-by-index.ts'
 import { ProgressReports } from '../../../src-main/cluster/replication/progress-reports.ts'
-import { Holdings } from '../../../src-main/cluster/replication/replication-status.ts'
+import { ReplicationStatus } from '../../../src-main/cluster/replication/replication-status.ts'
 import type { StatusTable } from '../../../src-main/net/member-messages.ts'
 import { commitFlushTicks } from '../../../src-main/replica/log-writer.ts'
 import { ReplicaWorld } from '../../support/replica-world.ts'
@@ -32,7 +32,7 @@ test('a new leader does not report entries that are not yet on its disk', async 
   const standing = new ProgressReports({
     heartbeatMs: () => 200,
     selfId: '2',
-    holdings: new Holdings('2'),
+    replication: new ReplicationStatus('2'),
     byIndex: new NotesByIndex(),
     hours: { local: { on: 1, of: 2 }, of: () => null, silence: () => null },
     raft: () => ({ ...status, progress }),

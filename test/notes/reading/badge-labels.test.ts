@@ -1,7 +1,10 @@
 /** What the window says of safety, in every state a group can be in: the badge of a note, the one sentence, the line of a device. */
 import { expect, test } from 'vitest'
 import { diskFailures, outdated } from '../../../src-main/cluster/failure.ts'
-import { durabilityOf, Holdings } from '../../../src-main/cluster/replication/replication-status.ts'
+import {
+  durabilityOf,
+  ReplicationStatus,
+} from '../../../src-main/cluster/replication/replication-status.ts'
 import {
   type MemberView,
   quitWarning,
@@ -34,19 +37,19 @@ const committed = 10
 /** The badge of a note whose last change stands at 10, and the sentence, as the device 1 works them out. */
 function said(state: State): { readonly badge: string; readonly sentence: string } {
   const { others, isLeaderless = false, pending = 0, trouble = null, removedBy } = state
-  const holdings = new Holdings('1')
+  const replication = new ReplicationStatus('1')
   const rows = others.map(({ match, slept = 0 }, at) => {
     return { id: String(at + 2), match: match ?? slept, online: match !== null, boot: null }
   })
-  holdings.receive({
+  replication.receive({
     term: 1,
     commit: committed,
     rows: [{ id: '1', match: 10, online: true, boot: 1 }, ...rows],
   })
-  if (isLeaderless) holdings.forget()
+  if (isLeaderless) replication.forget()
   const ids = ['1', ...rows.map(({ id }) => id)]
   const durability = durabilityOf(
-    holdings,
+    replication,
     { index: noteAt, pending },
     { members: ids, applied: 10 },
   )
@@ -60,7 +63,7 @@ function said(state: State): { readonly badge: string; readonly sentence: string
   }
   const members = others.map(({ name, match }, at): MemberView => {
     const id = String(at + 2)
-    const holdsAll = isLeaderless ? null : holdings.holds(id, noteAt, 10)
+    const holdsAll = isLeaderless ? null : replication.holds(id, noteAt, 10)
     return { ...self, id, name, isSelf: false, online: match !== null, holdsAll }
   })
   return {

@@ -79,7 +79,7 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'a copy believes for ever in a leader that is gone',
     file: 'src-main/app/membership/ticks.ts',
-    from: '    if (!isLeader() && holdings.isSilent(silenceTicks)) replica.forgetLeader()\n',
+    from: '    if (!isLeader() && replication.isSilent(silenceTicks)) replica.forgetLeader()\n',
     to: '',
     tests,
   },
