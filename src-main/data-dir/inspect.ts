@@ -23,7 +23,7 @@ import {
   membershipDirs,
   mirrorDir,
 } from './layout.ts'
-import { litterIn } from './stale-files.ts'
+import { staleFilesIn } from './stale-files.ts'
 import { lossMessage, unsentMissing } from './unsent-mark.ts'
 
 /**
@@ -126,7 +126,7 @@ async function outboxFindings(disk: Disk): Promise<JournalFinding[]> {
       ? [newer(error.file, error.version)]
       : [damaged(error.file, `It cannot be read: ${error.message}.`, diskAdvice)]
   }
-  const { litter } = await listLogs(disk, 'outbox')
+  const { staleFiles } = await listLogs(disk, 'outbox')
   const { notices, pending } = opened.value
   const edits = pending.reduce((sum, { commands }) => sum + commands.length, 0)
   const missing = await unsentMissing(disk, pending)
@@ -140,7 +140,7 @@ async function outboxFindings(disk: Disk): Promise<JournalFinding[]> {
       const advice = 'Start Quire: it recovers the readable edits and keeps a copy of the file.'
       return [{ ...damaged(file, message, advice), offset }]
     }),
-    ...litter.map((file) => repairable(file, interrupted)),
+    ...staleFiles.map((file) => repairable(file, interrupted)),
     ...(edits === 0 ? [] : [note('outbox', waiting(edits, pending.length))]),
   ]
 }
@@ -155,10 +155,10 @@ function waiting(edits: number, notes: number): string {
 
 /** Damage to note files is repairable, because they can be rebuilt from the log and its snapshots. */
 async function notesFindings(disk: Disk): Promise<JournalFinding[]> {
-  const { damaged: spoiled, litter } = await scan(disk, 'notes')
+  const { damaged: spoiled, staleFiles } = await scan(disk, 'notes')
   return [
     ...spoiled.map(({ file, reason }) => repairable(file, `${reason} ${rebuilt}`)),
-    ...litter.map((file) => repairable(file, interrupted)),
+    ...staleFiles.map((file) => repairable(file, interrupted)),
   ]
 }
 
@@ -204,10 +204,10 @@ const known = [
 
 async function topFindings(disk: Disk): Promise<JournalFinding[]> {
   const names = await disk.names('')
-  const litter = await litterIn(disk)
-  const strange = names.filter((name) => !known.includes(name) && !litter.includes(name))
+  const staleFiles = await staleFilesIn(disk)
+  const strange = names.filter((name) => !known.includes(name) && !staleFiles.includes(name))
   return [
-    ...litter.map((file) => repairable(file, interrupted)),
+    ...staleFiles.map((file) => repairable(file, interrupted)),
     ...strange.flatMap(strangerFinding),
     ...((await hasFiles(disk, joiningDir, names)) ? [await joiningFinding(disk)] : []),
     ...(names.includes('old/')

@@ -10,7 +10,7 @@ import {
 } from '../disk/durable.ts'
 import { quarantineDir } from '../journal/repair.ts'
 import { withRoom } from '../journal/reserve.ts'
-import { litterIn } from './stale-files.ts'
+import { staleFilesIn } from './stale-files.ts'
 
 export const mirrorDir = 'mirror'
 export const backupSettingsFile = 'backups.json'
@@ -157,7 +157,7 @@ async function wipe(disk: Disk): Promise<void> {
     })
   }
   for (const dir of wipedDirs) await removeFiles(disk, dir, remove)
-  for (const name of await litterIn(disk)) await remove(name)
+  for (const name of await staleFilesIn(disk)) await remove(name)
   await syncDirOrFail(disk, '')
   const [first] = left
   if (first !== undefined) throw new NotWiped(first.failure, first.file, first.message)

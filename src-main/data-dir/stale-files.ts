@@ -9,14 +9,14 @@ const patterns = [
 ] as const
 
 /** Top level only: each module cleans its own subdirectory. */
-export async function litterIn(disk: Disk): Promise<readonly string[]> {
+export async function staleFilesIn(disk: Disk): Promise<readonly string[]> {
   const names = await disk.names('')
   return names.filter((name) => patterns.some((pattern) => pattern.test(name)))
 }
 
 /** Best effort: a full or read-only disk or a busy file is not an error. */
-export async function clearLitter(disk: Disk): Promise<void> {
-  for (const name of await litterIn(disk)) {
+export async function removeStaleFiles(disk: Disk): Promise<void> {
+  for (const name of await staleFilesIn(disk)) {
     await removeIfThere(disk, name).catch((cause: unknown) => {
       if (!isTransient(cause)) throw cause
     })

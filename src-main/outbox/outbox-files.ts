@@ -22,14 +22,14 @@ export interface LogFiles {
   /** The highest generation first. */
   readonly logs: readonly LogFile[]
   /** Half-written generations, and torn files beyond the number that is kept: full names. */
-  readonly litter: readonly string[]
+  readonly staleFiles: readonly string[]
   /** Includes files that were set aside, so that their names are never reused. */
   readonly highestGeneration: number
 }
 
 export async function listLogs(disk: Disk, dir: string): Promise<LogFiles> {
   const logs: LogFile[] = []
-  const litter: string[] = []
+  const staleFiles: string[] = []
   const torn: string[] = []
   let highestGeneration = 0
   for (const { name, size } of await disk.list(dir)) {
@@ -38,11 +38,11 @@ export async function listLogs(disk: Disk, dir: string): Promise<LogFiles> {
     const generation = Number(number)
     highestGeneration = Math.max(highestGeneration, generation)
     if (ending === '') logs.push({ name: `${dir}/${name}`, size, generation })
-    if (ending === '.tmp') litter.push(`${dir}/${name}`)
+    if (ending === '.tmp') staleFiles.push(`${dir}/${name}`)
     if (ending === '.torn') torn.push(`${dir}/${name}`)
   }
   logs.sort((a, b) => b.generation - a.generation)
   torn.sort()
-  litter.push(...torn.slice(0, Math.max(0, torn.length - tornFilesMax)))
-  return { logs, litter, highestGeneration }
+  staleFiles.push(...torn.slice(0, Math.max(0, torn.length - tornFilesMax)))
+  return { logs, staleFiles, highestGeneration }
 }

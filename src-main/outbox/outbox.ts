@@ -121,8 +121,8 @@ async function open(
 }
 
 function leftoversOf(files: LogFiles, older: Leftover['state']): Leftover[] {
-  const litter: Leftover[] = files.litter.map((name) => ({ name, state: 'sound' }))
-  return [...litter, ...files.logs.slice(1).map(({ name }) => ({ name, state: older }))]
+  const staleFiles: Leftover[] = files.staleFiles.map((name) => ({ name, state: 'sound' }))
+  return [...staleFiles, ...files.logs.slice(1).map(({ name }) => ({ name, state: older }))]
 }
 
 function noticesOf(file: string, { state, offset, behind }: OutboxRead): OutboxNotice[] {

@@ -17,7 +17,7 @@ export interface Scan {
   readonly files: Map<NoteId, Fingerprint>
   readonly damaged: readonly DamagedFile[]
   /** Paths of half-written files. */
-  readonly litter: readonly string[]
+  readonly staleFiles: readonly string[]
 }
 
 /** Files that are read at a time. */
@@ -39,7 +39,7 @@ export async function scan(disk: Disk, dir: string): Promise<Scan> {
   return {
     files,
     damaged: await withQuarantinePaths(disk, dir, errors),
-    litter: entries.filter(isHalf).map(({ name }) => `${dir}/${name}`),
+    staleFiles: entries.filter(isHalf).map(({ name }) => `${dir}/${name}`),
   }
 }
 

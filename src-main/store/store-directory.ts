@@ -33,7 +33,7 @@ export class StoreDirectory {
   readonly #offload: Offload
   readonly #files: Map<NoteId, Fingerprint>
   #damaged: readonly DamagedFile[]
-  #litter: readonly string[]
+  #staleFiles: readonly string[]
   #hasDir = false
 
   constructor(disk: Disk, dir: string, found: Scan, offload: Offload) {
@@ -42,12 +42,12 @@ export class StoreDirectory {
     this.#dir = dir
     this.#files = found.files
     this.#damaged = found.damaged
-    this.#litter = found.litter
+    this.#staleFiles = found.staleFiles
   }
 
   /** True if no damaged or half-written files remain. */
   get isTidy(): boolean {
-    return this.#damaged.length === 0 && this.#litter.length === 0
+    return this.#damaged.length === 0 && this.#staleFiles.length === 0
   }
 
   ids(): NoteId[] {
@@ -89,9 +89,9 @@ export class StoreDirectory {
       await makeDurableDir(this.#disk, this.#dir)
       this.#hasDir = true
     }
-    for (const file of this.#litter) await removeIfThere(this.#disk, file)
-    if (this.#litter.length > 0) await syncDirOrFail(this.#disk, this.#dir)
-    this.#litter = []
+    for (const file of this.#staleFiles) await removeIfThere(this.#disk, file)
+    if (this.#staleFiles.length > 0) await syncDirOrFail(this.#disk, this.#dir)
+    this.#staleFiles = []
     if (this.#damaged.length > 0) await this.#quarantine()
   }
 
@@ -100,7 +100,7 @@ export class StoreDirectory {
     // If the round fails, the files may exist with unknown content. An empty chain records that: it matches no note.
     for (const id of notes.keys())
       this.#files.set(id, { index: 0, size: 0, ...this.#files.get(id), chain: '' })
-    this.#litter = Array.from(notes.keys(), (id) => this.#fileOf(id) + temporarySuffix)
+    this.#staleFiles = Array.from(notes.keys(), (id) => this.#fileOf(id) + temporarySuffix)
     const written = new Map<NoteId, Fingerprint | null>()
     const write = async ([id, { note }]: readonly [NoteId, { readonly note: Note | null }]) => {
       written.set(id, note === null ? await this.#removeNote(id) : await this.#writeNote(note))
@@ -118,7 +118,7 @@ export class StoreDirectory {
       write,
     )
     await syncDirOrFail(this.#disk, this.#dir)
-    this.#litter = []
+    this.#staleFiles = []
     for (const [id, fingerprint] of written) {
       if (fingerprint === null) this.#files.delete(id)
       else this.#files.set(id, fingerprint)

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { settingsFile, writeSettings } from '../../src-main/data-dir/device-settings.ts'
 import { checkUp } from '../../src-main/data-dir/inspect.ts'
 import { salvaged } from '../../src-main/data-dir/salvage.ts'
-import { litterIn } from '../../src-main/data-dir/stale-files.ts'
+import { staleFilesIn } from '../../src-main/data-dir/stale-files.ts'
 import { encodeHeader, formatVersion, headerBytes } from '../../src-main/history/storage/frames.ts'
 import { createIdentity, identityFile, soloIdentity } from '../../src-main/identity/identity.ts'
 import { fileVault } from '../../src-main/identity/vault.ts'
@@ -199,7 +199,7 @@ test('leftovers of a killed process are listed and are not damage', async () => 
   const below = ['joining', 'outbox/0000000009.log.tmp', `notes/${noteId(7)}.json.tmp`]
   const expected = [...left, ...below, 'snap/0000000000000009-0000000000000001.tmp']
   expect(files.toSorted()).toEqual(expected.toSorted())
-  expect((await litterIn(disk)).toSorted()).toEqual(left.toSorted())
+  expect((await staleFilesIn(disk)).toSorted()).toEqual(left.toSorted())
 })
 
 test('the files of backups and the mirror are not reported as unknown', async () => {

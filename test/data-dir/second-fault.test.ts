@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { Contents } from '../../src-main/attachments/storage/contents.ts'
 import { settleLayout, takeOver } from '../../src-main/data-dir/layout.ts'
-import { clearLitter } from '../../src-main/data-dir/stale-files.ts'
+import { removeStaleFiles } from '../../src-main/data-dir/stale-files.ts'
 import { replaceFile } from '../../src-main/disk/durable.ts'
 import { withRoom } from '../../src-main/journal/reserve.ts'
 import { entries, open, opened } from '../journal/support/opening.ts'
@@ -51,7 +51,7 @@ test('half-written settings removed by a start do not later replace new ones', a
   cutAt(first, ({ verb }) => verb === 'sync')
   await writeSettings(first).catch(ignore)
   const disk = withNameAlone(first)
-  await clearLitter(disk)
+  await removeStaleFiles(disk)
   cutAfterRename(disk)
   await writeSettings(disk).catch(ignore)
   for (const after of everyCrash(disk)) expect(after.files().get('settings.json')).toEqual(settings)

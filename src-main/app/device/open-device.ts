@@ -13,7 +13,7 @@ import { convertDirectory } from '../../data-dir/convert.ts'
 import { type DeviceSettings, readSettings, writeSettings } from '../../data-dir/device-settings.ts'
 import { archiveMembership, settleLayout } from '../../data-dir/layout.ts'
 import { newerFile, notesDir } from '../../data-dir/recover.ts'
-import { clearLitter } from '../../data-dir/stale-files.ts'
+import { removeStaleFiles } from '../../data-dir/stale-files.ts'
 import type { HostDisk } from '../../disk/disk.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import { lockDirectory } from '../../host/directory-lock.ts'
@@ -145,7 +145,7 @@ export async function openLocked(own: {
   const foreign = await newerDirectory(disk)
   if (foreign !== null) return fail(fromIdentityError(foreign))
   await settleLayout(disk)
-  await clearLitter(disk)
+  await removeStaleFiles(disk)
   const settings = await settingsOf(disk, options)
   if (!settings.ok) return settings
   const vault = options.vault ?? fileVault
