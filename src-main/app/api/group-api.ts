@@ -11,7 +11,7 @@ import type {
   Unsent,
 } from '../../../src-shared/ipc/contract.ts'
 import type { MaxVoters } from '../../../src-shared/members/member.ts'
-import type { Neighbourhood } from '../../cluster/discovery/discovery-state.ts'
+import type { DiscoveryState } from '../../cluster/discovery/discovery-state.ts'
 import { examined } from '../../cluster/discovery/network-diagnosis.ts'
 import { isLeftBehind } from '../../cluster/failure.ts'
 import { consequences, removalConsequences } from '../../cluster/removal.ts'
@@ -30,7 +30,7 @@ export const recoveryWaitMs = 3_000
 export interface GroupApiPorts extends Access {
   readonly dataDir: string
   readonly memberships: CurrentMembership
-  readonly neighbourhood: Neighbourhood
+  readonly discovery: DiscoveryState
   /** This device's name. */
   name(): string
   /** The peer port; null: not listening. */
@@ -96,11 +96,11 @@ export class GroupApi {
 
   /** Diagnoses the connections to the other members. Takes some seconds if one is unreachable. */
   async doctor(): Promise<DoctorReport> {
-    const { clock, neighbourhood, port } = this.#ports
-    await neighbourhood.search()
+    const { clock, discovery, port } = this.#ports
+    await discovery.search()
     const member = await this.#ports.member()
     const known = { loss: member.files.loss, notices: member.notices() }
-    return examined(member, { clock, port: port(), ...known, ...neighbourhood.findings() })
+    return examined(member, { clock, port: port(), ...known, ...discovery.findings() })
   }
 
   async recovering(): Promise<Drastic> {
@@ -156,7 +156,7 @@ export class GroupApi {
   }
 
   #view(member: Membership) {
-    const { isApart } = this.#ports.neighbourhood
+    const { isApart } = this.#ports.discovery
     return groupView({ member, isApart }, member.proposer.sizes.commands)
   }
 }

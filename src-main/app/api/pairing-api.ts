@@ -6,7 +6,7 @@ import type { Random } from '../../../src-shared/base/random.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby, PairingState } from '../../../src-shared/ipc/contract.ts'
-import type { Neighbourhood } from '../../cluster/discovery/discovery-state.ts'
+import type { DiscoveryState } from '../../cluster/discovery/discovery-state.ts'
 import type { Credential } from '../../identity/credential.ts'
 import type { ChannelOf } from '../../net/channel.ts'
 import type { Announcement } from '../../net/discovery.ts'
@@ -40,7 +40,7 @@ export interface PairingPorts {
   readonly listener: PeerListener
   readonly channel: ChannelOf
   readonly memberships: CurrentMembership
-  readonly neighbourhood: Neighbourhood
+  readonly discovery: DiscoveryState
   name(): string
   /** Whether code guessing was detected on this device; survives restarts. */
   isGuessedAt(): boolean
@@ -68,13 +68,13 @@ export class PairingApi {
 
   constructor(ports: PairingPorts) {
     this.#ports = ports
-    const { clock, random, log, listener, channel, memberships, neighbourhood, name, emit } = ports
-    const announce = () => neighbourhood.announce()
+    const { clock, random, log, listener, channel, memberships, discovery, name, emit } = ports
+    const announce = () => discovery.announce()
     const changed = () => {
       void this.#listening.refresh()
       announce()
     }
-    const addresses = () => neighbourhood.localAddresses()
+    const addresses = () => discovery.localAddresses()
     const member = () => memberships.current
     this.#joiner = new Joiner({
       clock,
@@ -83,7 +83,7 @@ export class PairingApi {
       listener,
       name,
       addresses,
-      opening: () => neighbourhood.firewall()?.command ?? null,
+      opening: () => discovery.firewall()?.command ?? null,
       member,
       hasNotes: () => hasNotes(member()),
       isAdding: () => this.#adding > 0,
@@ -173,8 +173,8 @@ export class PairingApi {
 
   async nearby(): Promise<readonly Nearby[]> {
     await this.#ports.memberships.settled()
-    await this.#ports.neighbourhood.search()
-    return this.#ports.neighbourhood.joinableDevices()
+    await this.#ports.discovery.search()
+    return this.#ports.discovery.joinableDevices()
   }
 
   async state(): Promise<PairingState> {
@@ -238,14 +238,14 @@ export class PairingApi {
    * its code as a member (see `host`), this one joins it instead.
    */
   async add(request: AddDevice): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
-    const { neighbourhood } = this.#ports
-    if (neighbourhood.isDiscovering) await neighbourhood.search()
+    const { discovery } = this.#ports
+    if (discovery.isDiscovering) await discovery.search()
     const member = await this.#ports.memberships.settled()
     // A device that its group rejects may still type a member's code; `invite` refuses it any other.
     const isRejected = (member.self.isRemoved || member.self.isFenced) && !member.self.isLeaving
     const error = isRejected ? null : member.self.writeBlocker()
     if (error !== null) return fail(error)
-    const addresses = this.#ports.neighbourhood.addressesOf(request)
+    const addresses = this.#ports.discovery.addressesOf(request)
     if (!addresses.ok) return addresses
     return this.#asAdding(() => this.#invite(member, request, addresses.value))
   }
@@ -272,7 +272,7 @@ export class PairingApi {
   }
 
   #invite(member: Membership, { code, bring }: AddDevice, addresses: readonly string[]) {
-    const discoveredName = this.#ports.neighbourhood.nameAt(addresses)
+    const discoveredName = this.#ports.discovery.nameAt(addresses)
     return invite(this.#inviting(member), { addresses, code, bring, discoveredName })
   }
 

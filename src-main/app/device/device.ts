@@ -11,7 +11,7 @@ import type { FirstRow, Status, WindowId } from '../../../src-shared/ipc/contrac
 import { FileApi } from '../../attachments/file-api.ts'
 import { Contents } from '../../attachments/storage/contents.ts'
 import { BackupApi } from '../../backup/backup-api.ts'
-import { Neighbourhood } from '../../cluster/discovery/discovery-state.ts'
+import { DiscoveryState } from '../../cluster/discovery/discovery-state.ts'
 import { DailyApi } from '../../daily/daily-api.ts'
 import { type DeviceSettings, writeSettings } from '../../data-dir/device-settings.ts'
 import type { RecoverError } from '../../data-dir/recover.ts'
@@ -81,7 +81,7 @@ export class Device {
   readonly #ports: DevicePorts
   readonly #events: DeviceEvents
   readonly #memberships: CurrentMembership
-  readonly #neighbourhood: Neighbourhood
+  readonly #discovery: DiscoveryState
   readonly #contents: Contents
   readonly notes: NotesApi
   readonly links: LinksApi
@@ -168,7 +168,7 @@ export class Device {
       isPresenceOn: () => this.#settings.presence,
       turnPresence: (presence) => this.#saveSettings({ presence }),
     })
-    this.#neighbourhood = new Neighbourhood({
+    this.#discovery = new DiscoveryState({
       clock,
       random,
       log,
@@ -180,7 +180,7 @@ export class Device {
       announced: () => this.pairing.announced(),
       changed: () => this.#events.status(),
     })
-    const neighbourhood = this.#neighbourhood
+    const discovery = this.#discovery
     this.pairing = new PairingApi({
       clock,
       random,
@@ -188,7 +188,7 @@ export class Device {
       listener,
       channel,
       memberships,
-      neighbourhood,
+      discovery,
       name,
       isPortAutomatic: ports.isPortAutomatic,
       portChanged: () => {
@@ -202,7 +202,7 @@ export class Device {
       emit: (event) => this.#events.emit({ name: 'pairing', event }),
     })
     const port = () => this.pairing.port
-    this.group = new GroupApi({ ...access, dataDir, memberships, neighbourhood, name, port })
+    this.group = new GroupApi({ ...access, dataDir, memberships, discovery, name, port })
   }
 
   /** Lets the window open before the log is read. Resolves at the first request for data, or after `aloneMsMax`. */
@@ -228,7 +228,7 @@ export class Device {
     this.#startLinks(this.#memberships.current)
     this.#saveSettings({})
     await this.pairing.start()
-    this.#neighbourhood.start()
+    this.#discovery.start()
     if (this.#ports.requestedName !== null) void this.#applyName(this.#ports.requestedName)
     return ok(null)
   }
@@ -279,7 +279,7 @@ export class Device {
     this.#isClosed = true
     this.pairing.stop()
     await Promise.all([this.backup.backups.close(), this.mirror.close()])
-    await this.#neighbourhood.close()
+    await this.#discovery.close()
     await this.#memberships.close()
     await this.pairing.closePort()
     this.#events.close()
@@ -299,7 +299,7 @@ export class Device {
   woke(): void {
     if (this.#opening !== null) return // there are no connections yet
     this.#memberships.current.lifecycle.woke()
-    this.#neighbourhood.renew()
+    this.#discovery.renew()
   }
 
   /**
@@ -380,7 +380,7 @@ export class Device {
       caution: this.#settings.isCautionRead ? null : this.#ports.caution,
       loss: loss?.text === this.#dismissedLoss ? null : loss,
       upgrade: this.#memberships.upgrade,
-      isApart: this.#neighbourhood.isApart,
+      isApart: this.#discovery.isApart,
     })
     return { ...status, backup: this.backup.backups.status, mirror: this.mirror.status }
   }
@@ -408,7 +408,7 @@ export class Device {
     this.#events.emit({ name: 'device', event: { id: now.selfId } })
     this.#events.notes([...before.machine.state.notes.keys(), ...now.machine.state.notes.keys()])
     this.#events.status()
-    this.#neighbourhood.announce()
+    this.#discovery.announce()
   }
 
   /** Waits for a leader, because device names are replicated. */

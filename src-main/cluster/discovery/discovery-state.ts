@@ -32,7 +32,7 @@ export interface DiscoveringMember {
   readonly network: Pick<PeerNetwork, 'isOnline' | 'moved' | 'hint'>
 }
 
-export interface NeighbourhoodPorts {
+export interface DiscoveryStatePorts {
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
@@ -51,14 +51,14 @@ export interface NeighbourhoodPorts {
 }
 
 /** This device's view of its local networks: discovered devices, its own announcement, and its own addresses. */
-export class Neighbourhood {
-  readonly #ports: NeighbourhoodPorts
+export class DiscoveryState {
+  readonly #ports: DiscoveryStatePorts
   readonly #discovery: Discovery | null
   readonly #switch: DiscoverySwitch | null
   readonly #unreachable: UnreachedMembers
   #networkWatcher: NetworkWatcher | null = null
 
-  constructor(ports: NeighbourhoodPorts) {
+  constructor(ports: DiscoveryStatePorts) {
     this.#ports = ports
     const { clock, changed } = ports
     const discovery = ports.isDiscovering ? this.#makeDiscovery() : null
