@@ -1,6 +1,6 @@
 /** What the verbs of `quire device` do. */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Drastic, PairingState, Status } from '../../src-shared/ipc/contract.ts'
+import type { DestructiveAction, PairingState, Status } from '../../src-shared/ipc/contract.ts'
 import type { ApiClient, ApiError } from '../serve/api-client.ts'
 import { CommandError, type Context, usageError } from './command.ts'
 import { type ImportOptions, openSource, printReport, upload } from './commands/import.ts'
@@ -116,7 +116,7 @@ export async function confirmed(
   { out }: Context,
   confirm: string | undefined,
 ): Promise<void> {
-  const preview = await api.call<Drastic>('GET', `/v1/${verb}`)
+  const preview = await api.call<DestructiveAction>('GET', `/v1/${verb}`)
   if (!preview.allowed) throw new CommandError(preview.lines.join('\n'))
   if (confirm === undefined) throw new CommandError(confirmationText(preview))
   const result = await api.call<{ backup?: string }>('POST', `/v1/${verb}`, { confirm })

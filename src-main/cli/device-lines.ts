@@ -1,8 +1,8 @@
 /** The texts that `quire status` and `quire device` print. */
 
 import type {
+  DestructiveAction,
   DoctorReport,
-  Drastic,
   MemberStatus,
   Nearby,
   PairingState,
@@ -96,7 +96,10 @@ export function codeLines(pairing: PairingCode): readonly string[] {
   ]
 }
 
-export function confirmationText({ lines, confirm }: Pick<Drastic, 'lines' | 'confirm'>): string {
+export function confirmationText({
+  lines,
+  confirm,
+}: Pick<DestructiveAction, 'lines' | 'confirm'>): string {
   const word = shellWord(confirm)
   return [...lines, `To continue, add: --confirm ${word === confirm ? `"${word}"` : word}`].join(
     '\n',

@@ -2,7 +2,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Text } from '../../src-shared/i18n/fields.ts'
 import { userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
-import type { Drastic } from '../../src-shared/ipc/contract.ts'
+import type { DestructiveAction } from '../../src-shared/ipc/contract.ts'
 import { consequences } from '../cluster/removal.ts'
 import { type GroupView, nameList } from '../cluster/status-sentence.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
@@ -18,9 +18,12 @@ function isConfirmed(typed: string, name: string): boolean {
 export function recovering(
   { members, leaderId, pending, removed }: GroupView,
   name: string,
-): Drastic {
+): DestructiveAction {
   const others = members.filter(({ isSelf }) => !isSelf)
-  const reject = (line: Message): Drastic => ({ ...consequences(false, [line]), confirm: name })
+  const reject = (line: Message): DestructiveAction => ({
+    ...consequences(false, [line]),
+    confirm: name,
+  })
   if (removed !== null) {
     return reject(
       message(
@@ -67,7 +70,7 @@ export function recovering(
   return { ...consequences(true, lines), confirm: name }
 }
 
-export function erasing({ pending, removed }: GroupView, name: string): Drastic {
+export function erasing({ pending, removed }: GroupView, name: string): DestructiveAction {
   if (removed === null) {
     const line = message('erase.leave-first', 'Leave the group before you erase this device.')
     return { ...consequences(false, [line]), confirm: name }
@@ -95,7 +98,7 @@ export function erasing({ pending, removed }: GroupView, name: string): Drastic 
 }
 
 interface RecoveryRequest {
-  readonly would: Drastic
+  readonly would: DestructiveAction
   readonly confirm: string
 }
 

@@ -3,8 +3,8 @@ import { useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
+import { DestructiveDialog } from './destructive-dialog.tsx'
 import { useDevices } from './devices-store.ts'
-import { DrasticDialog } from './drastic-dialog.tsx'
 import { JoinerCode } from './joiner-code.tsx'
 
 /** Rarely needed: recovery after devices were lost permanently. */
@@ -49,7 +49,7 @@ export function Advanced() {
 export function RecoverDialog({ onClose }: { readonly onClose: () => void }) {
   const devices = useDevices()
   return (
-    <DrasticDialog
+    <DestructiveDialog
       title={t('Recover with this copy?')}
       confirmLabel={t('Recover')}
       busy={t('Recovering…')}

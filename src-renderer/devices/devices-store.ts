@@ -6,8 +6,8 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type {
   CallError,
   Consequences,
+  DestructiveAction,
   DoctorReport,
-  Drastic,
   Nearby,
   PairingState,
   Status,
@@ -22,7 +22,7 @@ import {
   type WindowBridge,
 } from '../bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
-import type { Done } from './drastic-dialog.tsx'
+import type { Done } from './destructive-dialog.tsx'
 
 export interface DevicesState {
   readonly status: Status | null
@@ -48,9 +48,9 @@ export interface Devices extends Readable<DevicesState> {
   /** Promotes a learner to voter. At the voter limit, it replaces another voter. */
   letVote(id: DeviceId): Promise<ErrorMessage>
   setVoterLimit(maxVoters: MaxVoters): Promise<ErrorMessage>
-  recovering(): Promise<Drastic>
+  recovering(): Promise<DestructiveAction>
   recover(confirm: string): Promise<Done>
-  erasing(): Promise<Drastic>
+  erasing(): Promise<DestructiveAction>
   erase(confirm: string): Promise<Done>
   unsent(): Promise<readonly Unsent[]>
   /** A string is an error message. */
@@ -200,7 +200,7 @@ function translated<T extends Consequences>(response: T): T {
   return { ...response, lines: (response.linesI18n ?? response.lines).map(translateText) }
 }
 
-async function would(pending: Promise<Drastic>): Promise<Drastic> {
+async function would(pending: Promise<DestructiveAction>): Promise<DestructiveAction> {
   try {
     return translated(await pending)
   } catch (error) {

@@ -2,8 +2,8 @@ import { type SubmitEvent, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
+import type { Done } from './destructive-dialog.tsx'
 import { useDevices } from './devices-store.ts'
-import type { Done } from './drastic-dialog.tsx'
 
 /** Shows a member's last known address. If the member is offline, the user can enter another. */
 export function MemberAddress({ member }: { readonly member: MemberStatus }) {

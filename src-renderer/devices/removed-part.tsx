@@ -3,8 +3,8 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { Unsent } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
 import { escapeBidi } from '../ui/number-format.ts'
+import { DestructiveDialog } from './destructive-dialog.tsx'
 import { useDevices } from './devices-store.ts'
-import { DrasticDialog } from './drastic-dialog.tsx'
 import { JoinerCode } from './joiner-code.tsx'
 
 /** Shown on a removed device: lists its unsent edits, and offers to rejoin or erase. */
@@ -51,7 +51,7 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
         <Button onClick={() => setErasing(true)}>{t('Erase this device…')}</Button>
       </section>
       {isErasing ? (
-        <DrasticDialog
+        <DestructiveDialog
           title={t('Erase this device?')}
           confirmLabel={t('Erase')}
           busy={t('Erasing…')}

@@ -22,8 +22,8 @@ import type {
   AddedFile,
   CallError,
   Consequences,
+  DestructiveAction,
   DoctorReport,
-  Drastic,
   EventName,
   Events,
   FileInfo,
@@ -341,11 +341,11 @@ export const calls = {
   /** Sets the maximum number of voters. */
   'devices/voters': call(votersSchema).tries<null>(),
   /** The consequences of `devices/recover`, and the confirmation that the user must type. */
-  'devices/recovering': call(nothing).returns<Drastic>(),
+  'devices/recovering': call(nothing).returns<DestructiveAction>(),
   /** Founds a new group with what this device holds; the old files lie at `backup`, in the data directory. */
   'devices/recover': call(confirmSchema).tries<{ backup: string }>(),
   /** The consequences of erasing a removed device, and the confirmation that the user must type. */
-  'devices/erasing': call(nothing).returns<Drastic>(),
+  'devices/erasing': call(nothing).returns<DestructiveAction>(),
   'devices/erase': call(confirmSchema).tries<null>(),
   /** Notes with edits that never reached the others. */
   'devices/unsent': call(nothing).returns<readonly Unsent[]>(),

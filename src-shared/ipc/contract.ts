@@ -455,7 +455,7 @@ export interface Consequences {
 }
 
 /** An irreversible action. The user must type `confirm` first. */
-export interface Drastic extends Consequences {
+export interface DestructiveAction extends Consequences {
   readonly confirm: string
 }
 

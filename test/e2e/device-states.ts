@@ -205,7 +205,7 @@ export const deviceStates: readonly State[] = [
     group: groups.removed,
     set: (main) => {
       fill(main)
-      main.drastic = {
+      main.destructiveAction = {
         allowed: true,
         confirm: 'Laptop',
         lines: [
@@ -226,7 +226,7 @@ export const deviceStates: readonly State[] = [
     group: groups.noMajority,
     set: (main) => {
       fill(main)
-      main.drastic = {
+      main.destructiveAction = {
         allowed: true,
         confirm: 'Laptop',
         lines: [

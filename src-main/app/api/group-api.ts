@@ -5,8 +5,8 @@ import { causeOf, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type {
   Consequences,
+  DestructiveAction,
   DoctorReport,
-  Drastic,
   Reached,
   Unsent,
 } from '../../../src-shared/ipc/contract.ts'
@@ -103,7 +103,7 @@ export class GroupApi {
     return examined(member, { clock, port: port(), ...known, ...discovery.findings() })
   }
 
-  async recovering(): Promise<Drastic> {
+  async recovering(): Promise<DestructiveAction> {
     const member = await this.#ports.member()
     const error = recoveryBlocker(member)
     const name = this.#ports.name()
@@ -133,7 +133,7 @@ export class GroupApi {
     return recovered.ok ? ok({ backup: join(dataDir, recovered.value.backup) }) : recovered
   }
 
-  async erasing(): Promise<Drastic> {
+  async erasing(): Promise<DestructiveAction> {
     return erasing(this.#view(await this.#ports.member()), this.#ports.name())
   }
 

@@ -8,8 +8,8 @@ import type { CallName, Calls } from '../../../src-shared/ipc/calls.ts'
 import type {
   CallError,
   Consequences,
+  DestructiveAction,
   DoctorReport,
-  Drastic,
   Events,
   Nearby,
   PairingState,
@@ -46,7 +46,7 @@ export interface FakeMain {
   /** Consequences of removing, whoever it is. */
   consequences: Consequences
   /** What recovering or erasing would mean. */
-  drastic: Drastic
+  destructiveAction: DestructiveAction
   unsent: readonly Unsent[]
   report: DoctorReport
   /** The address with its token, as it is printed. */
@@ -92,7 +92,7 @@ export async function startFakeMain(status: StatusNow): Promise<FakeMain> {
     },
     answers: {},
     consequences: { allowed: true, lines: [] },
-    drastic: { allowed: true, lines: [], confirm: 'Laptop' },
+    destructiveAction: { allowed: true, lines: [], confirm: 'Laptop' },
     unsent: [],
     report: { at: new Date().toISOString(), findings: [] },
     received: [],
@@ -309,10 +309,10 @@ function defaultHandlers(main: FakeMain): {
     },
     'devices/consequences': () => main.consequences,
     'devices/remove': () => ok(null),
-    'devices/recovering': () => main.drastic,
+    'devices/recovering': () => main.destructiveAction,
     'backups/list': () => [],
     'devices/recover': () => ok({ backup: '/home/ann/.config/Quire/old/before-recovery-11' }),
-    'devices/erasing': () => main.drastic,
+    'devices/erasing': () => main.destructiveAction,
     'devices/erase': () => ok(null),
     'devices/unsent': () => main.unsent,
     'devices/doctor': () => main.report,

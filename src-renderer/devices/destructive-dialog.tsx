@@ -1,6 +1,6 @@
 import { type SubmitEvent, useEffect, useId, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Drastic } from '../../src-shared/ipc/contract.ts'
+import type { DestructiveAction } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
 import { Dialog, DialogActions } from '../ui/dialog.tsx'
 import { first } from '../ui/first-focus.ts'
@@ -11,27 +11,27 @@ export type Done =
   | { readonly kind: 'done'; readonly message: string }
   | { readonly kind: 'refused'; readonly message: string }
 
-interface DrasticDialogProps {
+interface DestructiveDialogProps {
   readonly title: string
   /** Label of the confirm button. */
   readonly confirmLabel: string
   /** Its label while the action runs. */
   readonly busy: string
-  readonly loadConsequences: () => Promise<Drastic>
+  readonly loadConsequences: () => Promise<DestructiveAction>
   readonly run: (confirm: string) => Promise<Done>
   readonly onClose: () => void
 }
 
 /** Confirms an irreversible action: lists the consequences and requires the user to type the device's name. */
-export function DrasticDialog({
+export function DestructiveDialog({
   title,
   confirmLabel,
   busy,
   loadConsequences,
   run,
   onClose,
-}: DrasticDialogProps) {
-  const [would, setWould] = useState<Drastic | null>(null)
+}: DestructiveDialogProps) {
+  const [would, setWould] = useState<DestructiveAction | null>(null)
   const [typed, setTyped] = useState('')
   const [isBusy, setBusy] = useState(false)
   const [done, setDone] = useState<Done | null>(null)
@@ -114,7 +114,11 @@ function ConfirmField({ name, value, onChange }: ConfirmFieldProps) {
   )
 }
 
-function disabledReason(would: Drastic | null, typed: string, isBusy: boolean): string | null {
+function disabledReason(
+  would: DestructiveAction | null,
+  typed: string,
+  isBusy: boolean,
+): string | null {
   if (isBusy || would === null) return t('Please wait.')
   if (!would.allowed) return would.lines.at(-1) ?? t('This isn’t possible right now.')
   const isSame = typed.normalize().trim() === would.confirm.normalize().trim()
