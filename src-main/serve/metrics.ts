@@ -3,7 +3,7 @@ import type { DeviceRole, Status } from '../../src-shared/ipc/contract.ts'
 /** The media type of Prometheus' text format, version 0.0.4. */
 export const metricsType = 'text/plain; version=0.0.4; charset=utf-8'
 
-export interface ProcessFigures {
+export interface ProcessStats {
   readonly residentBytes: number
   readonly cpuSeconds: number
 }
@@ -28,14 +28,14 @@ const roles: readonly DeviceRole[] = [
 ]
 
 /** Unknown values are omitted, never reported as zero. */
-export function metricsText(status: Status, figures: ProcessFigures): string {
-  return metricsOf(status, figures)
+export function metricsText(status: Status, stats: ProcessStats): string {
+  return metricsOf(status, stats)
     .filter(({ samples }) => samples.length > 0)
     .map(textOf)
     .join('')
 }
 
-function metricsOf(status: Status, { residentBytes, cpuSeconds }: ProcessFigures): Metric[] {
+function metricsOf(status: Status, { residentBytes, cpuSeconds }: ProcessStats): Metric[] {
   const { device, cluster, outbox, notes, trouble, version } = status
   const present = status.members.filter(({ removed }) => !removed)
   const known = present.filter(({ matchIndex }) => matchIndex !== null)

@@ -2,7 +2,7 @@ import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { useStore } from '../ui/store.ts'
 import { BacklinksButtons, BacklinksPanel } from './backlinks/backlinks.tsx'
 import { useNotes } from './notes.ts'
-import { TextFigures } from './outline/text-figures.tsx'
+import { TextStats } from './outline/text-stats.tsx'
 
 interface NoteFooterProps {
   /** Undefined for a draft. */
@@ -21,7 +21,7 @@ export function NoteFooter({ note }: NoteFooterProps) {
           {id === null ? null : <BacklinksButtons key={id} id={id} />}
         </div>
         <div className="note-footer-end">
-          <TextFigures />
+          <TextStats />
         </div>
       </div>
     </>

@@ -3,7 +3,7 @@ import { currentLocale } from '../../src-shared/i18n/translate.ts'
 let numbers: Intl.NumberFormat | undefined
 
 /** "1,204". Reuses one formatter, because a locale lookup per number is slow. */
-export function inFigures(number: number): string {
+export function formatNumber(number: number): string {
   numbers ??= new Intl.NumberFormat(currentLocale())
   return numbers.format(number)
 }

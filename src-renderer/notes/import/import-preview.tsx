@@ -3,7 +3,7 @@ import type { CodePageGuess, ImportPreview } from '../../../src-shared/ipc/impor
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { escapeBidi, inFigures, listed } from '../../ui/number-format.ts'
+import { escapeBidi, formatNumber, listed } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { FileList } from './import-lists.tsx'
 import type { Imports } from './imports.ts'
@@ -34,7 +34,7 @@ export function PreviewDialog({
     : apps.length === 0
       ? t('Import Markdown')
       : t('Import from {apps}', { apps: listed(apps) })
-  const figure = (count: number) => ({ number: <b>{inFigures(count)}</b> })
+  const figure = (count: number) => ({ number: <b>{formatNumber(count)}</b> })
   return (
     <Dialog title={title} onClose={imports.cancel}>
       <div className="dialog-body">

@@ -2,7 +2,7 @@ import { ChevronRight, type LucideIcon } from 'lucide-react'
 import { type DragEvent, type KeyboardEvent, memo, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { classes } from '../../ui/button.tsx'
-import { inFigures } from '../../ui/number-format.ts'
+import { formatNumber } from '../../ui/number-format.ts'
 
 export interface DropTarget {
   /** While dragging, only the types of the data can be read. */
@@ -131,7 +131,7 @@ const SidebarRowLabel = memo(function SidebarRowLabel(props: SidebarRowLabelProp
         </span>
       )}
       <span className="place-name">{label}</span>
-      <span className="place-count">{number === 0 ? '' : inFigures(number)}</span>
+      <span className="place-count">{number === 0 ? '' : formatNumber(number)}</span>
     </>
   )
 })

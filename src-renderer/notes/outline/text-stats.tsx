@@ -6,7 +6,7 @@ import { useNotes } from '../notes.ts'
 import { WordCount } from './word-count.tsx'
 
 /** The word count and the outline's button, under the editor. */
-export function TextFigures() {
+export function TextStats() {
   const { editor, showsOutline } = useNotes()
   const view = useStore(editor)
   const isVisible = useStore(showsOutline)
