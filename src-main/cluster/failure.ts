@@ -78,7 +78,7 @@ export const clone: DeviceFailure = userError(
   ),
 )
 
-export const forgetful: DeviceFailure = userError(
+export const logTruncated: DeviceFailure = userError(
   'forgetful',
   sentences(
     message(

@@ -40,7 +40,7 @@ export interface Recovery {
   readonly applied: number
   readonly confState: ConfState
   /** The log has lost acknowledged entries. The membership is read-only and takes no part in Raft. */
-  readonly isForgetful: boolean
+  readonly isLogTruncated: boolean
   /** Repairs to report to the user. The journal may append more later. */
   readonly notices: readonly string[]
   /** Message for the user about outbox edits that cannot be read; null if none are missing. */
@@ -105,27 +105,27 @@ export async function recover(options: RecoverOptions): Promise<Outcome<Recovery
     machine.index === (recovered.snapshot?.index ?? 0),
     'the state stands where the log begins',
   )
-  return openFiles(options, { journal, recovered, isForgetful: false, notices })
+  return openFiles(options, { journal, recovered, isLogTruncated: false, notices })
 }
 
 /** The result of opening the journal. */
 interface Logged {
   readonly journal: Journal
   readonly recovered: Recovered
-  readonly isForgetful: boolean
+  readonly isLogTruncated: boolean
   readonly notices: string[]
 }
 
 const nothingLogged: Omit<Logged, 'notices'> = {
   journal: closedJournal,
   recovered: { hardState: { term: 0, vote: nobody, commit: 0 }, snapshot: null, entries: [] },
-  isForgetful: true,
+  isLogTruncated: true,
 }
 
 /** Opens all files of the membership other than the journal. */
 async function openFiles(
   { disk, clock, log, limits, offload }: RecoverOptions,
-  { journal, recovered, isForgetful, notices }: Logged,
+  { journal, recovered, isLogTruncated, notices }: Logged,
 ): Promise<Outcome<Recovery, RecoverError>> {
   const peerRecords = await PeerRecords.open({ disk, clock, log })
   if (!peerRecords.ok) return closing(journal, newerFile('identity/met.json'))
@@ -163,7 +163,7 @@ async function openFiles(
     hours: await Hours.open({ disk, clock, log, hourMs: limits?.hourMs ?? hourMs }),
     applied: snapshot?.index ?? 0,
     confState: snapshot?.confState ?? emptyConfState,
-    isForgetful,
+    isLogTruncated,
     notices,
     loss,
   })

@@ -41,7 +41,7 @@ export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging):
   if (record.removedAt !== null) return { kind: 'refuse', bye: removedBye(self.nodeId, record) }
   const before = incarnations.get(hello.id)
   if (before !== undefined && isClone(hello, before)) return reject('clone', self.nodeId)
-  if (before !== undefined && isForgetful(hello, before)) return reject('forgetful', self.nodeId)
+  if (before !== undefined && isLogTruncated(hello, before)) return reject('forgetful', self.nodeId)
   return { kind: 'welcome', record }
 }
 
@@ -64,7 +64,7 @@ function isClone(hello: Incarnation, before: Incarnation): boolean {
  * A quorum may have relied on this device's acknowledgements. Committed entries are never truncated, so a shorter log has lost
  * data and its device must not vote. The same run is exempt: a delayed hello can be older than an acknowledgement.
  */
-function isForgetful({ lastIndex, session }: Hello, before: KnownIncarnation): boolean {
+function isLogTruncated({ lastIndex, session }: Hello, before: KnownIncarnation): boolean {
   return session !== before.session && lastIndex !== null && lastIndex < before.acknowledged
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { forgetful } from '../../src-main/cluster/failure.ts'
+import { logTruncated } from '../../src-main/cluster/failure.ts'
 import type { Machine } from './joining/machine.ts'
 import { reunite } from './joining/reunion.ts'
 import { runJoining } from './joining/run.ts'
@@ -327,7 +327,7 @@ test.each([
     world.start(joiner)
     await world.run(20_000)
     expect(world.violations).toEqual([])
-    expect((await host.device?.status())?.trouble).toBe(forgetful.message)
+    expect((await host.device?.status())?.trouble).toBe(logTruncated.message)
   },
 )
 

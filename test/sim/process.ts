@@ -153,8 +153,8 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
   const app = opened.value
   const { files, links } = made
   assert(files !== undefined && links !== undefined, 'an open member has files and a network')
-  const { storage, store, outbox, isForgetful } = files
-  if (isForgetful) return fail('behind-its-mark: it lost what it had promised')
+  const { storage, store, outbox, isLogTruncated } = files
+  if (isLogTruncated) return fail('behind-its-mark: it lost what it had promised')
   const { applied } = app.machineEvents
   app.machineEvents.applied = (what, at) => {
     options.applied(member.id, what, at.index)
@@ -192,7 +192,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
 /** The checkers look at everything that goes in and out below the member. */
 function watched({ machine, files, raw }: MemberParts, options: ProcessOptions): MemberParts {
   const { member, founders, profile } = options
-  if (files.isForgetful) return { machine, files, raw } // it takes part in nothing
+  if (files.isLogTruncated) return { machine, files, raw } // it takes part in nothing
   member.recovered(recoveredFrom(files))
   if (files.applied > 0) member.settled(files.applied, digestHex(machine.state.digest))
   raw.bootstrap(founders.map((id) => ({ id: BigInt(id), context: memberContext(id, id) })))

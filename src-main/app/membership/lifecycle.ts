@@ -1,7 +1,7 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Removal } from '../../cluster/conf-state.ts'
 import { removalIn } from '../../cluster/conf-state.ts'
-import { clone, forgetful, haltedBy } from '../../cluster/failure.ts'
+import { clone, haltedBy, logTruncated } from '../../cluster/failure.ts'
 import type { FenceReason } from '../../cluster/fenced-file.ts'
 import { readFenced, saveFenced } from '../../cluster/fenced-file.ts'
 import { markUnsent } from '../../data-dir/unsent-mark.ts'
@@ -40,7 +40,7 @@ export class Lifecycle {
     const { options, files, self, machine, replica, attachments } = parts
     self.removal = removal ?? self.removal
     self.isSilent = removal !== null
-    if (files.isForgetful) return this.#standStill()
+    if (files.isLogTruncated) return this.#standStill()
     // The outbox may have dropped commands beyond the commit index that the log stored. Show them from the start [R2].
     replica.learnCommitted(files.agreed)
     const committed = replica.basicStatus()?.hardState.commit ?? 0
@@ -152,7 +152,7 @@ export class Lifecycle {
   /** The group rejects this identity: go offline until the next start. */
   fence(as: FenceReason): void {
     const { self, options } = this.#parts
-    self.health.stop(as === 'clone' ? clone : forgetful)
+    self.health.stop(as === 'clone' ? clone : logTruncated)
     self.leaderId = null
     this.#fallSilent()
     options.events.status()
@@ -168,12 +168,12 @@ export class Lifecycle {
   /** The log lost entries that this member had acknowledged: stay read-only and offline. */
   async #standStill(): Promise<void> {
     const { self, options, files, proposer, documents, attachments } = this.#parts
-    self.health.stop(forgetful)
+    self.health.stop(logTruncated)
     self.isSilent = true
     proposer.stop()
     documents.resume(files.pending)
     await attachments.naming.open() // Recover and joining bring the pending names along.
-    options.log.error(`app: ${forgetful.message}`)
+    options.log.error(`app: ${logTruncated.message}`)
     options.events.status()
   }
 
