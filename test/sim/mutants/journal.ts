@@ -135,14 +135,14 @@ export const journalMutants: readonly Mutant[] = [
     file: log,
     from: 'if (end.hardState !== this.#end.hardState) {',
     to: 'if (end.hardState !== this.#end.hardState && batch.length > 0) {',
-    tests: ['test/journal/promises.test.ts'],
+    tests: ['test/journal/durability.test.ts'],
   },
   {
     name: 'what waits behind a batch without room overtakes it',
     file: log,
     from: '    this.#rejectAll(cause)\n    this.#expected = this.#end.lastIndex',
     to: '    this.#expected = this.#end.lastIndex',
-    tests: ['test/journal/promises.test.ts'],
+    tests: ['test/journal/durability.test.ts'],
   },
   {
     name: 'the log goes one entry further than it may',

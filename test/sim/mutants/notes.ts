@@ -33,7 +33,7 @@ const outbox: readonly Mutant[] = [
     file: 'src-main/app/membership/lifecycle.ts',
     from: '    replica.learnCommitted(files.agreed)\n',
     to: '',
-    tests: ['test/notes/editing/alone-after-a-kill.test.ts'],
+    tests: ['test/notes/editing/restart-after-kill.test.ts'],
   },
   {
     name: 'an update of the outbox is made from whatever state is there',
@@ -68,7 +68,7 @@ const outbox: readonly Mutant[] = [
     file: 'src-main/notes/editing/log-follower.ts',
     from: '    renumberWaiters(open, pending)\n',
     to: '',
-    tests: ['test/notes/editing/unsure.test.ts'],
+    tests: ['test/notes/editing/stale-outbox.test.ts'],
   },
   {
     name: 'nothing is proposed again',

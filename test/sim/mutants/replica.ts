@@ -28,7 +28,7 @@ export const replicaMutants: readonly Mutant[] = [
     file: 'src-main/data-dir/recover.ts',
     from: 'isSynced: true',
     to: 'isSynced: false',
-    tests: ['test/sim/found.test.ts'],
+    tests: ['test/sim/regressions.test.ts'],
   },
   {
     name: 'a founding that a crash cut short is not completed',
