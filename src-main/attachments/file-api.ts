@@ -26,7 +26,7 @@ import type { Attachments } from './attachments.ts'
 import type { ByteSource } from './storage/contents.ts'
 import type { ProxyResolver } from './web/proxy.ts'
 import { RequestedImages } from './web/requested-images.ts'
-import { type WebPicture, webPicture } from './web/web-image.ts'
+import { type WebImage, webPicture } from './web/web-image.ts'
 
 /** What the calls about attachments need of the current membership. */
 export interface FileParts {
@@ -168,7 +168,7 @@ export class FileApi {
   }
 
   /** Fetches a web picture without storing it. Call only at the user's request. */
-  fromWeb(address: string): Promise<Outcome<WebPicture, ApiError>> {
+  fromWeb(address: string): Promise<Outcome<WebImage, ApiError>> {
     return webPicture(address, { proxyFor: this.#proxyFor })
   }
 

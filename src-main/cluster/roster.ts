@@ -17,7 +17,7 @@ import type { RaftStatus } from '../raft/raw-node.ts'
 import { successor } from '../replica/successor.ts'
 import type { GroupRoles, RoleView } from './roles.ts'
 import type { MemberView } from './status-sentence.ts'
-import type { Hours } from './uptime.ts'
+import type { Uptime } from './uptime.ts'
 
 export interface RosterPorts {
   readonly selfId: DeviceId
@@ -34,7 +34,7 @@ export interface RosterPorts {
   holdsAll(id: DeviceId): boolean
   /** Addresses learned since the member joined, newest first. */
   hints(id: DeviceId): readonly string[]
-  readonly hours: Pick<Hours, 'local' | 'of' | 'away' | 'isSettled'>
+  readonly hours: Pick<Uptime, 'local' | 'of' | 'away' | 'isSettled'>
 }
 
 /** The members of the group according to the log, completed by peers' reports while the local log is behind. */

@@ -29,7 +29,7 @@ const schema = z.object({
 
 type Counted = Omit<z.infer<typeof schema>, 'version'>
 
-export interface HoursPorts {
+export interface UptimePorts {
   readonly disk: Disk
   readonly clock: Clock
   readonly log: Log
@@ -38,7 +38,7 @@ export interface HoursPorts {
 }
 
 /** Members and voters as they are now. */
-export interface HoursView {
+export interface UptimeView {
   readonly members: readonly DeviceId[]
   readonly voters: readonly DeviceId[]
   isHere(id: DeviceId): boolean
@@ -52,14 +52,14 @@ export interface HoursView {
  * {"version": 1, "began": HOUR, "on": [HOURs of the last week], "heard": {ID: last HOUR}, "voters": [IDs], "since": HOUR}
  * HOUR counts hours since 1970.
  */
-export class Hours {
-  readonly #ports: HoursPorts
+export class Uptime {
+  readonly #ports: UptimePorts
   /** Each peer's uptime, as last reported by that peer or by the leader. */
   readonly #reported = new Map<DeviceId, HoursOn>()
   #counted: Counted
   readonly #file: RewrittenFile
 
-  private constructor(ports: HoursPorts, counted: Counted | null) {
+  private constructor(ports: UptimePorts, counted: Counted | null) {
     this.#ports = ports
     this.#file = new RewrittenFile(
       () => replaceFile(ports.disk, hoursFile, writeJson({ version: 1, ...this.#counted })),
@@ -69,12 +69,12 @@ export class Hours {
     this.#counted = counted ?? { began: now, on: [], heard: {}, voters: [], since: now }
   }
 
-  static async open(ports: HoursPorts): Promise<Hours> {
-    return new Hours(ports, parseJson(await readSmallFile(ports.disk, hoursFile), schema))
+  static async open(ports: UptimePorts): Promise<Uptime> {
+    return new Uptime(ports, parseJson(await readSmallFile(ports.disk, hoursFile), schema))
   }
 
   /** Call periodically while this device is an active member. */
-  sample({ members, voters, isHere }: HoursView): void {
+  sample({ members, voters, isHere }: UptimeView): void {
     const now = this.#now()
     const { began, on, heard, since } = this.#counted
     // Times in the future were recorded before the clock was set back.

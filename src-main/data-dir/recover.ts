@@ -9,7 +9,7 @@ import type { Message } from '../../src-shared/i18n/message.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import { AddressHints } from '../cluster/discovery/address-hints.ts'
 import { PeerRecords } from '../cluster/peer-records.ts'
-import { Hours, hourMs } from '../cluster/uptime.ts'
+import { hourMs, Uptime } from '../cluster/uptime.ts'
 import type { Disk } from '../disk/disk.ts'
 import { advices } from '../journal/errors.ts'
 import { openJournal } from '../journal/open.ts'
@@ -35,7 +35,7 @@ export interface Recovery {
   readonly store: NoteStore
   readonly peerRecords: PeerRecords
   readonly hints: AddressHints
-  readonly hours: Hours
+  readonly hours: Uptime
   /** Index and configuration of the restored snapshot; 0 and empty without a snapshot. */
   readonly applied: number
   readonly confState: ConfState
@@ -160,7 +160,7 @@ async function openFiles(
     store,
     peerRecords: peerRecords.value,
     hints: await AddressHints.open({ disk, clock, log }),
-    hours: await Hours.open({ disk, clock, log, hourMs: limits?.hourMs ?? hourMs }),
+    hours: await Uptime.open({ disk, clock, log, hourMs: limits?.hourMs ?? hourMs }),
     applied: snapshot?.index ?? 0,
     confState: snapshot?.confState ?? emptyConfState,
     isLogTruncated,

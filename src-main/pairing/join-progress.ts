@@ -14,7 +14,7 @@ export interface JoiningMember {
 /** Interval between progress updates. */
 export const progressIntervalMs = 250
 
-export interface ArrivalPorts {
+export interface JoinProgressPorts {
   readonly clock: Clock
   /** Settles when there is nothing more to wait for. */
   readonly over: Promise<unknown>
@@ -25,13 +25,13 @@ export interface ArrivalPorts {
 }
 
 /** Reports progress while a joining device catches up. Resolves to false if the transfer stalls. */
-export function arrival({
+export function reportJoinProgress({
   clock,
   over,
   idleMs,
   progress: readProgress,
   emit,
-}: ArrivalPorts): Promise<boolean> {
+}: JoinProgressPorts): Promise<boolean> {
   return new Promise((resolve) => {
     let seen = ''
     const end = (isHere: boolean): void => {
@@ -55,7 +55,7 @@ export function arrival({
 }
 
 /** Catch-up progress; null until the total is known. */
-export function arrivedAt(member: JoiningMember): JoiningProgress | null {
+export function joinProgressOf(member: JoiningMember): JoiningProgress | null {
   const { network, replication, machine } = member
   const { incoming } = network
   if (incoming !== null) return { unit: 'bytes', ...incoming }

@@ -3,7 +3,7 @@ import type { DeviceId } from '../../src-shared/base/ids.ts'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import type { Text } from '../../src-shared/i18n/fields.ts'
 import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
-import type { Reaching } from '../cluster/discovery/member-addresses.ts'
+import type { MemberAddresses } from '../cluster/discovery/member-addresses.ts'
 import type { Group } from '../cluster/group.ts'
 import type { LocalMember } from '../cluster/local-member.ts'
 import type { OutdatedMembers } from '../cluster/outdated-members.ts'
@@ -22,7 +22,7 @@ export interface PairingMember {
   readonly machine: Pick<StateMachine, 'state'>
   readonly roster: Pick<Roster, 'members' | 'memberIds' | 'addressBook' | 'joined'>
   readonly group: Pick<Group, 'add' | 'remove' | 'canChange'>
-  readonly reaching: Pick<Reaching, 'link'>
+  readonly reaching: Pick<MemberAddresses, 'link'>
   readonly network: Pick<PeerNetwork, 'isOnline'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
   readonly conditions: ConditionWaiter

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { dayHours } from '../../src-main/cluster/roles.ts'
 import {
-  Hours,
   hourMs,
   hoursFile,
   hoursRetained,
   isAlwaysOn,
   noticedHoursMin,
+  Uptime,
 } from '../../src-main/cluster/uptime.ts'
 import { replaceFile } from '../../src-main/disk/durable.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
@@ -26,18 +26,18 @@ class Life {
   voters = ['1', '2', '3']
   here = new Set(['2', '3'])
 
-  async open(): Promise<Hours> {
+  async open(): Promise<Uptime> {
     await this.disk.makeDir('identity')
     const clock = { wall: () => new Date(this.at).toISOString() } as Clock
-    return Hours.open({ disk: this.disk, clock, log, hourMs })
+    return Uptime.open({ disk: this.disk, clock, log, hourMs })
   }
 
-  sample(hours: Hours): void {
+  sample(hours: Uptime): void {
     hours.sample({ members: ['2', '3'], voters: this.voters, isHere: (id) => this.here.has(id) })
   }
 
   /** It is on all the time. */
-  pass(hours: Hours, count: number): void {
+  pass(hours: Uptime, count: number): void {
     for (let hour = 0; hour < count; hour++) {
       this.at += hourMs
       this.sample(hours)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { arrival, progressIntervalMs } from '../../src-main/pairing/join-progress.ts'
+import { progressIntervalMs, reportJoinProgress } from '../../src-main/pairing/join-progress.ts'
 import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
 import { formatJoinProgress } from '../../src-shared/ipc/join-progress.ts'
 import { HandClock } from '../net/hand-clock.ts'
@@ -17,9 +17,11 @@ function scene() {
     join = resolve
   })
   const emit = (progress: JoiningProgress) => told.push(progress)
-  void arrival({ clock, over: joined, idleMs, progress: () => now, emit }).then((isHere) => {
-    end = isHere
-  })
+  void reportJoinProgress({ clock, over: joined, idleMs, progress: () => now, emit }).then(
+    (isHere) => {
+      end = isHere
+    },
+  )
   return {
     clock,
     told,

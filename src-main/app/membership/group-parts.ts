@@ -1,7 +1,7 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { voterLimitOf } from '../../../src-shared/members/table.ts'
 import { CommitExchange } from '../../cluster/commit-exchange.ts'
-import { Reaching } from '../../cluster/discovery/member-addresses.ts'
+import { MemberAddresses } from '../../cluster/discovery/member-addresses.ts'
 import { isDifference } from '../../cluster/failure.ts'
 import { Group } from '../../cluster/group.ts'
 import { GroupChanges } from '../../cluster/group-changes.ts'
@@ -20,7 +20,7 @@ export interface GroupParts {
   readonly group: Group
   readonly outdatedMembers: OutdatedMembers
   readonly agreement: CommitExchange
-  readonly reaching: Reaching
+  readonly reaching: MemberAddresses
   readonly comparison: StateComparison
   readonly repair: StateRepair
   readonly recount: DigestRecount
@@ -80,7 +80,7 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     },
   })
   const agreement = new CommitExchange({ replica, peers })
-  const reaching = new Reaching({
+  const reaching = new MemberAddresses({
     ...{ selfId, network, peers, conditions, hints: files.hints },
     addressBook: () => roster.addressBook(),
   })

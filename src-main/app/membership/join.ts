@@ -14,7 +14,7 @@ import { createIdentity, openIdentity } from '../../identity/identity.ts'
 import type { StoredInvitation } from '../../pairing/invitation-file.ts'
 import { readInvitation, saveInvitation } from '../../pairing/invitation-file.ts'
 import { noResponseMessage, revokedMessage } from '../../pairing/join-messages.ts'
-import { arrival, arrivedAt } from '../../pairing/join-progress.ts'
+import { joinProgressOf, reportJoinProgress } from '../../pairing/join-progress.ts'
 import { migrateNotes } from '../../pairing/migration/migrate-notes.ts'
 import type { Joining } from '../../pairing/pairing-member.ts'
 import type { CurrentMembership, EnteringMembership } from './current-membership.ts'
@@ -38,8 +38,14 @@ export async function joinGroup(
     return fail(message('joining.switching', 'This device is already switching to another group.'))
   try {
     const { member, host, ended } = await begin(memberships, joining)
-    const progress = () => arrivedAt(member)
-    const isOver = await arrival({ clock, over: ended, idleMs, progress, emit: progressed })
+    const progress = () => joinProgressOf(member)
+    const isOver = await reportJoinProgress({
+      clock,
+      over: ended,
+      idleMs,
+      progress,
+      emit: progressed,
+    })
     return isOver ? ended : fail(noResponseMessage(host))
   } catch (error) {
     await forgetJoining(disk).catch(() => undefined) // the next start cleans up

@@ -22,7 +22,7 @@ import {
 export const webPictureBytesMax = 100 * 1024 * 1024
 const redirectsMax = 5
 
-export interface WebPictureOptions {
+export interface WebImageOptions {
   readonly scopeOf: (address: string) => AddressScope
   readonly proxyFor: ProxyResolver
   /** How long the server may be silent, and how long the whole download may take with its redirects, in ms. */
@@ -30,14 +30,14 @@ export interface WebPictureOptions {
   readonly totalMsMax: number
 }
 
-const defaults: WebPictureOptions = {
+const defaults: WebImageOptions = {
   scopeOf,
   proxyFor: async () => null,
   silentMsMax: 20_000,
   totalMsMax: 120_000,
 }
 
-export interface WebPicture {
+export interface WebImage {
   readonly type: string
   /** The file name from the URL. */
   readonly name: string
@@ -48,8 +48,8 @@ export interface WebPicture {
 /** A picture may lie on a private address, such as a NAS, but no public server may redirect there. */
 export async function webPicture(
   address: string,
-  given: Partial<WebPictureOptions> = {},
-): Promise<Outcome<WebPicture, ApiError>> {
+  given: Partial<WebImageOptions> = {},
+): Promise<Outcome<WebImage, ApiError>> {
   const options = { ...defaults, ...given }
   const deadline = AbortSignal.timeout(options.totalMsMax)
   const limits = { signal: deadline, timeout: options.silentMsMax }
@@ -179,7 +179,7 @@ async function responseTo(
 }
 
 /** Detects the type from the first bytes, as for every other file, and accepts only pictures. */
-async function judged(url: URL, response: IncomingMessage): Promise<Outcome<WebPicture, ApiError>> {
+async function judged(url: URL, response: IncomingMessage): Promise<Outcome<WebImage, ApiError>> {
   const chunks: AsyncIterator<Buffer> = response[Symbol.asyncIterator]()
   let head = Buffer.alloc(0)
   try {

@@ -24,7 +24,7 @@ const addressesSchema = z.strictObject({
   addresses: z.array(z.string()).refine(areAddresses),
 })
 
-export interface ReachingPorts {
+export interface MemberAddressesPorts {
   readonly selfId: DeviceId
   addressBook(): readonly MemberRecord[]
   readonly hints: AddressHints
@@ -37,10 +37,10 @@ export interface ReachingPorts {
  * Spreads member addresses that multicast does not find, such as those typed by the user. A member sends each new address to its
  * peers. Receivers do not forward it, which prevents loops.
  */
-export class Reaching {
-  readonly #ports: ReachingPorts
+export class MemberAddresses {
+  readonly #ports: MemberAddressesPorts
 
-  constructor(ports: ReachingPorts) {
+  constructor(ports: MemberAddressesPorts) {
     this.#ports = ports
     ports.peers.on(addressesRequest, addressesSchema, ({ id, addresses }) => {
       const record = this.#other(id)

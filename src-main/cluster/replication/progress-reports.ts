@@ -1,7 +1,7 @@
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { StatusRow, StatusTable } from '../../net/member-messages.ts'
 import type { RaftStatus } from '../../raft/raw-node.ts'
-import type { Hours } from '../uptime.ts'
+import type { Uptime } from '../uptime.ts'
 import type { NotesByIndex } from './notes-by-index.ts'
 import type { ReplicationStatus } from './replication-status.ts'
 
@@ -16,7 +16,7 @@ export interface ProgressReportsPorts {
   heartbeatMs(): number
   readonly replication: ReplicationStatus
   readonly byIndex: NotesByIndex
-  readonly hours: Pick<Hours, 'local' | 'of' | 'silence'>
+  readonly hours: Pick<Uptime, 'local' | 'of' | 'silence'>
   /** Null once stopped. */
   raft(): RaftStatus | null
   applied(): number
