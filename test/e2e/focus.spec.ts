@@ -159,7 +159,7 @@ test('focus moves to the next device when one is removed', async ({ page }) => {
     main.setStatus({ members: members.filter(({ name }) => name !== 'ThinkPad') })
     return { ok: true, value: null }
   }
-  await press(page, /^Remove( for ever)?$/)
+  await press(page, /^Remove device$/)
   await expect(button(page, /^Remove ThinkPad/)).toHaveCount(0)
   await expect(page.locator('[data-pane="main"] :focus')).toBeVisible()
 })
