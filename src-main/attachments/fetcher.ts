@@ -268,6 +268,6 @@ export class Fetcher {
   }
 }
 
-const notGiven: PeerError = { kind: 'not-given', message: 'These bytes are not given this way.' }
+const notGiven: PeerError = { kind: 'not-given', message: 'This file can’t be sent this way.' }
 
 const requestedMax = 1_000

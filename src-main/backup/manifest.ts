@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
-import { message } from '../../src-shared/i18n/message.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { BackupError, damaged } from './errors.ts'
 
 export const manifestFile = 'manifest.json'
@@ -38,13 +38,17 @@ export function encodeManifest(manifest: object): Buffer {
   return Buffer.from(`${JSON.stringify({ ...manifest, checksum })}\n`)
 }
 
+export function incompleteBackup(path: string): Message {
+  return message('backup.incomplete', '{path} isn’t a complete Quire backup.', { path })
+}
+
 export async function readManifest(path: string): Promise<Manifest> {
   const bytes = await readFile(join(path, manifestFile)).catch(
     ({ code }: NodeJS.ErrnoException) => {
       const isAbsent = code === 'ENOENT' || code === 'ENOTDIR'
       throw new BackupError(
         isAbsent
-          ? message('backup.incomplete', '{path} isn’t a complete Quire backup.', { path })
+          ? incompleteBackup(path)
           : message('backup.unreadable', '{path} can’t be read ({code}).', {
               path,
               code: String(code),

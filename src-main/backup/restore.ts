@@ -27,7 +27,7 @@ import { pendingUnder } from '../upgrade/pending-edits.ts'
 import { chunksOf, hashOf, writeChunksAtomically } from './data-file.ts'
 import { BackupError, explained } from './errors.ts'
 import { backupsIn, partialSuffix } from './folder.ts'
-import { SetHash } from './manifest.ts'
+import { incompleteBackup, SetHash } from './manifest.ts'
 import { type OpenedBackup, withBackup } from './read.ts'
 
 export interface RestorePorts {
@@ -51,8 +51,7 @@ export async function restoreInto(
     )
   }
   try {
-    if (path.endsWith(partialSuffix))
-      throw new BackupError(`${path} is not a complete Quire backup.`)
+    if (path.endsWith(partialSuffix)) throw new BackupError(incompleteBackup(path))
     await restoreDirectory(disk, (await backupsIn(path))[0]?.path ?? path, ports)
     return ok(null)
   } catch (error) {

@@ -381,7 +381,7 @@ export class GroupChanges {
   }
 }
 
-export const notLeader: PeerError = { kind: 'not-leader', message: 'This device does not lead.' }
+export const notLeader: PeerError = { kind: 'not-leader', message: 'This device isn’t the leader.' }
 
 export const tooFewOnline = message(
   'group.too-few-online',

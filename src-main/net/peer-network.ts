@@ -442,7 +442,7 @@ const rejectionReasons: ReadonlySet<ByeReason> = new Set([
   'wrong-key',
 ])
 
-const busy = { kind: 'busy', message: 'This device has too much to do.' }
+const busy = { kind: 'busy', message: 'This device is busy.' }
 const tooLarge = { kind: 'too-large', message: 'The answer is too large.' }
 
 function sendResponse(peer: PeerMember, id: number, response: PeerResponse): void {

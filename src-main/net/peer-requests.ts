@@ -63,5 +63,5 @@ export class Peers {
 
 const malformed: PeerError = {
   kind: 'malformed',
-  message: 'This is not the shape of such a question.',
+  message: 'The request is malformed.',
 }

@@ -41,16 +41,16 @@ function metricsOf(status: Status, { residentBytes, cpuSeconds }: ProcessStats):
   const known = present.filter(({ matchIndex }) => matchIndex !== null)
   const online = present.filter(({ online }) => online !== null)
   return [
-    gauge('quire_info', 'Always 1; who this is.', [
+    gauge('quire_info', 'Always 1; the labels identify this device.', [
       { labels: { version, device: device.id, cluster: cluster.id }, value: 1 },
     ]),
     gauge(
       'quire_role',
-      'What this device is now: 1 for one of the roles.',
+      '1 for the current role of this device.',
       roles.map((role) => ({ labels: { role }, value: Number(role === device.role) })),
     ),
     one('quire_term', 'The term as this device knows it.', cluster.term),
-    one('quire_commit_index', 'Last entry known to be agreed.', cluster.commitIndex),
+    one('quire_commit_index', 'Last entry known to be committed.', cluster.commitIndex),
     one('quire_applied_index', 'Last entry in the notes of this device.', cluster.appliedIndex),
     ...fileMetrics(status.diagnostics),
     one('quire_has_leader', '1 while a leader is known.', Number(cluster.leaderId !== null)),
@@ -90,10 +90,10 @@ function fileMetrics({ log, snapshot, store, disk }: Status['diagnostics']): Met
     one('quire_log_first_index', 'First entry still in the log.', log.first),
     one('quire_log_last_index', 'Last entry in the log.', log.last),
     one('quire_snapshot_index', 'The newest snapshot holds everything up to here.', snapshot.index),
-    one('quire_store_behind', 'Notes whose files are to be written still.', store.behind),
+    one('quire_store_behind', 'Notes whose files are not written yet.', store.behind),
     gauge(
       'quire_disk',
-      'How the disk is: 1 for one of the states.',
+      '1 for the current state of the disk.',
       (['fine', 'full', 'read-only', 'busy', 'failed'] as const).map((state) => {
         return { labels: { state }, value: Number(state === disk) }
       }),
