@@ -138,7 +138,7 @@ test('recover works on a running device and on a stopped one; anything else need
   await until('nobody leads', async () => (await a.device.status()).cluster.leaderId === null)
   const asked = await run(a.dir, 'recover')
   expect(asked.code).toBe(exitCodes.failed)
-  expect(asked.text).toContain('A new group begins here')
+  expect(asked.text).toContain('starts a new group with all its notes')
   expect((await run(a.dir, 'recover', '--confirm', 'x')).code).toBe(exitCodes.failed)
   const recovered = await run(a.dir, 'recover', '--confirm', 'A')
   expect(recovered.code).toBe(exitCodes.done)

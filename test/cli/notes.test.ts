@@ -268,6 +268,7 @@ test('a stopped member takes edits offline, and syncs them at its next start', a
   await house.pair(a, b)
   const { id } = applied(await a.notes.create({ body: 'List\n\none\n\ntwo\n' }, wait))
   await house.settled([a, b])
+  await until('B has the note', async () => (await b.notes.all()).length === 1)
   await house.stop(b)
   const { run, json } = on(dir)
   expect((await run(['append', 'List', 'three'])).stderr).toContain('Saved here')

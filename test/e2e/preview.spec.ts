@@ -244,7 +244,7 @@ test('bad maths, a bad diagram and unsafe HTML show their source and leave the n
   const kept = page.locator('.md-html > div')
   await expect(kept).toHaveCSS('color', 'rgb(0, 128, 128)')
   await expect(kept).toHaveCSS('position', 'static')
-  await expect(kept).toContainText('It is on pictures.invalid')
+  await expect(kept).toContainText('connects to pictures.invalid')
   await expect(editor.content.locator('script, style, iframe, [onclick], [href]')).toHaveCount(0)
   await expect(editor.content).toContainText('<iframe src="https://frames.invalid"></iframe>')
   await expect(kept).toContainText('Bad link')

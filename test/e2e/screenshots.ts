@@ -73,7 +73,10 @@ async function photograph(state: State, round: typeof sizes): Promise<number> {
       // Both pictures first, for some states pass.
       for (const colorScheme of ['light', 'dark'] as const) {
         await turn(page, colorScheme)
-        await page.screenshot({ path: join(folder, `${at}-${colorScheme}.png`) })
+        await page.screenshot({
+          path: join(folder, `${at}-${colorScheme}.png`),
+          animations: 'disabled',
+        })
       }
       for (const colorScheme of ['dark', 'light'] as const) {
         await turn(page, colorScheme)

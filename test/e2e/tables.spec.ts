@@ -146,7 +146,10 @@ test('a table typed pipe by pipe is kept as typed, and a broken one says why', a
 }) => {
   await note.open('| a | b |\n| --- |\n\nText')
   await press(page, 'Control+End', 'Enter', 'Enter')
-  await expect(page.locator('[data-problem]')).toHaveAttribute('data-problem', /2 columns .* has 1/)
+  await expect(page.locator('[data-problem]')).toHaveAttribute(
+    'data-problem',
+    /2 columns, .* has 1/,
+  )
   await page.keyboard.type(`${fruit}\n\nAfter`)
   await note.becomes(`| a | b |\n| --- |\n\nText\n\n${fruit}\n\nAfter`)
   await expect(page.getByRole('cell')).toHaveText(['Apple', '3', 'Pear', '12'])

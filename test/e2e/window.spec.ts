@@ -32,7 +32,7 @@ test('a fresh install shows one empty page with the cursor in it, and keeps it f
   main.setStatus(groups.firstRun)
   await page.goto(main.open)
   await expect(text(page)).toBeFocused()
-  await expect(page.getByText('Just write.')).toBeVisible()
+  await expect(page.getByText('Start writing.')).toBeVisible()
   expect(main.notes.all.size).toBe(0)
   await page.keyboard.type('Milk and eggs')
   await expect.poll(() => noteText()).toBe('Milk and eggs')
