@@ -208,7 +208,7 @@ export class GroupChanges {
 
   /**
    * What `choose` finds. Raft forgets at every quorum check who is active, until each member has answered again. So a learner
-   * that the user chose, and that is online, is not refused at the first look.
+   * that is online is not passed over at the first look.
    */
   async #whenReady<T>(
     chosen: DeviceId | null,
@@ -218,14 +218,16 @@ export class GroupChanges {
     for (let checks = 0; ; checks++) {
       const now = roles()
       const found = now === null ? null : choose(now)
-      const learner = members().find(({ id, role }) => id === chosen && role === 'learner')
-      if (
-        now === null ||
-        found !== null ||
-        learner?.online !== true ||
-        checks === readinessChecksMax
-      )
-        return found
+      if (now === null || found !== null || checks === readinessChecksMax) return found
+      const online = members().filter((member) => member.online === true)
+      const learners = online.filter(({ role }) => role === 'learner')
+      const isInactive = ({ id }: { readonly id: DeviceId }): boolean =>
+        now.members.some((member) => member.id === id && !member.active)
+      const mayChange =
+        chosen === null
+          ? learners.length > 0 && online.some(isInactive)
+          : learners.some(({ id }) => id === chosen)
+      if (!mayChange) return null
       await conditions.until(() => false, readinessCheckMs)
     }
   }

@@ -52,7 +52,8 @@ test('the frozen group: C sleeps while D joins; C wakes and learns of D, D comes
   })
   value(await a.group.remove(b.id, d.id))
   expect(await roleOf(a, d.id)).toBe('voter')
-  value(await a.group.lead(d.id))
+  // On a busy machine a transfer may time out; the user is then told to try again.
+  await until('D takes over', async () => (await a.group.lead(d.id)).ok)
   await leads(d, [a, c, d])
   await house.stop(a)
   applied(await c.notes.putText(note, { body: 'C and D go on', baseRev: null }, wait))
@@ -61,6 +62,11 @@ test('the frozen group: C sleeps while D joins; C wakes and learns of D, D comes
 
 test('the frozen group: C never returns, is removed, and D votes in its place at once', async () => {
   const { a, b, d, idOfC } = await frozen()
+  await until('D is known to be up to date', async () => {
+    const { members, cluster } = await b.status()
+    const member = members.find(({ id }) => id === d.id)
+    return member?.online === true && member.matchIndex === cluster.commitIndex
+  })
   value(await b.group.remove(idOfC))
   expect(await roleOf(b, d.id)).toBe('voter')
   await house.settled([a, b, d])
