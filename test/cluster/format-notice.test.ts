@@ -67,7 +67,7 @@ test('a joining device announces its format version', async () => {
   if (laptop === undefined || desktop === undefined) throw new Error('two')
   const formats = async (device: typeof laptop) => {
     const { details } = await device.status()
-    return details.find(({ label }) => label === 'Formats read')?.value
+    return details.find(({ label }) => label === 'Supported formats')?.value
   }
   const all = [`Laptop ${commandVersion}`, `Desktop ${commandVersion}`].sort()
   for (const device of [laptop, desktop]) {

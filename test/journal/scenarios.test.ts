@@ -26,7 +26,7 @@ test('[scenario 22] a member whose log is shorter than what it once made durable
   const refused = await openError(disk)
   expect(refused).toMatchObject({ kind: 'behind-its-mark', file: segment, entryIndex: 3 })
   expect(refused.message).toContain('entry 5')
-  expect(refused.advice).toContain('new id')
+  expect(refused.advice).toContain('as a new device')
 })
 
 test('[scenario 26] nothing is acknowledged before it is on the disk: a group of one, cut at every call', async () => {

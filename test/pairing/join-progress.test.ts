@@ -67,6 +67,6 @@ test('join progress is formatted as readable text', () => {
     formatJoinProgress({ unit, done, total: all })
   expect(words('changes', 1_204, 10_000)).toBe('1,204 of 10,000 changes')
   expect(words('bytes', 12_345_678, 23_000_000)).toBe('12.3 of 23.0 MB')
-  expect(words('bytes', 0, 999_999)).toBe('0 of 1000 KB')
+  expect(words('bytes', 0, 999_999)).toBe('0 of 1,000 KB')
   expect(words('bytes', 250_000, 1_000_000)).toBe('0.3 of 1.0 MB')
 })
