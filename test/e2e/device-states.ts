@@ -66,7 +66,7 @@ export const deviceStates: readonly State[] = [
       await page.getByRole('button', { name: 'Add…' }).click()
       await page.getByLabel('Pairing code').fill('481905')
       await page.keyboard.press('Enter')
-      await page.getByText('Two tries').waitFor()
+      await page.getByText('2 attempts left').waitFor()
     },
   },
   {
@@ -155,7 +155,7 @@ export const deviceStates: readonly State[] = [
         sentence: 'All notes are on all 3 devices.',
       })
       await page.keyboard.press('Enter')
-      await page.getByText('is in', { exact: false }).first().waitFor()
+      await page.getByText('was added').first().waitFor()
     },
   },
   {
@@ -173,7 +173,7 @@ export const deviceStates: readonly State[] = [
     go: async (page) => {
       await devices(page)
       await page.getByRole('button', { name: 'Remove ThinkPad…' }).click()
-      await page.getByText('cut off at once').waitFor()
+      await page.getByText('will stop syncing').waitFor()
     },
   },
   {
