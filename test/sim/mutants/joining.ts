@@ -18,7 +18,7 @@ export const joiningMutants: readonly Mutant[] = [
     file: layout,
     from: '  await writeIntent(disk, intent)\n  await exchange',
     to: '  await exchange',
-    tests,
+    tests: ['test/data-dir/layout.test.ts'],
   },
   {
     name: 'an exchange that is done again moves the new files aside',
