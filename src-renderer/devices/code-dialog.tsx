@@ -49,7 +49,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
   if (step.kind === 'added') return <Arriving id={step.id} onClose={onClose} />
   if (step.kind === 'has-notes') {
     return (
-      <Dialog title={t('This device already has notes')} onClose={onClose}>
+      <Dialog title={t('The new device already has notes')} onClose={onClose}>
         <div className="dialog-body">
           <p>
             {step.warning === null

@@ -130,14 +130,14 @@ export const groups = {
   },
   diskFull: {
     ...base,
-    sentence: 'The disk is full. Your notes can be read.',
+    sentence: 'The disk is full, so changes can’t be saved.',
     trouble: 'The disk is full, so changes can’t be saved. Keep Quire open and free up some space.',
   },
   versionBehind: {
     ...base,
     sentence: 'This device needs a newer Quire.',
     trouble:
-      'Another device writes in a newer way that this version cannot read. Everything so far is kept. Update Quire here to see the rest.',
+      'Another device runs a newer version of Quire. Your edits are saved here; update Quire on this device to sync again.',
   },
   repairing: {
     ...base,
@@ -183,7 +183,7 @@ export const groups = {
     voting: {
       most: 3,
       sentence:
-        'Desktop votes because it is always on, and Laptop and ThinkPad because they are on most.',
+        'Desktop votes because it is always online. Laptop and ThinkPad vote because they are online most often.',
     },
     sentence: 'All notes are on all 5 devices.',
   },
