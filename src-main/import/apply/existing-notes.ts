@@ -23,7 +23,7 @@ export interface ImportParts {
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'get' | 'isGiven'>
   readonly texts: Pick<TextEviction, 'note'>
-  readonly view: Pick<NotesView, 'all'>
+  readonly view: Pick<NotesView, 'all' | 'metadata'>
   readonly historyView: Pick<HistoryView, 'version'>
   readonly attachments: Attachments
   writes(by?: WindowId): Writes

@@ -1,9 +1,10 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ImportUndone, ReportLine } from '../../../src-shared/ipc/imports.ts'
+import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import type { NoteMetadata } from '../../notes/reading/notes-view.ts'
 import type { ImportedFile } from '../../notes/writes/imported-file.ts'
 import type { Writes } from '../../notes/writes/writes.ts'
 
@@ -24,7 +25,7 @@ export type ImportedChange =
 
 export interface UndoPorts {
   readonly writes: Pick<Writes, 'importFile' | 'editMetadata'>
-  notes(): Iterable<NoteSummary>
+  metadata(id: NoteId): NoteMetadata | null
   text(id: NoteId): Promise<string | null>
 }
 
@@ -64,13 +65,13 @@ export class ImportUndo {
 
   /** Of this import's notes outside the trash. */
   #readMetadata(): Map<NoteId, string> {
-    const ids = new Set(this.#changes.map(({ id }) => id))
     const metadata = new Map<NoteId, string>()
-    for (const { id, trashed, title, tags, notebook, pinned, icon } of ids.size === 0
-      ? []
-      : this.#ports.notes())
-      if (ids.has(id) && !trashed)
-        metadata.set(id, JSON.stringify([title, tags, notebook, pinned, icon]))
+    for (const { id } of this.#changes) {
+      const note = this.#ports.metadata(id)
+      if (note === null || note.trashed) continue
+      const { notebook, pinned, icon } = fieldsWithDefaults(note.fields)
+      metadata.set(id, JSON.stringify([note.title, note.tags.toSorted(), notebook, pinned, icon]))
+    }
     return metadata
   }
 

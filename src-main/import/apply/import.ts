@@ -148,7 +148,7 @@ export class Importing {
     const id = randomUUID()
     const undo = new ImportUndo(changes, {
       writes: member.writes(),
-      notes: () => member.view.all(),
+      metadata: (id) => member.view.metadata(id),
       text: (id) => textOf(member, id),
     })
     this.#undoable.set(id, { member, undo })

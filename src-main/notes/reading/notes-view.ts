@@ -59,6 +59,8 @@ export interface NotesGroup {
   readonly debounced?: DebouncedStatus
 }
 
+export type NoteMetadata = Pick<Note, 'title' | 'tags' | 'fields' | 'trashed' | 'updatedAt'>
+
 export class NotesView {
   readonly #ports: NotesViewPorts
   /** Cache of titles and previews. */
@@ -100,6 +102,15 @@ export class NotesView {
         : note && this.#noteSummary(note, group)
     const inlineTags = this.#ports.inlineTags(id)
     return summary === null || inlineTags.length === 0 ? summary : { ...summary, inlineTags }
+  }
+
+  /** What was set on a note, with pending edits. Unlike a summary, it does not parse the text. Null: there is no such note. */
+  metadata(id: NoteId): NoteMetadata | null {
+    const document = this.#ports.documents.get(id)
+    if (document === undefined || document.pending.commands.length === 0)
+      return this.#ports.state().notes.get(id) ?? null
+    const draft = draftOfDocument(document)
+    return draft?.purged ? null : draft
   }
 
   /** As a window shows it. */
@@ -193,13 +204,9 @@ export class NotesView {
 
   /** Unsorted; includes pending edits. */
   *#listKeys(among = this.#ids()): Iterable<ListKey> {
-    const { state, documents } = this.#ports
     for (const id of among) {
-      const document = documents.get(id)
-      const isPending = document !== undefined && document.pending.commands.length > 0
-      const draft = isPending ? draftOfDocument(document) : null
-      const key = (isPending ? draft : state().notes.get(id)) ?? null
-      if (key === null || draft?.purged) continue
+      const key = this.metadata(id)
+      if (key === null) continue
       const { trashed, tags, fields, updatedAt } = key
       const { notebook, pinned } = fieldsWithDefaults(fields)
       yield { id, trashed, tags, notebook, pinned, updatedAt }
