@@ -188,7 +188,8 @@ export const nativeTheme = {
     stand.say(`theme ${source}`)
     stand.isDark = source === 'dark'
     for (const page of stand.pages) {
-      void page.emulateMedia({ colorScheme: stand.isDark ? 'dark' : 'light' })
+      // Electron's setter cannot fail, even for a page that has crashed or is closing.
+      page.emulateMedia({ colorScheme: stand.isDark ? 'dark' : 'light' }).catch(() => undefined)
     }
   },
 }

@@ -80,7 +80,8 @@ class WebContents extends EventEmitter {
   setIgnoreMenuShortcuts = (ignore: boolean): void =>
     stand.say(`menu shortcuts ${ignore ? 'off' : 'on'}`)
   setWindowOpenHandler = (): void => undefined
-  replaceMisspelling = (word: string): void => void this.page?.keyboard.insertText(word)
+  replaceMisspelling = (word: string): void =>
+    void this.page?.keyboard.insertText(word).catch(() => undefined)
   /** It promises nothing, as Electron's. */
   reload = (): void => void this.#load(this.getURL(), true).catch(() => undefined)
 
