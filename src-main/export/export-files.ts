@@ -63,7 +63,7 @@ function isImported({ source }: FileRecord): boolean {
 
 /** True if note and file keep their original paths, so that the link works as it did before the import. */
 export function hasOriginalPaths(path: string, note: ExportedNote, file: FileRecord): boolean {
-  const source = sourceOf(note.origin?.taken.source ?? '')
+  const source = sourceOf(note.origin?.imported.source ?? '')
   return originPath(note) === path && file.source === source && isImported(file)
 }
 

@@ -88,7 +88,7 @@ function entryOf(path: string, note: ExportedNote): ManifestEntry {
   const { id, rev, body, title, tags, createdAt, updatedAt } = note
   const metadata = { title, tags: [...tags], ...fieldsIn(note), createdAt, updatedAt }
   const origin =
-    note.origin === null ? null : { source: note.origin.taken.source, path: note.origin.path }
+    note.origin === null ? null : { source: note.origin.imported.source, path: note.origin.path }
   return {
     path,
     id,

@@ -96,7 +96,7 @@ export class HistoryView {
     const { documents } = this.#ports
     const note = await this.#ports.note(id)
     if (note === undefined) return documents.get(id) === undefined ? fail(noSuchNote) : ok([])
-    if (note.receipts.length === 0) return ok([])
+    if (note.conflicts.length === 0) return ok([])
     const history = await this.forReview(note)
     await this.#ports.note(id) // its text may have left memory meanwhile
     const open = documents.find(id)
@@ -109,7 +109,7 @@ export class HistoryView {
   /** The history with the base texts of the note's receipts, if this device or a connected member has them. */
   async forReview(note: Note): Promise<ReviewedHistory> {
     const history = await this.#ports.history.read(note)
-    const isKnown = note.receipts.every(
+    const isKnown = note.conflicts.every(
       (record) => record.kind === 'title' || hasTextAt(history, record.base),
     )
     const whole = isKnown ? null : await this.#whole(note.id)

@@ -25,7 +25,7 @@ export interface ReviewedHistory extends NoteHistory {
 
 export async function withMerges(history: NoteHistory, offload: Offload): Promise<ReviewedHistory> {
   const merges = new Map<number, Remerged>()
-  for (const record of history.note.receipts) {
+  for (const record of history.note.conflicts) {
     const merged = record.kind === 'text' ? await mergeOf(record, history, offload) : null
     if (merged !== null) merges.set(record.index, merged)
   }

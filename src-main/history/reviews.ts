@@ -43,7 +43,7 @@ export function reviewId(record: ConflictRecord): string {
 /** Unresolved reviews, oldest first. `document` is the note as this device shows it. */
 export function reviewsOf(history: ReviewedHistory, document: Document): readonly Review[] {
   const { note } = history
-  return note.receipts.map((record) => {
+  return note.conflicts.map((record) => {
     const { rev, client: deviceId, at } = record
     const common = { id: reviewId(record), rev, deviceId, at }
     if (record.kind === 'title') {
@@ -144,7 +144,7 @@ export function withChoice(
   { id, as, places }: ReviewRequest,
   at: string,
 ): Outcome<Document, ApiError> {
-  const record = document.note?.receipts.find((each) => reviewId(each) === id)
+  const record = document.note?.conflicts.find((each) => reviewId(each) === id)
   if (record === undefined) return fail(reviewedElsewhere)
   const isChosen = places !== undefined || as === 'mine' || as === 'theirs'
   const isText = record.kind === 'text' && isChosen

@@ -87,7 +87,7 @@ export function createLinks(member: LinksPorts): Links {
       member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
     write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
     localReviews: async (id) => {
-      if (!machine.state.notes.get(id)?.receipts.length) return []
+      if (!machine.state.notes.get(id)?.conflicts.length) return []
       const reviews = await member.historyView.reviews(id)
       return reviews.ok ? reviews.value.filter(({ deviceId }) => deviceId === member.selfId) : []
     },

@@ -155,7 +155,7 @@ export class Incoming {
     if (bytes.equals(encodedMarkdown(exported, note.origin?.bom ?? false))) {
       return { noteId: note.id, base: { text: note.body, rev: note.rev, links } }
     }
-    if (note.origin?.taken.text !== textHash(text)) return null
+    if (note.origin?.imported.text !== textHash(text)) return null
     layout.noteChanged(note.id)
     return { noteId: note.id, base: { text, rev: 0, links: [] } }
   }

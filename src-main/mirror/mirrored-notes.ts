@@ -61,7 +61,7 @@ export function mirroredNotes(ports: NotesPorts): MirroredNotes {
         body: text,
         tags,
         fields: toStoredFields({ notebook: notebookOfPath(path) }),
-        origin: { path, bom, taken: { source, text: textHash(text), rev: 1 } },
+        origin: { path, bom, imported: { source, text: textHash(text), rev: 1 } },
         ...datesOf(metadata, { modifiedAt }, clock.wall()),
       }
       return accepted(await writes.create(note, saved)).id

@@ -3,5 +3,5 @@ import type { Origin } from '../../src-shared/notes/replicated/note.ts'
 
 /** The base against which a note's relative links resolve. */
 export function homeOfNote(origin: Origin | null): LinkHome {
-  return homeOf(origin?.taken.source ?? '', origin?.path ?? '')
+  return homeOf(origin?.imported.source ?? '', origin?.path ?? '')
 }

@@ -3,6 +3,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { writeJson } from '../../src-shared/base/json.ts'
 import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import { withStoredNames } from '../../src-shared/notes/stored-names.ts'
 import type { Disk } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
 import { payloadBytesMax } from './frame.ts'
@@ -186,7 +187,8 @@ export class LoggedOutbox {
   }
 
   async #encoded(update: OutboxChange): Promise<Uint8Array> {
-    const bytes = await offloadFor(this.#offload, updateLength(update)).run(writeJson, update)
+    const stored = { ...update, commands: update.commands.map(withStoredNames) }
+    const bytes = await offloadFor(this.#offload, updateLength(update)).run(writeJson, stored)
     assert(bytes.length + 2 <= payloadBytesMax, 'what is pending of one note fits one frame')
     return bytes
   }

@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import { withLoadedNames } from '../../src-shared/notes/stored-names.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
   type Before,
@@ -153,7 +154,9 @@ async function readFrame(bytes: Window, generation: number, at: number): Promise
   const payload = await bytes.at(at + frameHeaderBytes, header.length)
   if (payload.length < header.length || crc32(payload) !== header.payloadCrc) return null
   // No validation needed: the checksum and the version show that we wrote this JSON.
-  return { ...header, updates: JSON.parse(new TextDecoder().decode(payload)) as OutboxChange[] }
+  const stored = JSON.parse(new TextDecoder().decode(payload)) as OutboxChange[]
+  const updates = stored.map((each) => ({ ...each, commands: each.commands.map(withLoadedNames) }))
+  return { ...header, updates }
 }
 
 /** Where the next header with a sound checksum is; the end of the file when there is none. */

@@ -43,7 +43,7 @@ export async function scan(disk: Disk, dir: string): Promise<Scan> {
   }
 }
 
-/** A string result explains why the file is unreadable. */
+/** The note still has its stored property names (`withLoadedNames`). A string result explains why the file is unreadable. */
 export async function readNote(
   disk: Disk,
   { noteId, file, size }: { noteId: NoteId; file: string; size: number },

@@ -3,6 +3,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import type { HeldNote } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
+import { withLoadedNames, withStoredNames } from '../../src-shared/notes/stored-names.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
   ifThere,
@@ -75,7 +76,7 @@ export class StoreDirectory {
     if (fingerprint === undefined) return null
     const { size, chain } = fingerprint
     const read = await readNote(this.#disk, { noteId, file: this.#fileOf(noteId), size })
-    const stored = typeof read === 'string' ? null : read
+    const stored = typeof read === 'string' ? null : { ...read, note: withLoadedNames(read.note) }
     if (stored?.note.chain === chain) return stored
     // Unless a write ran during the read, the file is damaged. An empty chain matches no note, so the file gets rewritten.
     if (this.#files.get(noteId) === fingerprint)
@@ -138,12 +139,12 @@ export class StoreDirectory {
   async #writeNote(note: Note): Promise<Fingerprint> {
     const { index, chain } = note
     const location = { disk: this.#disk, name: this.#fileOf(note.id) }
-    const file = new DurableFile<StoredNote>(
+    const file = new DurableFile<object>(
       'note',
       location,
       offloadFor(this.#offload, note.body.length),
     )
-    await new Low<StoredNote>(file, { note, index }).write()
+    await new Low(file, { note: withStoredNames(note), index }).write()
     return { index, chain, size: file.size }
   }
 

@@ -35,8 +35,8 @@ export function fieldsFrom(pinned: unknown, notebook?: unknown): FieldMap {
 }
 
 /** A file was imported only once, so the note's text at `rev` stands for the file's. */
-export function originFrom(file: Omit<Origin, 'taken'>, text: string, rev = 1): Origin {
-  return { path: file.path, bom: file.bom, taken: { source: '', text: textHash(text), rev } }
+export function originFrom(file: Omit<Origin, 'imported'>, text: string, rev = 1): Origin {
+  return { path: file.path, bom: file.bom, imported: { source: '', text: textHash(text), rev } }
 }
 
 /** Null if the tuple is no command of that release. */

@@ -17,7 +17,7 @@ import { fieldsFrom, notebookFrom, originFrom, type TitleOf } from './old-comman
 type Head = Pick<NoteCommand, 'noteId' | 'client' | 'seq' | 'at'>
 type OldCreate = Omit<CreateNote, 'fields' | 'origin'> & {
   readonly pinned: boolean
-  readonly origin: Omit<Origin, 'taken'> | null
+  readonly origin: Omit<Origin, 'imported'> | null
 }
 type OldCommand =
   | Exclude<NoteCommand, CreateNote | SetTitle>

@@ -68,7 +68,7 @@ export function namesOf(note: NamingInfo, aliases: readonly string[] = none): No
   const since = formerNames.find(isCurrent)?.since ?? createdAt
   return {
     id,
-    source: sourceOf(origin?.taken.source ?? ''),
+    source: sourceOf(origin?.imported.source ?? ''),
     folder: path.folder,
     name: path.name,
     ending: file?.ending || '.md',

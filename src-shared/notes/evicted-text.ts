@@ -37,14 +37,14 @@ export function asLoaded(note: HeldNote): Note {
 export function rested(note: Note): EvictedNote {
   const { title, preview } = headOf(note)
   const head = { title: copyString(title), preview: copyString(preview) }
-  const { body, recent, tags, fields, receipts } = note
+  const { body, recent, tags, fields, conflicts } = note
   return {
     ...note,
     body: { length: body.length, head },
     recent: { length: recent.length },
     tags: tags.length === 0 ? none : tags,
     fields: Object.keys(fields).length === 0 ? noFields : fields,
-    receipts: receipts.length === 0 ? none : receipts,
+    conflicts: conflicts.length === 0 ? none : conflicts,
   }
 }
 

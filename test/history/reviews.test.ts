@@ -90,7 +90,7 @@ test('choosing mine or theirs replaces only the conflicting text', async () => {
   const second = merged()
   await chooseAndSettle(second.theirs, '3', 'theirs')
   expect(second.log.note.body).toBe('# Theirs\neggs\nmilk x2\nbread of rye\nsalt, coarse\n')
-  expect(second.log.note.receipts).toEqual([])
+  expect(second.log.note.conflicts).toEqual([])
 })
 
 test('later local and remote edits shift the conflicts and are preserved', async () => {
@@ -114,7 +114,7 @@ test('each conflict has its own choice, and all are applied as one change', asyn
   expect(mine.pending.commands).toHaveLength(1)
   mine.settle()
   expect(log.note.body).toBe('# Theirs\neggs\nmilk x2\nbread of rye\nsea salt, coarse\n')
-  expect(theirs.catchUp().document.note?.receipts).toEqual([])
+  expect(theirs.catchUp().document.note?.conflicts).toEqual([])
 })
 
 test('choosing both or done leaves the text unchanged', async () => {
@@ -122,7 +122,7 @@ test('choosing both or done leaves the text unchanged', async () => {
     const { log, theirs } = merged()
     await chooseAndSettle(theirs, '3', as)
     expect(log.note.body).toBe(text)
-    expect(log.note.receipts).toEqual([])
+    expect(log.note.conflicts).toEqual([])
   }
 })
 
@@ -154,7 +154,7 @@ test('a conflict that cannot be shown side by side can still be resolved', async
     error: { kind: 'not-now' },
   })
   await chooseAndSettle(mine, '3', 'done')
-  expect(log.note.receipts).toEqual([])
+  expect(log.note.conflicts).toEqual([])
 })
 
 test('after resolving the first of two offline edits, the second is still a conflict with its position', async () => {
@@ -173,13 +173,13 @@ test('after resolving the first of two offline edits, the second is still a conf
     ])
   }
   await chooseAndSettle(theirs, (await reviewsAt(theirs))[1]?.id ?? '', 'both')
-  expect(log.note.receipts).toHaveLength(1)
+  expect(log.note.conflicts).toHaveLength(1)
 })
 
 test('a conflict record that does not match its text is shown without conflicts', async () => {
   const { log, mine } = merged()
-  const receipts = log.note.receipts.map((each) => ({ ...each, changes: [3, [0, 'x']] as const }))
-  const history = await historyAt({ ...log.note, receipts } as Note)
+  const conflicts = log.note.conflicts.map((each) => ({ ...each, changes: [3, [0, 'x']] as const }))
+  const history = await historyAt({ ...log.note, conflicts } as Note)
   expect(reviewsOf(history, mine.document)).toMatchObject([{ kind: 'text', places: null }])
 })
 
@@ -193,5 +193,5 @@ test('a title conflict shows the losing and the winning title', async () => {
     { kind: 'title', id: 'title', deviceId: two, lost: 'Mine', title: 'Theirs' },
   ])
   await chooseAndSettle(mine.catchUp(), 'title', 'theirs')
-  expect(log.note).toMatchObject({ title: 'Mine', receipts: [] })
+  expect(log.note).toMatchObject({ title: 'Mine', conflicts: [] })
 })

@@ -10,7 +10,7 @@ function note(n: number): Note {
   const metadata = { title: null, body: `note ${n}`, tags: [], fields: {}, trashed: false }
   const times = { createdAt: at, updatedAt: at }
   const id = n.toString(16).padStart(32, '0')
-  const rest = { origin: null, seqs: {}, recent: [], receipts: [], chain: '' }
+  const rest = { origin: null, seqs: {}, recent: [], conflicts: [], chain: '' }
   return { id, rev: 1, index: n, ...metadata, ...times, ...rest }
 }
 

@@ -37,7 +37,7 @@ export function note(number: number, index: number, parts: Partial<Note> = {}): 
     origin: null,
     seqs: {},
     recent: [],
-    receipts: [],
+    conflicts: [],
     chain: `chain ${number} ${index}`,
     ...parts,
   }

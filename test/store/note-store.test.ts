@@ -320,3 +320,16 @@ test('a single note can be read', async () => {
   disk.put(fileOf(1), new Uint8Array(3))
   expect(await store.read(noteId(1))).toBeNull()
 })
+
+test('a note’s file keeps the released property names', async () => {
+  const disk = new WatchedDisk()
+  const { store } = begun(disk)
+  const full = note(1, 7, { origin: originAt('a.md', false), historyStart: { rev: 2, text: 'f' } })
+  store.reflect(full)
+  await store.close()
+  const stored = Buffer.from(disk.get(fileOf(1))).toString()
+  for (const part of ['"taken":{"source":', '"receipts":[],"chain"', '"kept":{"rev":2,']) {
+    expect(stored).toContain(part)
+  }
+  expect((await loaded(disk)).notes).toEqual([full])
+})

@@ -57,7 +57,7 @@ export function without(
     const next = after(walk, frame)
     if (next === null) return []
     if (next.rev >= historyStart.rev)
-      return beginningAt(walk, next, { frames: frames.slice(at), note, kept: historyStart })
+      return beginningAt(walk, next, { frames: frames.slice(at), note, historyStart })
     walk = next
   }
   return []
@@ -67,20 +67,24 @@ interface Rest {
   /** The first frame reaches or passes the kept version. */
   readonly frames: readonly HistoryFrame[]
   readonly note: Note
-  readonly kept: HistoryStart
+  readonly historyStart: HistoryStart
 }
 
 function beginningAt(
   before: HistoryMark,
   next: HistoryMark,
-  { frames, note, kept }: Rest,
+  { frames, note, historyStart }: Rest,
 ): readonly HistoryFrame[] {
   const [first, ...rest] = frames
   if (first?.kind !== 'step' || !raisesRev(first.command)) return frames
-  const text = textAt(historyOf(note, [{ kind: 'gap', ...markOf(before) }, ...frames]), kept.rev)
-  if (text === null || textHash(text) !== kept.text)
+  const text = textAt(
+    historyOf(note, [{ kind: 'gap', ...markOf(before) }, ...frames]),
+    historyStart.rev,
+  )
+  if (text === null || textHash(text) !== historyStart.text)
     return [{ kind: 'gap', ...markOf(next) }, ...rest]
-  const isThere = (frame: HistoryFrame): boolean => frame.kind === 'text' && frame.rev === kept.rev
+  const isThere = (frame: HistoryFrame): boolean =>
+    frame.kind === 'text' && frame.rev === historyStart.rev
   return [...beginningWith(before, first, text), ...rest.filter((frame) => !isThere(frame))]
 }
 

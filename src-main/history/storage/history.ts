@@ -216,7 +216,7 @@ export class History {
       const gap = isBehind ? -1 : own.findLastIndex((frame) => isGapAfter(frame, historyStart))
       const mark = gap < 0 ? known : (own[gap] as HistoryMark & HistoryFrame)
       const rest = () => new Promise<void>((done) => this.#options.clock.after(0, done))
-      const found = await verified(bytes, { mark, kept: historyStart }, rest)
+      const found = await verified(bytes, { mark, historyStart }, rest)
       if (found === null) return false
       await this.#files.replace(id, gap < 0 ? found : [...found, ...own.slice(gap + 1)])
       return this.#isWhole(id)
@@ -355,12 +355,12 @@ export class History {
 
   /** Rewrites a note's file without the forgotten versions, but only once its queued steps are written. */
   async #cut(note: Note): Promise<void> {
-    const { id, kept } = note
+    const { id, historyStart } = note
     if (this.#waiting.has(id)) return
-    if (kept !== undefined && !(await this.#files.isWithoutOlder(id, kept))) {
+    if (historyStart !== undefined && !(await this.#files.isWithoutOlder(id, historyStart))) {
       const frames: HistoryFrame[] = []
       await this.#files.scan(id, (frame) => frames.push(frame))
-      const left = without(frames, note, kept)
+      const left = without(frames, note, historyStart)
       await (left.length === 0 ? this.#files.remove(id) : this.#files.replace(id, left))
     }
     if (this.#forgetting.get(id) === note) this.#forgetting.delete(id)
@@ -390,12 +390,12 @@ export class History {
   #standsAt(note: Note): void {
     const { id, rev, index, chain } = note
     this.#known.set(id, { rev, index, chain })
-    if (note.kept !== undefined) this.#forgetOlder(note)
+    if (note.historyStart !== undefined) this.#forgetOlder(note)
   }
 
   #forgetOlder(note: Note): void {
-    if (note.kept === undefined) return
-    this.#historyStarts.set(note.id, note.kept)
+    if (note.historyStart === undefined) return
+    this.#historyStarts.set(note.id, note.historyStart)
     this.#forgetting.set(note.id, note)
     this.#arm(flushMs)
   }

@@ -20,7 +20,7 @@ export const charsPerTurn = 4 * 1024 * 1024
 /** The state that a history must reach, and its first kept version. */
 export interface HistoryGoal {
   readonly mark: HistoryMark
-  readonly kept: HistoryStart | null
+  readonly historyStart: HistoryStart | null
 }
 
 /** The reader's state after the opening frames of a file. */
@@ -39,11 +39,11 @@ interface Start {
  */
 export async function verified(
   bytes: Uint8Array,
-  { mark, kept }: HistoryGoal,
+  { mark, historyStart }: HistoryGoal,
   rest: () => Promise<void>,
 ): Promise<readonly HistoryFrame[] | null> {
   const version = versionIn(bytes)
-  const start = version === null || version > formatVersion ? null : startOf(bytes, kept)
+  const start = version === null || version > formatVersion ? null : startOf(bytes, historyStart)
   if (start === null) return null
   let { walk, text, at } = start
   let frames = [...start.frames]
@@ -60,20 +60,22 @@ export async function verified(
     if (frame.kind === 'gap' || frame.kind === 'kept') return null
     if (frame.kind === 'text') {
       if (frame.body !== text || frame.rev !== walk.rev) return null
-      if (frame.rev !== kept?.rev) frames.push(frame)
+      if (frame.rev !== historyStart?.rev) frames.push(frame)
       continue
     }
     const next = after(walk, frame)
     const own = remade(frame, text)
     if (next === null || own === null) return null
-    const begun = isFirstRetained(walk, next, kept) ? provenBeginning(walk, own, kept) : undefined
+    const begun = isFirstRetained(walk, next, historyStart)
+      ? provenBeginning(walk, own, historyStart)
+      : undefined
     if (begun === null) return null
     if (begun === undefined) frames.push(own.step)
     else frames = [...begun]
     walk = next
     text = own.text
   }
-  if (kept !== null && frames[0]?.kind !== 'kept') return null
+  if (historyStart !== null && frames[0]?.kind !== 'kept') return null
   return walk.chain === mark.chain && walk.rev === mark.rev ? frames : null
 }
 

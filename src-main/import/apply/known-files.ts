@@ -40,8 +40,8 @@ export class KnownFiles {
       this.#linkKeys.add(linkKey(note.path))
       if (note.path !== note.origin?.path) this.#byCurrentPath.set(composed(note.path), note)
       if (note.origin === null) continue
-      const { path, taken } = note.origin
-      add(this.#byName, named(taken.source, path), note)
+      const { path, imported } = note.origin
+      add(this.#byName, named(imported.source, path), note)
       add(this.#byPath, composed(path), note)
     }
   }
@@ -65,7 +65,7 @@ export class KnownFiles {
     const alone = composed(path)
     const exported = entry === null ? undefined : this.#notes.get(entry.id)
     const below = this.#byPath.get(name) ?? []
-    const isTaken = ({ origin }: KnownNote) => origin?.taken.text === hash
+    const isTaken = ({ origin }: KnownNote) => origin?.imported.text === hash
     const others = [
       ...(this.#byName.get(name) ?? []),
       ...(this.#byName.get(alone) ?? []),
@@ -140,7 +140,7 @@ export async function sameNote(
 }
 
 function isAsImported({ hash, bom }: KnownFile, origin: Origin): boolean {
-  return origin.bom === bom && origin.taken.text === hash
+  return origin.bom === bom && origin.imported.text === hash
 }
 
 /** The merge base: the note's text at export, or else the file's text at its last import. */
@@ -152,7 +152,7 @@ async function baseOf(file: KnownFile, note: KnownNote, texts: Texts): Promise<s
     // Check the hash, because revision numbers differ between groups.
     if (text !== null && textHash(text) === entry.text) return text
   }
-  const { rev, changes }: Pick<ImportState, 'rev' | 'changes'> = origin?.taken ?? { rev: 1 }
+  const { rev, changes }: Pick<ImportState, 'rev' | 'changes'> = origin?.imported ?? { rev: 1 }
   const text = await texts.version(id, rev)
   if (text === null || (changes ?? null) === null) return text
   return misfit(changes ?? [], text) === null ? splice(text, changes ?? []) : text

@@ -252,9 +252,8 @@ export class NoteImporter {
 
   #create(file: KnownFile, report: Report, converted?: Converted) {
     const { source, path, text, hash, bom, entry } = file
-    const taken = { source, text: hash, rev: 1 }
     const from = (at: { readonly source: string; readonly path: string }): Origin => {
-      return { path: at.path, bom, taken: { ...taken, source: at.source } }
+      return { path: at.path, bom, imported: { source: at.source, text: hash, rev: 1 } }
     }
     if (entry !== null) {
       const { id, title, tags, createdAt, updatedAt } = entry

@@ -237,7 +237,7 @@ export class NotesView {
       ...head,
       titleDerived: title === null,
       pending: 0,
-      reviews: note.receipts.length,
+      reviews: note.conflicts.length,
     }
   }
 
@@ -274,7 +274,7 @@ export class NotesView {
       createdAt: note?.createdAt ?? createdAt,
       updatedAt,
       pending,
-      reviews: note?.receipts.length ?? 0,
+      reviews: note?.conflicts.length ?? 0,
       durability: this.#durability(id, { index, pending: waiting, isUnsaved }, group),
     }
   }

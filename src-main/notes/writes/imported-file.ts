@@ -36,7 +36,7 @@ export function planFile(
         after.value.text === text
           ? { rev: Math.max(1, pending.base + pending.commands.filter(raisesRev).length) }
           : { rev: note?.rev ?? 1, changes: note === null ? null : edit.toFile }
-      const origin = { path, bom, taken: { source, text: hash, ...reverse } }
+      const origin = { path, bom, imported: { source, text: hash, ...reverse } }
       return withMetadataEdits(after.value, [{ kind: 'origin', origin }], at)
     },
   }

@@ -48,7 +48,7 @@ export function localNote({ note, frames, pending, draft, named }: LocalSources)
   const applied = frames.filter((frame) => frame.kind === 'step')
   const unsent = pending?.commands ?? []
   const resolved = new Set(unsent.map(resolvedBy))
-  const receipts = (note?.receipts ?? []).filter(({ index }) => !resolved.has(index))
+  const receipts = (note?.conflicts ?? []).filter(({ index }) => !resolved.has(index))
   const history = note === null ? null : historyOf(note, frames)
   const versions = history === null ? [] : appliedVersions(history, receipts, named)
   let rev = note?.rev ?? 0

@@ -54,7 +54,7 @@ export async function migrateDiverged(
   const common = commonVersion(local.versions, historyWith(history, note))
   if (common === null) return 'nothing'
   // A whole history is the better witness: a note's share of a rename has no seq of its own.
-  const isWhole = history.isComplete && note.kept === undefined
+  const isWhole = history.isComplete && note.historyStart === undefined
   const isMissing = (command: NoteCommand, index: number): boolean => {
     const isCounted = command.seq <= (note.seqs[command.client]?.seq ?? 0)
     return (
@@ -62,7 +62,7 @@ export async function migrateDiverged(
     )
   }
   const isOpenThere = (receipt: number) =>
-    receipt <= since && note.receipts.some(({ index }) => index === receipt)
+    receipt <= since && note.conflicts.some(({ index }) => index === receipt)
   const metadata = local.steps
     .filter(({ index, command }) => index > since && isMissing(command, index))
     .flatMap(({ command }) => metadataCommands(command, isOpenThere))

@@ -75,9 +75,9 @@ export function replayWhole(
     at: first.at,
   })
   const value = first.author && authorValue(target.client, first.author)
-  const taken = draft.origin && {
-    ...draft.origin.taken,
-    rev: revs.get(draft.origin.taken.rev) ?? 1,
+  const imported = draft.origin && {
+    ...draft.origin.imported,
+    rev: revs.get(draft.origin.imported.rev) ?? 1,
   }
   const rest: NoteCommand[] = []
   if (trashed) rest.push({ kind: 'note.trash', ...head })
@@ -94,7 +94,7 @@ export function replayWhole(
     body: textOfVersions([first]),
     tags: tags.slice(0, tagsMax),
     fields: withField(draft.fields, { field: authorField, value }),
-    origin: draft.origin && taken && { ...draft.origin, taken },
+    origin: draft.origin && imported && { ...draft.origin, imported },
     createdAt,
     updatedAt,
   }

@@ -23,7 +23,7 @@ export function resolve(
 ): Outcome<Document, EditError> {
   if (isPurged(document)) return fail({ kind: 'refused', reason: 'the note was deleted' })
   const { note, pending, text } = document
-  const isOpen = note?.receipts.some(({ index }) => index === receipt) === true
+  const isOpen = note?.conflicts.some(({ index }) => index === receipt) === true
   if (!isOpen || pending.commands.some((command) => resolvedBy(command) === receipt)) {
     return fail({ kind: 'refused', reason: reviewedAlready })
   }

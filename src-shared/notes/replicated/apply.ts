@@ -154,7 +154,7 @@ function created(command: CreateNote, at: LogPosition): Note {
     origin: command.origin,
     seqs: { [command.client]: lastOf(command, 1, at) },
     recent: [],
-    receipts: [],
+    conflicts: [],
     chain: chainAfter(chainStart, command, at),
   }
 }
@@ -190,7 +190,7 @@ function changeText(note: Note, command: ChangeNote, at: LogPosition): Effect {
     updatedAt: command.at,
     seqs: { ...note.seqs, [command.client]: lastOf(command, change.rev, at) },
     recent: withRecent(note.recent, change),
-    receipts: conflictRecordsAfter(note, command, at),
+    conflicts: conflictRecordsAfter(note, command, at),
     chain: chainAfter(note.chain, command, at),
   }
   return { kind: 'done', note: changed, change }
@@ -214,21 +214,21 @@ function retitled(note: Note, command: SetTitle, at: LogPosition): Note {
   if (isSeen || note.title === null) return counted(note, command, at, patch)
   const { rev, title: lost } = note
   const receipt = { kind: 'title', rev, index: at.index, client, at: command.at, lost } as const
-  const others = note.receipts.filter(({ kind }) => kind !== 'title')
-  return counted(note, command, at, { ...patch, receipts: bounded([...others, receipt]) })
+  const others = note.conflicts.filter(({ kind }) => kind !== 'title')
+  return counted(note, command, at, { ...patch, conflicts: bounded([...others, receipt]) })
 }
 
 function resolve(note: Note, command: ResolveConflict, at: LogPosition): Effect {
   const receipt = conflictRecordOf(note, command)
   if (receipt === undefined) return invalid(reviewedAlready)
-  const receipts = note.receipts.filter((each) => each !== receipt)
+  const conflicts = note.conflicts.filter((each) => each !== receipt)
   const isBack = receipt.kind === 'title' && command.as === 'theirs'
   const title = isBack ? { title: receipt.lost, updatedAt: command.at } : {}
-  return done(counted(note, command, at, { receipts, ...title }))
+  return done(counted(note, command, at, { conflicts, ...title }))
 }
 
 function conflictRecordOf(note: Note, resolution: Resolution): ConflictRecord | undefined {
-  return note.receipts.find(({ index }) => index === resolution.receipt)
+  return note.conflicts.find(({ index }) => index === resolution.receipt)
 }
 
 function conflictRecordsAfter(
@@ -237,24 +237,24 @@ function conflictRecordsAfter(
   at: LogPosition,
 ): readonly ConflictRecord[] {
   const { receipt, resolves, client } = command
-  if (receipt === undefined && resolves === undefined) return note.receipts
-  const open = note.receipts.filter(({ index }) => index !== resolves?.receipt)
+  if (receipt === undefined && resolves === undefined) return note.conflicts
+  const open = note.conflicts.filter(({ index }) => index !== resolves?.receipt)
   if (receipt === undefined) return open
   const made = { rev: note.rev + 1, index: at.index, client, at: command.at }
   return bounded([...open, { kind: 'text', ...made, ...receipt }])
 }
 
-/** Drops the oldest receipts until both limits hold. The merged edits stay in the text and the history. */
-function bounded(receipts: readonly ConflictRecord[]): readonly ConflictRecord[] {
+/** Drops the oldest conflicts until both limits hold. The merged edits stay in the text and the history. */
+function bounded(conflicts: readonly ConflictRecord[]): readonly ConflictRecord[] {
   let length = 0
-  let from = receipts.length
-  while (from > 0 && receipts.length - from < conflictRecordsMax) {
-    const receipt = receipts[from - 1] as ConflictRecord
+  let from = conflicts.length
+  while (from > 0 && conflicts.length - from < conflictRecordsMax) {
+    const receipt = conflicts[from - 1] as ConflictRecord
     length += receipt.kind === 'text' && receipt.changes !== null ? weightOf(receipt.changes) : 0
     if (length > conflictRecordsLengthMax) break
     from--
   }
-  return receipts.slice(from)
+  return conflicts.slice(from)
 }
 
 /** Unlike in other commands, a change of `updatedAt` alone counts, and the command's own time is not used for it. */

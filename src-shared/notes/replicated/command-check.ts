@@ -105,10 +105,10 @@ function validateLine(line: string, what: string): string | null {
 
 function validateOrigin(origin: Origin | null): string | null {
   if (origin === null) return null
-  const { path, taken } = origin
+  const { path, imported } = origin
   if (path === '' || path.length > pathLengthMax) return 'the path is empty or too long'
   if (!isWellFormed(path)) return 'the path holds half a surrogate pair'
-  return validateImportState(taken)
+  return validateImportState(imported)
 }
 
 function validateImportState({ source, text, rev, changes }: ImportState): string | null {

@@ -81,8 +81,8 @@ export function commandToTuple(command: Command): CommandTuple {
   }
 }
 
-export function originToTuple({ path, bom, taken }: Origin): readonly unknown[] {
-  const { source, text, rev, changes } = taken
+export function originToTuple({ path, bom, imported }: Origin): readonly unknown[] {
+  const { source, text, rev, changes } = imported
   return [path, bom, source, text, rev, ...(changes === undefined ? [] : [changes])]
 }
 
@@ -237,10 +237,10 @@ export function originFrom(value: unknown): Origin | null | undefined {
   const [path, bom, source, text, rev, given] = value as readonly unknown[]
   if (typeof path !== 'string' || typeof bom !== 'boolean') return undefined
   if (typeof source !== 'string' || typeof text !== 'string' || !isCount(rev)) return undefined
-  if (value.length === 5) return { path, bom, taken: { source, text, rev } }
+  if (value.length === 5) return { path, bom, imported: { source, text, rev } }
   const changes = given === null ? null : parseChanges(given)
   if (given !== null && changes === null) return undefined
-  return { path, bom, taken: { source, text, rev, changes } }
+  return { path, bom, imported: { source, text, rev, changes } }
 }
 
 function renameFrom(fields: readonly unknown[]): DeviceCommand | null {

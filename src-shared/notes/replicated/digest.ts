@@ -65,14 +65,15 @@ export function subtractHash(digest: Digest, hash: Digest): void {
 }
 
 export function noteFingerprint(note: HeldNote): string {
-  const { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt, chain, kept } = note
+  const { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt, chain } = note
   const origin = note.origin === null ? null : originToTuple(note.origin)
   const seqs = Object.entries(note.seqs)
     .sort(([a], [b]) => Number(a) - Number(b))
     .map(([client, last]) => [client, last.seq, last.at, last.rev, last.index])
   const metadata = [title, tags, fields, trashed, createdAt, updatedAt, origin, note.body.length]
-  const reviews = note.receipts.map((receipt) => [receipt.kind, receipt.index])
-  const history = [note.recent.length, chain, seqs, reviews, kept ? [kept.rev, kept.text] : null]
+  const reviews = note.conflicts.map((receipt) => [receipt.kind, receipt.index])
+  const start = note.historyStart ? [note.historyStart.rev, note.historyStart.text] : null
+  const history = [note.recent.length, chain, seqs, reviews, start]
   return JSON.stringify(['note', id, rev, index, ...metadata, ...history])
 }
 

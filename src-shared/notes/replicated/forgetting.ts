@@ -4,8 +4,8 @@ import type { Note } from './note.ts'
 import { sha256Hex } from './sha256.ts'
 
 /** The oldest kept revision. */
-export function oldestRetainedRev(note: Pick<Note, 'kept'> | null): number {
-  return note?.kept?.rev ?? 1
+export function oldestRetainedRev(note: Pick<Note, 'historyStart'> | null): number {
+  return note?.historyStart?.rev ?? 1
 }
 
 export function textHash(text: string): string {
@@ -14,7 +14,7 @@ export function textHash(text: string): string {
 
 /** A review needs the text at its receipt's base revision. */
 export function isNeededByReview(note: Note, before: number): boolean {
-  return note.receipts.some((receipt) => receipt.kind === 'text' && receipt.base < before)
+  return note.conflicts.some((receipt) => receipt.kind === 'text' && receipt.base < before)
 }
 
 /** Returns the patch for the note (empty if these revisions are forgotten already), or the reason for a refusal. */
@@ -24,5 +24,8 @@ export function forgetting(note: Note, { before, text }: ForgetHistory): Partial
   if (isNeededByReview(note, before))
     return 'a merge that waits for its review needs older versions'
   // Also drop the change that made revision `before`: it contains text removed from the previous revision.
-  return { kept: { rev: before, text }, recent: note.recent.filter(({ rev }) => rev > before) }
+  return {
+    historyStart: { rev: before, text },
+    recent: note.recent.filter(({ rev }) => rev > before),
+  }
 }

@@ -78,7 +78,7 @@ export interface Note {
   readonly fields: FieldMap
   readonly trashed: boolean
   /** Absent: the whole history is kept. */
-  readonly kept?: HistoryStart
+  readonly historyStart?: HistoryStart
   /** ISO 8601 UTC with milliseconds. */
   readonly createdAt: string
   readonly updatedAt: string
@@ -88,7 +88,7 @@ export interface Note {
   /** The newest changes, oldest first, without a gap up to `rev`; at most `recentChangesMax` with `recentLengthMax` of text. */
   readonly recent: readonly AppliedChange[]
   /** Merges that nobody has reviewed yet, oldest first; at most `conflictRecordsMax` with `conflictRecordsLengthMax` of changes. */
-  readonly receipts: readonly ConflictRecord[]
+  readonly conflicts: readonly ConflictRecord[]
   /** SHA-256 (hex) chained over every command that changed this note, so that history fetched from anyone can be verified. */
   readonly chain: string
 }
@@ -105,7 +105,7 @@ export interface Origin {
   /** Relative path with `/`, as in the imported folder or zip. */
   readonly path: string
   readonly bom: boolean
-  readonly taken: ImportState
+  readonly imported: ImportState
 }
 
 /** The file's state at its last import, so that the next import applies only later changes. */

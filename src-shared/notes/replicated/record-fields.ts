@@ -31,8 +31,8 @@ export function readNote(fields: Fields, body: string): Note | null {
   const origin = originFrom(fields.origin)
   const seqs = readSeqs(fields.seqs)
   const recent = readRecent(fields.recent, rev)
-  const receipts = listOf(fields.receipts, readConflictRecord)
-  if (receipts === null) return null
+  const conflicts = listOf(fields.receipts, readConflictRecord)
+  if (conflicts === null) return null
   const noteFields = readFieldMap(fields.fields)
   const historyStart = fields.kept === undefined ? undefined : readHistoryStart(fields.kept, rev)
   if (historyStart === null || noteFields === null) return null
@@ -51,9 +51,9 @@ export function readNote(fields: Fields, body: string): Note | null {
     origin,
     seqs,
     recent,
-    receipts,
+    conflicts,
     chain,
-    ...(historyStart === undefined ? {} : { kept: historyStart }),
+    ...(historyStart === undefined ? {} : { historyStart }),
   }
 }
 

@@ -138,13 +138,14 @@ export function noteKey(id: NoteId): string {
 
 /** The key order is fixed, so that equal notes give equal bytes. */
 export function encodeNote(note: Note): KeyedRecord {
-  const { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt, receipts, kept } =
-    note
+  const { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt } = note
   const origin = note.origin === null ? null : originToTuple(note.origin)
   const metadata = { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt, origin }
   const clients = Object.entries(note.seqs).sort(([a], [b]) => Number(a) - Number(b))
   const seqs = Object.fromEntries(clients)
-  const history = { seqs, recent: note.recent, receipts, ...(kept && { kept }), chain: note.chain }
+  // `receipts` and `kept` are the stored names of `conflicts` and `historyStart`.
+  const { recent, conflicts: receipts, historyStart: kept } = note
+  const history = { seqs, recent, receipts, ...(kept && { kept }), chain: note.chain }
   return keyed('note', noteKey(id), { ...metadata, ...history }, toUtf8(note.body))
 }
 

@@ -243,9 +243,12 @@ test('a received history with another first link, text, author or change, or too
   const bytes = await file()
   expect(await history.adopt(noteId, bytes.subarray(0, bytes.length - 1))).toBe(false)
   // One that has to keep more takes no less.
-  const more = { ...author.note, kept: { rev: 89, text: author.note.kept?.text ?? '' } }
+  const more = {
+    ...author.note,
+    historyStart: { rev: 89, text: author.note.historyStart?.text ?? '' },
+  }
   expect(await openHistory(new LyingDisk(), [more]).history.adopt(noteId, bytes)).toBe(false)
-  const { kept: _kept, ...all } = author.note
+  const { historyStart: _start, ...all } = author.note
   expect(await openHistory(new LyingDisk(), [all]).history.adopt(noteId, bytes)).toBe(false)
   expect(await history.adopt(noteId, bytes)).toBe(true)
 })
@@ -257,7 +260,7 @@ test('a retained text that differs from the committed one is not shown as intact
   await history.flush()
   const { note } = author
   const recent = note.recent.filter(({ rev }) => rev > 6)
-  const rotten = { ...note, recent, kept: { rev: 6, text: 'f'.repeat(64) } }
+  const rotten = { ...note, recent, historyStart: { rev: 6, text: 'f'.repeat(64) } }
   const again = openHistory(disk, [rotten])
   const noteHistory = await again.history.read(rotten)
   expect((await disk.list('history')).map(({ name }) => name)).toEqual([`${noteId}.part`])

@@ -78,7 +78,7 @@ test('verifying the history of a long text yields after copying `charsPerTurn`',
   for (let n = 0; n < 11; n++) author.edit(n, n + 1, 'y', history)
   const { rev, index, chain } = author.note
   let rests = 0
-  const goal = { mark: { rev, index, chain }, kept: null }
+  const goal = { mark: { rev, index, chain }, historyStart: null }
   expect(await verified(await fileOf(history), goal, async () => void rests++)).not.toBeNull()
   expect(rests).toBe(3)
 })

@@ -35,7 +35,7 @@ async function settle(desks: readonly Desk[], log: PaperLog): Promise<void> {
 }
 
 function conflictRecordsOf(desk: Desk, id: string): readonly ConflictRecord[] {
-  return desk.machine.state.notes.get(id)?.receipts ?? []
+  return desk.machine.state.notes.get(id)?.conflicts ?? []
 }
 
 test('live typing on one line by two devices records no conflict', async () => {

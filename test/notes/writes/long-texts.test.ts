@@ -100,7 +100,7 @@ test('a long file is merged in a thread, and its note can give the text of the f
   await taking
   expect(text()).toBe(`x${edited}`)
   for (let round = 0; round < 3; round++) await desk.commit(log)
-  const { rev, changes } = desk.machine.state.notes.get(id)?.origin?.taken ?? {}
+  const { rev, changes } = desk.machine.state.notes.get(id)?.origin?.imported ?? {}
   expect([rev, splice(page, changes ?? [page.length])]).toEqual([1, edited])
 })
 

@@ -159,10 +159,10 @@ test('an ordinary edit leaves the merges that wait for a review', () => {
     const receipt = { base: base - 1, changes: null, over: [base, base] } as const
     log.apply(change({ seq: base + 1, base, changes: [[0, 'x'], 4 + base], receipt }))
   }
-  const { receipts } = log.note
-  expect(receipts.length).toBe(2)
+  const { conflicts } = log.note
+  expect(conflicts.length).toBe(2)
   log.apply(change({ seq: 4, base: 3, changes: [7, [0, '!']] }))
-  expect(log.note).toMatchObject({ body: 'xxhello!', receipts })
+  expect(log.note).toMatchObject({ body: 'xxhello!', conflicts })
 })
 
 test('a command that changes nothing is counted and leaves the note otherwise as it was (siyuan#18906: rename storms)', () => {

@@ -20,7 +20,7 @@ export const at = '2026-11-20T10:00:00.000Z'
 
 /** Where a note came from that says "hello". */
 export function originAt(path: string, bom = false): Origin {
-  return { path, bom, taken: { source: '', text: textHash('hello'), rev: 1 } }
+  return { path, bom, imported: { source: '', text: textHash('hello'), rev: 1 } }
 }
 
 export function create(overrides: Partial<CreateNote> = {}): CreateNote {

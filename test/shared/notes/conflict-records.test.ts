@@ -53,7 +53,7 @@ function merged(): { log: Log; mine: Desk; theirs: Desk; receipt: TextConflictRe
   mine.type('eggs\n', 'oat ')
   sync(mine).settle()
   theirs.catchUp()
-  const [receipt] = log.note.receipts
+  const [receipt] = log.note.conflicts
   if (receipt?.kind !== 'text') throw new Error('no receipt')
   return { log, mine, theirs, receipt }
 }
@@ -70,11 +70,11 @@ test('live typing and edits of different lines record no conflict', () => {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   mine.type('eggs\n', 'oat ').settle()
-  expect(log.note.receipts).toEqual([])
+  expect(log.note.conflicts).toEqual([])
   const apart = begun()
   apart.theirs.type('bread', '!').settle()
   sync(apart.mine.type('eggs\n', 'oat ')).settle()
-  expect(apart.log.note.receipts).toEqual([])
+  expect(apart.log.note.conflicts).toEqual([])
 })
 
 test('edits made after reconnecting do not count as offline edits', () => {
@@ -86,7 +86,7 @@ test('edits made after reconnecting do not count as offline edits', () => {
   mine.type('eggs\n', 'oat ')
   mine.document = advance(mine.document, log.note, [], offlineUpTo)
   mine.settle()
-  expect(log.note.receipts).toEqual([])
+  expect(log.note.conflicts).toEqual([])
 })
 
 test('many commands of one offline period get one conflict record, shown as one edit', () => {
@@ -96,7 +96,7 @@ test('many commands of one offline period get one conflict record, shown as one 
   mine.type('milk', ' fresh')
   theirs.type('milk', ' x2').settle()
   sync(mine).settle()
-  expect(log.note.receipts).toMatchObject([
+  expect(log.note.conflicts).toMatchObject([
     { base: 1, over: [2, 2], changes: [[0, 'a'], 9, [0, ' fresh'], 7] },
   ])
 })
@@ -107,8 +107,8 @@ test('a second remote change extends the pending conflict record', () => {
   sync(mine.type('eggs\n', 'oat '))
   theirs.type('x2', '0').settle()
   sync(mine).settle()
-  expect(log.note.receipts).toMatchObject([{ base: 1, over: [2, 3], rev: 4 }])
-  expect(log.note.receipts).toHaveLength(1)
+  expect(log.note.conflicts).toMatchObject([{ base: 1, over: [2, 3], rev: 4 }])
+  expect(log.note.conflicts).toHaveLength(1)
 })
 
 test('edits found in the outbox after a restart count as offline edits', () => {
@@ -116,7 +116,7 @@ test('edits found in the outbox after a restart count as offline edits', () => {
   mine.type('eggs\n', 'oat ')
   theirs.type('milk', ' x2').settle()
   mine.restart().settle()
-  expect(log.note.receipts).toMatchObject([{ base: 1, over: [2, 2], client: one }])
+  expect(log.note.conflicts).toMatchObject([{ base: 1, over: [2, 2], client: one }])
 })
 
 test('identical lines written offline on both sides are kept once, different ones stay, and live ones stay twice', () => {
@@ -140,7 +140,7 @@ test('a conflict record over the size limit keeps only the position, and one at 
     const { log, mine, theirs } = begun()
     theirs.type('milk', ' x2').settle()
     sync(mine.type('eggs\n', 'x'.repeat(length))).settle()
-    const [receipt] = log.note.receipts
+    const [receipt] = log.note.conflicts
     expect(receipt).toMatchObject({ kind: 'text', base: 1, over: [2, 2] })
     expect((receipt as TextConflictRecord).changes !== null).toBe(isKept)
   }
@@ -158,20 +158,20 @@ test(`a note keeps the newest ${conflictRecordsMax} conflict records and ${confl
   const log = new Log()
   log.apply(create())
   for (let seq = 2; seq <= conflictRecordsMax + 1; seq++) log.apply(changeWith(log, seq))
-  expect(log.note.receipts.map(({ rev }) => rev)).toEqual(
+  expect(log.note.conflicts.map(({ rev }) => rev)).toEqual(
     Array.from({ length: conflictRecordsMax }, (_, at) => at + 2),
   )
   log.apply(changeWith(log, conflictRecordsMax + 2))
-  expect(log.note.receipts).toHaveLength(conflictRecordsMax)
-  expect(log.note.receipts[0]?.rev).toBe(3)
+  expect(log.note.conflicts).toHaveLength(conflictRecordsMax)
+  expect(log.note.conflicts[0]?.rev).toBe(3)
 
   const long = new Log()
   long.apply(create())
   const quarter = conflictRecordsLengthMax / 4
   for (let seq = 2; seq <= 5; seq++) long.apply(changeWith(long, seq, quarter - 1))
-  expect(long.note.receipts).toHaveLength(4)
+  expect(long.note.conflicts).toHaveLength(4)
   long.apply(changeWith(long, 6))
-  expect(long.note.receipts).toHaveLength(4)
+  expect(long.note.conflicts).toHaveLength(4)
 })
 
 test('a conflict record out of order or over its limit is rejected by every member', () => {
@@ -189,9 +189,9 @@ test('both and done leave the text; the review is over on every device', () => {
   for (const as of ['both', 'done'] as const) {
     const { log, mine, theirs, receipt } = merged()
     choose(theirs, { receipt: receipt.index, as, changes: null }).settle()
-    expect(log.note.receipts).toEqual([])
+    expect(log.note.conflicts).toEqual([])
     expect(log.note.body).toBe('eggs\noat milk x2\nbread\n')
-    expect(mine.catchUp().document.note?.receipts).toEqual([])
+    expect(mine.catchUp().document.note?.conflicts).toEqual([])
   }
 })
 
@@ -203,7 +203,7 @@ test('the chosen text and the end of the review are one change', () => {
   expect(resolving).toMatchObject({ kind: 'note.change', resolves: { as: 'mine' } })
   mine.apply([resolving as NoteCommand])
   expect(log.note.body).toBe('eggs\noat milk\nbread\n')
-  expect(log.note.receipts).toEqual([])
+  expect(log.note.conflicts).toEqual([])
 })
 
 test('the first resolution wins, the later one is rejected and dropped, and later typing stays', () => {
@@ -277,7 +277,7 @@ test('a resolution whose text is overtaken is mapped and resolves all the same',
   theirs.type('bread', '!').settle()
   mine.settle()
   expect(log.note.body).toBe('eggs\noat milk\nbread!\n')
-  expect(log.note.receipts).toEqual([])
+  expect(log.note.conflicts).toEqual([])
 })
 
 test('resolving a conflict that is closed or already being resolved is rejected locally', () => {
@@ -297,17 +297,17 @@ test('a title overwritten unseen is recorded as a conflict and can be restored',
   theirs.editMetadata({ kind: 'title', title: 'Theirs' }).settle()
   mine.settle()
   expect(log.note.title).toBe('Mine')
-  const [receipt] = log.note.receipts
+  const [receipt] = log.note.conflicts
   expect(receipt).toMatchObject({ kind: 'title', lost: 'Theirs', client: one })
   const back = { receipt: receipt?.index ?? 0, as: 'theirs', changes: null } as const
   choose(theirs.catchUp(), back).settle()
-  expect(log.note).toMatchObject({ title: 'Theirs', receipts: [] })
+  expect(log.note).toMatchObject({ title: 'Theirs', conflicts: [] })
   mine.catchUp().editMetadata({ kind: 'title', title: 'Mine' })
   theirs.editMetadata({ kind: 'title', title: 'Last' }).settle()
   mine.settle()
-  const kept = { receipt: log.note.receipts[0]?.index ?? 0, as: 'mine', changes: null } as const
+  const kept = { receipt: log.note.conflicts[0]?.index ?? 0, as: 'mine', changes: null } as const
   choose(theirs.catchUp(), kept).settle()
-  expect(log.note).toMatchObject({ title: 'Mine', receipts: [] })
+  expect(log.note).toMatchObject({ title: 'Mine', conflicts: [] })
 })
 
 test('two devices setting the same title record no conflict', () => {
@@ -315,7 +315,7 @@ test('two devices setting the same title record no conflict', () => {
   mine.editMetadata({ kind: 'title', title: 'List' })
   theirs.editMetadata({ kind: 'title', title: 'List' }).settle()
   mine.settle()
-  expect(log.note).toMatchObject({ title: 'List', receipts: [] })
+  expect(log.note).toMatchObject({ title: 'List', conflicts: [] })
 })
 
 test('renaming one after the other, or twice before it leaves, loses no title (siyuan#18906)', () => {
@@ -328,11 +328,11 @@ test('renaming one after the other, or twice before it leaves, loses no title (s
       .editMetadata({ kind: 'title', title: `Theirs ${round}` })
       .settle()
   }
-  expect(log.note.receipts).toEqual([])
+  expect(log.note.conflicts).toEqual([])
   mine.catchUp().editMetadata({ kind: 'title', title: 'A' })
   theirs.catchUp().editMetadata({ kind: 'title', title: 'B' }).settle()
   mine.editMetadata({ kind: 'title', title: 'C' }).settle()
-  expect(log.note.receipts).toMatchObject([{ kind: 'title', lost: 'B' }])
+  expect(log.note.conflicts).toMatchObject([{ kind: 'title', lost: 'B' }])
 })
 
 test('a note keeps only its newest title conflict', () => {
@@ -340,18 +340,18 @@ test('a note keeps only its newest title conflict', () => {
   log.apply(create({ title: 'first' }))
   log.apply(command('note.title', { seq: 2, title: 'second', before: 'other' }))
   log.apply(command('note.title', { seq: 3, title: 'third', before: 'other' }))
-  expect(log.note.receipts).toMatchObject([{ kind: 'title', lost: 'second' }])
+  expect(log.note.conflicts).toMatchObject([{ kind: 'title', lost: 'second' }])
 })
 
 test('conflict records are part of the note’s record and fingerprint', () => {
   const { log, receipt } = merged()
-  const note = { ...log.note, receipts: [{ ...receipt, over: [2, 3] as const }] }
+  const note = { ...log.note, conflicts: [{ ...receipt, over: [2, 3] as const }] }
   const record = encodeNote(note).bytes
   const reading = snapshotReader()
   expect(readRecord(reading, record)).toMatchObject({ ok: true })
   expect(reading.state.notes.get(noteId)).toEqual(note)
   expect(digestHex(reading.state.digest)).not.toBe('0'.repeat(64))
-  expect(noteFingerprint({ ...log.note, receipts: [] })).not.toEqual(noteFingerprint(log.note))
+  expect(noteFingerprint({ ...log.note, conflicts: [] })).not.toEqual(noteFingerprint(log.note))
 })
 
 test('a command with a conflict record is still a small entry', () => {
@@ -368,7 +368,7 @@ test('a note from another group merges with the existing one, and is recorded as
   Desk.create(log, one, 'eggs\nmilk\n').settle()
   Desk.create(log, two, 'eggs\nbread\n').settle()
   expect(log.note.body).toBe('eggs\nmilk\nbread\n')
-  expect(log.note.receipts).toMatchObject([
+  expect(log.note.conflicts).toMatchObject([
     { kind: 'text', base: 0, over: [1, 1], changes: [[0, 'eggs', 'bread', '']] },
   ])
 })
@@ -415,7 +415,7 @@ test('any offline edits converge, with conflict records in order', () => {
       sync(mine).settle()
       expect(mine.text).toBe(log.note.body)
       expect(theirs.catchUp().text).toBe(log.note.body)
-      for (const { over, base } of log.note.receipts as readonly TextConflictRecord[]) {
+      for (const { over, base } of log.note.conflicts as readonly TextConflictRecord[]) {
         expect(base).toBeLessThan(over[0])
         expect(over[1]).toBeLessThan(log.note.rev)
       }

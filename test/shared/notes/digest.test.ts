@@ -41,7 +41,7 @@ test('the fingerprint of a note changes with each of its fields', () => {
     { recent: [] },
     { chain: 'f'.repeat(64) },
     { fields: { notebook: 'N' } },
-    { kept: { rev: 2, text: 'f'.repeat(64) } },
+    { historyStart: { rev: 2, text: 'f'.repeat(64) } },
     ...[{ seq: 9 }, { at: later }, { rev: 9 }, { index: 9 }].map((each) => {
       return { seqs: { [one]: { ...last, ...each } } }
     }),

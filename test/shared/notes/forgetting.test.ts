@@ -32,7 +32,7 @@ test('a note records its first retained version and drops older changes from its
   const { chain, body, updatedAt } = log.note
   expect(oldestRetainedRev(log.note)).toBe(1)
   expect(forget(log, 3).result.kind).toBe('applied')
-  expect(log.note).toMatchObject({ rev: 4, body, updatedAt, kept: { rev: 3 } })
+  expect(log.note).toMatchObject({ rev: 4, body, updatedAt, historyStart: { rev: 3 } })
   expect(oldestRetainedRev(log.note)).toBe(3)
   expect(log.note.recent.map(({ rev }) => rev)).toEqual([4])
   expect(log.note.chain).not.toBe(chain)
@@ -45,10 +45,15 @@ test('[A6] the first retained version only moves forward, up to the current one'
   expect(forget(log, 5).result).toMatchObject({ kind: 'invalid' })
   expect(forget(log, 0).result).toMatchObject({ kind: 'invalid' })
   expect(forget(log, 4).result.kind).toBe('applied')
-  expect(log.note).toMatchObject({ kept: { rev: 4 }, recent: [] })
+  expect(log.note).toMatchObject({ historyStart: { rev: 4 }, recent: [] })
   const { chain, index } = log.note
   for (const before of [4, 3, 1]) expect(forget(log, before).result.kind).toBe('applied')
-  expect(log.note).toMatchObject({ chain, index, kept: { rev: 4 }, seqs: { [two]: { seq: 4 } } })
+  expect(log.note).toMatchObject({
+    chain,
+    index,
+    historyStart: { rev: 4 },
+    seqs: { [two]: { seq: 4 } },
+  })
 })
 
 test('before the first version there is nothing to forget: the note stays as it was', () => {
@@ -56,7 +61,7 @@ test('before the first version there is nothing to forget: the note stays as it 
   const { chain } = log.note
   expect(forget(log, 1).result.kind).toBe('applied')
   expect(log.note.chain).toBe(chain)
-  expect('kept' in log.note).toBe(false)
+  expect('historyStart' in log.note).toBe(false)
 })
 
 test('the hash of the first retained text must be well-formed', () => {
@@ -72,10 +77,10 @@ test('[A6] while a merge waits for its review, the version that its edit was mad
   log.apply(change({ client: two, seq: 1, base: 4, changes: [[0, '0'], 4], receipt }))
   expect(forget(log, 3, 2).result).toMatchObject({ kind: 'invalid' })
   expect(forget(log, 2, 2).result.kind).toBe('applied')
-  const { index } = log.note.receipts[0] ?? { index: 0 }
+  const { index } = log.note.conflicts[0] ?? { index: 0 }
   log.apply(command('note.resolve', { client: two, seq: 3, receipt: index, as: 'both' }))
   expect(forget(log, 3, 4).result.kind).toBe('applied')
-  expect(log.note.kept?.rev).toBe(3)
+  expect(log.note.historyStart?.rev).toBe(3)
 })
 
 test('the retention point survives the log and a snapshot, and a note without one is encoded as before', () => {
@@ -116,7 +121,7 @@ test('an edit that was made at a version which is forgotten meanwhile is merged,
   right.type('start', ' mine')
   for (const word of [' a', ' b', ' c']) left.type('start', word).settle()
   left.editMetadata({ kind: 'forget', before: 4, text: textHash(log.note.body) }).settle()
-  expect(log.note).toMatchObject({ rev: 4, kept: { rev: 4 }, recent: [] })
+  expect(log.note).toMatchObject({ rev: 4, historyStart: { rev: 4 }, recent: [] })
   right.settle()
   left.catchUp()
   for (const word of [' mine', ' a', ' b', ' c']) expect(log.note.body).toContain(word)

@@ -114,8 +114,8 @@ test('a snapshot record with a mistyped field is rejected', () => {
     ...log.note,
     title: 'T',
     fields: { notebook: 'N' },
-    kept: { rev: 2, text: 'f'.repeat(64) },
-    receipts: [
+    historyStart: { rev: 2, text: 'f'.repeat(64) },
+    conflicts: [
       { kind: 'text', ...made, ...receipt },
       { kind: 'title', ...made, lost: 'S' },
     ],

@@ -17,8 +17,8 @@ import { freeze } from '../../../src-shared/notes/replicated/state.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
 import { command, create, Log } from './commands.ts'
 
-const taken: ImportState = { source: 'vault', text: textHash('hello'), rev: 1 }
-const origin = { path: 'a/b.md', bom: true, taken }
+const imported: ImportState = { source: 'vault', text: textHash('hello'), rev: 1 }
+const origin = { path: 'a/b.md', bom: true, imported }
 const placed = create({
   origin,
   fields: { notebook: 'a'.repeat(notebookLengthMax) },
@@ -42,7 +42,7 @@ test('a note’s origin survives the log and a snapshot', () => {
   expect(log.apply(placed).result.kind).toBe('applied')
   const { fields, createdAt, updatedAt } = placed
   expect(log.note).toMatchObject({ origin, fields, createdAt, updatedAt })
-  const again = { ...origin, taken: { ...taken, rev: 1, changes: [5, [0, '!']] as const } }
+  const again = { ...origin, imported: { ...imported, rev: 1, changes: [5, [0, '!']] as const } }
   log.apply(command('note.origin', { seq: 2, origin: again }))
   expect(log.note.origin).toEqual(again)
   const late = through(log.state)
@@ -54,7 +54,8 @@ test('a note’s origin survives the log and a snapshot', () => {
 test('origin fields are limited at their exact edges', () => {
   const said = (other: Partial<ImportState>) => {
     const log = new Log()
-    return log.apply(create({ origin: { ...origin, taken: { ...taken, ...other } } })).result.kind
+    return log.apply(create({ origin: { ...origin, imported: { ...imported, ...other } } })).result
+      .kind
   }
   expect(said({ changes: [[0, 'x'.repeat(importChangesLengthMax - 1)]] })).toBe('applied')
   expect(said({ changes: [[0, 'x'.repeat(importChangesLengthMax)]] })).toBe('invalid')
@@ -66,7 +67,7 @@ test('origin fields are limited at their exact edges', () => {
       seq: 2,
       origin: {
         ...origin,
-        taken: { ...taken, changes: [[0, '\u0001'.repeat(importChangesLengthMax - 1)]] },
+        imported: { ...imported, changes: [[0, '\u0001'.repeat(importChangesLengthMax - 1)]] },
       },
     }),
   )

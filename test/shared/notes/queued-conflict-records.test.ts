@@ -27,7 +27,7 @@ test('typing more into the same command keeps its conflict record', () => {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   sync(mine.type('eggs\n', 'oat ')).type('bread', ' and butter').settle()
-  expect(log.note).toMatchObject({ body: 'eggs\noat milk x2\nbread and butter\n', receipts: [{}] })
+  expect(log.note).toMatchObject({ body: 'eggs\noat milk x2\nbread and butter\n', conflicts: [{}] })
 })
 
 test('the conflict record is on the offline edit, not on later typing', () => {
@@ -43,7 +43,7 @@ test('an earlier edit carries the record when the last one became empty', () => 
   theirs.type('milk', ' x2').type('x2\n', '', 6).settle()
   mine.type('eggs\n', 'oat ').send()
   sync(mine.type('milk\n', '', 6)).settle()
-  expect(log.note).toMatchObject({ body: 'eggs\noat milk x2\n', receipts: [{}] })
+  expect(log.note).toMatchObject({ body: 'eggs\noat milk x2\n', conflicts: [{}] })
 })
 
 test('the record omits the edit when the intervening changes are unknown', () => {
@@ -58,7 +58,7 @@ test('a choice whose text another device already wrote still ends the review', (
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   sync(mine.type('eggs\n', 'oat ')).settle()
-  const [receipt] = log.note.receipts
+  const [receipt] = log.note.conflicts
   const changes = replacing(mine.text.length, 13, 16, '')
   const chosen = resolve(
     mine.document,
@@ -69,5 +69,5 @@ test('a choice whose text another device already wrote still ends the review', (
   mine.document = chosen.value
   theirs.catchUp().type('milk', '', 3).settle()
   mine.settle()
-  expect(log.note).toMatchObject({ body: 'eggs\noat milk\nbread\n', receipts: [] })
+  expect(log.note).toMatchObject({ body: 'eggs\noat milk\nbread\n', conflicts: [] })
 })

@@ -32,7 +32,7 @@ test('two creations from a template give it once, with the words of both and no 
   expect(log.note.body).toBe(
     'Begun at 08:15\n\nMood: rested\n\n## Notes\nRan by the river.\nDinner with Mira.\n\n## Tasks\n- [ ] Buy rye\n',
   )
-  expect([late.text, log.note.receipts]).toEqual([log.note.body, []])
+  expect([late.text, log.note.conflicts]).toEqual([log.note.body, []])
 })
 
 test('an untouched template adds nothing to the note that exists', () => {
@@ -48,7 +48,7 @@ test('words typed right behind the time keep that time, and need no review if no
   created(log, '1', '08:15').settle()
   reconnect(created(log, '2', '19:40').type('19:40', ' on the train'))
   expect(log.note.body).toBe(template('08:15\nBegun at 19:40 on the train'))
-  expect(log.note.receipts).toEqual([])
+  expect(log.note.conflicts).toEqual([])
 })
 
 test('a template that ends with the time stays single when both add a line to it', () => {

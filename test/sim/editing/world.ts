@@ -189,7 +189,7 @@ export class World {
   /** Somebody looks at a merge and chooses; the choice takes some words out, or leaves all. */
   #review(device: Device): void {
     const noteId = this.#dice.pick(this.#notes)
-    const receipts = device.state.notes.get(noteId)?.receipts ?? []
+    const receipts = device.state.notes.get(noteId)?.conflicts ?? []
     for (const { index } of receipts) this.#receipts.add(index)
     if (receipts.length === 0) return
     const receipt = this.#dice.pick(receipts).index
