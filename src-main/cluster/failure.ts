@@ -125,7 +125,7 @@ const rejections: Readonly<Partial<Record<DeviceFailure['kind'], Message>>> = {
   ),
 }
 
-/** The response to a write during a trouble. The status speaks of what is kept; a rejected write is not. */
+/** The response to a write during a failure. The status says that edits are kept, but a rejected write is not. */
 export function rejectionOf(failure: DeviceFailure): Message {
   const notSaved = message('write.not-saved', 'This change was not saved.')
   if (failure.kind !== 'halted')

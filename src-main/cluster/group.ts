@@ -150,9 +150,9 @@ export class Group {
     const { voterLimit, selfId, wall } = this.#ports
     return this.#agree(() => {
       const known = voterLimit()
-      if ((known?.most ?? 3) === maxVoters) return ok(null)
+      if ((known?.maxVoters ?? 3) === maxVoters) return ok(null)
       const base = known?.index ?? 0
-      return { kind: 'device.voters', most: maxVoters, base, client: selfId, at: wall() }
+      return { kind: 'device.voters', maxVoters, base, client: selfId, at: wall() }
     })
   }
 
@@ -206,7 +206,7 @@ export class Group {
   async #requestFromPeer(leader: DeviceId, name: string, body: unknown): Promise<PeerReply> {
     const response = await this.#ports.peers.request(leader, name, body, requestTimeoutMs)
     if (response.ok) return response
-    if (response.error.kind === 'refused') return fail(response.error.refusal)
+    if (response.error.kind === 'rejected') return fail(response.error.error)
     return fail(response.error.kind === 'timed-out' ? silent : notLeader)
   }
 

@@ -11,7 +11,7 @@ import {
 
 type DiskWriteFailure = TransientFailure | null
 
-/** A membership's troubles. Each is kept by itself, so that none hides or ends another. */
+/** A membership's failures. Each is kept by itself, so that none hides or ends another. */
 export class Health {
   #stopped: DeviceFailure | null = null
   #difference: DeviceFailure | null = null
@@ -19,7 +19,7 @@ export class Health {
   readonly #diskFailures: Record<'log' | 'outbox', DiskWriteFailure> = { log: null, outbox: null }
   #isOutdated = false
 
-  /** The gravest one. An outdated app is last, because it is the only trouble that still allows edits. */
+  /** The gravest one. An outdated app is last, because it is the only failure that still allows edits. */
   get failure(): DeviceFailure | null {
     if (this.#stopped !== null) return this.#stopped
     const difference = this.#difference
@@ -44,7 +44,7 @@ export class Health {
     this.#diskFailures[writer] = failure
   }
 
-  /** Takes the result of a state comparison. False: the trouble is unchanged. */
+  /** Takes the result of a state comparison. False: the failure is unchanged. */
   judged(
     verdict: Exclude<HashesVerdict, { kind: 'alone' }>,
     nameOf: (id: DeviceId) => string,

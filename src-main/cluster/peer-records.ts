@@ -1,11 +1,13 @@
 import { crc32 } from 'node:zlib'
+import { z } from 'zod'
 import type { Clock } from '../../src-shared/base/clock.ts'
-import { type DeviceId, isDeviceId } from '../../src-shared/base/ids.ts'
-import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile, syncDirOrFail } from '../disk/durable.ts'
 import { RewrittenFile } from '../disk/rewritten-file.ts'
+import { countSchema, deviceIdSchema } from '../identity/schemas.ts'
 import type { KnownIncarnation } from '../net/hello-verdict.ts'
 import type { StatusTable } from '../net/member-messages.ts'
 import type { Log } from '../replica/ports.ts'
@@ -26,7 +28,7 @@ export interface PeerRecordsPorts {
  * Persists each peer's boot count and the highest committed index that it acknowledged. A peer that returns with less (restored
  * from a backup, or cloned) is thus detected, even after this device has restarted.
  *
- * {"version": 1, "met": {ID: [boot, session, acknowledged, true if it is disowned]}, "crc32": of the JSON of `met`}
+ * {"version": 1, "met": {ID: [boot, session, acknowledged, true if it is fenced]}, "crc32": of the JSON of `met`}
  */
 export class PeerRecords {
   readonly #ports: PeerRecordsPorts
@@ -49,9 +51,9 @@ export class PeerRecords {
     const { disk, log } = ports
     const bytes = await readSmallFile(disk, file)
     if (bytes === null) return ok(new PeerRecords(ports, new Map()))
-    const read = parse(bytes)
-    if (read === 'newer') return fail('newer')
-    if (read !== null) return ok(new PeerRecords(ports, read))
+    if (parseJson(bytes, newerSchema) !== null) return fail('newer')
+    const peers = parseJson(bytes, fileSchema)
+    if (peers !== null) return ok(new PeerRecords(ports, new Map(Object.entries(peers))))
     log.warn(`app: ${file} cannot be read; it is set aside as ${file}.unreadable`)
     await disk.rename(file, `${file}.unreadable`)
     await syncDirOrFail(disk, 'identity')
@@ -71,8 +73,8 @@ export class PeerRecords {
   /** An older copy of the member was refused, and the member has not been here since. Its next welcome hello ends that. */
   fence(id: DeviceId): void {
     const incarnation = this.#incarnations.get(id)
-    if (incarnation === undefined || incarnation.isDisowned) return
-    this.#incarnations.set(id, { ...incarnation, isDisowned: true })
+    if (incarnation === undefined || incarnation.isFenced) return
+    this.#incarnations.set(id, { ...incarnation, isFenced: true })
     this.#write()
   }
 
@@ -108,33 +110,26 @@ export class PeerRecords {
 }
 
 function encode(incarnations: ReadonlyMap<DeviceId, KnownIncarnation>): Uint8Array {
-  const met = Object.fromEntries(
-    [...incarnations].map(([id, { boot, session, acknowledged, isDisowned }]) => [
+  const peers = Object.fromEntries(
+    [...incarnations].map(([id, { boot, session, acknowledged, isFenced }]) => [
       id,
-      [boot, session, acknowledged, ...(isDisowned ? [true] : [])],
+      [boot, session, acknowledged, ...(isFenced ? [true] : [])],
     ]),
   )
-  return writeJson({ version, met, crc32: crc32(writeJson(met)) })
+  return writeJson({ version, met: peers, crc32: crc32(writeJson(peers)) })
 }
 
-/** Null: the file is damaged. */
-function parse(bytes: Uint8Array): Map<DeviceId, KnownIncarnation> | 'newer' | null {
-  const value = readJson(bytes)
-  if (!isFields(value) || !isCount(value.version)) return null
-  if (value.version > version) return 'newer'
-  const { met } = value
-  if (!isFields(met) || crc32(writeJson(met)) !== value.crc32) return null
-  const incarnations = new Map<DeviceId, KnownIncarnation>()
-  for (const [id, incarnation] of Object.entries(met)) {
-    if (!isDeviceId(id) || !Array.isArray(incarnation)) return null
-    const [boot, session, acknowledged, isDisowned] = incarnation as unknown[]
-    if (!isCount(boot) || typeof session !== 'string' || !isCount(acknowledged)) return null
-    incarnations.set(id, {
-      boot,
-      session,
-      acknowledged,
-      ...(isDisowned === true && { isDisowned }),
-    })
-  }
-  return incarnations
-}
+const incarnationSchema = z.tuple([countSchema, z.string(), countSchema], z.unknown()).transform(
+  ([boot, session, acknowledged, isFenced]): KnownIncarnation => ({
+    boot,
+    session,
+    acknowledged,
+    ...(isFenced === true && { isFenced }),
+  }),
+)
+const newerSchema = z.object({ version: z.int().gt(version) })
+const fileSchema = z
+  .object({ version: countSchema, met: z.looseObject({}), crc32: z.number() })
+  .refine((stored) => crc32(writeJson(stored.met)) === stored.crc32)
+  .transform(({ met }) => met)
+  .pipe(z.record(deviceIdSchema, incarnationSchema))

@@ -13,10 +13,10 @@ export interface RoleView {
   /** Index of the entry that added the member. */
   readonly addedAt: number
   /**
-   * Progress of the join. `silent`: added, but the log has no entry from it. `heard`: the log has one, but the device has not
-   * switched to the new membership yet. `whole`: the device has switched.
+   * Progress of the join. `silent`: added, but the log has no entry from it. `announced`: the log has one, but the device has not
+   * switched to the new membership yet. `complete`: the device has switched.
    */
-  readonly joined: 'silent' | 'heard' | 'whole'
+  readonly joined: 'silent' | 'announced' | 'complete'
   /** Hours of uptime in the last week. */
   readonly hours: number
   /** Whole hours since any member heard from this one. */
@@ -94,7 +94,7 @@ function promotion(group: GroupRoles, voters: readonly RoleView[]): RoleChange |
  */
 function mayVote(learner: RoleView, voters: readonly RoleView[], commit: number): boolean {
   // Until it has switched, the device could restart in its old membership and leave the group without a majority.
-  if (learner.joined !== 'whole') return false
+  if (learner.joined !== 'complete') return false
   if (!learner.active || commit - learner.match > promoteLagMax) return false
   const after = [...voters, learner]
   if (!after.every((voter) => voter.match >= learner.addedAt)) return false

@@ -62,7 +62,7 @@ export class Roster {
 
   joined(id: DeviceId): RoleView['joined'] {
     if (!hasSpoken(this.#ports.table().get(id))) return 'silent'
-    return this.#joining.has(id) ? 'heard' : 'whole'
+    return this.#joining.has(id) ? 'announced' : 'complete'
   }
 
   /** Merges a peer's member table. True if the address book changed. */
@@ -145,7 +145,7 @@ export class Roster {
       return { ...info, hours: this.hoursOf(id)?.on ?? 0, away: isSelf ? 0 : hours.away(id) }
     })
     const { isSettled } = hours
-    const voterLimit = voterLimitOf(table)?.most ?? null
+    const voterLimit = voterLimitOf(table)?.maxVoters ?? null
     const { commit } = basic.hardState
     return { leaderId: this.#ports.selfId, commit, members, voterLimit, isSettled }
   }

@@ -14,7 +14,7 @@ export interface MemberView {
   /** The member returned with an older copy of its files, so its id no longer counts. */
   readonly isFenced?: boolean
   /** Discovery sees the member, but no link can be established. */
-  readonly isApart?: boolean
+  readonly isUnreachable?: boolean
   /** Whole hours without contact. */
   readonly awayHours?: number
 }
@@ -30,7 +30,7 @@ export interface GroupView {
   readonly isFileReplicating?: boolean
   /** It is not known of some device which files it has. */
   readonly isFileInDoubt?: boolean
-  readonly trouble: Text | null
+  readonly failure: Text | null
   /** Set once this device is removed. `by`: name of the device that removed it, if known. `hasLeft`: it removed itself. */
   readonly removed: { readonly by: string | null; readonly hasLeft?: boolean } | null
 }
@@ -40,12 +40,12 @@ export const recoverAfterHours = 24
 
 /** The one sentence of the sidebar. */
 export function sentence(group: GroupView): Text {
-  if (group.trouble !== null) return group.trouble
+  if (group.failure !== null) return group.failure
   if (group.removed !== null) return removedSentence(group.removed, group.pending)
   if (group.members.length <= 1) return savedHere
   if (group.leaderId === null) return leaderlessSentence(group)
   const away = group.members.filter((member) => !member.isSelf && member.online === false)
-  const offline = away.filter(({ isApart }) => !isApart)
+  const offline = away.filter(({ isUnreachable }) => !isUnreachable)
   return sentences(
     safetySentence(group),
     group.isFileReplicating
@@ -66,7 +66,7 @@ const savedHere = message('status.saved-here', 'All notes are saved on this devi
 
 /** About members that are running but unreachable; null if there are none. */
 function firewallSentence(members: readonly MemberView[]): Message | null {
-  const blocked = members.filter(({ isApart }) => isApart)
+  const blocked = members.filter(({ isUnreachable }) => isUnreachable)
   if (blocked.length === 0) return null
   return message(
     'status.firewall',
@@ -118,7 +118,7 @@ function leaderlessSentence({ members, pending }: GroupView): Message {
   const needed = majority(voters.length) - (voters.length - missing.length)
   const fenced = missing.filter(({ isFenced }) => isFenced)
   const awaited = missing.filter(({ isFenced }) => !isFenced)
-  const offline = awaited.filter(({ isApart }) => !isApart)
+  const offline = awaited.filter(({ isUnreachable }) => !isUnreachable)
   const recent = awaited.filter(({ awayHours = 0 }) => awayHours < recoverAfterHours)
   const [first, ...others] = [
     fenced.length === 0

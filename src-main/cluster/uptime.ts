@@ -27,7 +27,10 @@ const schema = z.object({
   since: hour,
 })
 
-type Counted = Omit<z.infer<typeof schema>, 'version'>
+/** The file's fields, without its version. `lastContact` is stored as `heard`. */
+type Counted = Omit<z.infer<typeof schema>, 'version' | 'heard'> & {
+  readonly lastContact: Record<DeviceId, number>
+}
 
 export interface UptimePorts {
   readonly disk: Disk
@@ -62,29 +65,29 @@ export class Uptime {
   private constructor(ports: UptimePorts, counted: Counted | null) {
     this.#ports = ports
     this.#file = new RewrittenFile(
-      () => replaceFile(ports.disk, hoursFile, writeJson({ version: 1, ...this.#counted })),
+      () => replaceFile(ports.disk, hoursFile, encode(this.#counted)),
       (error) => ports.log.warn(`app: hours are not kept: ${String(error)}`),
     )
     const now = this.#now()
-    this.#counted = counted ?? { began: now, on: [], heard: {}, voters: [], since: now }
+    this.#counted = counted ?? { began: now, on: [], lastContact: {}, voters: [], since: now }
   }
 
   static async open(ports: UptimePorts): Promise<Uptime> {
-    return new Uptime(ports, parseJson(await readSmallFile(ports.disk, hoursFile), schema))
+    return new Uptime(ports, decode(await readSmallFile(ports.disk, hoursFile)))
   }
 
   /** Call periodically while this device is an active member. */
   sample({ members, voters, isHere }: UptimeView): void {
     const now = this.#now()
-    const { began, on, heard, since } = this.#counted
+    const { began, on, lastContact, since } = this.#counted
     // Times in the future were recorded before the clock was set back.
     const past = (at: number): number => Math.min(at, now)
     const sorted = [...voters].sort()
     const next: Counted = {
       began: past(began),
       on: [...on.filter((at) => at < now && at > now - hoursRetained), now],
-      heard: Object.fromEntries(
-        members.map((id) => [id, isHere(id) ? now : past(heard[id] ?? now)]),
+      lastContact: Object.fromEntries(
+        members.map((id) => [id, isHere(id) ? now : past(lastContact[id] ?? now)]),
       ),
       voters: sorted,
       since: sorted.join() === this.#counted.voters.join() ? past(since) : now,
@@ -114,22 +117,22 @@ export class Uptime {
 
   /** Records that another member heard from `id` this many hours ago. */
   recordSilence(id: DeviceId, hours: number): void {
-    const { heard } = this.#counted
+    const { lastContact } = this.#counted
     const at = this.#now() - hours - 1
-    const known = heard[id]
-    if (known !== undefined && known < at) heard[id] = at
+    const known = lastContact[id]
+    if (known !== undefined && known < at) lastContact[id] = at
   }
 
   /** Whole hours since the last direct or reported contact with `id`; null for an unknown member. */
   silence(id: DeviceId): number | null {
-    const last = this.#counted.heard[id]
+    const last = this.#counted.lastContact[id]
     return last === undefined ? null : Math.max(0, this.#now() - last - 1)
   }
 
   /** Like `silence`, but 0 until this device has run for `noticedHoursMin` hours since the last contact. */
   away(id: DeviceId): number {
-    const { heard, on } = this.#counted
-    const last = heard[id] ?? Number.POSITIVE_INFINITY
+    const { lastContact, on } = this.#counted
+    const last = lastContact[id] ?? Number.POSITIVE_INFINITY
     const noticed = on.filter((at) => at > last).length
     return noticed < noticedHoursMin ? 0 : (this.silence(id) ?? 0)
   }
@@ -151,4 +154,15 @@ export class Uptime {
 /** Tolerates short outages, such as an hour without power in a week. */
 export function isAlwaysOn({ on, of }: HoursOn): boolean {
   return of >= dayHours && on >= 0.95 * of
+}
+
+function encode({ began, on, lastContact, voters, since }: Counted): Uint8Array {
+  return writeJson({ version: 1, began, on, heard: lastContact, voters, since })
+}
+
+function decode(bytes: Uint8Array | null): Counted | null {
+  const file = parseJson(bytes, schema)
+  if (file === null) return null
+  const { began, on, heard, voters, since } = file
+  return { began, on, lastContact: heard, voters, since }
 }

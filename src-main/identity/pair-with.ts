@@ -67,16 +67,16 @@ async function prove(
   session.send({ kind: 'proof', proof })
   const welcome = await expectReply(session, 'welcome', stepMs)
   if (!welcome.ok) return welcome
-  const { newcomer, proof: theirs } = welcome.value
+  const { joiner, proof: theirs } = welcome.value
   // The peer must prove the code too: an impostor could simply accept any code.
   if (!typed.accepts(theirs)) return reject('malformed', notOurs)
-  if (newcomer.pin !== link.pin) return reject('malformed', notOurs)
+  if (joiner.pin !== link.pin) return reject('malformed', notOurs)
   if (link.isPeerOutdated()) {
     session.send({ kind: 'abandon' })
-    return reject('not-allowed', updateFirst(newcomer.name))
+    return reject('not-allowed', updateFirst(joiner.name))
   }
   return ok({
-    newcomer,
+    joiner,
     confirm: async (host) => {
       session.send({ kind: 'confirm', host })
       return settled(session, await expectReply(session, 'confirmed', stepMs))
@@ -91,7 +91,7 @@ async function prove(
       session.close()
     },
     requestJoin: async (request) => {
-      session.send({ kind: 'ask-in', ...request })
+      session.send({ kind: 'join-request', ...request })
       const received = await session.next(joinRequestTimeoutMs)
       if (
         received.ok &&

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { parseJson, writeJson } from '../../src-shared/base/json.ts'
+import { serializeMember } from '../../src-shared/members/member.ts'
 import { cleanName } from './name.ts'
 import type { PairingErrorKind } from './pairing.ts'
 import {
@@ -28,11 +29,11 @@ export type PairingMessage =
   | { readonly kind: 'try'; readonly share: Uint8Array }
   | { readonly kind: 'share'; readonly share: Uint8Array }
   | { readonly kind: 'proof'; readonly proof: Uint8Array }
-  | { readonly kind: 'welcome'; readonly proof: Uint8Array; readonly newcomer: JoinerInfo }
+  | { readonly kind: 'welcome'; readonly proof: Uint8Array; readonly joiner: JoinerInfo }
   | { readonly kind: 'abandon' }
   | { readonly kind: 'confirm'; readonly host: Host }
   | { readonly kind: 'linked'; readonly host: Host }
-  | ({ readonly kind: 'ask-in' } & JoinRequest)
+  | ({ readonly kind: 'join-request' } & JoinRequest)
   | { readonly kind: 'confirmed' }
   | { readonly kind: 'invitation'; readonly invitation: Invitation }
   | { readonly kind: 'joined' }
@@ -67,7 +68,7 @@ const bytesSchema = textSchema(proofBytesMax * 2)
 const nameSchema = deviceNameSchema.transform(cleanName)
 const hostSchema = z.object({ id: deviceIdSchema, name: nameSchema, bring: z.boolean() })
 
-const newcomerSchema = z
+const joinerSchema = z
   .object({
     id: deviceIdSchema,
     name: nameSchema,
@@ -94,12 +95,21 @@ const invitationSchema = z.object({
   parent: z.object({ clusterId: clusterIdSchema, index: countSchema }).nullable().catch(null),
 })
 
+// On the wire, `joiner` is spelled `newcomer`, and `join-request` is spelled `ask-in`.
 const messageSchema: z.ZodType<PairingMessage> = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(['try', 'share']), share: bytesSchema }),
   z.object({ kind: z.literal('proof'), proof: bytesSchema }),
-  z.object({ kind: z.literal('welcome'), proof: bytesSchema, newcomer: newcomerSchema }),
+  z
+    .object({ kind: z.literal('welcome'), proof: bytesSchema, newcomer: joinerSchema })
+    .transform(({ kind, proof, newcomer }) => ({ kind, proof, joiner: newcomer })),
   z.object({ kind: z.enum(['confirm', 'linked']), host: hostSchema }),
-  z.object({ kind: z.literal('ask-in'), newcomer: newcomerSchema, bring: z.boolean() }),
+  z
+    .object({ kind: z.literal('ask-in'), newcomer: joinerSchema, bring: z.boolean() })
+    .transform(({ newcomer, bring }) => ({
+      kind: 'join-request' as const,
+      joiner: newcomer,
+      bring,
+    })),
   z.object({ kind: z.literal('invitation'), invitation: invitationSchema }),
   z.object({ kind: z.enum(['abandon', 'confirmed', 'joined']) }),
   z.object({
@@ -118,7 +128,13 @@ export function encodePairing(message: PairingMessage): Uint8Array {
     case 'proof':
       return writeJson({ kind: message.kind, proof: base64(message.proof) })
     case 'welcome':
-      return writeJson({ ...message, proof: base64(message.proof) })
+      return writeJson({ kind: 'welcome', proof: base64(message.proof), newcomer: message.joiner })
+    case 'join-request':
+      return writeJson({ kind: 'ask-in', newcomer: message.joiner, bring: message.bring })
+    case 'invitation': {
+      const members = message.invitation.members.map(serializeMember)
+      return writeJson({ ...message, invitation: { ...message.invitation, members } })
+    }
     default:
       return writeJson(message)
   }

@@ -141,7 +141,7 @@ export class PairingWindow {
     this.#notify()
     if (this.#rejectIfBlocked(session)) return
     const joiner = this.#options.describe()
-    session.send({ kind: 'welcome', proof, newcomer: joiner })
+    session.send({ kind: 'welcome', proof, joiner })
     await this.#confirmed(session, joiner)
   }
 
@@ -156,7 +156,7 @@ export class PairingWindow {
       return this.#notify()
     }
     const { admit } = this.#options
-    if (response.value.kind === 'ask-in' && admit !== undefined) {
+    if (response.value.kind === 'join-request' && admit !== undefined) {
       return this.#onJoinRequest(session, response.value, admit)
     }
     if (admit !== undefined) return
@@ -171,19 +171,19 @@ export class PairingWindow {
     if (!invited.ok || invited.value.kind !== 'invitation') {
       return this.#become({ kind: 'failed', reason: unfinished(host.name) })
     }
-    await this.#join(session, { host, newcomer: joiner, invitation: invited.value.invitation })
+    await this.#join(session, { host, joiner, invitation: invited.value.invitation })
   }
 
   async #onJoinRequest(
     session: PairingSession,
-    { newcomer, bring }: JoinRequest,
+    { joiner, bring }: JoinRequest,
     admit: NonNullable<OpenPairing['admit']>,
   ): Promise<void> {
     // The joiner must join with the key that it proved on this connection.
-    if (newcomer.pin !== session.link.pin) return this.#reject(session, 'malformed')
-    this.#become({ kind: 'asked', newcomer })
+    if (joiner.pin !== session.link.pin) return this.#reject(session, 'malformed')
+    this.#become({ kind: 'asked', joiner })
     await admit({
-      newcomer,
+      joiner,
       bring,
       complete: (invitation) => invited(session, invitation),
       linked: (host) => session.send({ kind: 'linked', host }),
@@ -193,10 +193,10 @@ export class PairingWindow {
 
   async #join(
     session: PairingSession,
-    proven: { host: Host; newcomer: JoinerInfo; invitation: Invitation },
+    proven: { host: Host; joiner: JoinerInfo; invitation: Invitation },
   ): Promise<void> {
-    const { host, newcomer, invitation } = proven
-    if (invitation.id !== newcomer.id || invitation.bring !== host.bring) {
+    const { host, joiner, invitation } = proven
+    if (invitation.id !== joiner.id || invitation.bring !== host.bring) {
       this.#become({ kind: 'failed', reason: wrongInvitation(host.name) })
       return this.#reject(session, 'malformed')
     }

@@ -20,7 +20,7 @@
  * then the member sends no invitation until its user has agreed:
  *
  *   joiner                            member
- *   ask-in {joiner}      ->                       the code is spent; a person is asked
+ *   join-request {joiner} ->                       the code is spent; a person is asked
  *                          <-  invitation {cluster…}, or linked, or refused
  *   joined                 ->
  */
@@ -169,7 +169,7 @@ export interface PairingError extends Translatable<'message'> {
 
 /** The member's side once the code was right. Until `confirm` the code is unspent, and `abandon` leaves it so. */
 export interface PairedJoiner {
-  readonly newcomer: JoinerInfo
+  readonly joiner: JoinerInfo
   confirm(host: Host): Promise<Outcome<null, PairingError>>
   /** Call after the addition is committed. Fails only if the joiner refuses, not if it is silent. */
   complete(invitation: Invitation): Promise<Outcome<null, PairingError>>
@@ -184,7 +184,7 @@ export interface PairedJoiner {
 
 /** A request to join, using a code that a member shows. */
 export interface JoinRequest {
-  readonly newcomer: JoinerInfo
+  readonly joiner: JoinerInfo
   /** Its own notes come along. */
   readonly bring: boolean
 }
@@ -214,8 +214,8 @@ export type PairingWindowState =
     }
   | { readonly kind: 'joining'; readonly host: Host }
   | { readonly kind: 'joined'; readonly host: Host }
-  /** A newcomer has proven this member's code and asks to join. */
-  | { readonly kind: 'asked'; readonly newcomer: JoinerInfo }
+  /** A joiner has proven this member's code and asks to join. */
+  | { readonly kind: 'asked'; readonly joiner: JoinerInfo }
   /** The host is in the group that this device is in already. */
   | { readonly kind: 'linked'; readonly host: Host }
   /** `hosts`: where the wrong tries came from. */

@@ -4,10 +4,10 @@
  *   1 hello    JSON                       6 offer   u32 stream, u48 size, raft message (its snapshot without data)
  *   2 raft     raftpb message             7 chunk   u32 stream, u48 offset, u32 CRC-32 of the bytes, the bytes
  *   3 status   JSON                       8 ack     u32 stream, u48 offset, u8: 1 send again from here, 0 have all up to here
- *   4 ask      u32 id, JSON {name, body}  9 done    u32 stream, u8: 1 arrived, 0 not wanted any more, UTF-8 reason
- *   5 answer   u32 id, JSON Outcome      10 bye     JSON
+ *   4 request  u32 id, JSON {name, body}  9 done    u32 stream, u8: 1 arrived, 0 not wanted any more, UTF-8 reason
+ *   5 response u32 id, JSON Outcome      10 bye     JSON
  *  11 part     u8 (1: this is the last part), then the next slice of a long frame's bytes
- *  12 bytes    u32 id, the bytes that an ask is answered with
+ *  12 bytes    u32 id, the bytes of a binary response
  *
  * Decoding checks only the shape. The caller checks whether the frame is valid in the current state.
  */
@@ -39,8 +39,8 @@ export type PeerFrame =
   | { readonly kind: 'hello'; readonly hello: Hello }
   | { readonly kind: 'raft'; readonly message: Uint8Array }
   | { readonly kind: 'status'; readonly table: StatusTable }
-  | { readonly kind: 'ask'; readonly id: number; readonly name: string; readonly body: unknown }
-  | { readonly kind: 'answer'; readonly id: number; readonly answer: PeerResponse }
+  | { readonly kind: 'request'; readonly id: number; readonly name: string; readonly body: unknown }
+  | { readonly kind: 'response'; readonly id: number; readonly response: PeerResponse }
   | SnapshotFrame
   | { readonly kind: 'bye'; readonly bye: Bye }
   | FramePart
@@ -86,8 +86,8 @@ const kinds = {
   hello: 1,
   raft: 2,
   status: 3,
-  ask: 4,
-  answer: 5,
+  request: 4,
+  response: 5,
   offer: 6,
   chunk: 7,
   ack: 8,
@@ -111,14 +111,14 @@ export function encodeFrame(frame: PeerFrame): Uint8Array {
       return joined(kinds.raft, frame.message)
     case 'status':
       return joined(kinds.status, writeJson(frame.table))
-    case 'ask':
-      return numbered(kinds.ask, frame.id, writeJson({ name: frame.name, body: frame.body }))
-    case 'answer': {
-      const { id, answer } = frame
-      if (answer.ok && answer.value instanceof Uint8Array) {
-        return numbered(kinds.bytes, id, answer.value)
+    case 'request':
+      return numbered(kinds.request, frame.id, writeJson({ name: frame.name, body: frame.body }))
+    case 'response': {
+      const { id, response } = frame
+      if (response.ok && response.value instanceof Uint8Array) {
+        return numbered(kinds.bytes, id, response.value)
       }
-      return numbered(kinds.answer, id, writeJson(answer))
+      return numbered(kinds.response, id, writeJson(response))
     }
     case 'bye':
       return joined(kinds.bye, encodeBye(frame.bye))
@@ -179,13 +179,13 @@ function decodeBody(kind: number, body: Uint8Array): PeerFrame | null {
       const table = decodeStatus(body)
       return table && { kind: 'status', table }
     }
-    case kinds.ask:
+    case kinds.request:
       return decodeRequest(body)
-    case kinds.answer:
+    case kinds.response:
       return decodeResponse(body)
     case kinds.bytes:
       if (body.length < 4) return null
-      return { kind: 'answer', id: view(body).getUint32(0), answer: ok(body.subarray(4)) }
+      return { kind: 'response', id: view(body).getUint32(0), response: ok(body.subarray(4)) }
     case kinds.bye: {
       const bye = decodeBye(body)
       return bye && { kind: 'bye', bye }
@@ -251,11 +251,11 @@ const statusSchema = z
   })
   .transform(withoutAbsent)
 
-const askSchema = z.object({
+const requestSchema = z.object({
   name: textSchema(requestNameLengthMax),
   body: z.unknown().nonoptional(),
 })
-const answerSchema = z.discriminatedUnion('ok', [
+const responseSchema = z.discriminatedUnion('ok', [
   z.object({ ok: z.literal(true), value: z.unknown().default(null) }),
   z.object({
     ok: z.literal(false),
@@ -272,13 +272,13 @@ function decodeStatus(body: Uint8Array): StatusTable | null {
 }
 
 function decodeRequest(body: Uint8Array): PeerFrame | null {
-  const request = parseJson(body.subarray(4), askSchema)
-  return request && { kind: 'ask', id: view(body).getUint32(0), ...request }
+  const request = parseJson(body.subarray(4), requestSchema)
+  return request && { kind: 'request', id: view(body).getUint32(0), ...request }
 }
 
 function decodeResponse(body: Uint8Array): PeerFrame | null {
-  const response = parseJson(body.subarray(4), answerSchema)
-  return response && { kind: 'answer', id: view(body).getUint32(0), answer: response }
+  const response = parseJson(body.subarray(4), responseSchema)
+  return response && { kind: 'response', id: view(body).getUint32(0), response }
 }
 
 function joined(kind: number, body: Uint8Array): Uint8Array {

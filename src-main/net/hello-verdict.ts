@@ -16,7 +16,7 @@ export interface Incarnation {
 export interface KnownIncarnation extends Incarnation {
   readonly acknowledged: number
   /** An older copy has come since. */
-  readonly isDisowned?: boolean
+  readonly isFenced?: boolean
 }
 
 export interface Judging {

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import type { ClusterId, DeviceId } from '../../src-shared/base/ids.ts'
 import { parseJson, writeJson } from '../../src-shared/base/json.ts'
-import type { MemberRecord } from '../../src-shared/members/member.ts'
+import { type MemberRecord, serializeMember } from '../../src-shared/members/member.ts'
 import {
   addressesSchema,
   clusterIdSchema,
@@ -91,7 +91,7 @@ const byeSchema: z.ZodType<Bye> = z.object({
 })
 
 export function encodeHello(hello: Hello): Uint8Array {
-  let members = introduced(hello.members)
+  let members = introduced(hello.members).map(serializeMember)
   let bytes = writeJson({ ...hello, members })
   while (bytes.length > helloBytesMax && members.length > 0) {
     members = members.slice(0, Math.floor(members.length * 0.9))

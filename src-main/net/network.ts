@@ -75,9 +75,9 @@ export interface ClocksRead {
   readonly ours: string
 }
 
-/** `refused`: the peer returned an error. `lost`, `timed-out`: the peer may have run the request. Others: it was not sent. */
+/** `rejected`: the peer returned an error. `lost`, `timed-out`: the peer may have run the request. Others: it was not sent. */
 export type RequestFailure =
-  | { readonly kind: 'refused'; readonly refusal: PeerError }
+  | { readonly kind: 'rejected'; readonly error: PeerError }
   | { readonly kind: 'unreachable' }
   | { readonly kind: 'too-many' }
   | { readonly kind: 'too-large' }

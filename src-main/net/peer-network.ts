@@ -165,11 +165,11 @@ export class PeerNetwork implements Transport {
     const peer = this.#peers.get(id)
     if (peer === undefined || !peer.hasLink) return Promise.resolve(fail({ kind: 'unreachable' }))
     if (peer.requests.isFull) return Promise.resolve(fail({ kind: 'too-many' }))
-    const { id: number, answer } = peer.requests.open(timeoutMs)
-    const frame = encodeFrame({ kind: 'ask', id: number, name, body: body ?? null })
+    const { id: number, response } = peer.requests.open(timeoutMs)
+    const frame = encodeFrame({ kind: 'request', id: number, name, body: body ?? null })
     if (frame.length > frameBytesMax) peer.requests.fail(number, { kind: 'too-large' })
     else if (!peer.send('append', frame)) peer.requests.fail(number, { kind: 'too-many' })
-    return answer
+    return response
   }
 
   /** Opens a separate connection to receive file bytes from a member; null: use the link instead. */
@@ -362,11 +362,11 @@ export class PeerNetwork implements Transport {
       case 'status':
         this.#options.events.onStatus(peer.id, frame.table)
         return null
-      case 'ask':
+      case 'request':
         this.#onRequest(peer, frame)
         return null
-      case 'answer':
-        peer.requests.resolve(frame.id, frame.answer)
+      case 'response':
+        peer.requests.resolve(frame.id, frame.response)
         return null
       case 'bye':
         this.#onRejected({ ...frame.bye, from: peer.id }, link)
@@ -408,7 +408,7 @@ export class PeerNetwork implements Transport {
     return error === null ? decoded : fail(error)
   }
 
-  #onRequest(peer: PeerMember, request: Extract<WholeFrame, { kind: 'ask' }>): void {
+  #onRequest(peer: PeerMember, request: Extract<WholeFrame, { kind: 'request' }>): void {
     const { events } = this.#options
     const open = this.#openRequests.get(peer.id) ?? 0
     if (open >= requestsInFlightMax) return sendResponse(peer, request.id, fail(busy))
@@ -446,11 +446,11 @@ const busy = { kind: 'busy', message: 'This device is busy.' }
 const tooLarge = { kind: 'too-large', message: 'The answer is too large.' }
 
 function sendResponse(peer: PeerMember, id: number, response: PeerResponse): void {
-  const frame = encodeFrame({ kind: 'answer', id, answer: response })
+  const frame = encodeFrame({ kind: 'response', id, response })
   // Binary responses are bulk data and get the lowest priority.
   const isChunk = response.ok && response.value instanceof Uint8Array
   if (frame.length <= frameBytesMax) peer.send(isChunk ? 'chunk' : 'append', frame)
-  else peer.sendFrame('append', { kind: 'answer', id, answer: fail(tooLarge) })
+  else peer.sendFrame('append', { kind: 'response', id, response: fail(tooLarge) })
 }
 
 /** Elections and acknowledgements are small and urgent; what carries entries waits behind them. */

@@ -27,21 +27,21 @@ export class PendingRequests {
   }
 
   /** Returns the request id and the promise of the response. */
-  open(timeoutMs: number): { id: number; answer: Promise<Outcome<unknown, RequestFailure>> } {
+  open(timeoutMs: number): { id: number; response: Promise<Outcome<unknown, RequestFailure>> } {
     const id = this.#nextId()
     const response = new Promise<Outcome<unknown, RequestFailure>>((settle) => {
       const ms = Math.min(timeoutMs, requestTimeoutMsMax)
       const stopClock = this.#clock.after(ms, () => this.#settle(id, fail({ kind: 'timed-out' })))
       this.#pending.set(id, { settle, stopClock })
     })
-    return { id, answer: response }
+    return { id, response }
   }
 
   /** A late or unknown response is dropped. */
   resolve(id: number, response: PeerResponse): void {
     const outcome = response.ok
       ? ok(response.value)
-      : fail({ kind: 'refused' as const, refusal: response.error })
+      : fail({ kind: 'rejected' as const, error: response.error })
     this.#settle(id, outcome)
   }
 

@@ -3,7 +3,7 @@ import { appendQueueMax, chunkQueueMax, queueBytesMax, urgentQueueMax } from './
 
 /**
  * Send priority. A heartbeat queued behind a megabyte of entries causes an election, so the order is: urgent (elections,
- * heartbeats, acknowledgements, status), then appends and asks, then snapshot chunks.
+ * heartbeats, acknowledgements, status), then appends and requests, then snapshot chunks.
  */
 export type SendClass = 'urgent' | 'append' | 'chunk'
 

@@ -151,8 +151,8 @@ export class Hosting {
 
   async #onJoinRequest(request: PendingJoin): Promise<void> {
     const { name, member, inviting, asAdding } = this.#ports
-    const { newcomer, bring } = request
-    const { present } = newcomer
+    const { joiner, bring } = request
+    const { present } = joiner
     const host = { id: member().selfId, name: name(), bring: false }
     // A device of another group asks only if it has no leader there, as after a Recover that left it behind.
     if (present?.clusterId === member().identity.clusterId) {
@@ -161,29 +161,29 @@ export class Hosting {
         return this.#show(closed)
       }
       request.linked(host)
-      void member().reaching.link(present.id, newcomer.addresses)
+      void member().memberAddresses.link(present.id, joiner.addresses)
       return this.#show({
         ...closed,
         state: 'joined',
         ...textField(
           'detail',
-          message('pairing.reconnected', '{name} is connected again.', { name: newcomer.name }),
+          message('pairing.reconnected', '{name} is connected again.', { name: joiner.name }),
         ),
       })
     }
-    const outdated = tooOld(member(), newcomer)
+    const outdated = tooOld(member(), joiner)
     if (outdated !== null) {
       request.reject(outdated.message)
       return this.#show({ ...closed, state: 'failed', ...textField('detail', causeOf(outdated)) })
     }
-    if (!(await this.#isWelcome(newcomer))) {
+    if (!(await this.#isWelcome(joiner))) {
       request.reject(`${name()} declined to add this device.`)
       return this.#show(closed)
     }
     this.#show({
       ...closed,
       state: 'joining',
-      ...textField('detail', message('pairing.adding', 'Adding {name}…', { name: newcomer.name })),
+      ...textField('detail', message('pairing.adding', 'Adding {name}…', { name: joiner.name })),
     })
     let isLeftToLetIn = false
     const admitted = await asAdding(async () => {
@@ -199,7 +199,7 @@ export class Hosting {
             state: 'joined',
             ...textField(
               'detail',
-              message('pairing.added', '{name} was added.', { name: newcomer.name }),
+              message('pairing.added', '{name} was added.', { name: joiner.name }),
             ),
           }
         : { ...closed, state: 'failed', ...textField('detail', causeOf(admitted.error)) },

@@ -17,7 +17,7 @@ export interface StoredInvitation {
   /** The members to connect to. */
   readonly members: readonly MemberRecord[]
   /** The group has committed an entry from the new membership, so the switch to it must be completed. */
-  readonly isHeard: boolean
+  readonly isCommitted: boolean
 }
 
 const version = 1
@@ -29,11 +29,16 @@ const schema = z.object({
 })
 
 export async function saveInvitation(disk: Disk, stored: StoredInvitation): Promise<void> {
-  await replaceFile(disk, invitationFile, writeJson({ version, ...stored }))
+  const { host, members, isCommitted } = stored
+  await replaceFile(
+    disk,
+    invitationFile,
+    writeJson({ version, host, members, isHeard: isCommitted }),
+  )
 }
 
 /** Null: there is none, or none that this version of the app can use. */
 export async function readInvitation(disk: Disk): Promise<StoredInvitation | null> {
   const file = parseJson(await readSmallFile(disk, invitationFile), schema)
-  return file && { host: file.host, members: file.members, isHeard: file.isHeard }
+  return file && { host: file.host, members: file.members, isCommitted: file.isHeard }
 }

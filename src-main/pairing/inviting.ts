@@ -79,9 +79,9 @@ export async function invite(
     const isWalled = request.discoveredName !== null && paired.error.kind === 'unreachable'
     return fail(isWalled ? walledOff(request.discoveredName) : toApiError(paired.error))
   }
-  const { newcomer } = paired.value
-  const { present } = newcomer
-  if (newcomer.isHost) return ports.enter({ paired: paired.value, credential, addresses, bring })
+  const { joiner } = paired.value
+  const { present } = joiner
+  if (joiner.isHost) return ports.enter({ paired: paired.value, credential, addresses, bring })
   const rejected = member.self.writeBlocker()
   if (rejected !== null) {
     paired.value.abandon()
@@ -89,14 +89,15 @@ export async function invite(
   }
   if (present !== undefined && isLost(member, present)) {
     paired.value.linked({ id: member.selfId, name: ports.name, bring: false })
-    if (await member.reaching.link(present.id, addresses)) return ok({ deviceId: present.id })
+    if (await member.memberAddresses.link(present.id, addresses))
+      return ok({ deviceId: present.id })
     return fail(
       userError(
         'not-now',
         message(
           'pairing.already-member',
           '{name} is already in your group, but couldn’t be reached. Keep both devices online for a moment.',
-          { name: newcomer.name },
+          { name: joiner.name },
         ),
       ),
     )
@@ -121,13 +122,13 @@ export function mayJoin({ roster, self }: PairingMember): boolean {
 /** Adds an approved joiner, sends it the invitation, and waits until it has joined. */
 export async function letIn(
   ports: InvitingPorts,
-  paired: Pick<PendingJoin, 'newcomer' | 'complete' | 'reject'>,
+  paired: Pick<PendingJoin, 'joiner' | 'complete' | 'reject'>,
   bring: boolean,
 ): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
   const { member } = ports
-  const { id, name, addresses, pin } = paired.newcomer
+  const { id, name, addresses, pin } = paired.joiner
   // The group may have switched its format while the user was asked.
-  const outdated = tooOld(member, paired.newcomer)
+  const outdated = tooOld(member, paired.joiner)
   const added =
     outdated !== null
       ? fail(outdated)
@@ -137,7 +138,7 @@ export async function letIn(
     return added
   }
   const response = sendInvitation(ports, paired, bring)
-  const reply = await waitForJoiner(member, paired.newcomer, response)
+  const reply = await waitForJoiner(member, paired.joiner, response)
   return reply.ok ? ok({ deviceId: id }) : reply
 }
 
@@ -182,18 +183,18 @@ export function tooOld(
 
 async function invitationBlocker(
   member: PairingMember,
-  { newcomer }: PairedJoiner,
+  { joiner }: PairedJoiner,
   bring: boolean,
 ): Promise<ApiError | null> {
-  const outdated = tooOld(member, newcomer)
+  const outdated = tooOld(member, joiner)
   if (outdated !== null) return outdated
-  if (newcomer.hasNotes && !bring) {
+  if (joiner.hasNotes && !bring) {
     const text = message(
       'pairing.has-notes',
       '{name} already has notes. To add it, include its notes; the code is still valid.',
-      { name: newcomer.name },
+      { name: joiner.name },
     )
-    const warning = leftBehind(newcomer)
+    const warning = leftBehind(joiner)
     const error = userError('newcomer-has-notes', sentences(text, warning))
     return warning === null ? error : { ...error, ...textField('warning', warning) }
   }
@@ -217,12 +218,12 @@ interface InvitationReply {
 /** Removes the joiner at once if it reports that it cannot join. The leader removes a silent one after a timeout. */
 function sendInvitation(
   { member, log, addresses, parent }: InvitingPorts,
-  paired: Pick<PairedJoiner, 'newcomer' | 'complete'>,
+  paired: Pick<PairedJoiner, 'joiner' | 'complete'>,
   bring: boolean,
 ): InvitationReply {
   const response: InvitationReply = { refusal: null }
   const { clusterId } = member.identity
-  const { id } = paired.newcomer
+  const { id } = paired.joiner
   // Our own addresses in the log may be from another network.
   const members = member.roster
     .addressBook()
@@ -241,7 +242,7 @@ function sendInvitation(
 /** Resolves when the joiner has answered as a member, or the group has taken its addition back. */
 async function waitForJoiner(
   member: PairingMember,
-  { id, name }: PairedJoiner['newcomer'],
+  { id, name }: PairedJoiner['joiner'],
   response: InvitationReply,
 ): Promise<Outcome<null, ApiError>> {
   const record = () => member.machine.state.members.get(id)
@@ -287,7 +288,7 @@ async function waitForJoiner(
     return fail(userError('not-now', text))
   }
   await member.conditions.until(
-    () => member.roster.joined(id) === 'whole' || isStopped(),
+    () => member.roster.joined(id) === 'complete' || isStopped(),
     movedInMs,
   )
   return ok(null)

@@ -179,7 +179,7 @@ export class Joiner {
   /** Reverse pairing: the user typed a member's code on this device, which now asks to join. */
   async enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
     const { paired, credential, addresses, bring } = entry
-    const { id: hostId, name: host } = paired.newcomer
+    const { id: hostId, name: host } = paired.joiner
     const error = this.#ports.addsAnother() ? alsoAdding : this.#pairingBlocker()
     const card = this.#card(newDeviceId(this.#ports.random), credential.pin)
     const isRelinking = card.present?.others.includes(hostId) ?? false
@@ -198,13 +198,13 @@ export class Joiner {
         message('joining.waiting', 'Waiting for you to confirm on {host}.', { host }),
       ),
     })
-    const response = await paired.requestJoin({ newcomer: card, bring })
+    const response = await paired.requestJoin({ joiner: card, bring })
     if (!response.ok) {
       ended('failed', causeOf(response.error))
       return fail(toApiError(response.error))
     }
     if (response.value.kind === 'linked') {
-      await this.#ports.member().reaching.link(hostId, addresses)
+      await this.#ports.member().memberAddresses.link(hostId, addresses)
       ended('joined', linkedWith(host))
       return ok({ deviceId: this.#ports.member().selfId })
     }

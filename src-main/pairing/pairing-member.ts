@@ -22,7 +22,7 @@ export interface PairingMember {
   readonly machine: Pick<StateMachine, 'state'>
   readonly roster: Pick<Roster, 'members' | 'memberIds' | 'addressBook' | 'joined'>
   readonly group: Pick<Group, 'add' | 'remove' | 'canChange'>
-  readonly reaching: Pick<MemberAddresses, 'link'>
+  readonly memberAddresses: Pick<MemberAddresses, 'link'>
   readonly network: Pick<PeerNetwork, 'isOnline'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
   readonly conditions: ConditionWaiter

@@ -27,7 +27,7 @@ export interface DeviceReads {
 /** Sets the maximum number of voters. Compare-and-set on the previous setting, so that a late duplicate changes nothing. */
 export interface SetVoterLimit {
   readonly kind: 'device.voters'
-  readonly most: MaxVoters
+  readonly maxVoters: MaxVoters
   /** Log index of the previous setting as the proposer saw it; 0 if there was none. */
   readonly base: number
   /** The device that asks. */

@@ -22,14 +22,14 @@ export interface MemberEntry extends MemberRecord {
   /** The newest command format version that the device has announced; absent means version 1. */
   readonly reads?: number
   /** The voter limit last set on this device. Among all members, the setting with the highest index applies. */
-  readonly wish?: VoterLimitSetting
+  readonly voterLimit?: VoterLimitSetting
 }
 
 /** Maximum number of voters. */
 export type MaxVoters = 3 | 5 | 'all'
 
 export interface VoterLimitSetting {
-  readonly most: MaxVoters
+  readonly maxVoters: MaxVoters
   /** Log index of the command that set it. */
   readonly index: number
 }
@@ -40,3 +40,14 @@ export type MemberTable = ReadonlyMap<DeviceId, MemberEntry>
 export const deviceNameLengthMax = 64
 export const addressesMax = 16
 export const addressLengthMax = 260
+
+/** The record as snapshots, hellos and invitations spell it: the voter limit is `wish: { most, index }` there. */
+export function serializeMember(member: MemberRecord & Pick<MemberEntry, 'voterLimit'>): object {
+  const { voterLimit } = member
+  if (voterLimit === undefined) return member
+  const wish = { most: voterLimit.maxVoters, index: voterLimit.index }
+  const fields = Object.entries(member)
+  return Object.fromEntries(
+    fields.map((field) => (field[0] === 'voterLimit' ? ['wish', wish] : field)),
+  )
+}

@@ -74,9 +74,9 @@ export function applyDeviceCommand(
     return { table: updated, result: { kind: 'applied', index } }
   }
   if (command.kind === 'device.voters') {
-    const { most, base } = command
+    const { maxVoters, base } = command
     if ((voterLimitOf(table)?.index ?? 0) !== base) return reject({ kind: 'stale' })
-    const updated = { ...known, wish: { most, index }, changedAt: index }
+    const updated = { ...known, voterLimit: { maxVoters, index }, changedAt: index }
     return { table: new Map(table).set(known.id, updated), result: { kind: 'applied', index } }
   }
   if (known.changedAt !== command.base) return reject({ kind: 'stale' })
@@ -88,8 +88,8 @@ export function applyDeviceCommand(
 /** The latest voter limit, or null if none was set. It stays valid when the device that set it is removed. */
 export function voterLimitOf(table: MemberTable): VoterLimitSetting | null {
   let last: VoterLimitSetting | null = null
-  for (const { wish } of table.values()) {
-    if (wish !== undefined && wish.index > (last?.index ?? 0)) last = wish
+  for (const { voterLimit } of table.values()) {
+    if (voterLimit !== undefined && voterLimit.index > (last?.index ?? 0)) last = voterLimit
   }
   return last
 }

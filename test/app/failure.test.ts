@@ -144,7 +144,7 @@ test('joining an unreachable group can be cancelled without losing data', async 
   }
   const invitation = {
     clusterId: newClusterId(systemRandom),
-    id: paired.newcomer.id,
+    id: paired.joiner.id,
     members: [nobody],
     bring: true,
     parent: null,

@@ -123,7 +123,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
       if (name === rangeRequest) seen.ranges.push(to - from)
       else seen.pieces += 1
       const response = await nobody.handle('2', name, body)
-      return response.ok ? response : fail({ kind: 'refused', refusal: response.error })
+      return response.ok ? response : fail({ kind: 'rejected', error: response.error })
     },
   })
   const fetcher = new Fetcher({

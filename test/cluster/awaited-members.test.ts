@@ -29,7 +29,7 @@ test('a member that is receiving the log never times out', () => {
 
 test('a voter, or a member that has responded once, never times out', () => {
   const awaited = new AwaitedMembers()
-  const copy = { ...silent('2'), joined: 'heard' } as const
+  const copy = { ...silent('2'), joined: 'announced' } as const
   const voter = { ...silent('3'), role: 'voter' } as const
   expect(ticked(awaited, awaitedTicks * 3, copy, voter)).toBe(null)
 })

@@ -32,7 +32,7 @@ const view = {
   match: 5,
   active: true,
   addedAt: 1,
-  joined: 'whole',
+  joined: 'complete',
   hours: 0,
   away: 0,
 } as const

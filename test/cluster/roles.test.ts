@@ -16,7 +16,7 @@ const voter = (id: string, more: Partial<RoleView> = {}): RoleView => ({
   match: 1_000,
   active: true,
   addedAt: 1,
-  joined: 'whole',
+  joined: 'complete',
   hours: 0,
   away: 0,
   ...more,
@@ -51,7 +51,7 @@ test('[E6] a learner that does not know every voter yet is not promoted', () => 
 })
 
 test('a learner that has not finished joining is not promoted', () => {
-  for (const joined of ['silent', 'heard'] as const) {
+  for (const joined of ['silent', 'announced'] as const) {
     expect(nextRoleChange(group(voter('1'), copy('2', { joined })))).toBeNull()
   }
 })
@@ -131,7 +131,12 @@ test('only when majorities of the old and of the new voters are awake', () => {
 })
 
 test('a learner that is offline, behind or unknown to a voter replaces no voter', () => {
-  for (const more of [{ active: false }, { match: 1 }, { joined: 'heard' }, { addedAt: 1_001 }]) {
+  for (const more of [
+    { active: false },
+    { match: 1 },
+    { joined: 'announced' },
+    { addedAt: 1_001 },
+  ]) {
     const one = copy('4', more as Partial<RoleView>)
     expect(nextRoleChange(household(voter('3', gone), one))).toBeNull()
   }

@@ -28,7 +28,7 @@ const group = (members: MemberView[], more: Partial<GroupView> = {}): GroupView 
   members,
   leaderId: '1',
   pending: 0,
-  trouble: null,
+  failure: null,
   removed: null,
   ...more,
 })
@@ -114,7 +114,11 @@ test('Recover is offered at once when waiting cannot help', () => {
 })
 
 test('a device behind a firewall is not called offline', () => {
-  const members = [self, other('Desktop', { ...unknown, isApart: true }), other('NAS', unknown)]
+  const members = [
+    self,
+    other('Desktop', { ...unknown, isUnreachable: true }),
+    other('NAS', unknown),
+  ]
   expect(sentence(group(members, { leaderId: null }))).toBe(
     'NAS is offline. A firewall is blocking Desktop. See Devices to troubleshoot. Your edits are saved here. Syncing resumes when one of them is back.',
   )
@@ -138,7 +142,7 @@ test('nobody has caught up yet', () => {
 })
 
 test('a failure takes priority over every other status', () => {
-  expect(sentence(group([self], { trouble: 'The disk is full.' }))).toBe('The disk is full.')
+  expect(sentence(group([self], { failure: 'The disk is full.' }))).toBe('The disk is full.')
 })
 
 test('a removed device shows who removed it, what is kept and what was never synced', () => {

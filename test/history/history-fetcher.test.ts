@@ -34,7 +34,7 @@ function members(histories: Record<string, ReturnType<typeof openHistory>>) {
         asked.push(to)
         const response = await all.get(to)?.peers.handle(id, name, body)
         if (response === undefined) return fail({ kind: 'unreachable' })
-        return response.ok ? response : fail({ kind: 'refused', refusal: response.error })
+        return response.ok ? response : fail({ kind: 'rejected', error: response.error })
       },
     })
     const fetcher = new HistoryFetcher({ history, clock, log, peers })

@@ -23,7 +23,7 @@ const examples: readonly PairingMessage[] = [
   {
     kind: 'welcome',
     proof: new Uint8Array(0),
-    newcomer: { id: '7', name: 'ThinkPad', addresses: [], pin: 'a'.repeat(64), hasNotes: true },
+    joiner: { id: '7', name: 'ThinkPad', addresses: [], pin: 'a'.repeat(64), hasNotes: true },
   },
   { kind: 'abandon' },
   { kind: 'confirm', host: { id: '1', name: 'Desktop', bring: true } },
@@ -78,4 +78,15 @@ test('a proof of more than 256 bytes is rejected', () => {
   const proof = (bytes: number) => encodePairing({ kind: 'proof', proof: new Uint8Array(bytes) })
   expect(decodePairing(proof(256))).not.toBe(null)
   expect(decodePairing(proof(257))).toBe(null)
+})
+
+test('the joiner and its request keep their released spellings on the wire', () => {
+  const joiner = { id: '7', name: 'ThinkPad', addresses: [], pin: 'a'.repeat(64), hasNotes: true }
+  const textOf = (message: PairingMessage) => new TextDecoder().decode(encodePairing(message))
+  const request = { kind: 'join-request', joiner, bring: true } as const
+  expect(textOf(request)).toBe(JSON.stringify({ kind: 'ask-in', newcomer: joiner, bring: true }))
+  expect(decodePairing(encodePairing(request))).toEqual(request)
+  expect(textOf({ kind: 'welcome', proof: new Uint8Array(0), joiner })).toBe(
+    JSON.stringify({ kind: 'welcome', proof: '', newcomer: joiner }),
+  )
 })

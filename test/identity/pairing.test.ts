@@ -121,7 +121,7 @@ test('the right code, once confirmed and committed, makes a member', async () =>
   const { window, code, pair, joins, states } = scene()
   expect(code).toMatch(/^[0-9]{6}$/)
   const met = await paired(pair(`${code.slice(0, 3)} ${code.slice(3)}`))
-  expect(met.newcomer).toEqual(joiner)
+  expect(met.joiner).toEqual(joiner)
   expect(await met.confirm(host)).toEqual(ok(null))
   expect(window.state).toEqual({ kind: 'joining', host })
   expect(await met.complete(invitation)).toEqual(ok(null))
@@ -238,7 +238,7 @@ test('cancelling on a joiner with notes leaves the code valid, however often', a
   const { window, code, pair } = scene()
   for (let attempt = 0; attempt < triesMax + 2; attempt++) {
     const met = await paired(pair(code))
-    expect(met.newcomer.hasNotes).toBe(true)
+    expect(met.joiner.hasNotes).toBe(true)
     met.abandon()
     await settle()
     expect(window.state).toMatchObject({ kind: 'waiting', triesLeft: triesMax })

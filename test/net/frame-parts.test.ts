@@ -3,7 +3,7 @@ import { decodeFrame, encodeFrame, type PeerFrame } from '../../src-main/net/fra
 import { FrameParts } from '../../src-main/net/frame-parts.ts'
 import { frameBytesMax } from '../../src-main/net/limits.ts'
 
-const request: PeerFrame = { kind: 'ask', id: 7, name: 'read', body: 'x'.repeat(100) }
+const request: PeerFrame = { kind: 'request', id: 7, name: 'read', body: 'x'.repeat(100) }
 
 function added(parts: FrameParts, bytes: Uint8Array, isLast: boolean) {
   return parts.add({ kind: 'part', bytes, isLast })

@@ -31,11 +31,11 @@ const examples: readonly PeerFrame[] = [
     },
   },
   { kind: 'status', table: { term: 3, commit: 0, hours: { on: 0, of: 0 }, rows: [] } },
-  { kind: 'ask', id: 1, name: 'lead', body: { to: '5', deep: [1, null, 'é'] } },
-  { kind: 'ask', id: 4_294_967_295, name: '', body: null },
-  { kind: 'answer', id: 7, answer: { ok: true, value: [1, 2] } },
-  { kind: 'answer', id: 7, answer: { ok: false, error: { kind: 'no', message: 'No.' } } },
-  { kind: 'answer', id: 7, answer: { ok: true, value: new Uint8Array([1, 2, 3]) } },
+  { kind: 'request', id: 1, name: 'lead', body: { to: '5', deep: [1, null, 'é'] } },
+  { kind: 'request', id: 4_294_967_295, name: '', body: null },
+  { kind: 'response', id: 7, response: { ok: true, value: [1, 2] } },
+  { kind: 'response', id: 7, response: { ok: false, error: { kind: 'no', message: 'No.' } } },
+  { kind: 'response', id: 7, response: { ok: true, value: new Uint8Array([1, 2, 3]) } },
   { kind: 'offer', stream: 3, size: 2 ** 32 - 1, message: new Uint8Array([1, 2, 3]) },
   { kind: 'chunk', stream: 3, offset: 2 ** 32 - 256, bytes: new Uint8Array([9]), isIntact: true },
   { kind: 'ack', stream: 3, offset: 262_144, isRewind: true },
@@ -83,7 +83,7 @@ test('a frame cut short anywhere is refused, unless what is left is a shorter on
   for (const frame of examples) {
     const whole = encodeFrame(frame)
     const isBytes =
-      frame.kind === 'answer' && frame.answer.ok && frame.answer.value instanceof Uint8Array
+      frame.kind === 'response' && frame.response.ok && frame.response.value instanceof Uint8Array
     for (let length = 0; length < whole.length; length++) {
       const decoded = decodeFrame(whole.subarray(0, length))
       if (!open.has(frame.kind) && !isBytes)

@@ -172,7 +172,7 @@ test('[N1] any frame before the hello closes the connection unread', async () =>
   const { a } = await scene()
   const frames: PeerFrame[] = [
     { kind: 'raft', message: encodeMessage(heartbeat('2', '1')) },
-    { kind: 'ask', id: 1, name: 'x', body: null },
+    { kind: 'request', id: 1, name: 'x', body: null },
     { kind: 'offer', stream: 1, size: 1, message: encodeMessage(heartbeat('2', '1')) },
   ]
   for (const frame of frames) {
@@ -260,7 +260,7 @@ test('a frame of 1 MiB is read, one byte more closes with 1009', async () => {
     return frame
   }
   peer.socket.send(request(frameBytesMax))
-  await until(() => peer.received.some(({ kind }) => kind === 'answer'))
+  await until(() => peer.received.some(({ kind }) => kind === 'response'))
   peer.socket.send(request(frameBytesMax + 1))
   await until(() => peer.closed !== null)
   expect(peer.closed).toBe(1009)
@@ -360,7 +360,7 @@ test('[51] after a sleep every link is taken for dead', async () => {
 test('a response to an unknown request is dropped', async () => {
   const { a } = await scene()
   const peer = await greeted(a)
-  peer.send({ kind: 'answer', id: 77, answer: { ok: true, value: 1 } })
+  peer.send({ kind: 'response', id: 77, response: { ok: true, value: 1 } })
   peer.send({ kind: 'raft', message: encodeMessage(heartbeat('2', '1')) })
   await until(() => a.received.messages.length === 1)
   expect(peer.closed).toBe(null)
@@ -374,8 +374,8 @@ test('a flood of requests gets busy responses while the first ones are still han
     return new Promise(() => undefined)
   }
   const peer = await greeted(a)
-  for (let id = 1; id <= 100; id++) peer.send({ kind: 'ask', id, name: 'n', body: null })
-  await until(() => peer.received.filter(({ kind }) => kind === 'answer').length === 36)
+  for (let id = 1; id <= 100; id++) peer.send({ kind: 'request', id, name: 'n', body: null })
+  await until(() => peer.received.filter(({ kind }) => kind === 'response').length === 36)
   expect(asked).toBe(64)
 })
 

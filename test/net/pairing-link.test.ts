@@ -69,7 +69,7 @@ test('two devices pair over the peer listener, from the code to the joining', as
   listener.admitPairing((link) => window.accept(link))
   const met = await pair(code)
   if (!met.ok) throw new Error(met.error.message)
-  expect(met.value.newcomer).toMatchObject({ id: '7', name: 'ThinkPad' })
+  expect(met.value.joiner).toMatchObject({ id: '7', name: 'ThinkPad' })
   await met.value.confirm({ id: '1', name: 'Desktop', bring: false })
   const invitation = { clusterId: 'a'.repeat(32), id: '7', members: [], bring: false, parent: null }
   expect(await met.value.complete(invitation)).toEqual(ok(null))

@@ -253,7 +253,7 @@ test('requests are answered, rejected, timed out, and failed when the peer is lo
     ok({ from: '1', body: { x: [1] } }),
   )
   expect(await a.network.request('2', 'what', null, 1_000)).toEqual(
-    fail({ kind: 'refused', refusal: { kind: 'unknown-ask', message: 'No such question.' } }),
+    fail({ kind: 'rejected', error: { kind: 'unknown-ask', message: 'No such question.' } }),
   )
   const slow = a.network.request('2', 'never', null, 1_000)
   await quiet()
@@ -300,7 +300,7 @@ test('an answer that is too large is refused, not dropped', async () => {
   b.onRequest = async () => ok('x'.repeat(2 * 1024 * 1024))
   expect(await a.network.request('2', 'n', null, 1_000)).toMatchObject({
     ok: false,
-    error: { kind: 'refused', refusal: { kind: 'too-large' } },
+    error: { kind: 'rejected', error: { kind: 'too-large' } },
   })
 })
 

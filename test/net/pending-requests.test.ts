@@ -10,30 +10,30 @@ test('a response resolves only its own request', async () => {
   const second = requests.open(1_000)
   requests.resolve(second.id, { ok: true, value: 'two' })
   requests.resolve(first.id, { ok: false, error: { kind: 'no', message: 'No.' } })
-  expect(await second.answer).toEqual({ ok: true, value: 'two' })
-  expect(await first.answer).toEqual({
+  expect(await second.response).toEqual({ ok: true, value: 'two' })
+  expect(await first.response).toEqual({
     ok: false,
-    error: { kind: 'refused', refusal: { kind: 'no', message: 'No.' } },
+    error: { kind: 'rejected', error: { kind: 'no', message: 'No.' } },
   })
 })
 
 test('an unanswered request times out, and the late response is dropped', async () => {
   const clock = new HandClock()
   const requests = new PendingRequests(clock, 1)
-  const { id, answer } = requests.open(1_000)
+  const { id, response } = requests.open(1_000)
   clock.advance(999)
-  expect(await Promise.race([answer, 'open'])).toBe('open')
+  expect(await Promise.race([response, 'open'])).toBe('open')
   clock.advance(1)
-  expect(await answer).toEqual({ ok: false, error: { kind: 'timed-out' } })
+  expect(await response).toEqual({ ok: false, error: { kind: 'timed-out' } })
   requests.resolve(id, { ok: true, value: 1 })
   expect(clock.alarms).toBe(0)
 })
 
 test('timeouts are capped at two minutes', async () => {
   const clock = new HandClock()
-  const { answer } = new PendingRequests(clock, 1).open(Number.MAX_SAFE_INTEGER)
+  const { response } = new PendingRequests(clock, 1).open(Number.MAX_SAFE_INTEGER)
   clock.advance(requestTimeoutMsMax)
-  expect(await answer).toEqual({ ok: false, error: { kind: 'timed-out' } })
+  expect(await response).toEqual({ ok: false, error: { kind: 'timed-out' } })
 })
 
 test('at most 64 requests may be pending', () => {
@@ -50,7 +50,7 @@ test('at most 64 requests may be pending', () => {
 test('losing the peer fails every pending request', async () => {
   const clock = new HandClock()
   const requests = new PendingRequests(clock, 1)
-  const open = [requests.open(9_000).answer, requests.open(9_000).answer]
+  const open = [requests.open(9_000).response, requests.open(9_000).response]
   requests.failAll('lost')
   for (const response of open)
     expect(await response).toEqual({ ok: false, error: { kind: 'lost' } })

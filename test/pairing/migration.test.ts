@@ -77,7 +77,7 @@ test('a device starts although a full disk does not let its joining go on', asyn
   await house.stop(await house.start('B', dir))
   await cp(join(dir, 'identity'), join(dir, 'joining/identity'), { recursive: true })
   const disk = new NodeDisk(dir)
-  await saveInvitation(disk, { host: 'A', members: [member('1')], isHeard: false })
+  await saveInvitation(disk, { host: 'A', members: [member('1')], isCommitted: false })
   await disk.close()
   const again = await house.start('B', dir, { disk: new FillingDisk(dir) })
   applied(await again.notes.create({ body: 'written meanwhile' }, wait))

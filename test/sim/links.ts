@@ -200,9 +200,9 @@ export class Links implements MemberNetwork {
     if (!this.isOnline(id)) return Promise.resolve(fail({ kind: 'unreachable' }))
     const requests = this.#requestsOf(id)
     if (requests.isFull) return Promise.resolve(fail({ kind: 'too-many' }))
-    const { id: number, answer } = requests.open(ms)
-    this.#put(id, { kind: 'ask', id: number, name, body })
-    return answer
+    const { id: number, response } = requests.open(ms)
+    this.#put(id, { kind: 'request', id: number, name, body })
+    return response
   }
 
   /** All bytes come over the links here. */
@@ -319,14 +319,14 @@ export class Links implements MemberNetwork {
       case 'status':
         events.onStatus(id, frame.table)
         return null
-      case 'ask':
+      case 'request':
         events
           .onRequest(id, frame.name, frame.body)
           .then((response) => this.#respond(id, frame.id, response))
           .catch((error: unknown) => events.onBroken(error))
         return null
-      case 'answer':
-        this.#requests.get(id)?.resolve(frame.id, frame.answer)
+      case 'response':
+        this.#requests.get(id)?.resolve(frame.id, frame.response)
         return null
       case 'bye':
         this.onRejected({ ...frame.bye, from: id }, from)
@@ -349,7 +349,7 @@ export class Links implements MemberNetwork {
   }
 
   #respond(to: DeviceId, id: number, response: PeerResponse): void {
-    this.#put(to, { kind: 'answer', id, answer: response })
+    this.#put(to, { kind: 'response', id, response })
   }
 
   #message(id: DeviceId, bytes: Uint8Array): string | null {

@@ -160,8 +160,8 @@ function isQuiet(world: World): boolean {
 function hasItsVoters({ profile }: World, { process }: Member): boolean {
   if (profile.awayEveryMs === 0 || profile.kind === 'anything' || process === null) return true
   const { voters, learners } = process.replica.confState
-  const wish = voterLimitOf(process.machine.state.members)
-  return voters.length === targetVoterCount(voters.length + learners.length, wish?.most)
+  const voterLimit = voterLimitOf(process.machine.state.members)
+  return voters.length === targetVoterCount(voters.length + learners.length, voterLimit?.maxVoters)
 }
 
 function unbounded(world: World): readonly string[] {

@@ -79,7 +79,7 @@ function devices(...letters: string[]) {
         peerIds.push(`${self} ${name} ${to}`)
         const answered = await peers[Number(to)]?.handle(String(self), name, body)
         if (answered === undefined) return fail({ kind: 'unreachable' })
-        return answered.ok ? answered : fail({ kind: 'refused', refusal: answered.error })
+        return answered.ok ? answered : fail({ kind: 'rejected', error: answered.error })
       },
     })
   })

@@ -49,7 +49,7 @@ export class GroupApi {
 
   /** Tries to reach a member at "HOST:PORT", remembers the address, and describes the result. */
   reach(id: DeviceId, address: string): Promise<Outcome<Reached, ApiError>> {
-    return this.#allowed((member) => member.reaching.at(id, address))
+    return this.#allowed((member) => member.memberAddresses.at(id, address))
   }
 
   rename(id: DeviceId, name: string): ChangeResult {
@@ -156,8 +156,8 @@ export class GroupApi {
   }
 
   #view(member: Membership) {
-    const { isApart } = this.#ports.discovery
-    return groupView({ member, isApart }, member.proposer.sizes.commands)
+    const { isUnreachable } = this.#ports.discovery
+    return groupView({ member, isUnreachable }, member.proposer.sizes.commands)
   }
 }
 

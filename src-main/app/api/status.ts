@@ -30,7 +30,7 @@ export interface StatusAbout {
   readonly loss: Text | null
   readonly upgrade?: UpgradeNotice | null
   /** Whether the member is running but unreachable. */
-  isApart(id: DeviceId): boolean
+  isUnreachable(id: DeviceId): boolean
 }
 
 /** The group's status for a window. Unknown numbers are null, never estimated. */
@@ -69,10 +69,10 @@ export function statusOf(about: StatusAbout): Status {
 
 function votingStatus({ roster, machine }: Membership): Status['voting'] {
   const members = roster.members().map((each) => ({ ...each, hours: roster.hoursOf(each.id) }))
-  return votingOf(members, voterLimitOf(machine.state.members)?.most ?? null)
+  return votingOf(members, voterLimitOf(machine.state.members)?.maxVoters ?? null)
 }
 
-type GroupAbout = Pick<StatusAbout, 'member' | 'isApart'>
+type GroupAbout = Pick<StatusAbout, 'member' | 'isUnreachable'>
 
 function displayStatusOf(about: GroupAbout): DisplayStatus {
   const { member } = about
@@ -90,21 +90,21 @@ function displayStatusOf(about: GroupAbout): DisplayStatus {
   }
 }
 
-export function groupView({ member, isApart }: GroupAbout, pending: number): GroupView {
+export function groupView({ member, isUnreachable }: GroupAbout, pending: number): GroupView {
   const by = member.self.removal?.by ?? null
   const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
   return {
     members: member.roster.members().map((each) => ({
       ...each,
       isFenced: member.outdatedMembers.has(each.id),
-      isApart: isApart(each.id),
+      isUnreachable: isUnreachable(each.id),
       awayHours: member.roster.awayHours(each.id),
     })),
     leaderId: member.self.leaderId,
     isFileReplicating: member.attachments.isReplicating,
     isFileInDoubt: member.attachments.isInDoubt,
     pending,
-    trouble: failureText(member.self.failure),
+    failure: failureText(member.self.failure),
     removed: member.self.isRemoved ? { by: byName, hasLeft: by === member.selfId } : null,
   }
 }
@@ -127,7 +127,7 @@ function roleOf(member: Membership): DeviceRole {
 }
 
 /** Everybody who is or was in the group, by id. */
-function memberStatuses({ member, isApart }: GroupAbout): readonly MemberStatus[] {
+function memberStatuses({ member, isUnreachable }: GroupAbout): readonly MemberStatus[] {
   const { roster, replication, network, selfId } = member
   const { leaderId } = member.self
   const learners = new Set(member.replica.confState.learners.map(String))
@@ -146,7 +146,7 @@ function memberStatuses({ member, isApart }: GroupAbout): readonly MemberStatus[
       isLeader: id === leaderId,
       isSelf,
       removed: removedAt !== null,
-      ...(isApart(id) ? { isApart: true } : {}),
+      ...(isUnreachable(id) ? { isApart: true } : {}),
       addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),
       lastSeen: network.lastSeen(id),
     }

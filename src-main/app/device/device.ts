@@ -380,7 +380,7 @@ export class Device {
       caution: this.#settings.isCautionRead ? null : this.#ports.caution,
       loss: loss?.text === this.#dismissedLoss ? null : loss,
       upgrade: this.#memberships.upgrade,
-      isApart: this.#discovery.isApart,
+      isUnreachable: this.#discovery.isUnreachable,
     })
     return { ...status, backup: this.backup.backups.status, mirror: this.mirror.status }
   }

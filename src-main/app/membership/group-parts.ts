@@ -19,8 +19,8 @@ export interface GroupParts {
   readonly changes: GroupChanges
   readonly group: Group
   readonly outdatedMembers: OutdatedMembers
-  readonly agreement: CommitExchange
-  readonly reaching: MemberAddresses
+  readonly commitExchange: CommitExchange
+  readonly memberAddresses: MemberAddresses
   readonly comparison: StateComparison
   readonly repair: StateRepair
   readonly recount: DigestRecount
@@ -79,8 +79,8 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
       events.status()
     },
   })
-  const agreement = new CommitExchange({ replica, peers })
-  const reaching = new MemberAddresses({
+  const commitExchange = new CommitExchange({ replica, peers })
+  const memberAddresses = new MemberAddresses({
     ...{ selfId, network, peers, conditions, hints: files.hints },
     addressBook: () => roster.addressBook(),
   })
@@ -115,5 +115,14 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     recount: () => machine.recount(),
     failed: listeners.halt,
   })
-  return { changes, group, outdatedMembers, agreement, reaching, comparison, repair, recount }
+  return {
+    changes,
+    group,
+    outdatedMembers,
+    commitExchange,
+    memberAddresses,
+    comparison,
+    repair,
+    recount,
+  }
 }

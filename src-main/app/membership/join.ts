@@ -65,7 +65,7 @@ async function begin(
   const fields = { nodeId, clusterId, name: name(), credential }
   const identity = await createIdentity(joiningDisk, vault, fields)
   if (parent !== null) await writeParent(joiningDisk, { ...parent, at: clock.wall() })
-  const stored = { host, members, isHeard: false }
+  const stored = { host, members, isCommitted: false }
   await saveInvitation(disk, stored)
   const opened = await memberships.openOn(joiningDisk, identity, { kind: 'join', members })
   if (!opened.ok) throw new Error(opened.error.message)
@@ -86,7 +86,7 @@ export async function resumeJoin(memberships: CurrentMembership): Promise<void> 
   })
   if (identity === null) {
     // Some notes may be in the new group already, and an edit to them here would stay behind.
-    memberships.current.self.isLeaving = stored.isHeard
+    memberships.current.self.isLeaving = stored.isCommitted
     return
   }
   const beginning = { kind: 'join', members: stored.members } as const
@@ -100,7 +100,7 @@ export async function resumeJoin(memberships: CurrentMembership): Promise<void> 
   }
   await opened.value.lifecycle.start()
   const { ended } = enter(memberships, opened.value, stored)
-  if (stored.isHeard) await ended
+  if (stored.isCommitted) await ended
 }
 
 function enter(
@@ -130,7 +130,7 @@ async function awaitEntry(
   stored: StoredInvitation,
 ): Promise<Outcome<null, Text>> {
   const { host } = stored
-  const isOver = () => stored.isHeard || isHeard(joining) || isRevoked(joining)
+  const isOver = () => stored.isCommitted || isCommitted(joining) || isRevoked(joining)
   const leftOff = fail(message('joining.abandoned', 'Joining {host} was canceled.', { host }))
   while (!(await joining.conditions.until(isOver, joinPollMs))) {
     if (joining.self.isClosed) return leftOff
@@ -158,7 +158,7 @@ async function moveIn(
   stored: StoredInvitation,
 ): Promise<Outcome<null, Text>> {
   const { disk, log } = memberships.ports
-  await saveInvitation(disk, { ...stored, isHeard: true })
+  await saveInvitation(disk, { ...stored, isCommitted: true })
   if (memberships.isClosed)
     return fail(
       message('joining.closing', 'Quire is closing. Joining will continue at the next start.'),
@@ -179,7 +179,7 @@ async function moveIn(
 }
 
 /** The group has committed a command from the new member, and counts on it from then on. */
-function isHeard({ machine, selfId }: Membership): boolean {
+function isCommitted({ machine, selfId }: Membership): boolean {
   return hasSpoken(machine.state.members.get(selfId))
 }
 

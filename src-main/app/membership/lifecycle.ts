@@ -66,7 +66,7 @@ export class Lifecycle {
     parts.fetcher.begin()
     attachments.onPeerConnected()
     for (const id of parts.others()) {
-      if (files.peerRecords.get(id)?.isDisowned) void parts.outdatedMembers.resume(id)
+      if (files.peerRecords.get(id)?.isFenced) void parts.outdatedMembers.resume(id)
     }
     this.#leadership.check()
   }
@@ -118,7 +118,7 @@ export class Lifecycle {
 
   /** A configuration change was applied. */
   membersChanged(removed: readonly DeviceId[], confState: ConfState): void {
-    const { options, clock, tickMs, conditions, network, agreement, others } = this.#parts
+    const { options, clock, tickMs, conditions, network, commitExchange, others } = this.#parts
     conditions.check()
     options.events.status()
     const removal = this.#removalInLog(confState)
@@ -129,7 +129,7 @@ export class Lifecycle {
     // Wait a tick before dropping links, so that the requester gets its answer and the others learn of the commit.
     clock.after(tickMs, () => {
       // The removed member may have been the leader, and its last commit index may not have reached the others.
-      for (const id of others()) agreement.onConnected(id)
+      for (const id of others()) commitExchange.onConnected(id)
       network.membersChanged()
     })
   }

@@ -48,7 +48,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
     onHello: (from, { addresses, members, isJoining }) => {
       member.roster.onHello(from, isJoining)
       member.conditions.check()
-      member.reaching.record(from, addresses)
+      member.memberAddresses.record(from, addresses)
       const others = members.filter(({ id }) => id !== from && id !== member.selfId)
       const isMoved = member.files.hints.recordReported(others)
       if (member.roster.learn(members) || isMoved) member.network.membersChanged()
@@ -57,7 +57,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
     onPresence: (id, online) => {
       member.ticker.wake()
       if (online) member.attachments.onPeerConnected()
-      if (online) member.agreement.onConnected(id)
+      if (online) member.commitExchange.onConnected(id)
       if (online) member.comparison.onConnected(id)
       member.presence.onConnectionChange(id, online)
       member.conditions.check()

@@ -31,7 +31,7 @@ export function createTicks(member: Parts): Ticks {
   const tick = (): void => {
     const { replica, replication } = member
     member.contact.tick()
-    member.agreement.tick(member.self.leaderId !== null, () => member.others())
+    member.commitExchange.tick(member.self.leaderId !== null, () => member.others())
     replica.setElectionTick(electionTick(member, pace))
     replica.tick()
     member.proposer.tick()

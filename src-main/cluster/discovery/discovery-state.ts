@@ -160,7 +160,7 @@ export class DiscoveryState {
   }
 
   /** True if discovery sees the member but no link can be established. */
-  readonly isApart = (id: DeviceId): boolean =>
+  readonly isUnreachable = (id: DeviceId): boolean =>
     this.#unreachable.has(id) && !this.#ports.member().network.isOnline(id)
 
   /** "HOST:PORT" where a neighbour can reach this device, best first. */

@@ -28,7 +28,7 @@ export interface DoctorInput {
   readonly multicast: MulticastInfo
   readonly members: readonly MemberInfo[]
   /** Why this device accepts no writes; null if it does. */
-  readonly trouble: Text | null
+  readonly failure: Text | null
   /** Repairs made at startup. */
   readonly notices: readonly string[]
 }
@@ -315,9 +315,9 @@ function clock({ name, clockAheadMs }: MemberInfo): readonly Finding[] {
   ]
 }
 
-function disk({ trouble, notices }: DoctorInput): Finding {
+function disk({ failure, notices }: DoctorInput): Finding {
   const what = message('doctor.storage', 'Storage on this device')
-  if (trouble !== null) return finding(what, 'bad', trouble)
+  if (failure !== null) return finding(what, 'bad', failure)
   if (notices.length > 0) return finding(what, 'warn', notices.join(' '))
   return finding(what, 'good', message('doctor.storage-good', 'No problems found.'))
 }

@@ -51,7 +51,7 @@ export async function examined(member: ExaminedMember, of: Examining): Promise<D
     firewall: of.firewall,
     multicast: of.multicast,
     members,
-    trouble: member.self.failure === null ? of.loss : causeOf(member.self.failure),
+    failure: member.self.failure === null ? of.loss : causeOf(member.self.failure),
     notices: of.notices,
   })
 }

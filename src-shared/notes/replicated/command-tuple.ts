@@ -36,7 +36,7 @@ export function commandToTuple(command: Command): CommandTuple {
   if (!isNoteCommand(command) && isFileCommand(command)) return fileCommandToTuple(command)
   if (command.kind === 'device.reads') return ['reads', command.client, command.reads, command.at]
   if (command.kind === 'device.voters') {
-    return ['voters', command.most, command.base, command.client, command.at]
+    return ['voters', command.maxVoters, command.base, command.client, command.at]
   }
   if (command.kind === 'device.rename') {
     return ['rename', command.id, command.name, command.base, command.client, command.at]
@@ -262,7 +262,7 @@ function votersFrom(fields: readonly unknown[]): DeviceCommand | null {
   const [maxVoters, base, client, at] = fields
   if (fields.length !== 4 || typeof client !== 'string' || !isDeviceId(client)) return null
   if (!isMaxVoters(maxVoters) || !isCount(base) || !isWallTime(at)) return null
-  return { kind: 'device.voters', most: maxVoters, base, client, at }
+  return { kind: 'device.voters', maxVoters, base, client, at }
 }
 
 function isIds(noteId: unknown, client: unknown): boolean {

@@ -87,10 +87,17 @@ export function seriesFingerprint(series: Series): string {
 }
 
 export function memberFingerprint(member: MemberEntry): string {
-  const { id, name, addresses, pin, addedAt, changedAt, removedAt, removedBy, reads, wish } = member
+  const { id, name, addresses, pin, addedAt, changedAt, removedAt, removedBy, reads, voterLimit } =
+    member
   const metadata = [id, name, addresses, pin, addedAt, changedAt, removedAt, removedBy]
-  if (wish !== undefined) {
-    return JSON.stringify(['member', ...metadata, reads ?? null, wish.most, wish.index])
+  if (voterLimit !== undefined) {
+    return JSON.stringify([
+      'member',
+      ...metadata,
+      reads ?? null,
+      voterLimit.maxVoters,
+      voterLimit.index,
+    ])
   }
   return JSON.stringify(['member', ...metadata, ...(reads === undefined ? [] : [reads])])
 }

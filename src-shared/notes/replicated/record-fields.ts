@@ -128,7 +128,7 @@ export function readMember(value: unknown): MemberEntry | null {
   const known = reads === undefined ? member : { ...member, reads }
   if (wish === undefined) return known
   if (!isFields(wish) || !isMaxVoters(wish.most) || !isCount(wish.index)) return null
-  return { ...known, wish: { most: wish.most, index: wish.index } }
+  return { ...known, voterLimit: { maxVoters: wish.most, index: wish.index } }
 }
 
 export function readSeries(fields: Fields, raw: Uint8Array): Series | null {

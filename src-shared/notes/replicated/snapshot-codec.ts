@@ -13,7 +13,7 @@ import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../base/utf8.ts'
 import { recordFrom, recordToTuple, trustedRecordFrom } from '../../files/codec.ts'
 import { type FileRecord, fileKey } from '../../files/file.ts'
-import type { MemberEntry } from '../../members/member.ts'
+import { type MemberEntry, serializeMember } from '../../members/member.ts'
 import { sortedMembers } from '../../members/table.ts'
 import { asLoaded } from '../evicted-text.ts'
 import { originToTuple } from './command-tuple.ts'
@@ -82,17 +82,19 @@ export function* encodeHead({
   })
   head.bytes[0] = format
   yield head
-  yield keyed('members', 'members', { members: sortedMembers(members).map(inOneOrder) })
+  yield keyed('members', 'members', {
+    members: sortedMembers(members).map(inOneOrder).map(serializeMember),
+  })
   const buried = [...purged].sort((a, b) => (a.id < b.id ? -1 : 1))
   yield keyed('purged', 'purged', { purged: buried.map((p) => [p.id, p.index, p.client, p.seq]) })
 }
 
 /** Fixes the order of the optional keys, so that equal tables give equal bytes. */
-function inOneOrder({ reads, wish, ...metadata }: MemberEntry): MemberEntry {
+function inOneOrder({ reads, voterLimit, ...metadata }: MemberEntry): MemberEntry {
   return {
     ...metadata,
     ...(reads === undefined ? {} : { reads }),
-    ...(wish === undefined ? {} : { wish }),
+    ...(voterLimit === undefined ? {} : { voterLimit }),
   }
 }
 

@@ -15,7 +15,7 @@ const well: DoctorInput = {
   firewall: null,
   multicast: { isOn: true, receivesOwnPackets: true, others: 1, failures: [] },
   members: [],
-  trouble: null,
+  failure: null,
   notices: [],
 }
 const nas: MemberInfo = {
@@ -191,7 +191,7 @@ test('clock differences are shown, with a warning only above a minute', () => {
 
 test('an unwritable disk is an error, and a repair at startup is a warning', () => {
   const what = 'Storage on this device'
-  expect(found({ trouble: 'The disk is full.' }, what)).toMatchObject({
+  expect(found({ failure: 'The disk is full.' }, what)).toMatchObject({
     state: 'bad',
     detail: 'The disk is full.',
   })

@@ -73,7 +73,7 @@ function said(state: State): { readonly badge: string; readonly sentence: string
         members: [self, ...members],
         leaderId: isLeaderless ? null : '1',
         pending,
-        trouble,
+        failure: trouble,
         removed: removedBy === undefined ? null : { by: removedBy },
       }),
     ),

@@ -89,24 +89,23 @@ test('a removed device renames nobody', () => {
 })
 
 test('the latest voter limit wins, even from a removed device', () => {
-  const wish = (
+  const setLimit = (
     before: MemberTable,
     maxVoters: MaxVoters,
     base: number,
     index: number,
     client = '1',
-  ) =>
-    applyDeviceCommand(before, { kind: 'device.voters', most: maxVoters, base, client, at }, index)
+  ) => applyDeviceCommand(before, { kind: 'device.voters', maxVoters, base, client, at }, index)
   expect(voterLimitOf(table())).toBeNull()
-  const five = wish(table(), 5, 0, 9, '20')
+  const five = setLimit(table(), 5, 0, 9, '20')
   expect(five.result).toEqual({ kind: 'applied', index: 9 })
-  expect(voterLimitOf(five.table)).toEqual({ most: 5, index: 9 })
+  expect(voterLimitOf(five.table)).toEqual({ maxVoters: 5, index: 9 })
   // A repeat, or somebody who has not seen it.
-  expect(wish(five.table, 3, 0, 10)).toEqual({ table: five.table, result: { kind: 'stale' } })
+  expect(setLimit(five.table, 3, 0, 10)).toEqual({ table: five.table, result: { kind: 'stale' } })
   const gone = applyMemberChange(five.table, removed('20'), context('20', null), 11)
-  expect(voterLimitOf(gone)).toEqual({ most: 5, index: 9 })
-  expect(wish(gone, 3, 9, 12, '20').result).toEqual({ kind: 'removed' })
-  expect(voterLimitOf(wish(gone, 'all', 9, 12).table)).toEqual({ most: 'all', index: 12 })
+  expect(voterLimitOf(gone)).toEqual({ maxVoters: 5, index: 9 })
+  expect(setLimit(gone, 3, 9, 12, '20').result).toEqual({ kind: 'removed' })
+  expect(voterLimitOf(setLimit(gone, 'all', 9, 12).table)).toEqual({ maxVoters: 'all', index: 12 })
 })
 
 test('two tables merge by index: joiners and tombstones of both, the newer name', () => {

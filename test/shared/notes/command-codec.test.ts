@@ -92,8 +92,8 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
   text().map((name): Command => {
     return { kind: 'device.rename', id: '5', name, base: 9, client: one, at }
   }),
-  fc.constantFrom(3 as const, 5 as const, 'all' as const).map((most): Command => {
-    return { kind: 'device.voters', most, base: 9, client: one, at }
+  fc.constantFrom(3 as const, 5 as const, 'all' as const).map((maxVoters): Command => {
+    return { kind: 'device.voters', maxVoters, base: 9, client: one, at }
   }),
 )
 

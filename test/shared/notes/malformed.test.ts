@@ -62,7 +62,7 @@ const commands: readonly Command[] = [
   { kind: 'note.forget', ...header, before: 2, text: 'f'.repeat(64) },
   { kind: 'note.purge', ...header },
   { kind: 'device.rename', id: two, name: 'Desk', base: 1, client: one, at },
-  { kind: 'device.voters', most: 5, base: 1, client: one, at },
+  { kind: 'device.voters', maxVoters: 5, base: 1, client: one, at },
 ]
 
 function entryOf(command: Command): Uint8Array {

@@ -92,21 +92,25 @@ test('a member table with a voter limit round-trips', () => {
   const desk = state.members.get(one)
   if (desk === undefined) throw new Error('it is there')
   const before = digestHex(state.digest)
-  putMembers(state, new Map(state.members).set(one, { ...desk, wish: { most: 5, index: 7 } }))
+  putMembers(
+    state,
+    new Map(state.members).set(one, { ...desk, voterLimit: { maxVoters: 5, index: 7 } }),
+  )
   expect(digestHex(state.digest)).not.toBe(before)
   const back = read(bytesOf(state))
   expect(back).toMatchObject({ ok: true, value: { members: state.members } })
   putMembers(state, new Map(state.members).set(one, desk))
   expect(digestHex(state.digest)).toBe(before)
-  const wish = { most: 5, index: 7 } as const
+  const voterLimit = { maxVoters: 5, index: 7 } as const
   const tables = [
-    { ...desk, wish, reads: 8 },
-    { ...desk, reads: 8, wish },
+    { ...desk, voterLimit, reads: 8 },
+    { ...desk, reads: 8, voterLimit },
   ].map((said) => {
     putMembers(state, new Map(state.members).set(one, said))
     return Buffer.from(bytesOf(state)[1] ?? []).toString()
   })
   expect(tables[0]).toBe(tables[1])
+  expect(tables[0]).toContain('"reads":8,"wish":{"most":5,"index":7}}')
 })
 
 test('a snapshot excludes entries applied while it is being read', () => {

@@ -86,7 +86,7 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'a newcomer votes before it has taken over',
     file: 'src-main/cluster/roles.ts',
-    from: "  if (learner.joined !== 'whole') return false\n",
+    from: "  if (learner.joined !== 'complete') return false\n",
     to: '',
     world: 'joining',
   },

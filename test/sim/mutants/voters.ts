@@ -65,7 +65,7 @@ export const votersMutants: readonly Mutant[] = [
   {
     name: 'a snapshot forgets how many are to vote',
     file: 'src-shared/notes/replicated/record-fields.ts',
-    from: 'return { ...known, wish: { most: wish.most, index: wish.index } }',
+    from: 'return { ...known, voterLimit: { maxVoters: wish.most, index: wish.index } }',
     to: 'return known',
     tests: ['test/shared/notes/snapshot-codec.test.ts'],
   },
