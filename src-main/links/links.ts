@@ -16,6 +16,7 @@ import type { HistoryView } from '../history/history-view.ts'
 import { resolveReview } from '../history/reviews.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 import { homeOfNote } from '../notes/note-home.ts'
+import type { Renames as NameRenames } from '../notes/renaming/renames.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import type { Log } from '../replica/ports.ts'
 import type { StateMachine } from '../state/machine.ts'
@@ -24,7 +25,7 @@ import type { BacklinkPorts } from './backlinks.ts'
 import { LinkIndex } from './link-index.ts'
 import { createNoteReader } from './note-reader.ts'
 import { RenameJournal } from './rename-journal.ts'
-import type { RenamesPorts } from './renames.ts'
+import { RenameRunner, type RenamesPorts } from './rename-runner.ts'
 import { Renames } from './renames.ts'
 import { TagRenames } from './tag-renames.ts'
 import { TypedTitles } from './typed-titles.ts'
@@ -34,6 +35,8 @@ export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFi
   readonly renames: Renames
   readonly titles: TypedTitles
   readonly tags: TagRenames
+  /** Resolves when the rename in progress is saved or refused. */
+  settled(): Promise<void>
   /** Starts the background work, once the membership is the device's own. */
   start(emit: (event: LinksChanged) => void): void
 }
@@ -52,6 +55,7 @@ export interface LinksPorts {
   readonly byIndex: Pick<NotesByIndex, 'indexOf'>
   readonly historyView: Pick<HistoryView, 'reviews' | 'forReview'>
   readonly attachments: Pick<Attachments, 'names'>
+  readonly renames: Pick<NameRenames, 'rename'>
   readonly conditions: ConditionWaiter
   writes(): Writes
   /** The inline tags of a note have changed. */
@@ -86,6 +90,7 @@ export function createLinks(member: LinksPorts): Links {
       splitEnding(link.path).ending === '' &&
       member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
     write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
+    retag: (change) => member.renames.rename({ what: 'tag', ...change }, { ms: 0 }),
     localReviews: async (id) => {
       if (!machine.state.notes.get(id)?.conflicts.length) return []
       const reviews = await member.historyView.reviews(id)
@@ -111,15 +116,17 @@ export function createLinks(member: LinksPorts): Links {
       return false
     },
   }
-  const renames = new Renames(ports)
+  const runner = new RenameRunner(ports)
+  const renames = new Renames(ports, runner)
   const { slices, write, isFile } = ports
   return {
     ...{ index, notes, offload, slices, write, isFile, renames },
-    tags: new TagRenames(ports),
+    tags: new TagRenames(ports, runner),
     titles: new TypedTitles(ports, renames),
+    settled: () => runner.settled(),
     start: (emit) => {
       index.start(emit)
-      renames.resume()
+      runner.resume()
     },
   }
 }

@@ -35,12 +35,15 @@ async function renameTag(parts: RenameParts, change: NameChange, wait: Wait): Re
   const { renames, links } = parts
   const inline = await links.tags.affected(change)
   if (!inline.ok) return inline
-  const renamed = await renames.rename(change, inline.value.length === 0 ? wait : saved)
-  if (!renamed.ok) return renamed
-  const rewritten = await links.tags.rewrite(inline.value, change)
-  if (!rewritten.ok) return rewritten
-  if (inline.value.length === 0) return renamed
-  const notes = [...new Set([...renamed.value.notes, ...inline.value])]
+  let renamed: RenamedNames = { notes: [], index: null }
+  const done = await links.tags.rename(inline.value, change, async () => {
+    const written = await renames.rename(change, inline.value.length === 0 ? wait : saved)
+    if (written.ok) renamed = written.value
+    return written
+  })
+  if (!done.ok) return done
+  if (inline.value.length === 0) return ok(renamed)
+  const notes = [...new Set([...renamed.notes, ...inline.value])]
   return ok({ notes, index: await appliedAt(parts, notes, wait) })
 }
 

@@ -16,11 +16,12 @@ import {
 import type { RenamePlan } from './rename-plan.ts'
 
 export const renamesDir = 'renames'
-const version = 1
+/** Version 1 had no tags. */
+const version = 2
 
 const id = z.string().refine(isNoteId)
 const path = z.object({ folder: z.string(), name: z.string() })
-const written = z.tuple([z.enum(['wiki', 'markdown']), z.string(), z.string().nullable()])
+const written = z.tuple([z.enum(['wiki', 'markdown', 'tag']), z.string(), z.string().nullable()])
 const metadataEditSchema = z.union([
   z.object({ kind: z.literal('title'), title: z.string().nullable() }),
   z.object({
@@ -30,7 +31,8 @@ const metadataEditSchema = z.union([
   }),
 ])
 const schema = z.object({
-  version: z.literal(version),
+  version: z.literal([1, version]),
+  tag: z.object({ from: z.string(), to: z.string() }).optional(),
   changes: z.array(
     z.object({
       id,
@@ -80,10 +82,10 @@ export class RenameJournal {
     return entries
   }
 
-  async begin({ changes, repairs }: RenamePlan): Promise<number> {
+  async begin({ tag, changes, repairs }: RenamePlan): Promise<number> {
     const number = ++this.#last
     await makeDurableDir(this.#disk, renamesDir)
-    await replaceFile(this.#disk, begun(number), writeJson({ version, changes, repairs }))
+    await replaceFile(this.#disk, begun(number), writeJson({ version, tag, changes, repairs }))
     return number
   }
 

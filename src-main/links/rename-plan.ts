@@ -1,7 +1,7 @@
 /** Works out all that a rename or a move changes, without changing anything. */
 
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { type LinkRewrite, planRepair } from '../../src-shared/links/link-repair.ts'
+import { inverted, type LinkRewrite, planRepair } from '../../src-shared/links/link-repair.ts'
 import type { NameTable } from '../../src-shared/links/name-table.ts'
 import { detached } from '../../src-shared/links/note-links.ts'
 import {
@@ -53,7 +53,14 @@ export interface Repair {
   readonly ready?: { readonly text: string; readonly edits: readonly Edit[] }
 }
 
+export interface TagChange {
+  readonly from: string
+  readonly to: string
+}
+
 export interface RenamePlan {
+  /** Present if the repairs rename a tag. */
+  readonly tag?: TagChange | undefined
   readonly changes: readonly NameChange[]
   readonly repairs: readonly Repair[]
 }
@@ -108,6 +115,11 @@ export async function planRename(
       : { naming: { title: note.explicitTitle, isRenamed: note.fields[renamedField] === true } }),
   }))
   return { changes, repairs, undo }
+}
+
+/** The repairs that take these back. */
+export function undoing(repairs: readonly Repair[]): readonly Repair[] {
+  return repairs.map(({ id, rewrites }) => ({ id, rewrites: inverted(rewrites) }))
 }
 
 async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | null> {

@@ -3,32 +3,22 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
-import {
-  isInlineTag,
-  planTagRename,
-  type TagRewrite,
-  tagEdits,
-} from '../../src-shared/links/inline-tags.ts'
+import { isInlineTag, planTagRename } from '../../src-shared/links/inline-tags.ts'
 import { detached } from '../../src-shared/links/note-links.ts'
 import { isUnderTag } from '../../src-shared/notes/scope.ts'
 import type { ApiError } from '../requests/errors.ts'
-import type { RenamesPorts } from './renames.ts'
-import { withFormerName, withTextEdits } from './text-edits.ts'
-
-interface TagChange {
-  readonly from: string
-  readonly to: string
-}
-
-type Plan = (id: NoteId, text: string) => readonly TagRewrite[]
+import { type PlanPorts, type Repair, type TagChange, undoing } from './rename-plan.ts'
+import type { Done, RenameRunner, Updated } from './rename-runner.ts'
 
 export class TagRenames {
-  readonly #ports: Pick<RenamesPorts, 'index' | 'notes' | 'write' | 'slices'>
-  /** What the latest rename wrote, for its undo. */
-  #latest = new Map<NoteId, readonly TagRewrite[]>()
+  readonly #ports: PlanPorts
+  readonly #runner: RenameRunner
+  /** Takes the latest rename back. */
+  #undo: readonly Repair[] = []
 
-  constructor(ports: RenamesPorts) {
+  constructor(ports: PlanPorts, runner: RenameRunner) {
     this.#ports = ports
+    this.#runner = runner
   }
 
   /** The notes outside the trash whose texts have the tag; refused if the new name cannot stand there. */
@@ -51,43 +41,32 @@ export class TagRenames {
     )
   }
 
-  rewrite(ids: readonly NoteId[], { from, to }: TagChange): Promise<Outcome<null, ApiError>> {
-    const made = new Map<NoteId, readonly TagRewrite[]>()
-    this.#latest = made
-    return this.#write(ids, (id, text) => {
-      const plan = detached(planTagRename(text, from, to))
-      made.set(id, plan)
-      return plan
+  /** `write` renames the tag where it is a property, before the texts of `ids` are rewritten. */
+  rename(
+    ids: readonly NoteId[],
+    { from, to }: TagChange,
+    write: () => Promise<Done>,
+  ): Promise<Done> {
+    this.#undo = []
+    if (ids.length === 0) return write()
+    return this.#runner.inTurn(async () => {
+      const slice = this.#ports.slices()
+      const repairs: Repair[] = []
+      for (const id of ids) {
+        const text = (await this.#ports.notes.text(id)) ?? ''
+        repairs.push({ id, rewrites: detached(planTagRename(text, from, to)) })
+        await slice()
+      }
+      const updated = await this.#runner.run({ tag: { from, to }, changes: [], repairs }, write)
+      if (updated.ok) this.#undo = undoing(repairs)
+      return updated
     })
   }
 
   /** Restores the tags that the latest rename rewrote, in their own spelling. */
-  undo(): Promise<Outcome<null, ApiError>> {
-    const made = this.#latest
-    this.#latest = new Map()
-    return this.#write([...made.keys()], (id) => made.get(id)?.map(([a, b]) => [b, a]) ?? [])
-  }
-
-  async #write(ids: readonly NoteId[], plan: Plan): Promise<Outcome<null, ApiError>> {
-    const slice = this.#ports.slices()
-    const writing = []
-    for (const id of ids) {
-      writing.push(
-        this.#ports.write(id, (document, at) => {
-          const after = withTextEdits(
-            document,
-            tagEdits(document.text, plan(id, document.text)),
-            at,
-          )
-          // A tag in a first line is part of that note's name.
-          return after.ok ? ok(withFormerName(this.#ports, document, after.value, at)) : after
-        }),
-      )
-      await slice()
-    }
-    for (const result of await Promise.all(writing)) {
-      if (!result.ok && result.error.kind !== 'not-found') return result
-    }
-    return ok(null)
+  undo(): Promise<Updated> {
+    const repairs = this.#undo
+    this.#undo = []
+    return this.#runner.inTurn(() => this.#runner.run({ changes: [], repairs }))
   }
 }

@@ -15,7 +15,8 @@ import { withMetadataEdits } from '../notes/writes/metadata-edit.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { readDocument } from './note-reader.ts'
 import type { NameRequest, Precedents } from './rename-plan.ts'
-import type { Renames, RenamesPorts } from './renames.ts'
+import type { RenamesPorts } from './rename-runner.ts'
+import type { Renames } from './renames.ts'
 import { mayBeLinked, withTextEdits } from './text-edits.ts'
 
 type Result = Outcome<Renamed, ApiError>

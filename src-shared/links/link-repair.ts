@@ -1,20 +1,22 @@
 /**
- * Rewrites links after notes were renamed or moved. A plan names links by how they are written, not by position, so it still
- * fits a text that was edited since, and can be applied again after a crash.
+ * Rewrites links after notes were renamed or moved, and `#tags` after a tag was. A plan names them by how they are written, not
+ * by position, so it still fits a text that was edited since, and can be applied again after a crash.
  */
 import type { NoteId } from '../base/ids.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
 import { fileNameOf } from '../markdown/paths.ts'
+import type { Span } from '../markdown/span.ts'
+import { tagsOf } from '../markdown/tags.ts'
 import { folded } from '../notes/scope.ts'
 import { destinationSource, labelSource, pathLink, reaches, spelled } from './link-spelling.ts'
 import type { LinkBase, LinkName, NameTable } from './name-table.ts'
 import { linkNameOf } from './note-links.ts'
 import { type NoteNames, splitEnding } from './note-names.ts'
 
-/** The parts of a link that a repair may change, as source text. */
-export type Written = readonly [form: LinkName['form'], path: string, label: string | null]
+/** The parts of a link that a repair may change, as source text. A tag's path is its name. */
+export type Written = readonly [form: LinkName['form'] | 'tag', path: string, label: string | null]
 
 /** One link of a text. If `after` equals `before`, it only keeps the place of a link that looks like a rewritten one. */
 export interface LinkRewrite {
@@ -44,10 +46,14 @@ export interface RepairContext {
 }
 
 interface Site {
-  readonly link: MarkdownLink
-  readonly name: LinkName
+  readonly link: { readonly pathSpan: Span; readonly labelSpan: Span | null }
   readonly written: Written
   readonly around: string
+}
+
+interface LinkSite extends Site {
+  readonly link: MarkdownLink
+  readonly name: LinkName
 }
 
 /** On each side of a link, in UTF-16 units. */
@@ -80,7 +86,7 @@ export function planRepair(
 
 /** The edits that carry out a plan; none if the text shows that it was carried out already. */
 export function repairEdits(text: string, plan: readonly LinkRewrite[]): readonly Edit[] {
-  const sites = sitesOf(text)
+  const sites = plan[0]?.before[0] === 'tag' ? tagSitesOf(text) : sitesOf(text)
   const present = new Set(sites.map(({ written }) => keyOf(written)))
   const results = new Set(plan.map(({ after }) => keyOf(after)))
   const sources = plan.map(({ before }) => keyOf(before))
@@ -114,7 +120,7 @@ export function inverted(plan: readonly LinkRewrite[]): readonly LinkRewrite[] {
 }
 
 function rewrite(
-  site: Site,
+  site: LinkSite,
   { before, after, isFile }: RepairContext,
   meant: NoteId | null,
 ): Pick<LinkRewrite, 'after' | 'target'> | null {
@@ -143,7 +149,10 @@ interface Respelling {
 }
 
 /** The link's path with only its name changed, or else the note's path from the root. */
-function respelled({ link, name, written }: Site, { old, note, view, quoted }: Respelling): string {
+function respelled(
+  { link, name, written }: LinkSite,
+  { old, note, view, quoted }: Respelling,
+): string {
   const { form } = name
   const source = (path: string) =>
     quoted(form === 'wiki' ? path : destinationSource(path, link.isAngled))
@@ -160,7 +169,7 @@ function respelled({ link, name, written }: Site, { old, note, view, quoted }: R
   return source(pathLink(view.names, view.from, note, { form, ending }))
 }
 
-function sitesOf(text: string): readonly Site[] {
+function sitesOf(text: string): readonly LinkSite[] {
   return linksOf(text).flatMap((link) => {
     const name = linkNameOf(link)
     if (name === null || name.name === '' || link.isExternal) return []
@@ -168,13 +177,23 @@ function sitesOf(text: string): readonly Site[] {
     // In `[Plan]` and `[Plan][]` the label is what finds the definition.
     const isKey = link.kind === 'reference' && link.to - (labelSpan?.to ?? 0) <= '][]'.length
     const label = labelSpan === null || isKey ? null : text.slice(labelSpan.from, labelSpan.to)
-    const before = text
-      .slice(Math.max(0, link.from - aroundLength), link.from)
-      .replace(/^.*\n/s, '')
-    const after = text.slice(link.to, link.to + aroundLength).replace(/\n.*$/s, '')
     const path = text.slice(pathSpan.from, pathSpan.to)
-    return { link, name, written: [name.form, path, label], around: `${before}\n${after}` }
+    return { link, name, written: [name.form, path, label], around: wordsAround(text, link) }
   })
+}
+
+export function tagSitesOf(text: string): readonly Site[] {
+  return tagsOf(text).map((tag) => ({
+    link: { pathSpan: { from: tag.from + 1, to: tag.to }, labelSpan: null },
+    written: ['tag', tag.name, null],
+    around: wordsAround(text, tag),
+  }))
+}
+
+function wordsAround(text: string, { from, to }: Span): string {
+  const before = text.slice(Math.max(0, from - aroundLength), from).replace(/^.*\n/s, '')
+  const after = text.slice(to, to + aroundLength).replace(/\n.*$/s, '')
+  return `${before}\n${after}`
 }
 
 function keyOf(written: Written): string {

@@ -101,7 +101,7 @@ export class Lifecycle {
     parts.fetcher.close()
     parts.attachments.close()
     await this.#savingFenced
-    await parts.links.renames.settled()
+    await parts.links.settled()
     await closeFiles(parts)
   }
 
