@@ -1,7 +1,7 @@
 /** The window's two ways to its device, side by side, so that they offer the same. */
 import { toHex } from '../src-shared/base/bytes.ts'
 import type { NoteId } from '../src-shared/base/ids.ts'
-import type { Outcome } from '../src-shared/base/outcome.ts'
+import { fail, type Outcome } from '../src-shared/base/outcome.ts'
 import { portableFileName } from '../src-shared/files/choosing.ts'
 import { mayBeOpened, mediaKindOf } from '../src-shared/files/media.ts'
 import { errorText } from '../src-shared/i18n/fields.ts'
@@ -54,10 +54,10 @@ export interface WindowBridge extends Bridge {
   /** Opens the note in a separate window or tab. */
   openNote(id: NoteId): void
   /** Sets the theme of the native window frame and menus. */
-  choose(theme: 'system' | 'light' | 'dark'): void
-  hearCommand(listener: (command: CommandId) => void): () => void
+  setTheme(theme: 'system' | 'light' | 'dark'): void
+  onCommand(listener: (command: CommandId) => void): () => void
   /** The desktop shell calls the listener to flush edits before the window closes. A browser never calls it. */
-  hearLeaving(listener: () => Promise<Unconfirmed>): () => void
+  onLeaving(listener: () => Promise<Unconfirmed>): () => void
 }
 
 export type Exported =
@@ -79,15 +79,15 @@ export function openBridge(): WindowBridge {
 
 function desktopBridge(desktop: DesktopBridge): WindowBridge {
   const connection = createStore<Connection>({ kind: 'open', visit: 1 })
-  let visits = 1
+  let connections = 1
   startHeartbeat({
     ping: () => desktop.call('status/alive', null).catch(() => null), // an error also proves that it is alive
     after,
     now: () => performance.now(),
     silent: () => connection.set({ kind: 'lost', attempt: 1 }),
     back: () => {
-      visits += 1
-      connection.set({ kind: 'open', visit: visits })
+      connections += 1
+      connection.set({ kind: 'open', visit: connections })
     },
   })
   return {
@@ -95,7 +95,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     desktop: desktop.preferences,
     connection,
     call: (name, request) => desktop.call(name, request),
-    hear: (name, listener) => desktop.hear(name, listener),
+    subscribe: (name, listener) => desktop.subscribe(name, listener),
     retryNow: () => {},
     unlock: () => null,
     exportNotes: async (ids) => exported(await desktop.export(ids)),
@@ -112,9 +112,9 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
       else void desktop.openLink(address.href)
     },
     openNote: (id) => void desktop.openNote?.(id),
-    choose: (theme) => void desktop.choose?.(theme),
-    hearCommand: (listener) => desktop.hearCommand?.(listener) ?? (() => {}),
-    hearLeaving: (listener) => desktop.hearLeaving?.(listener) ?? (() => {}),
+    setTheme: (theme) => void desktop.choose?.(theme),
+    onCommand: (listener) => desktop.onCommand?.(listener) ?? (() => {}),
+    onLeaving: (listener) => desktop.onLeaving?.(listener) ?? (() => {}),
   }
 }
 
@@ -165,15 +165,15 @@ function browserBridge(): WindowBridge {
     desktop: null,
     connection: bridge.connection,
     call: (name, request) => bridge.call(name, request),
-    hear: (name, listener) => bridge.hear(name, listener),
+    subscribe: (name, listener) => bridge.subscribe(name, listener),
     retryNow: () => bridge.retryNow(),
     unlock,
     exportNotes: (ids) => download(token, ids),
     filesAt,
     saveFile: async ({ hash, name }) => {
       if (bridge.connection.get().kind !== 'open')
-        return { kind: 'failed', message: noResponseMessage }
-      follow(filesAt + hash, name)
+        return { kind: 'failed', message: notRespondingMessage }
+      startDownload(filesAt + hash, name)
       return { kind: 'saved', name }
     },
     readFile: async (hash) => {
@@ -183,7 +183,7 @@ function browserBridge(): WindowBridge {
     saveHtml: async (title, html) => {
       const name = portableFileName(`${title}.html`)
       const address = URL.createObjectURL(new Blob([html], { type: 'text/html' }))
-      follow(address, name)
+      startDownload(address, name)
       after(60_000, () => URL.revokeObjectURL(address))
       return { kind: 'begun', name }
     },
@@ -198,9 +198,9 @@ function browserBridge(): WindowBridge {
     openLink: openOutside,
     // No `noopener`: the new tab must inherit the token in sessionStorage.
     openNote: (id) => void window.open(`${location.pathname}${noteHash(id)}`, '_blank'),
-    choose: () => {},
-    hearCommand: () => () => {},
-    hearLeaving: () => () => {},
+    setTheme: () => {},
+    onCommand: () => () => {},
+    onLeaving: () => () => {},
   }
 }
 
@@ -232,7 +232,8 @@ function originIn(text: string): string | null {
   return URL.canParse(text.trim()) ? new URL(text.trim()).origin : null
 }
 
-function after(ms: number, call: () => void): () => void {
+/** Returns a function that cancels the timer. */
+export function after(ms: number, call: () => void): () => void {
   const timer = setTimeout(call, ms)
   return () => clearTimeout(timer)
 }
@@ -265,7 +266,7 @@ async function download(token: string | null, ids: readonly NoteId[] | null): Pr
     })
     if (!response.ok) return { kind: 'failed', message: await problemIn(response) }
     const { address, name } = (await response.json()) as { address: string; name: string }
-    follow(address, name)
+    startDownload(address, name)
     return { kind: 'begun', name }
   } catch (error) {
     if (!(error instanceof TypeError)) throw error
@@ -285,7 +286,7 @@ async function problemIn(response: Response): Promise<string> {
   })
 }
 
-function follow(address: string, name: string): void {
+function startDownload(address: string, name: string): void {
   const link = document.createElement('a')
   link.href = address
   link.download = name
@@ -300,28 +301,42 @@ function bearer(token: string): Record<string, string> {
   return { authorization: `Bearer ${token}` }
 }
 
-const noResponseMessage = t('Quire isn’t responding. Try again in a moment.')
+const notRespondingMessage = t('Quire isn’t responding. Try again in a moment.')
 
 /** The message to show the user for any error. */
 export function errorMessage(error: unknown): string {
-  if (error instanceof LostConnection) {
-    return noResponseMessage
-  }
-  return errorText(error)
+  return error instanceof LostConnection ? notRespondingMessage : errorText(error)
 }
 
 /** An error message for the user; null on success. */
 export type ErrorMessage = string | null
 
+/** The value of a call that may fail, or the message to show the user. Never rejects. */
+export async function attempt<T>(
+  pending: Promise<Outcome<T, CallError>>,
+): Promise<Outcome<T, string>> {
+  const response = await pending.catch((error: unknown) => fail(error))
+  return response.ok ? response : fail(errorMessage(response.error))
+}
+
 export async function errorMessageOf(
-  pending: Promise<Outcome<null, CallError>>,
+  pending: Promise<Outcome<unknown, CallError>>,
 ): Promise<ErrorMessage> {
-  try {
-    const response = await pending
-    return response.ok ? null : errorText(response.error)
-  } catch (error) {
-    return errorMessage(error)
+  const response = await attempt(pending)
+  return response.ok ? null : response.error
+}
+
+/** Calls `load` now if the device is connected, and after each reconnect. Returns a function that unsubscribes. */
+export function whenConnected(
+  { connection }: Pick<WindowBridge, 'connection'>,
+  load: () => unknown,
+): () => void {
+  const loadIfOpen = (): void => {
+    if (connection.get().kind === 'open') Promise.resolve(load()).catch(unlessLost)
   }
+  const unsubscribe = connection.subscribe(loadIfOpen)
+  loadIfOpen()
+  return unsubscribe
 }
 
 /** For calls that are made again after a reconnect: rethrows every error but a lost connection. */

@@ -62,28 +62,28 @@ export const firstRetryMs = 250
 export const retryMsMax = 8_000
 
 export function socketBridge(token: string | null, ports: SocketPorts): SocketBridge {
-  const carrier = new Carrier(token, ports)
-  carrier.connect()
-  return carrier
+  const bridge = new ReconnectingBridge(token, ports)
+  bridge.connect()
+  return bridge
 }
 
-interface Waiting {
+interface PendingCall {
   readonly resolve: (response: never) => void
   readonly reject: (reason: Error) => void
 }
 
-class Carrier implements SocketBridge {
+class ReconnectingBridge implements SocketBridge {
   readonly connection = createStore<Connection>({ kind: 'connecting' })
   readonly #ports: SocketPorts
-  readonly #waiting = new Map<number, Waiting>()
+  readonly #pending = new Map<number, PendingCall>()
   readonly #listeners = new Map<EventName, Set<(event: never) => void>>()
   #token: string | null
   #socket: SocketLike | null = null
   #lastId = 0
-  #visits = 0
+  #connections = 0
   #attempt = 0
   #cancelRetry: (() => void) | null = null
-  #stopBeats: () => void = () => {}
+  #stopHeartbeat: () => void = () => {}
   #install: string | null = null
 
   constructor(token: string | null, ports: SocketPorts) {
@@ -107,12 +107,12 @@ class Carrier implements SocketBridge {
     this.#lastId += 1
     const id = this.#lastId
     return new Promise((resolve, reject) => {
-      this.#waiting.set(id, { resolve, reject })
+      this.#pending.set(id, { resolve, reject })
       socket.send(JSON.stringify({ id, call: name, ask: request }))
     })
   }
 
-  hear<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void {
+  subscribe<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void {
     const listeners = this.#listeners.get(name) ?? new Set()
     this.#listeners.set(name, listeners)
     listeners.add(listener)
@@ -155,38 +155,38 @@ class Carrier implements SocketBridge {
       return this.connection.set({ kind: 'elsewhere' })
     }
     this.#install = install
-    this.#isHere()
-    this.#stopBeats = startHeartbeat({
+    this.#markOpen()
+    this.#stopHeartbeat = startHeartbeat({
       ping: () => this.#send(socket, 'status/alive', null),
       after: (ms, call) => this.#ports.after(ms, call),
       now: () => this.#ports.now(),
       // Keep the socket: sent calls stay queued in order, and are answered when the process resumes.
       silent: () => this.connection.set({ kind: 'lost', attempt: 1 }),
-      back: () => this.#isHere(),
+      back: () => this.#markOpen(),
     })
   }
 
-  #isHere(): void {
+  #markOpen(): void {
     this.#attempt = 0
-    this.#visits += 1
-    this.connection.set({ kind: 'open', visit: this.#visits })
+    this.#connections += 1
+    this.connection.set({ kind: 'open', visit: this.#connections })
   }
 
   async #closed(socket: SocketLike): Promise<void> {
     if (socket !== this.#socket) return
-    this.#stopBeats()
+    this.#stopHeartbeat()
     const wasOpen = this.connection.get().kind === 'open'
     this.#socket = null
     this.#attempt += 1
     this.connection.set({ kind: 'lost', attempt: this.#attempt })
-    const lost = [...this.#waiting.values()]
-    this.#waiting.clear()
+    const lost = [...this.#pending.values()]
+    this.#pending.clear()
     for (const { reject } of lost) reject(new LostConnection('the connection was lost'))
     const token = this.#token
-    const taken = wasOpen || token === null ? 'silent' : await this.#ports.acceptsToken(token)
+    const accepted = wasOpen || token === null ? 'silent' : await this.#ports.acceptsToken(token)
     // During the await, the user may have entered another token or retried.
     if (this.#socket !== null || token !== this.#token) return
-    if (taken === 'no') this.connection.set({ kind: 'locked' })
+    if (accepted === 'no') this.connection.set({ kind: 'locked' })
     else this.#cancelRetry = this.#ports.after(this.#backOff(), () => this.connect())
   }
 
@@ -205,13 +205,14 @@ class Carrier implements SocketBridge {
       for (const listener of this.#listeners.get(frame.hear) ?? []) listener(frame.event as never)
       return
     }
-    const waiting = this.#waiting.get(frame.id)
-    this.#waiting.delete(frame.id)
-    if (frame.problem === undefined) waiting?.resolve(frame.answer as never)
-    else waiting?.reject(new CallProblem(frame.problem.kind, causeOf(frame.problem)))
+    const pending = this.#pending.get(frame.id)
+    this.#pending.delete(frame.id)
+    if (frame.problem === undefined) pending?.resolve(frame.answer as never)
+    else pending?.reject(new CallProblem(frame.problem.kind, causeOf(frame.problem)))
   }
 }
 
+/** The field names are part of the documented protocol. */
 type Frame =
   | { readonly hear: EventName; readonly event: unknown }
   | {

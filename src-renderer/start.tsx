@@ -42,7 +42,7 @@ bridge.connection.subscribe(() => {
   if (bridge.connection.get().kind === 'elsewhere') location.reload()
 })
 addEventListener('pagehide', () => notes.editRecovery.now())
-bridge.hearLeaving(() => notes.unconfirmed.handOver())
+bridge.onLeaving(() => notes.unconfirmed.handOver())
 
 /** How long the first render waits for fonts, in ms. They are local, and a short wait is better than a layout shift. */
 const facesMsMax = 400

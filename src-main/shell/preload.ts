@@ -44,7 +44,7 @@ const endEarly = listen(commandChannel, (id) => {
 /** The whole API exposed to the page. It contains no Electron objects. */
 const desktop: DesktopBridge = {
   call: (name, request) => ipcRenderer.invoke(callChannel, name, request),
-  hear<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void {
+  subscribe<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void {
     if (!isEventName(name)) throw new Error('no such event')
     return listen(eventChannel(name), (event) => listener(event as Events[N]))
   },
@@ -68,14 +68,14 @@ const desktop: DesktopBridge = {
   openLink: (address) => ipcRenderer.invoke(openLinkChannel, address),
   openNote: (note) => ipcRenderer.invoke(openNoteChannel, note),
   choose: (colours) => ipcRenderer.invoke(coloursChannel, colours),
-  hearLeaving: (listener) => {
+  onLeaving: (listener) => {
     const before = handOver
     handOver = listener
     return () => {
       handOver = before
     }
   },
-  hearCommand: (listener) => {
+  onCommand: (listener) => {
     endEarly()
     if (early !== null) listener(early)
     early = null

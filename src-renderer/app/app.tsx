@@ -91,7 +91,7 @@ function Shell({ bridge, notes, status, layout, appearanceStore }: Models) {
       listenForBackAndForward((command) => disabledReason(command, parts) === null && run(command)),
     [run, parts],
   )
-  useEffect(() => bridge.hearCommand(run), [bridge, run])
+  useEffect(() => bridge.onCommand(run), [bridge, run])
   useEffect(() => followTitle(notes), [notes])
   useEffect(() => keepFocus(document.body, '[data-pane]'), [])
   const { draft } = useStore(notes.browse)

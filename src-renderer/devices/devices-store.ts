@@ -68,8 +68,8 @@ const pollMs = 2_500
 
 export function createDevices(bridge: WindowBridge): Devices {
   const store = createStore<DevicesState>({ status: null, pairing: null, nearby: [] })
-  bridge.hear('status', (status) => store.merge({ status }))
-  bridge.hear('pairing', (pairing) => store.merge({ pairing }))
+  bridge.subscribe('status', (status) => store.merge({ status }))
+  bridge.subscribe('pairing', (pairing) => store.merge({ pairing }))
   const follow = (): void => {
     if (bridge.connection.get().kind !== 'open') return
     quietly(bridge.call('status/get', null).then((status) => store.merge({ status })))

@@ -52,7 +52,7 @@ export function useLiveQuery<N extends CallName>(
       }, gapMs)
     }
     const stops = [
-      device.hear('links', ({ names, notes }) => {
+      device.subscribe('links', ({ names, notes }) => {
         if (names || notes.some((id) => id !== ignoring)) loadSoon()
       }),
       device.connection.subscribe(() => device.connection.get().kind === 'open' && load()),

@@ -77,7 +77,7 @@ export function createNotesStore(
     })
   }
 
-  bridge.hear('notes', (event) => {
+  bridge.subscribe('notes', (event) => {
     if (early === null) gather(event)
     else early.push(event)
   })

@@ -75,7 +75,7 @@ export interface Notes {
   readonly usesVimKeys: Store<boolean>
   readonly showsOutline: Store<boolean>
   /** For views that request their own data. */
-  readonly device: Pick<WindowBridge, 'call' | 'hear' | 'connection'>
+  readonly device: Pick<WindowBridge, 'call' | 'subscribe' | 'connection'>
   readonly workspace: Workspace
   /** Whether the backlinks are shown under each note. */
   readonly backlinks: StoredChoice<'closed' | 'open'>

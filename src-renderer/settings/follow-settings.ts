@@ -11,7 +11,7 @@ export function followSettings(
   appearanceStore: AppearanceStore,
   notes: Notes,
 ): void {
-  const sendTheme = (): void => bridge.choose(appearanceStore.get().theme)
+  const sendTheme = (): void => bridge.setTheme(appearanceStore.get().theme)
   const sendShortcuts = (): void => {
     const ofCommands = Object.entries(changedShortcuts.get()).filter(([id]) => isCommandId(id))
     void bridge.desktop?.setShortcuts(Object.fromEntries(ofCommands))

@@ -18,7 +18,7 @@ export interface StatusModel {
 
 export function createStatus(bridge: WindowBridge): StatusModel {
   const status = createStore<Status | null>(null)
-  bridge.hear('status', status.set)
+  bridge.subscribe('status', status.set)
   const follow = (): void => {
     if (bridge.connection.get().kind !== 'open') return
     bridge.call('status/get', null).then(status.set, unlessLost)

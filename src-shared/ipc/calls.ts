@@ -379,5 +379,5 @@ type Frozen<T> = T extends string | number | boolean | null | undefined
 
 export interface Bridge {
   call<N extends CallName>(name: N, request: Calls[N]['params']): Promise<Calls[N]['result']>
-  hear<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void
+  subscribe<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void
 }

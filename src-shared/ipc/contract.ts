@@ -467,7 +467,7 @@ export interface Unsent {
   readonly updatedAt: string
 }
 
-/** Events pushed to a window. Subscribe with `hear` before fetching the state, so that no change is missed. */
+/** Events pushed to a window. Subscribe before fetching the state, so that no change is missed. */
 export interface Events {
   status: Status
   /** Summaries that changed since the last event, and purged notes. */

@@ -76,7 +76,7 @@ export interface DesktopBridge extends Bridge {
    * The listener runs before a window closes or the app quits. It sends the page's remaining edits, and reports within a second
    * which are not yet durable. Returns a function that unsubscribes.
    */
-  hearLeaving?(listener: () => Promise<Unconfirmed>): () => void
+  onLeaving?(listener: () => Promise<Unconfirmed>): () => void
   /** Listens for commands from the native menu. Returns a function that unsubscribes. */
-  hearCommand?(listener: (command: CommandId) => void): () => void
+  onCommand?(listener: (command: CommandId) => void): () => void
 }

@@ -237,7 +237,7 @@ test('the desktop app shows its options as the shell reports them, and learns of
     const names = ['getOptions', 'setOption', 'setLanguage', 'setShortcuts', 'pauseShortcuts']
     const calls = names.map((name) => [name, (...given: unknown[]) => shell.tell(name, ...given)])
     const preferences = { ...Object.fromEntries(calls), onOptions: () => () => {} }
-    shell.quire = { call: shell.ask, hear: () => () => {}, preferences }
+    shell.quire = { call: shell.ask, subscribe: () => () => {}, preferences }
   })
   await page.goto(main.open.replace(/#.*/, ''))
   await text(page).waitFor()

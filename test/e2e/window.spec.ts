@@ -446,10 +446,10 @@ test('in the desktop app the page uses the preload bridge and receives native me
     const shell = window as unknown as Record<string, unknown>
     shell.quire = {
       call: shell.ask,
-      hear: () => () => {},
+      subscribe: () => () => {},
       export: async () => ({ ok: true, value: 'everything.zip' }),
       openLink: async () => {},
-      hearCommand: (listener: unknown) => {
+      onCommand: (listener: unknown) => {
         shell.choose = listener
         return () => {}
       },

@@ -115,7 +115,7 @@ test('a problem rejects the call that it answers, with its kind', async () => {
 test('events reach their subscribers, and unknown events are ignored', async () => {
   const { world, bridge } = await opened()
   const received: unknown[] = []
-  const stop = bridge.hear('notes', (event) => received.push(event))
+  const stop = bridge.subscribe('notes', (event) => received.push(event))
   world.last.hears({ hear: 'notes', event: { changed: [], gone: ['a'] } })
   world.last.hears({ hear: 'something-new', event: 1 })
   stop()
@@ -224,7 +224,7 @@ test('nothing is sent to a different device at the same address', async () => {
 test('events from a different device at the same address are ignored, also before it identifies itself', async () => {
   const { world, bridge } = await opened()
   const received: unknown[] = []
-  bridge.hear('status', (status) => received.push(status))
+  bridge.subscribe('status', (status) => received.push(status))
   await world.fail()
   world.last.onopen?.()
   world.last.hears({ hear: 'status', event: 'of a stranger' })

@@ -93,8 +93,8 @@ test('started at login without a tray, the window is minimised, and a prompt bri
   expect(shown).toMatchObject({ minimised: true })
   await shell.run(({ stand }) =>
     stand.pages[0]?.evaluate(() => {
-      const page = globalThis as unknown as { quire: { hearLeaving(hand: unknown): void } }
-      page.quire.hearLeaving(async () => ({ notes: 1, why: 'The disk of this device waits.' }))
+      const page = globalThis as unknown as { quire: { onLeaving(hand: unknown): void } }
+      page.quire.onLeaving(async () => ({ notes: 1, why: 'The disk of this device waits.' }))
     }),
   )
   await shell.run(({ stand }) => stand.choose('tray', 'Quit Quire'))

@@ -153,8 +153,8 @@ test('closing a window with unsaved edits prompts, with options to wait or cance
       ({ stand }, held) =>
         stand.pages[0]?.evaluate((left) => {
           const answer = left === 0 ? null : { notes: left, why: 'The disk of this device waits.' }
-          const page = globalThis as unknown as { quire: { hearLeaving(hand: unknown): void } }
-          page.quire.hearLeaving(async () => answer)
+          const page = globalThis as unknown as { quire: { onLeaving(hand: unknown): void } }
+          page.quire.onLeaving(async () => answer)
         }, held),
       notes,
     )
@@ -175,13 +175,13 @@ test('a slow window triggers a prompt that lasts until it responds', async () =>
   await shell.run(({ stand }) =>
     stand.pages[0]?.evaluate(() => {
       const page = globalThis as unknown as {
-        quire: { hearLeaving(hand: unknown): void }
+        quire: { onLeaving(hand: unknown): void }
         answer(left: null): void
       }
       const answer = new Promise((resolve) => {
         page.answer = resolve
       })
-      page.quire.hearLeaving(() => answer)
+      page.quire.onLeaving(() => answer)
     }),
   )
   await shell.run(({ app }) => app.quit())

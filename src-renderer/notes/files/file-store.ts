@@ -72,7 +72,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
     broken.clear()
     changed()
   }
-  bridge.hear('files', renew)
+  bridge.subscribe('files', renew)
   bridge.connection.subscribe(() => {
     if (bridge.connection.get().kind === 'open') renew()
   })

@@ -56,7 +56,7 @@ export function createLinkStore(bridge: WindowBridge): LinkStore {
     for (const each of known.values()) each.isStale = true
     emit()
   }
-  bridge.hear('links', ({ names, notes }) => {
+  bridge.subscribe('links', ({ names, notes }) => {
     if (names) outdate()
     for (const follower of followers) if (notes.includes(follower.id)) follower.load()
   })

@@ -120,7 +120,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     await pending
   }
   // Ignores changes to the open note: its row would vanish while the user edits the matching words.
-  bridge.hear('notes', ({ changed, gone }) => {
+  bridge.subscribe('notes', ({ changed, gone }) => {
     const { current, query } = store.get()
     if (timer !== undefined || !hasQuery(query)) return
     const isElsewhere = gone.length > 0 || changed.some(({ id }) => id !== current)

@@ -40,7 +40,7 @@ export function createPresence(bridge: WindowBridge): PresenceStore {
     bridge.call('presence/get', null).then(store.set).catch(unlessLost)
     reportWithin(reportGapMs)
   }
-  bridge.hear('presence', store.set)
+  bridge.subscribe('presence', store.set)
   bridge.connection.subscribe(follow)
   follow()
 

@@ -83,7 +83,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
     }
   }
 
-  bridge.hear('note', (steps) => {
+  bridge.subscribe('note', (steps) => {
     cached.get(steps.id)?.receive(steps)
     for (const session of loose) session.receive(steps)
   })

@@ -37,8 +37,9 @@ function browsing() {
       isComplete: isCounted,
     }
   }
-  const hear = (_name: string, changed: typeof device.changed) => Object.assign(device, { changed })
-  const browse = createBrowseStore({ call, hear } as unknown as WindowBridge)
+  const subscribe = (_name: string, changed: typeof device.changed) =>
+    Object.assign(device, { changed })
+  const browse = createBrowseStore({ call, subscribe } as unknown as WindowBridge)
   return { requests, browse, device, found: () => browse.get().found }
 }
 
