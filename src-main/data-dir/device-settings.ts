@@ -4,32 +4,6 @@ import { deviceNameSchema } from '../../src-shared/ipc/schemas.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../disk/durable.ts'
 
-/** Settings of the install. They survive joining another group. */
-export interface DeviceSettings {
-  /** Permanent id of the install. Its member id is different in each group. */
-  readonly install: string
-  readonly name: string
-  /** The member ids under which this device was removed, and by which device; it must not act as them again. */
-  readonly removals: readonly StoredRemoval[]
-  /** The last peer port. Reused if free, so that peers find this device again. 0: none yet. */
-  readonly peerPort: number
-  /** The last port of the local API, to which open browser pages reconnect. 0: none yet. */
-  readonly apiPort: number
-  /** Whether this device shares which notes it has open, and shows the same for other devices. */
-  readonly presence: boolean
-  /** The user has read the shell's warning about this machine; it is not shown again. */
-  readonly isCautionRead: boolean
-  /** Wrong tries used up the last pairing code: the next one is long. */
-  readonly isGuessedAt: boolean
-}
-
-export interface StoredRemoval {
-  readonly id: string
-  /** Log index of the removal; 0 if this device learned of it only by being rejected by a member. */
-  readonly index: number
-  readonly by: string | null
-}
-
 export type SettingsError =
   | { readonly kind: 'newer'; readonly file: string; readonly version: number }
   | { readonly kind: 'unreadable'; readonly file: string; readonly message: string }
@@ -37,19 +11,35 @@ export type SettingsError =
 export const settingsFile = 'settings.json'
 const settingsVersion = 1
 
+const portSchema = z.int().min(0).max(65_535).default(0)
+const removalSchema = z.object({
+  id: z.string(),
+  /** Log index of the removal; 0 if this device learned of it only by being rejected by a member. */
+  index: z.int().min(0),
+  by: z.string().nullable(),
+})
 const schema = z.object({
   version: z.literal(settingsVersion),
+  /** Permanent id of the install. Its member id is different in each group. */
   install: z.string().default(''),
   name: deviceNameSchema,
-  removals: z
-    .array(z.object({ id: z.string(), index: z.int().min(0), by: z.string().nullable() }))
-    .default([]),
-  peerPort: z.int().min(0).max(65_535).default(0),
-  apiPort: z.int().min(0).max(65_535).default(0),
+  /** The member ids under which this device was removed, and by which device; it must not act as them again. */
+  removals: z.array(removalSchema).readonly().default([]),
+  /** The last peer port. Reused if free, so that peers find this device again. 0: none yet. */
+  peerPort: portSchema,
+  /** The last port of the local API, to which open browser pages reconnect. 0: none yet. */
+  apiPort: portSchema,
+  /** Whether this device shares which notes it has open, and shows the same for other devices. */
   presence: z.boolean().default(true),
+  /** The user has read the shell's warning about this machine; it is not shown again. */
   isCautionRead: z.boolean().default(false),
+  /** Wrong tries used up the last pairing code: the next one is long. */
   isGuessedAt: z.boolean().default(false),
 })
+
+/** Settings of the install. They survive joining another group. */
+export type DeviceSettings = Readonly<Omit<z.infer<typeof schema>, 'version'>>
+export type StoredRemoval = Readonly<z.infer<typeof removalSchema>>
 
 /** Null if there is no file yet. Unknown keys are dropped. */
 export async function readSettings(

@@ -55,11 +55,8 @@ export async function foundFrom(
     const founder = founderOf(founding, index)
     const confState: ConfState = { ...emptyConfState, voters: [BigInt(founder.id)] }
     putMembers(state, successors(state.members, founder, index))
-    await journal.saveSnapshot(
-      { index, term, confState },
-      frozenRecords(freeze(state), founding.freezing),
-      0,
-    )
+    const records = frozenRecords(freeze(state), founding.freezing)
+    await journal.saveSnapshot({ index, term, confState }, records, 0)
     // After this index the old group may have committed different entries.
     await writeParent(disk, { clusterId, index: committedIndex, at })
   } finally {
@@ -77,14 +74,8 @@ function founderOf({ identity, name, addresses }: Founding, index: number): Memb
 function successors(before: MemberTable, founder: MemberEntry, index: number): MemberTable {
   const table = new Map<DeviceId, MemberEntry>()
   for (const member of before.values()) {
-    const { removedAt, removedBy } = member
-    const isRemoved = removedAt !== null
-    table.set(member.id, {
-      ...member,
-      removedAt: isRemoved ? removedAt : index,
-      removedBy: isRemoved ? removedBy : founder.id,
-      changedAt: isRemoved ? member.changedAt : index,
-    })
+    const removal = { removedAt: index, removedBy: founder.id, changedAt: index }
+    table.set(member.id, member.removedAt === null ? { ...member, ...removal } : member)
   }
   return table.set(founder.id, founder)
 }

@@ -1,3 +1,4 @@
+import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { readSmallFile } from '../disk/durable.ts'
 import { NewerHistory, readHistory } from '../history/storage/history-file.ts'
@@ -5,15 +6,18 @@ import { isFirstRelease, readFirstIdentity, readIdentity } from '../identity/ide
 import { fileVault } from '../identity/vault.ts'
 import {
   type Examination,
+  examination,
   examineJournal,
   type JournalFinding,
-  type JournalVerdict,
+  note,
+  repairable,
 } from '../journal/examine.ts'
-import { openOutbox } from '../outbox/outbox.ts'
+import { type OutboxError, openOutbox } from '../outbox/outbox.ts'
 import { listLogs } from '../outbox/outbox-files.ts'
+import { commandCount } from '../outbox/update.ts'
 import { scan } from '../store/scan.ts'
 import { readOldOutbox } from '../upgrade/old-outbox.ts'
-import { readSettings, settingsFile } from './device-settings.ts'
+import { readSettings, type SettingsError, settingsFile } from './device-settings.ts'
 import {
   backupSettingsFile,
   inboxDir,
@@ -33,7 +37,7 @@ import { lossMessage, unsentMissing } from './unsent-mark.ts'
 export async function checkUp(disk: Disk): Promise<Examination> {
   const halfWay = await guarded(intentFile, () => intentFindings(disk))
   // A membership switch is half done, so missing directories would be false alarms.
-  if (halfWay.length > 0) return { verdict: verdictOf(halfWay), findings: halfWay, summary: null }
+  if (halfWay.length > 0) return examination(halfWay, null)
   const journal = await examineJournal(disk)
   const findings = [
     ...journal.findings,
@@ -41,7 +45,7 @@ export async function checkUp(disk: Disk): Promise<Examination> {
     ...(await guarded(settingsFile, () => settingsFindings(disk))),
     ...(await guarded('.', () => topFindings(disk))),
   ]
-  return { verdict: verdictOf(findings), findings, summary: journal.summary }
+  return examination(findings, journal.summary)
 }
 
 async function membershipFindings(disk: Disk): Promise<JournalFinding[]> {
@@ -63,22 +67,16 @@ async function firstReleaseFindings(disk: Disk): Promise<JournalFinding[]> {
     return [damaged(file, `The device’s identity cannot be read: ${message}.`, restoreAdvice)]
   }
   const { pending, isDamaged } = await readOldOutbox(disk, () => null)
-  const edits = pending.reduce((sum, { commands }) => sum + commands.length, 0)
   const isLacking = isDamaged || (await unsentMissing(disk, pending)) > 0
   return [
     note('identity', toConvert),
     ...(isLacking ? [damaged('outbox', 'Some pending edits cannot be read.', missingAdvice)] : []),
-    ...(edits === 0 ? [] : [note('outbox', waiting(edits, pending.length))]),
+    ...unsyncedFindings(pending),
   ]
 }
 
 const toConvert =
   'An earlier release of Quire wrote this directory. The next start converts it, and keeps the old files in old/. The device is then a group of one.'
-
-function verdictOf(findings: readonly JournalFinding[]): JournalVerdict {
-  if (findings.some(({ severity }) => severity === 'damaged')) return 'damaged'
-  return findings.some(({ severity }) => severity === 'repairable') ? 'repairable' : 'sound'
-}
 
 /** Reports a read error as damage, so that an unreadable file never counts as sound. */
 async function guarded(
@@ -120,20 +118,13 @@ async function identityFindings(disk: Disk): Promise<JournalFinding[]> {
 
 async function outboxFindings(disk: Disk): Promise<JournalFinding[]> {
   const opened = await openOutbox(disk, { dir: 'outbox' })
-  if (!opened.ok) {
-    const { error } = opened
-    return error.kind === 'newer'
-      ? [newer(error.file, error.version)]
-      : [damaged(error.file, `It cannot be read: ${error.message}.`, diskAdvice)]
-  }
+  if (!opened.ok) return [unopened(opened.error, diskAdvice)]
   const { staleFiles } = await listLogs(disk, 'outbox')
   const { notices, pending } = opened.value
-  const edits = pending.reduce((sum, { commands }) => sum + commands.length, 0)
   const missing = await unsentMissing(disk, pending)
+  const loss = lossMessage(missing, [])
   return [
-    ...(missing === 0
-      ? []
-      : [damaged('outbox', lossMessage(missing, [])?.text ?? '', missingAdvice)]),
+    ...(loss === null ? [] : [damaged('outbox', loss.text, missingAdvice)]),
     ...notices.flatMap(({ kind, file, offset, message }): JournalFinding[] => {
       if (kind === 'torn' && missing > 0) return [] // Edits are missing, so this is not a torn write.
       if (kind === 'torn') return [{ ...repairable(file, message), offset }]
@@ -141,24 +132,25 @@ async function outboxFindings(disk: Disk): Promise<JournalFinding[]> {
       return [{ ...damaged(file, message, advice), offset }]
     }),
     ...staleFiles.map((file) => repairable(file, interrupted)),
-    ...(edits === 0 ? [] : [note('outbox', waiting(edits, pending.length))]),
+    ...unsyncedFindings(pending),
   ]
 }
 
 const missingAdvice =
   'Restore the missing files in outbox/, or a backup of the whole directory, before you start Quire.'
 
-function waiting(edits: number, notes: number): string {
+function unsyncedFindings(pending: readonly PendingNote[]): JournalFinding[] {
+  const [edits, notes] = [commandCount(pending), pending.length]
   const what = `${edits} ${edits === 1 ? 'edit' : 'edits'} in ${notes} ${notes === 1 ? 'note' : 'notes'}`
-  return `Not synced yet: ${what}.`
+  return edits === 0 ? [] : [note('outbox', `Not synced yet: ${what}.`)]
 }
 
 /** Damage to note files is repairable, because they can be rebuilt from the log and its snapshots. */
 async function notesFindings(disk: Disk): Promise<JournalFinding[]> {
-  const { damaged: spoiled, staleFiles } = await scan(disk, 'notes')
+  const found = await scan(disk, 'notes')
   return [
-    ...spoiled.map(({ file, reason }) => repairable(file, `${reason} ${rebuilt}`)),
-    ...staleFiles.map((file) => repairable(file, interrupted)),
+    ...found.damaged.map(({ file, reason }) => repairable(file, `${reason} ${rebuilt}`)),
+    ...found.staleFiles.map((file) => repairable(file, interrupted)),
   ]
 }
 
@@ -189,11 +181,8 @@ const versionsBehind =
 
 async function settingsFindings(disk: Disk): Promise<JournalFinding[]> {
   const read = await readSettings(disk)
-  if (read.ok) return []
-  const { error } = read
-  if (error.kind === 'newer') return [newer(error.file, error.version)]
   const advice = 'Fix or delete the file. If you delete it, name this device again.'
-  return [damaged(error.file, `It cannot be read: ${error.message}.`, advice)]
+  return read.ok ? [] : [unopened(read.error, advice)]
 }
 
 const known = [
@@ -202,13 +191,16 @@ const known = [
   ...[settingsFile, backupSettingsFile, 'lock', 'lock.guard'],
 ]
 
+const uncleanStop = 'It was left by a process that did not stop cleanly.'
+const unused = 'Quire does not use this file.'
+
 async function topFindings(disk: Disk): Promise<JournalFinding[]> {
   const names = await disk.names('')
   const staleFiles = await staleFilesIn(disk)
-  const strange = names.filter((name) => !known.includes(name) && !staleFiles.includes(name))
+  const unknown = names.filter((name) => !known.includes(name) && !staleFiles.includes(name))
   return [
     ...staleFiles.map((file) => repairable(file, interrupted)),
-    ...strange.flatMap(strangerFinding),
+    ...unknown.map((name) => note(name, name === 'api.json' ? uncleanStop : unused)),
     ...((await hasFiles(disk, joiningDir, names)) ? [await joiningFinding(disk)] : []),
     ...(names.includes('old/')
       ? [note('old', 'This is data from earlier groups of this device. It is not checked.')]
@@ -218,15 +210,9 @@ async function topFindings(disk: Disk): Promise<JournalFinding[]> {
 
 async function joiningFinding(disk: Disk): Promise<JournalFinding> {
   const isInvited = (await readSmallFile(disk, invitationFile)) !== null
-  return isInvited
-    ? note(
-        joiningDir,
-        'This device is being added to a group. Joining continues at the next start.',
-      )
-    : repairable(
-        joiningDir,
-        'It is left over from a failed attempt to join a group. The next start removes it.',
-      )
+  const resumed = 'This device is being added to a group. Joining continues at the next start.'
+  const failed = 'It is left over from a failed attempt to join a group. The next start removes it.'
+  return isInvited ? note(joiningDir, resumed) : repairable(joiningDir, failed)
 }
 
 async function intentFindings(disk: Disk): Promise<JournalFinding[]> {
@@ -246,27 +232,15 @@ async function hasFiles(disk: Disk, dir: string, names: readonly string[]): Prom
   return false
 }
 
-function strangerFinding(name: string): JournalFinding[] {
-  if (name === 'api.json')
-    return [note(name, 'It was left by a process that did not stop cleanly.')]
-  return [note(name, 'Quire does not use this file.')]
-}
-
-const nowhere = { offset: null, entryIndex: null } as const
-
 function damaged(file: string, message: string, advice: string): JournalFinding {
-  return { ...nowhere, severity: 'damaged', file, message, advice }
+  return { ...note(file, message), severity: 'damaged', advice }
 }
 
-function repairable(file: string, message: string): JournalFinding {
-  return { ...nowhere, severity: 'repairable', file, message, advice: null }
-}
-
-function note(file: string, message: string): JournalFinding {
-  return { ...nowhere, severity: 'note', file, message, advice: null }
-}
-
-function newer(file: string, version: number): JournalFinding {
-  const message = `It was written by a newer version of Quire (format ${version}).`
-  return damaged(file, message, updateAdvice)
+/** For a file that is from a newer version, or cannot be read. */
+function unopened(error: OutboxError | SettingsError, advice: string): JournalFinding {
+  if (error.kind === 'unreadable') {
+    return damaged(error.file, `It cannot be read: ${error.message}.`, advice)
+  }
+  const message = `It was written by a newer version of Quire (format ${error.version}).`
+  return damaged(error.file, message, updateAdvice)
 }

@@ -13,8 +13,9 @@ import { hourMs, Uptime } from '../cluster/uptime.ts'
 import type { Disk } from '../disk/disk.ts'
 import { advices } from '../journal/errors.ts'
 import { openJournal } from '../journal/open.ts'
-import { type Outbox, type OutboxOpened, openOutbox } from '../outbox/outbox.ts'
-import { type ConfState, type Entry, nobody, type SnapshotMetadata } from '../raft/entry.ts'
+import { nothingRecovered } from '../journal/recovered.ts'
+import { type Outbox, type OutboxError, type OutboxOpened, openOutbox } from '../outbox/outbox.ts'
+import type { ConfState, Entry, SnapshotMetadata } from '../raft/entry.ts'
 import { emptyConfState, MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { Journal, Log, Recovered } from '../replica/ports.ts'
 import { type Restoring, SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
@@ -118,7 +119,7 @@ interface Logged {
 
 const nothingLogged: Omit<Logged, 'notices'> = {
   journal: closedJournal,
-  recovered: { hardState: { term: 0, vote: nobody, commit: 0 }, snapshot: null, entries: [] },
+  recovered: nothingRecovered,
   isLogTruncated: true,
 }
 
@@ -135,7 +136,7 @@ async function openFiles(
     offload,
     garbageBytesMax: limits?.outboxGarbageBytes,
   })
-  if (!outbox.ok) return closing(journal, fromFileError('outbox', outbox.error))
+  if (!outbox.ok) return closing(journal, outboxError(outbox.error))
   const store = new NoteFileStore(disk, {
     putOffMs: limits?.putOffMs,
     clock,
@@ -173,10 +174,8 @@ async function lossOf(disk: Disk, { pending, notices }: OutboxOpened): Promise<M
   const missing = await unsentMissing(disk, pending)
   await forgetUnsentMark(disk)
   const damaged = notices.filter(({ kind }) => kind === 'damaged')
-  return lossMessage(
-    missing,
-    damaged.map(({ quarantinedAs }) => quarantinedAs),
-  )
+  const files = damaged.map(({ quarantinedAs }) => quarantinedAs)
+  return lossMessage(missing, files)
 }
 
 /** Copies the payloads into one buffer. As read, they are views that keep the log's whole read buffers alive. */
@@ -212,13 +211,9 @@ async function closing(
   return fail(error)
 }
 
-type FileError =
-  | { readonly kind: 'newer'; readonly file: string; readonly version: number }
-  | { readonly kind: 'unreadable'; readonly file: string; readonly message: string }
-
-function fromFileError(folder: string, error: FileError): RecoverError {
+function outboxError(error: OutboxError): RecoverError {
   if (error.kind === 'newer') return newerFile(error.file)
-  return userError('disk', fileError(`${folder}: ${error.file}`, error.message))
+  return userError('disk', fileError(`outbox: ${error.file}`, error.message))
 }
 
 function logError(file: string, cause: string, advice: Text): Message {

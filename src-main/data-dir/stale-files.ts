@@ -1,5 +1,5 @@
 import type { Disk } from '../disk/disk.ts'
-import { isTransient, removeIfThere, syncFound } from '../disk/durable.ts'
+import { removeIfThere, syncFound, unlessTransient } from '../disk/durable.ts'
 
 /** Files that a killed process may leave at the top of a data directory: temporary files, and the zip of an import. */
 const patterns = [
@@ -16,11 +16,7 @@ export async function staleFilesIn(disk: Disk): Promise<readonly string[]> {
 
 /** Best effort: a full or read-only disk or a busy file is not an error. */
 export async function removeStaleFiles(disk: Disk): Promise<void> {
-  for (const name of await staleFilesIn(disk)) {
-    await removeIfThere(disk, name).catch((cause: unknown) => {
-      if (!isTransient(cause)) throw cause
-    })
-  }
+  for (const name of await staleFilesIn(disk)) await unlessTransient(removeIfThere(disk, name))
   // The names are used again, and a crash must not put an old content in the place of the new.
   await syncFound(disk, '')
 }

@@ -4,7 +4,8 @@ import { listOf, sentences } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { Disk } from '../disk/disk.ts'
-import { isTransient, readSmallFile, removeForGood, replaceFile } from '../disk/durable.ts'
+import { readSmallFile, removeForGood, replaceFile, unlessTransient } from '../disk/durable.ts'
+import { commandCount } from '../outbox/update.ts'
 
 /**
  * Records how many edits were in the outbox at shutdown, so that a deleted or truncated outbox can be detected. That is why it
@@ -24,19 +25,13 @@ export async function markUnsent(disk: Disk, commands: number): Promise<void> {
 
 /** Call before writing to the outbox again. If the disk is not writable, mark and outbox both stay unchanged. */
 export async function forgetUnsentMark(disk: Disk): Promise<void> {
-  await removeForGood(disk, unsentMarkFile).catch((cause: unknown) => {
-    if (!isTransient(cause)) throw cause
-  })
+  await unlessTransient(removeForGood(disk, unsentMarkFile))
 }
 
 /** How many of the edits recorded at shutdown are missing from the outbox now. */
 export async function unsentMissing(disk: Disk, pending: readonly PendingNote[]): Promise<number> {
   const mark = parseJson(await readSmallFile(disk, unsentMarkFile), schema)
-  if (mark === null) return 0
-  return Math.max(
-    0,
-    mark.commands - pending.reduce((sum, { commands }) => sum + commands.length, 0),
-  )
+  return Math.max(0, (mark?.commands ?? 0) - commandCount(pending))
 }
 
 /** Message for the user; null if nothing is known to be lost. `quarantined`: the new names of the damaged files. */

@@ -95,6 +95,17 @@ export async function removeIfThere(disk: Disk, name: string): Promise<void> {
   await ifThere(disk.remove(name))
 }
 
+/** For work that can wait: false after a transient failure. Any other failure rejects. */
+export async function unlessTransient(work: Promise<unknown>): Promise<boolean> {
+  try {
+    await work
+    return true
+  } catch (cause) {
+    if (isTransient(cause)) return false
+    throw cause
+  }
+}
+
 /** For a clean-up that can wait: false if another program holds the file. */
 export async function unlessBusy(cleanUp: Promise<void>): Promise<boolean> {
   try {
@@ -107,9 +118,9 @@ export async function unlessBusy(cleanUp: Promise<void>): Promise<boolean> {
 }
 
 /** Ignores a `missing` failure of the operation. */
-export async function ifThere(verb: Promise<void>): Promise<void> {
+export async function ifThere(operation: Promise<void>): Promise<void> {
   try {
-    await verb
+    await operation
   } catch (cause) {
     if (!isMissing(cause)) throw cause
   }

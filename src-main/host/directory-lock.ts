@@ -27,17 +27,17 @@ export async function lockDirectory(
 
 /** The file `lock` names the owner. Another process creates `lock.ask` to request a heartbeat. */
 function sharedDirectoryAt(path: string): SharedDirectory {
-  const note = join(path, 'lock')
+  const recordFile = join(path, 'lock')
   const heartbeatFile = join(path, 'lock.ask')
   return {
     guard: async () => ((await isOnShare(path)) ? 'none' : lockByFile(path)),
-    record: () => readOwnerRecord(note),
-    isRecordMissing: () => existsSync(path) && isMissing(note),
-    write: (record) => writeOwnerRecord(note, record),
-    remove: () => promises.rm(note, { force: true }).catch(() => undefined),
+    record: () => readOwnerRecord(recordFile),
+    isRecordMissing: () => existsSync(path) && isMissing(recordFile),
+    write: (record) => writeOwnerRecord(recordFile, record),
+    remove: () => promises.rm(recordFile, { force: true }).catch(() => undefined),
     isHeartbeatRequested: () => existsSync(heartbeatFile),
-    requestHeartbeat: (isAsked) =>
-      isAsked
+    requestHeartbeat: (isRequested) =>
+      isRequested
         ? promises.writeFile(heartbeatFile, '', { mode: 0o600 })
         : promises.rm(heartbeatFile, { force: true }),
     createRecord: (isLocked) => createOwnerRecord(randomBytes(16).toString('hex'), isLocked),

@@ -24,14 +24,14 @@ async function lockOnLinux(directory: string): Promise<LockAttempt> {
   const fd = await retryWhileBusy(() => calls.open(directory, constants.O_RDONLY, 0))
   const attempt = await new Promise<'held' | 'taken' | 'none'>((settle) => {
     const command = spawn('flock', ['-n', '3'], { stdio: ['ignore', 'ignore', 'pipe', fd] })
-    let complaint = ''
+    let stderr = ''
     command.stderr?.on('data', (data) => {
-      complaint += data
+      stderr += data
     })
     command.once('error', () => settle('none')) // there is no such command
     command.once('close', (code) => {
       if (code === 0) settle('held')
-      else settle(code === 1 && complaint === '' ? 'taken' : 'none')
+      else settle(code === 1 && stderr === '' ? 'taken' : 'none')
     })
   })
   if (attempt === 'held') return { release: () => calls.close(fd) }
@@ -39,7 +39,7 @@ async function lockOnLinux(directory: string): Promise<LockAttempt> {
   return attempt
 }
 
-/** On Windows a scanner's handle looks like another Quire's. Kept short, because a second start waits this long for its refusal. */
+/** On Windows a scanner's handle looks like another Quire's. Kept short, because a second start waits this long for its error. */
 const guardBusyMs = 1_500
 const exclusive = process.platform === 'win32' ? 0x1000_0000 : 0x20
 

@@ -17,7 +17,7 @@ type Level = 'debug' | 'info' | 'warn' | 'error'
 
 /** DIR/quire.log, DIR/quire.1.log, …; a line is time, level, text. A write error loses lines but never stops the member. */
 export async function openFileLog(dir: string): Promise<FileLog> {
-  await mkdir(dir, { recursive: true, mode: 0o700 }).catch(() => undefined) // then every line is refused
+  await mkdir(dir, { recursive: true, mode: 0o700 }).catch(() => undefined) // then every write fails
   const name = (age: number): string => join(dir, age === 0 ? 'quire.log' : `quire.${age}.log`)
   let size = await stat(name(0)).then(
     (found) => found.size,

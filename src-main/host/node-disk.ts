@@ -4,7 +4,7 @@ import { DiskFailed } from '../disk/disk.ts'
 import { retryWhileBusy } from './busy-retry.ts'
 import { diskFailure } from './disk-failure.ts'
 import * as calls from './file-calls.ts'
-import { OpenFiles } from './open-files.ts'
+import { OpenFiles, type Purpose } from './open-files.ts'
 
 const privateDirectory = 0o700
 /** A sync waits in the same thread pool, and each request takes memory that the process never gives back. */
@@ -36,60 +36,46 @@ export class NodeDisk implements Disk {
   }
 
   async read(name: string, from: number, to: number, into?: Uint8Array): Promise<Uint8Array> {
-    return this.#guard(name, async (path) => {
-      const file = await this.#files.acquire(path, 'read')
-      try {
-        const length = Math.max(0, to - from)
-        const bytes = into?.subarray(0, length) ?? new Uint8Array(length)
-        let filled = 0
-        while (filled < bytes.length) {
-          const more = await calls.read(file.fd, bytes, filled, from + filled)
-          if (more === 0) break
-          filled += more
-        }
-        return bytes.subarray(0, filled)
-      } finally {
-        this.#files.giveBack(file)
+    return this.#withFile(name, 'read', async (fd) => {
+      const length = Math.max(0, to - from)
+      const bytes = into?.subarray(0, length) ?? new Uint8Array(length)
+      let filled = 0
+      while (filled < bytes.length) {
+        const { bytesRead } = await calls.read(
+          fd,
+          bytes,
+          filled,
+          bytes.length - filled,
+          from + filled,
+        )
+        if (bytesRead === 0) break
+        filled += bytesRead
       }
+      return bytes.subarray(0, filled)
     })
   }
 
   async write(name: string, at: number, bytes: Uint8Array): Promise<number> {
     this.#mayChange() // opening may create the file
-    return this.#guard(name, async (path) => {
-      const file = await this.#files.acquire(path, 'create')
-      try {
-        this.#mayChange()
-        return await calls.write(file.fd, bytes, at)
-      } finally {
-        this.#files.giveBack(file)
-      }
+    return this.#withFile(name, 'create', (fd) => {
+      this.#mayChange()
+      return calls.write(fd, bytes, at)
     })
   }
 
   async sync(name: string): Promise<void> {
-    await this.#guard(name, async (path) => {
-      const file = await this.#files.acquire(path, 'write')
+    await this.#withFile(name, 'write', async (fd) => {
       const began = performance.now()
-      try {
-        await calls.datasync(file.fd)
-      } finally {
-        this.#files.giveBack(file)
-      }
+      await calls.datasync(fd)
       const ms = Math.round(performance.now() - began)
       if (ms >= this.#slowMs) this.#slow(name, ms)
     })
   }
 
   async truncate(name: string, size: number): Promise<void> {
-    await this.#guard(name, async (path) => {
-      const file = await this.#files.acquire(path, 'write')
-      try {
-        this.#mayChange()
-        await calls.truncate(file.fd, size)
-      } finally {
-        this.#files.giveBack(file)
-      }
+    await this.#withFile(name, 'write', (fd) => {
+      this.#mayChange()
+      return calls.truncate(fd, size)
     })
   }
 
@@ -157,17 +143,24 @@ export class NodeDisk implements Disk {
     if (process.platform === 'win32') return
     await this.#guard(dir, async (path) => {
       const handle = await retryWhileBusy(() => promises.open(path, constants.O_RDONLY))
-      try {
-        await handle.sync()
-      } finally {
-        await handle.close()
-      }
+      await handle.sync().finally(() => handle.close())
     })
   }
 
   /** Closes all cached descriptors. The disk stays usable and reopens files on demand. */
   async close(): Promise<void> {
     await this.#files.forgetAll()
+  }
+
+  #withFile<T>(name: string, purpose: Purpose, work: (fd: number) => Promise<T>): Promise<T> {
+    return this.#guard(name, async (path) => {
+      const file = await this.#files.acquire(path, purpose)
+      try {
+        return await work(file.fd)
+      } finally {
+        this.#files.release(file)
+      }
+    })
   }
 
   async #guard<T>(name: string, work: (path: string) => Promise<T>): Promise<T> {

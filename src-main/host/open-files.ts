@@ -6,11 +6,13 @@ const privateFile = 0o600
 /** Above this number the least recently used file is closed. */
 export const openFilesMax = 32
 
-export type Purpose = 'read' | 'write' | 'create'
+const { O_RDONLY, O_RDWR, O_CREAT } = constants
+const flags = { read: O_RDONLY, write: O_RDWR, create: O_RDWR | O_CREAT }
+
+export type Purpose = keyof typeof flags
 
 export interface OpenFile {
   readonly fd: number
-  readonly key: string
   users: number
   isForgotten: boolean
 }
@@ -26,10 +28,10 @@ export class OpenFiles {
     const writable = this.#files.get(`w:${path}`)
     if (writable !== undefined) return this.#use(`w:${path}`, writable)
     const key = purpose === 'read' ? `r:${path}` : `w:${path}`
-    return this.#use(key, this.#files.get(key) ?? openFile(key, path, purpose))
+    return this.#use(key, this.#files.get(key) ?? openFile(path, purpose))
   }
 
-  giveBack(file: OpenFile): void {
+  release(file: OpenFile): void {
     file.users -= 1
     if (file.isForgotten && file.users === 0) closeQuietly(file)
   }
@@ -74,14 +76,9 @@ export class OpenFiles {
   }
 }
 
-async function openFile(key: string, path: string, purpose: Purpose): Promise<OpenFile> {
-  const fd = await retryWhileBusy(() => calls.open(path, flagsFor(purpose), privateFile))
-  return { fd, key, users: 0, isForgotten: false }
-}
-
-function flagsFor(purpose: Purpose): number {
-  if (purpose === 'read') return constants.O_RDONLY
-  return purpose === 'create' ? constants.O_RDWR | constants.O_CREAT : constants.O_RDWR
+async function openFile(path: string, purpose: Purpose): Promise<OpenFile> {
+  const fd = await retryWhileBusy(() => calls.open(path, flags[purpose], privateFile))
+  return { fd, users: 0, isForgotten: false }
 }
 
 function closeQuietly({ fd }: OpenFile): void {

@@ -38,12 +38,12 @@ export interface SharedDirectory {
   record(): OwnerRecord | null
   /** True if the record is missing, not merely out of reach. */
   isRecordMissing(): boolean
-  /** False if the disk refuses it. */
+  /** False if the write failed. */
   write(record: OwnerRecord): Promise<boolean>
   remove(): Promise<void>
   /** Whether another process is waiting for the owner's heartbeat. */
   isHeartbeatRequested(): boolean
-  requestHeartbeat(isAsked: boolean): Promise<void>
+  requestHeartbeat(isRequested: boolean): Promise<void>
   /** Creates this process's record, which is new at each start. */
   createRecord(isLocked: boolean): Promise<OwnerRecord>
   /** Reliable only if both processes share a pid namespace. */
@@ -72,7 +72,8 @@ export async function acquireOwnership(
   // Older versions held other locks than this one.
   if (
     before !== null &&
-    ((await directory.isRunning(before)) || (isInDoubt && (await givesSign(directory, before))))
+    ((await directory.isRunning(before)) ||
+      (isInDoubt && (await sendsHeartbeat(directory, before))))
   ) {
     await release()
     return fail({ kind: 'in-use', pid: before.pid })
@@ -104,7 +105,7 @@ export async function acquireOwnership(
 interface Holding {
   release(): Promise<void>
   lost(pid: number | null): void
-  /** False: the disk refused this process's record, and there was none before. */
+  /** False: this process's record could not be written, and there was none before. */
   readonly hasRecord: boolean
   isOurs(record: OwnerRecord): boolean
 }
@@ -150,7 +151,7 @@ function held(
   }
 }
 
-async function givesSign(directory: SharedDirectory, before: OwnerRecord): Promise<boolean> {
+async function sendsHeartbeat(directory: SharedDirectory, before: OwnerRecord): Promise<boolean> {
   await directory.requestHeartbeat(true)
   const until = directory.now() + signMsMax
   while (directory.now() < until) {

@@ -23,22 +23,23 @@ export function codeCheck(random: Random): CodeCheck {
       return {
         share: own.share,
         prove: (share) => {
-          const agreed = own.finish(share)
-          expected = agreed?.b ?? null
-          return agreed?.a ?? null
+          const confirmations = own.finish(share)
+          expected = confirmations?.b ?? null
+          return confirmations?.a ?? null
         },
         accepts: (proof) => expected !== null && equalBytes(proof, expected),
       }
     },
     responder: (code, channel) => {
       const own = exchange('b', wordScalar(code, salt), randomScalar(random), contextOf(channel))
-      let agreed: ReturnType<typeof own.finish> = null
+      let confirmations: ReturnType<typeof own.finish> = null
       return {
         respond: (share) => {
-          agreed = own.finish(share)
-          return agreed === null ? null : own.share
+          confirmations = own.finish(share)
+          return confirmations === null ? null : own.share
         },
-        check: (proof) => (agreed !== null && equalBytes(proof, agreed.a) ? agreed.b : null),
+        check: (proof) =>
+          confirmations !== null && equalBytes(proof, confirmations.a) ? confirmations.b : null,
       }
     },
   }

@@ -1,8 +1,9 @@
 import { createECDH, createPrivateKey, sign } from 'node:crypto'
 import { p256 } from '@noble/curves/nist.js'
 import { sha256 } from '@noble/hashes/sha2.js'
+import { hexToBytes as hex } from '@noble/hashes/utils.js'
 import { assert } from '../../src-shared/base/assert.ts'
-import { joined, toHex } from '../../src-shared/base/bytes.ts'
+import { toHex } from '../../src-shared/base/bytes.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { bitString, der, explicitTag, pem, tags } from './der.ts'
 
@@ -61,10 +62,6 @@ export function pinOf(publicKeyInfoDer: Uint8Array): string {
   return toHex(sha256(publicKeyInfoDer))
 }
 
-function hex(text: string): Uint8Array {
-  return Uint8Array.from(text.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16))
-}
-
 const object = {
   ecPublicKey: hex('06072a8648ce3d0201'),
   p256: hex('06082a8648ce3d030107'),
@@ -76,8 +73,8 @@ const object = {
 const keyAlgorithm = der(tags.sequence, object.ecPublicKey, object.p256)
 const signatureAlgorithm = der(tags.sequence, object.ecdsaWithSha256)
 
-function text(tag: number, words: string): Uint8Array {
-  return der(tag, new TextEncoder().encode(words))
+function text(tag: number, value: string): Uint8Array {
+  return der(tag, new TextEncoder().encode(value))
 }
 
 function integer(value: number): Uint8Array {
@@ -138,5 +135,5 @@ function certificate(key: Uint8Array, info: Uint8Array): Uint8Array {
   )
   const pkcs8 = { key: Buffer.from(key), format: 'der', type: 'pkcs8' } as const
   const signature = Uint8Array.from(sign('sha256', signed, createPrivateKey(pkcs8)))
-  return der(tags.sequence, joined([signed, signatureAlgorithm, bitString(signature)]))
+  return der(tags.sequence, signed, signatureAlgorithm, bitString(signature))
 }

@@ -6,7 +6,7 @@ import {
   newClusterId,
   newDeviceId,
 } from '../../src-shared/base/ids.ts'
-import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
@@ -75,7 +75,7 @@ export async function openIdentity(
   return ok(started)
 }
 
-/** Returns a refusal if the directory has a newer format, else null. Needs no key and writes nothing. */
+/** Returns an error if the directory has a newer format, else null. Needs no key and writes nothing. */
 export async function newerDirectory(disk: Disk): Promise<IdentityError | null> {
   const error = await checkIdentityFile(disk)
   return error?.kind === 'newer' ? error : null
@@ -94,9 +94,8 @@ export async function readFirstIdentity(
 }
 
 async function checkIdentityFile(disk: Disk): Promise<IdentityError | null> {
-  const bytes = await readWhole(disk)
-  const stored = bytes === null ? null : parseIdentity(bytes)
-  return stored === null || stored.ok ? null : stored.error
+  const stored = await readStored(disk)
+  return stored.ok ? null : stored.error
 }
 
 /** As of the last start; changes nothing. */
@@ -104,8 +103,12 @@ export async function readIdentity(
   disk: Disk,
   vault: Vault,
 ): Promise<Outcome<Identity | null, IdentityError>> {
-  const bytes = await readWhole(disk)
-  return bytes === null ? ok(null) : parse(bytes, vault)
+  const stored = await readStored(disk)
+  if (!stored.ok) return stored
+  if (stored.value === null) return ok(null)
+  const { key, ...fields } = stored.value
+  const credential = await unseal(key, vault)
+  return credential.ok ? ok({ ...fields, credential: credential.value }) : credential
 }
 
 /**
@@ -116,10 +119,9 @@ export async function identityWithoutKey(
   disk: Disk,
   random: Random,
 ): Promise<Outcome<Identity | null, IdentityError>> {
-  const bytes = await readWhole(disk)
-  if (bytes === null) return ok(null)
-  const stored = parseIdentity(bytes)
+  const stored = await readStored(disk)
   if (!stored.ok) return stored
+  if (stored.value === null) return ok(null)
   const { key: _, ...fields } = stored.value
   return ok({ ...fields, credential: newCredential(random) })
 }
@@ -152,17 +154,21 @@ async function replace(disk: Disk, vault: Vault, identity: Identity): Promise<vo
   await replaceFile(disk, identityFile, bytes)
 }
 
-async function parse(bytes: Uint8Array, vault: Vault): Promise<Outcome<Identity, IdentityError>> {
-  const stored = parseIdentity(bytes)
-  if (!stored.ok) return stored
-  const { key, ...fields } = stored.value
-  const credential = await unseal(key, vault)
-  return credential.ok ? ok({ ...fields, credential: credential.value }) : credential
+async function readStored(disk: Disk): Promise<Outcome<StoredIdentity | null, IdentityError>> {
+  const bytes = await readWhole(disk)
+  return bytes === null ? ok(null) : parseIdentity(bytes)
 }
 
 /** The file's content, with the key still sealed. */
 type StoredIdentity = Omit<Identity, 'credential'> & { readonly key: unknown }
 
+/** What every version of the file has. */
+const envelopeSchema = z.looseObject({ format: z.string(), version: countSchema.catch(0) })
+/** A record keeps the keys and their order, which the checksum covers. */
+const contentSchema = z.object({
+  identity: z.record(z.string(), z.unknown()),
+  crc32: z.unknown().optional(),
+})
 const fieldsSchema = z.object({
   nodeId: deviceIdSchema,
   name: deviceNameSchema,
@@ -178,29 +184,24 @@ function parseIdentity(
   bytes: Uint8Array,
   known = { format, version },
 ): Outcome<StoredIdentity, IdentityError> {
-  const value = readJson(bytes)
-  if (!isFields(value)) return reject('damaged', 'it is not an identity file')
-  if (value.format !== known.format) {
-    return value.format === first.format
+  const file = parseJson(bytes, envelopeSchema)
+  if (file?.format !== known.format) {
+    return file?.format === first.format
       ? reject('older', 'an earlier release wrote it, and it is not converted yet')
       : reject('damaged', 'it is not an identity file')
   }
-  if (isCount(value.version) && value.version > known.version) {
-    return reject(
-      'newer',
-      `it has version ${value.version}, but this version of Quire reads ${known.version}`,
-    )
+  if (file.version > known.version) {
+    const message = `it has version ${file.version}, but this version of Quire reads ${known.version}`
+    return reject('newer', message)
   }
-  const inner = value.identity
-  if (value.version !== known.version || !isFields(inner)) {
-    return reject('damaged', 'it is not an identity file')
-  }
-  if (crc32(writeJson(inner)) !== value.crc32) {
+  const content = file.version === known.version ? contentSchema.safeParse(file).data : undefined
+  if (content === undefined) return reject('damaged', 'it is not an identity file')
+  if (crc32(writeJson(content.identity)) !== content.crc32) {
     return reject('damaged', 'it does not match its checksum')
   }
-  const fields = fieldsSchema.safeParse(inner)
+  const fields = fieldsSchema.safeParse(content.identity)
   if (!fields.success) return reject('damaged', 'it has no valid device id')
-  return ok({ ...fields.data, key: inner.key })
+  return ok({ ...fields.data, key: content.identity.key })
 }
 
 /** An unencrypted key is accepted with any vault: every start rewrites the file, which seals the key. */
@@ -214,9 +215,6 @@ async function unseal(key: unknown, given: Vault): Promise<Outcome<Credential, I
   return isSecret(secret) ? ok(credentialOf(secret)) : reject('damaged', 'its key is invalid')
 }
 
-function reject(
-  kind: IdentityError['kind'],
-  message: string,
-): { readonly ok: false; readonly error: IdentityError } {
+function reject(kind: IdentityError['kind'], message: string): Outcome<never, IdentityError> {
   return fail({ kind, file: identityFile, message })
 }

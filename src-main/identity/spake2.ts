@@ -4,6 +4,7 @@
  */
 
 import { p256 } from '@noble/curves/nist.js'
+import { bytesToNumberBE, numberToBytesBE, numberToBytesLE } from '@noble/curves/utils.js'
 import { hkdf } from '@noble/hashes/hkdf.js'
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
@@ -52,11 +53,11 @@ export interface Exchange {
  */
 export function wordScalar(word: string, salt: string): bigint {
   const wide = hkdf(sha256, encoder.encode(word), encoder.encode(salt), undefined, wideBytes)
-  return 1n + (numberOf(wide) % (Point.Fn.ORDER - 1n))
+  return 1n + (bytesToNumberBE(wide) % (Point.Fn.ORDER - 1n))
 }
 
 export function randomScalar(random: Random): bigint {
-  return 1n + (numberOf(random.bytes(wideBytes)) % (Point.Fn.ORDER - 1n))
+  return 1n + (bytesToNumberBE(random.bytes(wideBytes)) % (Point.Fn.ORDER - 1n))
 }
 
 /** Starts one side of the exchange. The secret scalar `own` must be used only once. */
@@ -88,17 +89,17 @@ function readShare(bytes: Uint8Array): CurvePoint | null {
 }
 
 /** RFC 9382 §3.3 and §4: both sides' confirmation MACs over the whole transcript. */
-function confirmations(agreed: {
+function confirmations(inputs: {
   readonly shareA: Uint8Array
   readonly shareB: Uint8Array
   readonly secret: Uint8Array
   readonly word: bigint
   readonly context: Context
 }): Confirmations {
-  const { shareA, shareB, secret, word, context } = agreed
+  const { shareA, shareB, secret, word, context } = inputs
   const { nameA, nameB, associated } = context
-  const parts = [nameA, nameB, shareA, shareB, secret, bytesOf(word)]
-  const transcript = joined(parts.flatMap((part) => [littleEndian64(part.length), part]))
+  const parts = [nameA, nameB, shareA, shareB, secret, numberToBytesBE(word, scalarBytes)]
+  const transcript = joined(parts.flatMap((part) => [numberToBytesLE(part.length, 8), part]))
   const authentication = sha256(transcript).slice(16)
   const info = joined([encoder.encode('ConfirmationKeys'), associated])
   const keys = hkdf(sha256, authentication, undefined, info, 32)
@@ -106,24 +107,4 @@ function confirmations(agreed: {
     a: hmac(sha256, keys.slice(0, 16), transcript),
     b: hmac(sha256, keys.slice(16), transcript),
   }
-}
-
-function littleEndian64(value: number): Uint8Array {
-  const bytes = new Uint8Array(8)
-  new DataView(bytes.buffer).setBigUint64(0, BigInt(value), true)
-  return bytes
-}
-
-function numberOf(bytes: Uint8Array): bigint {
-  return bytes.reduce((sum, byte) => (sum << 8n) | BigInt(byte), 0n)
-}
-
-function bytesOf(scalar: bigint): Uint8Array {
-  const bytes = new Uint8Array(scalarBytes)
-  let rest = scalar
-  for (let at = scalarBytes - 1; at >= 0; at--) {
-    bytes[at] = Number(rest & 255n)
-    rest >>= 8n
-  }
-  return bytes
 }

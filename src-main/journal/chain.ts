@@ -1,8 +1,9 @@
 import type { Disk } from '../disk/disk.ts'
 import type { SnapshotMetadata } from '../raft/entry.ts'
+import { decodeSnapshotMetadata } from '../raft/wire/snapshot.ts'
 import type { StateRecord } from '../replica/ports.ts'
 import { FrameReader, SnapshotDamaged, type SnapshotFileFrame } from './frame-reader.ts'
-import { decodeFootParent, decodeMetadata, frameTypes } from './snapshot-format.ts'
+import { decodeFootParent, frameTypes } from './snapshot-format.ts'
 import { type Pointer, snapshotName } from './snapshot-set.ts'
 
 /** One verified part of a snapshot file. */
@@ -46,8 +47,8 @@ export async function readSnapshotFile(
   const parts: SnapshotPart[] = []
   do {
     const part = await readPart(reader, name, onRecord)
-    const younger = parts.at(-1)
-    if (younger !== undefined && !isSame(younger.parent, part.pointer)) {
+    const newer = parts.at(-1)
+    if (newer !== undefined && !isSame(newer.parent, part.pointer)) {
       throw new SnapshotDamaged({ file: name, offset: part.from }, 'a part out of its place')
     }
     parts.push(part)
@@ -69,13 +70,13 @@ async function readPart(
   const from = reader.position
   await reader.begin()
   const head = await reader.next()
-  const metadata = head.type === frameTypes.head ? decodeMetadata(head.bytes) : null
-  if (metadata === null) throw new SnapshotDamaged({ file, offset: from }, 'a part without a head')
+  const decoded = head.type === frameTypes.head ? decodeSnapshotMetadata(head.bytes) : null
+  if (!decoded?.ok) throw new SnapshotDamaged({ file, offset: from }, 'a part without a head')
+  const metadata = decoded.value
   let frame = await reader.next()
   for (; frame.type !== frameTypes.foot; frame = await reader.next()) onRecord(recordOf(frame))
   const parent = decodeFootParent(frame.bytes)
-  const isOlder = parent === null || (parent !== undefined && parent.index < metadata.index)
-  if (parent === undefined || !isOlder) {
+  if (parent === undefined || (parent !== null && parent.index >= metadata.index)) {
     throw new SnapshotDamaged({ file, offset: from }, 'a part with a foot that cannot be read')
   }
   const { index, term } = metadata
@@ -155,5 +156,5 @@ export async function* partRecords(disk: Disk, part: SnapshotPart): AsyncGenerat
 }
 
 function recordOf({ type, key, bytes }: SnapshotFileFrame): StateRecord {
-  return { key, bytes: type === frameTypes.gone ? null : bytes }
+  return { key, bytes: type === frameTypes.deleted ? null : bytes }
 }

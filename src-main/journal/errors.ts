@@ -1,5 +1,7 @@
+import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import { sentences } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
+import type { DiskFailed } from '../disk/disk.ts'
 
 /**
  * Why a directory is not opened. The journal never guesses: unless damage is a proven torn tail,
@@ -34,7 +36,7 @@ export interface JournalNotice {
     | 'snapshot-fallback' // the newest snapshot was unreadable; the one before it and the log replace it
     | 'snapshot-set-aside' // an unreadable snapshot that nothing needs
     | 'cleaned' // half-made files of an interrupted step
-    | 'not-mended' // the disk is full or read-only: read all the same, to be put right when there is space
+    | 'not-repaired' // the disk is full or read-only: the log is read anyway, and repaired when there is space
   readonly file: string
   readonly message: string
 }
@@ -76,4 +78,16 @@ export function journalError(
 ): JournalError {
   const { file, offset = null, entryIndex = null } = location
   return { kind, file, offset, entryIndex, message, advice: advices[kind].text }
+}
+
+export function damaged(location: ErrorLocation, message: string): Outcome<never, JournalError> {
+  return fail(journalError('damaged', location, message))
+}
+
+export function newerFormat(location: ErrorLocation): JournalError {
+  return journalError('newer-format', location, 'It has a format that this version does not know.')
+}
+
+export function readError(cause: DiskFailed): JournalError {
+  return journalError('disk', cause, `It cannot be read: ${cause.message}.`)
 }

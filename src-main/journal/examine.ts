@@ -1,10 +1,12 @@
-import { type Disk, DiskFailed } from '../disk/disk.ts'
+import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
 import { temporarySuffix } from '../disk/durable.ts'
 import { readSnapshotFile } from './chain.ts'
-import { type JournalError, type JournalNotice, journalError } from './errors.ts'
+import { type JournalError, journalError, readError } from './errors.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
-import { isMarkSettled, noticesOf, quarantineDir } from './repair.ts'
+import { markName } from './mark-file.ts'
+import { cleanedNotice, isMarkSettled, noticesOf, quarantineDir } from './repair.ts'
 import { lastIndexOf } from './replay.ts'
+import { reserveName } from './reserve.ts'
 import { type JournalScan, scanDirectory } from './scan.ts'
 import { parseSegmentName } from './segment.ts'
 import { parseSnapshotName } from './snapshot-set.ts'
@@ -31,48 +33,49 @@ export interface Examination {
 /** Checks all of wal/ and snap/ without writing. No other process may be using the directory. */
 export async function examineJournal(disk: Disk): Promise<Examination> {
   const scanned = await scanDirectory(disk)
-  const notes = await strangers(disk)
+  const notes = await unknownFiles(disk)
   if (!scanned.ok) {
-    const findings = [
-      damagedBy(scanned.error),
-      ...(await otherDamage(disk, scanned.error)),
-      ...notes,
-    ]
-    return { verdict: 'damaged', findings, summary: null }
+    const errors = [scanned.error, ...(await otherDamage(disk, scanned.error))]
+    return examination([...errors.map(damagedBy), ...notes], null)
   }
-  if (scanned.value.kind === 'unborn') {
-    const left = scanned.value.unborn.leftovers.map(leftover)
-    const verdict = left.length > 0 ? 'repairable' : 'sound'
-    return { verdict, findings: [...left, ...notes], summary: 'Nothing has been stored here yet.' }
+  const found = scanned.value
+  const notices = found.kind === 'log' ? noticesOf(found.scan) : found.leftovers.map(cleanedNotice)
+  const findings = [...notices.map(({ file, message }) => repairable(file, message)), ...notes]
+  if (found.kind === 'empty') return examination(findings, 'Nothing has been stored here yet.')
+  if (!isMarkSettled(found.scan)) {
+    findings.push(
+      note(markName, 'This device did not stop cleanly the last time. Nothing is missing.'),
+    )
   }
-  const { scan } = scanned.value
-  const repairs = noticesOf(scan).map(repairable)
-  return {
-    verdict: repairs.length > 0 ? 'repairable' : 'sound',
-    findings: [...repairs, ...notes, ...unevenMark(scan)],
-    summary: summaryOf(scan),
-  }
+  return examination(findings, summaryOf(found.scan))
 }
 
-function damagedBy(error: JournalError): JournalFinding {
-  const { file, offset, entryIndex, message, advice } = error
-  return { severity: 'damaged', file, offset, entryIndex, message, advice }
+/** The most severe finding decides the verdict. */
+export function examination(
+  findings: readonly JournalFinding[],
+  summary: string | null,
+): Examination {
+  const worst = (['damaged', 'repairable'] as const).find((verdict) =>
+    findings.some(({ severity }) => severity === verdict),
+  )
+  return { verdict: worst ?? 'sound', findings, summary }
 }
 
-function repairable({ file, message }: JournalNotice): JournalFinding {
-  return { ...nowhere, severity: 'repairable', file, message }
+export function note(file: string, message: string): JournalFinding {
+  return { offset: null, entryIndex: null, severity: 'note', file, message, advice: null }
 }
 
-function leftover(file: string): JournalFinding {
-  const message = 'It belongs to a step that was interrupted.'
-  return { ...nowhere, severity: 'repairable', file, message }
+export function repairable(file: string, message: string): JournalFinding {
+  return { ...note(file, message), severity: 'repairable' }
 }
 
-const nowhere = { offset: null, entryIndex: null, advice: null } as const
+function damagedBy({ kind: _, ...error }: JournalError): JournalFinding {
+  return { severity: 'damaged', ...error }
+}
 
 /** The scan stops at its first error, but recovery needs to know which snapshots are intact. */
-async function otherDamage(disk: Disk, first: JournalError): Promise<JournalFinding[]> {
-  const found: JournalFinding[] = []
+async function otherDamage(disk: Disk, first: JournalError): Promise<JournalError[]> {
+  const found: JournalError[] = []
   for (const { name, size } of await listOrNothing(disk, 'snap')) {
     const file = `snap/${name}`
     if (parseSnapshotName(name) === null || file === first.file) continue
@@ -80,48 +83,29 @@ async function otherDamage(disk: Disk, first: JournalError): Promise<JournalFind
       await readSnapshotFile(disk, { name: file, size })
     } catch (cause) {
       if (cause instanceof SnapshotDamaged) {
-        const { offset, message, kind } = cause
-        found.push(damagedBy(journalError(kind, { file, offset }, `It is damaged: ${message}.`)))
-      } else if (cause instanceof DiskFailed) {
-        found.push(
-          damagedBy(journalError('disk', { file }, `It cannot be read: ${cause.message}.`)),
-        )
-      } else throw cause
+        found.push(journalError(cause.kind, cause, `It is damaged: ${cause.message}.`))
+      } else if (cause instanceof DiskFailed) found.push({ ...readError(cause), file })
+      else throw cause
     }
   }
   return found
 }
 
 /** Reports unknown files, and files that earlier starts set aside. */
-async function strangers(disk: Disk): Promise<JournalFinding[]> {
-  const known = ['mark', 'reserve']
-  const wal = (await listOrNothing(disk, 'wal')).filter(
-    ({ name }) => parseSegmentName(name) === null && !known.includes(name),
+async function unknownFiles(disk: Disk): Promise<JournalFinding[]> {
+  const filesIn = async (dir: string, isKnown: (name: string) => boolean): Promise<string[]> =>
+    (await listOrNothing(disk, dir)).flatMap(({ name }) => (isKnown(name) ? [] : `${dir}/${name}`))
+  const wal = await filesIn('wal', (name) => parseSegmentName(name) !== null)
+  const snap = await filesIn('snap', (name) => parseSnapshotName(name) !== null)
+  const quarantined = await filesIn(quarantineDir, () => false)
+  const unknown = [...wal, ...snap].filter(
+    (file) => file !== markName && file !== reserveName && !file.endsWith(temporarySuffix),
   )
-  const snap = (await listOrNothing(disk, 'snap')).filter(
-    ({ name }) => parseSnapshotName(name) === null,
-  )
-  const strange = [
-    ...wal.map(({ name }) => `wal/${name}`),
-    ...snap.map(({ name }) => `snap/${name}`),
-  ].filter((file) => !file.endsWith(temporarySuffix))
-  const quarantined = await listOrNothing(disk, quarantineDir)
+  const setAside = 'An earlier start could not read this and set it aside. Nothing needs it.'
   return [
-    ...strange.map((file): JournalFinding => {
-      const message = 'Quire did not write this file and does not use it.'
-      return { ...nowhere, severity: 'note', file, message }
-    }),
-    ...quarantined.map(({ name }): JournalFinding => {
-      const message = 'An earlier start could not read this and set it aside. Nothing needs it.'
-      return { ...nowhere, severity: 'note', file: `${quarantineDir}/${name}`, message }
-    }),
+    ...unknown.map((file) => note(file, 'Quire did not write this file and does not use it.')),
+    ...quarantined.map((file) => note(file, setAside)),
   ]
-}
-
-function unevenMark(scan: JournalScan): JournalFinding[] {
-  if (isMarkSettled(scan)) return []
-  const message = 'This device did not stop cleanly the last time. Nothing is missing.'
-  return [{ ...nowhere, severity: 'note', file: 'wal/mark', message }]
 }
 
 function summaryOf({ log, chains, segments }: JournalScan): string {
@@ -134,11 +118,11 @@ function summaryOf({ log, chains, segments }: JournalScan): string {
   return `The log has ${count} and ends at index ${last}; there is ${snapshot}; term ${term}, committed up to ${Math.max(commit, start)}.`
 }
 
-async function listOrNothing(disk: Disk, dir: string): Promise<{ name: string; size: number }[]> {
+async function listOrNothing(disk: Disk, dir: string): Promise<readonly DiskEntry[]> {
   try {
-    return [...(await disk.list(dir))]
+    return await disk.list(dir)
   } catch (cause) {
-    if (cause instanceof DiskFailed) return [] // the scan has said so already
+    if (cause instanceof DiskFailed) return [] // the scan has reported it
     throw cause
   }
 }

@@ -10,7 +10,7 @@ import {
 } from './snapshot-format.ts'
 import { bufferOf } from './u64.ts'
 
-/** Kept small: a start leaves more resident memory behind if it reads larger pieces. */
+/** Kept small: a start leaves more resident memory behind if it reads larger chunks. */
 const readAheadBytes = 128 * 1024
 
 /** A snapshot does not read back as it was written. */
@@ -129,7 +129,7 @@ export class FrameReader {
     if (this.#at >= this.#aheadFrom + this.#ahead.length) await this.#readOn()
     const here = this.#here(length)
     if (here !== null) return here
-    // The range spans two pieces, or is larger than one.
+    // The range spans two chunks, or is larger than one.
     const to = Math.min(this.#size, this.#at + length)
     return bufferOf(await this.#disk.read(this.#file, this.#at, to))
   }
@@ -143,7 +143,7 @@ export class FrameReader {
     this.#aheadFrom = chunk.from
   }
 
-  /** A read error surfaces only if and when the piece is awaited. */
+  /** A read error surfaces only if and when the chunk is awaited. */
   #readChunk(from: number): Chunk {
     const to = Math.min(this.#size, from + readAheadBytes)
     const bytes = this.#disk.read(this.#file, from, to)

@@ -12,7 +12,7 @@ import { encodeHardState } from '../raft/wire/hard-state.ts'
 import { Batch } from './batch.ts'
 import { logWriteTriesMax } from './limits.ts'
 import type { LogEnd } from './log-end.ts'
-import { type RecordLink, recordTypes } from './record.ts'
+import { recordTypes } from './record.ts'
 import { encodeSeal, encodeSnapshotRecord, encodeState } from './replay.ts'
 import { putSegmentHeader, segmentHeaderBytes, segmentName } from './segment.ts'
 import type { SnapshotPointers } from './snapshot-set.ts'
@@ -25,7 +25,7 @@ export type LogAppend =
       readonly entries: readonly Entry[]
     }
   | {
-      readonly kind: 'shelve'
+      readonly kind: 'snapshots'
       readonly snapshotSet: SnapshotPointers
       readonly isInstalled: boolean
     }
@@ -36,7 +36,7 @@ interface Waiting {
   reject(cause: unknown): void
 }
 
-export interface LogWriterOptions {
+export interface JournalWriterOptions {
   readonly disk: Disk
   readonly journal: Buffer
   readonly end: LogEnd
@@ -46,11 +46,11 @@ export interface LogWriterOptions {
   /** Called when `end` has advanced, so the mark is out of date. */
   onDurable(): void
   /** A new segment begins with this index. */
-  onSegment(segment: { name: string; number: number; firstIndex: number }): void
+  onSegment(segment: { name: string; firstIndex: number }): void
 }
 
 export class JournalWriter {
-  readonly #options: LogWriterOptions
+  readonly #options: JournalWriterOptions
   readonly #batch = new Batch()
   readonly #waiting: Waiting[] = []
   #end: LogEnd
@@ -60,7 +60,7 @@ export class JournalWriter {
   #draining: Promise<void> | null = null
   #failed: Error | null = null
 
-  constructor(options: LogWriterOptions) {
+  constructor(options: JournalWriterOptions) {
     this.#options = options
     this.#end = options.end
     this.#expected = options.end.lastIndex
@@ -97,10 +97,10 @@ export class JournalWriter {
   }
 
   /** Stops all writing after a fatal error. */
-  fail(cause: Error): void {
+  fail(cause: unknown): void {
     if (this.#failed !== null) return
-    this.#failed = cause
-    this.#rejectAll(cause)
+    this.#failed = cause instanceof Error ? cause : new Error(String(cause))
+    this.#rejectAll(this.#failed)
   }
 
   async settled(): Promise<void> {
@@ -108,7 +108,7 @@ export class JournalWriter {
   }
 
   #expect(append: LogAppend): void {
-    if (append.kind === 'shelve') {
+    if (append.kind === 'snapshots') {
       const index = append.snapshotSet[0]?.index ?? 0
       if (append.isInstalled || index > this.#expected) this.#expected = index
       return
@@ -179,7 +179,7 @@ export class JournalWriter {
     batch.begin(this.#end.link)
     let end = this.#end
     for (const { append } of appends) {
-      if (append.kind === 'shelve') end = this.#encodeSnapshotSet(end, append)
+      if (append.kind === 'snapshots') end = this.#encodeSnapshotSet(end, append)
       else end = this.#encodeSave(end, append)
     }
     if (end.hardState !== this.#end.hardState) {
@@ -208,7 +208,7 @@ export class JournalWriter {
     return { ...before, lastIndex, lastTerm, runs, hardState: append.hardState ?? before.hardState }
   }
 
-  #encodeSnapshotSet(before: LogEnd, append: LogAppend & { kind: 'shelve' }): LogEnd {
+  #encodeSnapshotSet(before: LogEnd, append: LogAppend & { kind: 'snapshots' }): LogEnd {
     const { snapshotSet, isInstalled } = append
     this.#batch.add(recordTypes.snapshot, encodeSnapshotRecord(snapshotSet, isInstalled))
     const [newest] = snapshotSet
@@ -220,16 +220,11 @@ export class JournalWriter {
 
   /** The new file appears whole, with its first record, or not at all. */
   async #beginSegment(): Promise<void> {
+    const { disk, journal } = this.#options
     const number = this.#end.segment.number + 1
-    const segment = await createSegment(this.#options.disk, {
-      batch: this.#batch,
-      journal: this.#options.journal,
-      number,
-      end: this.#end,
-    })
+    const segment = await createSegment(disk, this.#batch, { journal, number, end: this.#end })
     this.#end = { ...this.#end, ...segment, isSealed: false }
-    const { name } = segment.segment
-    this.#options.onSegment({ name, number, firstIndex: this.#end.lastIndex + 1 })
+    this.#options.onSegment({ name: segment.segment.name, firstIndex: this.#end.lastIndex + 1 })
   }
 
   #settle(appends: readonly Waiting[]): void {
@@ -241,10 +236,9 @@ export class JournalWriter {
   }
 
   #reject(appends: readonly Waiting[], cause: unknown): void {
-    const isSpace = isTransient(cause)
     // Queued appends depend on the failed batch, so they are rejected too.
     for (const waiting of appends) waiting.reject(cause)
-    if (!isSpace) return this.fail(cause instanceof Error ? cause : new Error(String(cause)))
+    if (!isTransient(cause)) return this.fail(cause)
     this.#rejectAll(cause)
     this.#expected = this.#end.lastIndex
   }
@@ -254,12 +248,12 @@ export class JournalWriter {
   }
 }
 
-/** Creates a segment with its header and the state record; answers where its first batch goes. */
+/** Creates a segment with its header and the state record; returns where its first batch goes. */
 export async function createSegment(
   disk: Disk,
-  make: { batch: Batch; journal: Buffer; number: number; end: Omit<LogEnd, 'segment' | 'offset'> },
-): Promise<{ segment: LogEnd['segment']; offset: number; link: RecordLink }> {
-  const { batch, journal, number, end } = make
+  batch: Batch,
+  { journal, number, end }: { journal: Buffer; number: number; end: LogEnd },
+): Promise<Pick<LogEnd, 'segment' | 'offset' | 'link'>> {
   const firstIndex = end.lastIndex + 1
   batch.begin(end.link)
   const header = batch.skip(segmentHeaderBytes)

@@ -1,7 +1,13 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isTransient, removeIfThere, syncDirOrFail, temporarySuffix } from '../disk/durable.ts'
+import {
+  isTransient,
+  removeIfThere,
+  syncDirOrFail,
+  temporarySuffix,
+  unlessTransient,
+} from '../disk/durable.ts'
 import type { Entry, HardState, SnapshotMetadata } from '../raft/entry.ts'
 import type {
   FrozenState,
@@ -16,6 +22,9 @@ import { SnapshotDamaged } from './frame-reader.ts'
 import type { JournalWriter } from './journal-writer.ts'
 import { spareCheckMs } from './limits.ts'
 import type { MarkScheduler } from './mark-scheduler.ts'
+import type { SegmentFile } from './read-log.ts'
+import { repairReserve } from './repair.ts'
+import { readReserve } from './reserve.ts'
 import { FileReceiver, StagedFile } from './snapshot-receiver.ts'
 import { snapshotName } from './snapshot-set.ts'
 import { type SnapshotStore, snapshotSetOf } from './snapshot-store.ts'
@@ -26,18 +35,11 @@ export interface JournalParts {
   readonly mark: MarkScheduler
   readonly snapshotStore: SnapshotStore
   /** Oldest first; the last one grows. */
-  readonly segments: LiveSegment[]
+  readonly segments: Pick<SegmentFile, 'name' | 'firstIndex'>[]
   readonly clock: Clock
   /** Null if all snapshots were already verified at startup. */
   readonly checkSpare: (() => Promise<void>) | null
   notify(notice: JournalNotice): void
-  /** Called once on a clean close. */
-  closing(): Promise<void>
-}
-
-export interface LiveSegment {
-  readonly name: string
-  readonly firstIndex: number
 }
 
 /** The log and the snapshots of one member. */
@@ -78,10 +80,14 @@ export class DiskJournal implements Journal {
       const { chain, isAlone } = await this.#write(metadata, state)
       const chains = snapshotStore.with(chain, isAlone)
       try {
-        await log.append({ kind: 'shelve', snapshotSet: snapshotSetOf(chains), isInstalled: false })
+        await log.append({
+          kind: 'snapshots',
+          snapshotSet: snapshotSetOf(chains),
+          isInstalled: false,
+        })
       } catch (cause) {
         this.#doubtful.push(chain)
-        if (isTransient(cause)) await this.#clearUp().catch(ignorePassing)
+        if (isTransient(cause)) await unlessTransient(this.#dropDoubtful())
         throw cause
       }
       snapshotStore.adopt(chains)
@@ -92,8 +98,7 @@ export class DiskJournal implements Journal {
 
   async openSnapshot(): Promise<SnapshotReader | null> {
     this.#checkOpen()
-    const { snapshotStore } = this.#parts
-    return this.#read(snapshotStore.newest)
+    return this.#read(this.#parts.snapshotStore.newest)
   }
 
   async receiveSnapshot(metadata: SnapshotMetadata): Promise<SnapshotReceiver> {
@@ -106,7 +111,7 @@ export class DiskJournal implements Journal {
       metadata,
       file,
       failed: (cause) => log.fail(cause),
-      unnamed: (chain) => this.#discard(chain),
+      abandoned: (chain) => this.#discard(chain),
     })
   }
 
@@ -121,7 +126,7 @@ export class DiskJournal implements Journal {
       )
       await staged.nameOnce((file) => snapshotStore.name(file, snapshotName(staged.metadata)))
       const chains = snapshotStore.with(staged.chain, true)
-      await log.append({ kind: 'shelve', snapshotSet: snapshotSetOf(chains), isInstalled: true })
+      await log.append({ kind: 'snapshots', snapshotSet: snapshotSetOf(chains), isInstalled: true })
       staged.installed()
       snapshotStore.adopt(chains)
       await this.#release(staged.metadata.index)
@@ -136,14 +141,14 @@ export class DiskJournal implements Journal {
   async #discard(chain: Chain): Promise<void> {
     this.#doubtful.push(chain)
     if (this.#parts.log.failed !== null || this.#isClosed) return
-    await this.#inTurn(async () => this.#parts.snapshotStore.sweep()).catch(ignorePassing)
+    await unlessTransient(this.#inTurn(async () => this.#parts.snapshotStore.sweep()))
   }
 
   /**
    * A snapshot record that hit a full disk may still be in the log until the log is truncated. Only after that may the
    * snapshot's file be removed or its name reused.
    */
-  async #clearUp(): Promise<void> {
+  async #dropDoubtful(): Promise<void> {
     const { log, snapshotStore } = this.#parts
     await log.cutBack()
     if (this.#doubtful.length === 0) return
@@ -163,23 +168,13 @@ export class DiskJournal implements Journal {
     this.#isClosed = true
     this.#stopClock()
     await this.#turn
-    const { log, mark, closing } = this.#parts
+    const { disk, log, mark } = this.#parts
     await log.settled()
     mark.stop()
     if (log.failed !== null) return
     // A log that was not repaired was not synced either, so the mark must not cover it.
-    if (await this.#isCutBack()) await mark.settle()
-    await closing()
-  }
-
-  async #isCutBack(): Promise<boolean> {
-    try {
-      await this.#parts.log.cutBack()
-      return true
-    } catch (cause) {
-      if (!isTransient(cause)) throw cause
-      return false
-    }
+    if (await unlessTransient(log.cutBack())) await mark.settle()
+    if ((await readReserve(disk)) !== 'whole') await repairReserve(disk)
   }
 
   /** Writes an incremental snapshot, or a full one if the newest snapshot turns out to be damaged. */
@@ -189,10 +184,8 @@ export class DiskJournal implements Journal {
   ): Promise<{ chain: Chain; isAlone: boolean }> {
     const { snapshotStore, notify } = this.#parts
     try {
-      return {
-        chain: await snapshotStore.write(metadata, state, snapshotStore.newest),
-        isAlone: false,
-      }
+      const chain = await snapshotStore.write(metadata, state, snapshotStore.newest)
+      return { chain, isAlone: false }
     } catch (cause) {
       if (!(cause instanceof SnapshotDamaged)) throw cause
       const message = `It is damaged (${cause.message}); a new whole snapshot replaces it.`
@@ -218,23 +211,19 @@ export class DiskJournal implements Journal {
 
   async #inTurn<T>(work: () => Promise<T>): Promise<T> {
     const mine = this.#turn.then(async () => {
-      await this.#clearUp()
+      await this.#dropDoubtful()
       const checkSpare = this.#checkSpare
       this.#checkSpare = null
       await checkSpare?.()
       return work()
     })
-    this.#turn = mine.catch(() => undefined) // the caller is told
+    this.#turn = mine.catch(() => undefined) // the caller gets the error
     try {
       return await mine
     } catch (cause) {
-      if (!isTransient(cause)) this.#fail(cause)
+      if (!isTransient(cause)) this.#parts.log.fail(cause)
       throw cause
     }
-  }
-
-  #fail(cause: unknown): void {
-    this.#parts.log.fail(cause instanceof Error ? cause : new Error(String(cause)))
   }
 
   #checkOpen(): void {
@@ -242,8 +231,4 @@ export class DiskJournal implements Journal {
     if (failed !== null) throw failed
     if (this.#isClosed) throw new DiskFailed('broken', 'wal', 'the journal is closed')
   }
-}
-
-function ignorePassing(cause: unknown): void {
-  if (!isTransient(cause)) throw cause
 }

@@ -1,7 +1,7 @@
 import type { HardState } from '../raft/entry.ts'
 import type { JournalMark } from './mark-format.ts'
 import type { RecordLink } from './record.ts'
-import { lastIndexOf, lastTermOf } from './replay.ts'
+import { emptyHardState, lastIndexOf, lastTermOf } from './replay.ts'
 import type { JournalScan } from './scan.ts'
 import type { SnapshotPointers } from './snapshot-set.ts'
 import { snapshotSetOf } from './snapshot-store.ts'
@@ -20,7 +20,20 @@ export interface LogEnd {
   readonly snapshotSet: SnapshotPointers
 }
 
-/** The end of a surveyed log. It is durable once `repairDirectory` has run. */
+/** A new journal, before its first segment. */
+export const emptyLog: LogEnd = {
+  segment: { name: '', number: 0 },
+  offset: 0,
+  link: { sequence: 1, checksum: 0 },
+  isSealed: false,
+  lastIndex: 0,
+  lastTerm: 0,
+  runs: [],
+  hardState: emptyHardState,
+  snapshotSet: [],
+}
+
+/** The end of a scanned log. It is durable once `repairDirectory` has run. */
 export function endOf({ log, chains, isSpareUnread }: JournalScan): LogEnd {
   return {
     segment: log.last,

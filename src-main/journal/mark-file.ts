@@ -1,7 +1,7 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
 import { isTransient, readIfThere, replaceFile, syncOrFail, writeAll } from '../disk/durable.ts'
-import { type JournalError, journalError } from './errors.ts'
+import { damaged, type JournalError, newerFormat } from './errors.ts'
 import {
   decodeMark,
   encodeMark,
@@ -12,6 +12,7 @@ import {
 import { bufferOf } from './u64.ts'
 
 export const markName = 'wal/mark'
+export const markStart = { file: markName, offset: 0 }
 
 /** The slot that is written without a sync of its own; the other changes only after this was synced. */
 const ridingSlot = 0
@@ -33,20 +34,16 @@ export async function readMark(disk: Disk): Promise<Outcome<MarkRead | null, Jou
   const slots = [ridingSlot, syncedSlot].map((slot) =>
     decodeMark(bytes.subarray(slot * markSlotBytes, (slot + 1) * markSlotBytes)),
   )
-  const newer = slots.find((slot) => !slot.ok && slot.error.kind === 'newer-format')
-  if (newer !== undefined) {
-    const message = 'It has a format that this version does not know.'
-    return fail(journalError('newer-format', { file: markName, offset: 0 }, message))
-  }
+  const isNewer = slots.some((slot) => !slot.ok && slot.error.kind === 'newer-format')
+  if (isNewer) return fail(newerFormat(markStart))
   const marks = slots.flatMap((slot) => (slot.ok ? [slot.value] : []))
   const [first, second = first] = marks
   if (first === undefined || second === undefined || bytes.length !== markFileBytes) {
     const message = 'It has a wrong length, or neither of its two copies matches its checksum.'
-    return fail(journalError('damaged', { file: markName, offset: 0 }, message))
+    return damaged(markStart, message)
   }
   if (!first.journal.equals(second.journal)) {
-    const message = 'Its two copies belong to different directories.'
-    return fail(journalError('damaged', { file: markName, offset: 0 }, message))
+    return damaged(markStart, 'Its two copies belong to different directories.')
   }
   return ok({
     mark: first.sequence >= second.sequence ? first : second,
@@ -91,7 +88,7 @@ export class JournalMarkFile {
     })
   }
 
-  /** A crash or a full disk may have torn the steady slot. The riding slot is then the only whole one, until that is repaired. */
+  /** A crash or a full disk may have torn the synced slot. The riding slot is then the only whole one, until that is repaired. */
   async #putRiding(mark: JournalMark): Promise<void> {
     if (!this.#isSyncedSlotChecked) {
       const read = await readMark(this.#disk)

@@ -2,25 +2,23 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isTransient, syncDirOrFail } from '../disk/durable.ts'
+import { isTransient, syncDirOrFail, unlessTransient } from '../disk/durable.ts'
 import type { Journal, Recovered } from '../replica/ports.ts'
 import { Batch } from './batch.ts'
 import { type JournalError, type JournalNotice, journalError } from './errors.ts'
-import { DiskJournal, type LiveSegment } from './journal.ts'
+import { DiskJournal, type JournalParts } from './journal.ts'
 import { createSegment, JournalWriter } from './journal-writer.ts'
 import { segmentBytesMax } from './limits.ts'
-import { endOf, type LogEnd, markOf } from './log-end.ts'
+import { emptyLog, endOf, type LogEnd, markOf } from './log-end.ts'
 import { createMark, JournalMarkFile } from './mark-file.ts'
 import { MarkScheduler } from './mark-scheduler.ts'
 import type { Restore } from './read-snapshot-set.ts'
-import { recoveredFrom } from './recovered.ts'
+import { nothingRecovered, recoveredFrom } from './recovered.ts'
 import { clean, noticesOf, repairDirectory, repairReserve } from './repair.ts'
-import { emptyHardState, type Replay } from './replay.ts'
-import { readReserve } from './reserve.ts'
-import { type JournalScan, scanDirectory, type Unborn } from './scan.ts'
+import { type JournalScan, scanDirectory } from './scan.ts'
 import { journalIdBytes } from './segment.ts'
 import { SnapshotStore, snapshotSetOf } from './snapshot-store.ts'
-import { checkSpare } from './spare.ts'
+import { checkSpare, type SpareCheck } from './spare.ts'
 
 export interface JournalOptions {
   readonly clock: Clock
@@ -55,54 +53,41 @@ export async function openJournal(
   const scanned = await scanDirectory(disk, options.restore)
   if (!scanned.ok) return scanned
   try {
-    if (scanned.value.kind === 'unborn') return ok(await begin(disk, options, scanned.value.unborn))
-    return ok(await goOn(disk, options, scanned.value.scan))
+    const found = scanned.value
+    if (found.kind === 'empty') return ok(await create(disk, options, found.leftovers))
+    return ok(await reopen(disk, options, found.scan))
   } catch (cause) {
     if (!(cause instanceof DiskFailed)) throw cause
-    return fail(
-      journalError('disk', { file: cause.file }, `It cannot be written: ${cause.message}.`),
-    )
+    return fail(journalError('disk', cause, `It cannot be written: ${cause.message}.`))
   }
 }
 
 /** Creates the mark first, so that a log without a mark is always damaged, never new. */
-async function begin(disk: Disk, options: JournalOptions, unborn: Unborn): Promise<OpenedJournal> {
-  await clean(disk, unborn.leftovers)
+async function create(
+  disk: Disk,
+  options: JournalOptions,
+  leftovers: readonly string[],
+): Promise<OpenedJournal> {
+  await clean(disk, leftovers)
   await disk.makeDir('wal')
   await disk.makeDir('snap')
   await syncDirOrFail(disk, '')
   const id = Buffer.from(options.random.bytes(journalIdBytes))
-  const young = {
-    link: { sequence: 1, checksum: 0 },
-    isSealed: false,
-    lastIndex: 0,
-    lastTerm: 0,
-    runs: [],
-    hardState: emptyHardState,
-    snapshotSet: [],
-  }
-  const nothing: LogEnd = { segment: { name: '', number: 0 }, offset: 0, ...young }
-  await createMark(disk, markOf(id, nothing))
-  const make = { batch: new Batch(), journal: id, number: 1, end: young }
-  const end: LogEnd = { ...young, ...(await createSegment(disk, make)) }
+  await createMark(disk, markOf(id, emptyLog))
+  const first = await createSegment(disk, new Batch(), { journal: id, number: 1, end: emptyLog })
   await repairReserve(disk)
-  const segments = [{ name: end.segment.name, firstIndex: 1 }]
-  const journal = assemble(disk, options, {
+  const { journal } = assemble(disk, options, {
     id,
-    end,
-    segments,
+    end: { ...emptyLog, ...first },
+    segments: [{ name: first.segment.name, firstIndex: 1 }],
     snapshotStore: new SnapshotStore(disk, []),
     unread: null,
     repair: null,
-  }).journal
-  return {
-    journal,
-    recovered: { hardState: emptyHardState, snapshot: null, entries: [] },
-    notices: [],
-  }
+  })
+  return { journal, recovered: nothingRecovered, notices: [] }
 }
 
-async function goOn(
+async function reopen(
   disk: Disk,
   options: JournalOptions,
   scan: JournalScan,
@@ -113,7 +98,7 @@ async function goOn(
     () => true,
     (cause: unknown) => {
       if (!isTransient(cause)) throw cause
-      notices.push({ kind: 'not-mended', file: cause.file, message: cause.message })
+      notices.push({ kind: 'not-repaired', file: cause.file, message: cause.message })
       return false
     },
   )
@@ -123,14 +108,14 @@ async function goOn(
   const { journal, writer } = assemble(disk, options, {
     id: scan.log.journal,
     end,
-    segments: scan.segments.map(({ name, firstIndex }) => ({ name, firstIndex })),
+    segments: [...scan.segments],
     snapshotStore: new SnapshotStore(disk, scan.chains),
     unread: scan.isSpareUnread ? { snapshotSet, base } : null,
     repair: isRepaired ? null : repair,
   })
   for (const notice of notices) options.onNotice?.(notice)
-  if (isRepaired && scan.chains.length > 0 && scan.spoiled.length > 0) {
-    await reshelve(writer, scan)
+  if (isRepaired && scan.chains.length > 0 && scan.damagedSnapshots.length > 0) {
+    await dropDamagedSnapshot(writer, scan)
   }
   return { journal, recovered: recoveredFrom(scan), notices }
 }
@@ -139,64 +124,45 @@ async function goOn(
  * Removes a damaged snapshot from the snapshot set, so that the next start does not look for it. That snapshot may be the only
  * evidence of the commit index, so the hard state is written in the same batch.
  */
-async function reshelve(writer: JournalWriter, scan: JournalScan): Promise<void> {
+async function dropDamagedSnapshot(writer: JournalWriter, scan: JournalScan): Promise<void> {
   const { hardState } = recoveredFrom(scan)
   const snapshotSet = snapshotSetOf(scan.chains)
-  try {
-    await Promise.all([
-      writer.append({ kind: 'save', hardState, entries: [] }),
-      writer.append({ kind: 'shelve', snapshotSet, isInstalled: false }),
-    ])
-  } catch (cause) {
-    if (!isTransient(cause)) throw cause
-  }
+  const saved = writer.append({ kind: 'save', hardState, entries: [] })
+  const recorded = writer.append({ kind: 'snapshots', snapshotSet, isInstalled: false })
+  await unlessTransient(Promise.all([saved, recorded]))
+}
+
+interface Assembly extends Pick<JournalParts, 'segments' | 'snapshotStore'> {
+  readonly id: Buffer
+  readonly end: LogEnd
+  /** The snapshot set and base index from the log, if the spare snapshot is not verified yet. */
+  readonly unread: SpareCheck['unread'] | null
+  readonly repair: (() => Promise<void>) | null
 }
 
 function assemble(
   disk: Disk,
   options: JournalOptions,
-  own: {
-    id: Buffer
-    end: LogEnd
-    segments: LiveSegment[]
-    snapshotStore: SnapshotStore
-    /** The snapshot set and base index from the log, if the spare snapshot is not verified yet. */
-    unread: Pick<Replay, 'snapshotSet' | 'base'> | null
-    repair: (() => Promise<void>) | null
-  },
+  { id, end, segments, snapshotStore, unread, repair }: Assembly,
 ): { journal: DiskJournal; writer: JournalWriter } {
+  const { clock, onNotice: notify = () => undefined } = options
   const writer = new JournalWriter({
     disk,
-    journal: own.id,
-    end: own.end,
+    journal: id,
+    end,
     segmentBytesMax: options.segmentBytesMax ?? segmentBytesMax,
-    repair: own.repair,
+    repair,
     onDurable: () => mark.onDurable(),
-    onSegment: ({ name, firstIndex }) => own.segments.push({ name, firstIndex }),
+    onSegment: (segment) => segments.push(segment),
   })
   const mark: MarkScheduler = new MarkScheduler({
     mark: new JournalMarkFile(disk),
-    clock: options.clock,
-    current: () => (writer.failed === null ? markOf(own.id, writer.end) : null),
-    failed: (cause) => writer.fail(cause instanceof Error ? cause : new Error(String(cause))),
+    clock,
+    current: () => (writer.failed === null ? markOf(id, writer.end) : null),
+    failed: (cause) => writer.fail(cause),
   })
-  const notify = (notice: JournalNotice) => options.onNotice?.(notice)
-  const { snapshotStore, unread } = own
-  const journal = new DiskJournal({
-    disk,
-    clock: options.clock,
-    log: writer,
-    mark,
-    snapshotStore,
-    segments: own.segments,
-    checkSpare:
-      unread === null
-        ? null
-        : () => checkSpare(disk, { unread, snapshotStore, log: writer, notify }),
-    notify,
-    closing: async () => {
-      if ((await readReserve(disk)) !== 'whole') await repairReserve(disk)
-    },
-  })
+  const shared = { log: writer, snapshotStore, notify }
+  const check = unread === null ? null : () => checkSpare(disk, { ...shared, unread })
+  const journal = new DiskJournal({ ...shared, disk, clock, mark, segments, checkSpare: check })
   return { journal, writer }
 }

@@ -1,29 +1,20 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Disk, DiskEntry } from '../disk/disk.ts'
 import { type Chain, type RecordSink, readChain, type SnapshotFile } from './chain.ts'
-import { type JournalError, journalError } from './errors.ts'
+import { damaged, type JournalError, newerFormat } from './errors.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
-import {
-  type Pointer,
-  parseSnapshotName,
-  type SnapshotPointers,
-  snapshotName,
-} from './snapshot-set.ts'
-
-/** A snapshot file that does not read back, and why. */
-export interface SpoiledSnapshot {
-  readonly file: string
-  readonly offset: number
-  readonly message: string
-}
+import { parseSnapshotName, type SnapshotPointers, snapshotName } from './snapshot-set.ts'
 
 /** Called once per snapshot tried, until one is intact. Each call must discard the records of the previous attempt. */
 export type Restore = () => RecordSink
 
 export interface SnapshotsRead {
+  /** The usable snapshots, newest first; the state begins with the first. */
   readonly chains: readonly Chain[]
-  readonly spoiled: readonly SpoiledSnapshot[]
+  readonly damagedSnapshots: readonly SnapshotDamaged[]
+  /** Snapshot files that the log does not name: a step that was interrupted. */
   readonly orphans: readonly string[]
+  /** The snapshot behind the newest was left for later, and so were the orphans: see `checkSpare`. */
   readonly isSpareUnread: boolean
 }
 
@@ -47,54 +38,30 @@ export async function readSnapshotSet(
   const sizes = new Map(snap.map((entry) => [`snap/${entry.name}`, entry.size]))
   const files = new Map(known.map((file) => [file.name, file]))
   const chains: Chain[] = []
-  const spoiled: SpoiledSnapshot[] = []
+  const damagedSnapshots: SnapshotDamaged[] = []
   for (const pointer of snapshotSet) {
     const isSpare = chains.length > 0 && !files.has(snapshotName(pointer))
     // Until the spare is read, its parent files cannot be distinguished from orphans.
     if (isSpare && restore !== null)
-      return ok({ chains, spoiled, orphans: [], isSpareUnread: true })
+      return ok({ chains, damagedSnapshots, orphans: [], isSpareUnread: true })
     const onRecord = chains.length === 0 && restore !== null ? restore() : null
-    const read = await tryChain(disk, pointer, { sizes, files, take: onRecord })
-    if (read.ok) chains.push(read.value)
-    else if (read.error.kind === 'newer-format') return fail(snapshotError(read.error))
-    else if (!spoiled.some((one) => one.file === read.error.file)) spoiled.push(read.error)
+    try {
+      chains.push(await readChain(disk, pointer, { sizes, files }, onRecord))
+    } catch (cause) {
+      if (!(cause instanceof SnapshotDamaged)) throw cause
+      if (cause.kind === 'newer-format') return fail(newerFormat(cause))
+      if (!damagedSnapshots.some(({ file }) => file === cause.file)) damagedSnapshots.push(cause)
+    }
   }
   const begin = chains[0]?.[0]?.pointer.index ?? 0
-  const [first] = spoiled
+  const [first] = damagedSnapshots
   if (first !== undefined && base > begin) {
-    return fail(snapshotError({ ...first, kind: 'damaged' }))
+    const message = `The snapshot is damaged: ${first.message}. The log alone does not reach back far enough to do without it.`
+    return damaged(first, message)
   }
-  const needed = new Set([...files.keys(), ...spoiled.map((one) => one.file)])
+  const needed = new Set([...files.keys(), ...damagedSnapshots.map((one) => one.file)])
   const orphans = [...sizes.keys()].filter(
     (name) => parseSnapshotName(name.slice('snap/'.length)) !== null && !needed.has(name),
   )
-  return ok({ chains, spoiled, orphans, isSpareUnread: false })
-}
-
-type ChainFlaw = SpoiledSnapshot & { readonly kind: 'damaged' | 'newer-format' }
-
-async function tryChain(
-  disk: Disk,
-  pointer: Pointer,
-  known: {
-    sizes: ReadonlyMap<string, number>
-    files: Map<string, SnapshotFile>
-    take: RecordSink | null
-  },
-): Promise<Outcome<Chain, ChainFlaw>> {
-  try {
-    return ok(await readChain(disk, pointer, known, known.take))
-  } catch (cause) {
-    if (!(cause instanceof SnapshotDamaged)) throw cause
-    const { kind, file, offset, message } = cause
-    return fail({ kind, file, offset, message })
-  }
-}
-
-function snapshotError(flaw: ChainFlaw): JournalError {
-  const message =
-    flaw.kind === 'newer-format'
-      ? 'It has a format that this version does not know.'
-      : `The snapshot is damaged: ${flaw.message}. The log alone does not reach back far enough to do without it.`
-  return journalError(flaw.kind, { file: flaw.file, offset: flaw.offset }, message)
+  return ok({ chains, damagedSnapshots, orphans, isSpareUnread: false })
 }

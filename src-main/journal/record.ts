@@ -26,7 +26,6 @@ export const recordOverheadBytes = recordHeaderBytes + recordTrailerBytes
 /** These numbers are stored on disk: never reuse one. */
 export const recordTypes = { state: 1, entry: 2, hardState: 3, snapshot: 4, sealed: 5 } as const
 export type RecordType = (typeof recordTypes)[keyof typeof recordTypes]
-const lastType = 5
 
 /** Where the next record belongs: its sequence number and the checksum it continues. */
 export interface RecordLink {
@@ -68,7 +67,7 @@ export function readHead(bytes: Buffer, at: number): RecordHead | null {
   if (bytes.length - at < recordHeaderBytes) return null
   const length = bytes.readUInt32LE(at)
   const type = bytes.readUInt32LE(at + 4)
-  if (length > recordBytesMax || type === 0 || type > lastType) return null
+  if (length > recordBytesMax || type === 0 || type > recordTypes.sealed) return null
   if (bytes.readUInt32LE(at + 28) !== headChecksum(bytes, at, at + 28)) return null
   return {
     type: type as RecordType,

@@ -1,8 +1,14 @@
 import type { HardState } from '../raft/entry.ts'
 import { nobody } from '../raft/entry.ts'
 import type { Recovered } from '../replica/ports.ts'
-import { lastIndexOf, lastTermOf } from './replay.ts'
+import { emptyHardState, lastIndexOf, lastTermOf } from './replay.ts'
 import type { JournalScan } from './scan.ts'
+
+export const nothingRecovered: Recovered = {
+  hardState: emptyHardState,
+  snapshot: null,
+  entries: [],
+}
 
 /** What raft starts from. */
 export function recoveredFrom(scan: JournalScan): Recovered {

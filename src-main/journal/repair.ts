@@ -1,17 +1,18 @@
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import {
-  isTransient,
   removeForGood,
   replaceFile,
   rewrite,
   syncDirOrFail,
   syncOrFail,
   unlessBusy,
+  unlessTransient,
 } from '../disk/durable.ts'
 import type { JournalNotice } from './errors.ts'
 import { quarantinedFilesMax } from './limits.ts'
 import { endOf, markOf } from './log-end.ts'
 import { JournalMarkFile, markName } from './mark-file.ts'
+import type { SnapshotsRead } from './read-snapshot-set.ts'
 import { createReserve, reserveName, withRoom } from './reserve.ts'
 import type { JournalScan } from './scan.ts'
 import type { SnapshotPointers } from './snapshot-set.ts'
@@ -40,18 +41,18 @@ export function noticesOf(scan: JournalScan): JournalNotice[] {
 
 /** Describes the repairs in snap/. `snapshotSet` lists the snapshots that the log references. */
 export function snapshotNotices(
-  { chains, spoiled, orphans }: Pick<JournalScan, 'chains' | 'spoiled' | 'orphans'>,
+  { chains, damagedSnapshots, orphans }: SnapshotsRead,
   snapshotSet: SnapshotPointers,
 ): JournalNotice[] {
   const isFallback = chains[0]?.[0]?.pointer.index !== snapshotSet[0]?.index
   const kind = isFallback ? 'snapshot-fallback' : 'snapshot-set-aside'
-  const unreadable = spoiled.map(({ file, message }): JournalNotice => {
+  const unreadable = damagedSnapshots.map(({ file, message }): JournalNotice => {
     return { kind, file, message: `It is damaged: ${message}.` }
   })
   return [...unreadable, ...orphans.map(cleanedNotice)]
 }
 
-function cleanedNotice(file: string): JournalNotice {
+export function cleanedNotice(file: string): JournalNotice {
   return { kind: 'cleaned', file, message: 'It belongs to a step that was interrupted.' }
 }
 
@@ -64,7 +65,7 @@ export async function repairDirectory(disk: Disk, scan: JournalScan): Promise<vo
   await rewrite(disk, scan.log.last.name, scan.log.markedEnd, scan.log.end)
   await clean(disk, [...scan.leftovers, ...scan.orphans])
   if (scan.tornBytes > 0) await cutTail(disk, scan)
-  for (const { file } of scan.spoiled) await quarantineSnapshot(disk, file)
+  for (const { file } of scan.damagedSnapshots) await quarantineSnapshot(disk, file)
   if (!isMarkSettled(scan)) {
     // The recovered log is durable now, and the next write that would update the mark may be days away.
     await new JournalMarkFile(disk).settle(markOf(scan.log.journal, endOf(scan)))
@@ -100,12 +101,7 @@ async function syncRecovered(disk: Disk, { log }: JournalScan): Promise<void> {
 
 /** The reserve is optional: the journal also works if there is no space for it. */
 export async function repairReserve(disk: Disk): Promise<void> {
-  try {
-    await createReserve(disk)
-  } catch (cause) {
-    if (!isTransient(cause)) throw cause
-    await clean(disk, [`${reserveName}.tmp`])
-  }
+  if (!(await unlessTransient(createReserve(disk)))) await clean(disk, [`${reserveName}.tmp`])
 }
 
 /** Durably: a temporary file's name is used again, and a crash must not put the old content in the place of the new. */
@@ -129,26 +125,17 @@ async function cutTail(disk: Disk, { log, tornBytes, isReserveWhole }: JournalSc
 }
 
 async function quarantineIfFits(disk: Disk, copy: string, bytes: Uint8Array): Promise<boolean> {
-  try {
-    await quarantine(disk, copy, bytes)
-    return true
-  } catch (cause) {
-    if (!isTransient(cause)) throw cause
-    await clean(disk, [`${copy}.tmp`])
-    return false
-  }
+  const isCopied = await unlessTransient(quarantine(disk, copy, bytes))
+  if (!isCopied) await clean(disk, [`${copy}.tmp`])
+  return isCopied
 }
 
 async function quarantine(disk: Disk, copy: string, bytes: Uint8Array): Promise<void> {
   await disk.makeDir(quarantineDir)
   await syncDirOrFail(disk, '')
   // Remove old copies first, so that a crash in between cannot exceed the limit.
-  const kept = await disk.list(quarantineDir)
-  const surplus = kept.slice(0, Math.max(0, kept.length + 1 - quarantinedFilesMax))
-  await clean(
-    disk,
-    surplus.map((entry) => `${quarantineDir}/${entry.name}`),
-  )
+  const copies = (await disk.list(quarantineDir)).map(({ name }) => `${quarantineDir}/${name}`)
+  await clean(disk, copies.slice(0, Math.max(0, copies.length + 1 - quarantinedFilesMax)))
   await replaceFile(disk, copy, bytes)
 }
 

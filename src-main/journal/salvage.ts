@@ -3,11 +3,11 @@ import type { Entry } from '../raft/entry.ts'
 import type { StateRecord } from '../replica/ports.ts'
 import { type Chain, chainRecords, readChain, readSnapshotFile } from './chain.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
-import { readableLog } from './read-log.ts'
-import { segmentOf } from './scan.ts'
+import { readLog } from './read-log.ts'
+import { segmentsIn } from './scan.ts'
 import { parseSnapshotName } from './snapshot-set.ts'
 
-/** The readable data of a refused directory: an intact snapshot and the entries after it. */
+/** The readable data of a directory that does not open: an intact snapshot and the entries after it. */
 export interface Salvage {
   /** The snapshot's index; 0 without a snapshot. */
   readonly index: number
@@ -18,9 +18,7 @@ export interface Salvage {
 
 /** Reads as much of a damaged journal as possible, without writing. Rejects when the disk fails. */
 export async function salvage(disk: Disk): Promise<Salvage> {
-  const segments = (await disk.list('wal')).flatMap(segmentOf)
-  segments.sort((a, b) => a.number - b.number)
-  const replay = await readableLog(disk, segments)
+  const { replay } = await readLog(disk, segmentsIn(await disk.list('wal')), 0) // ignores the mark
   const chain = await newestWhole(disk)
   const index = chain[0]?.pointer.index ?? 0
   const reachesBack = replay !== null && replay.base <= index

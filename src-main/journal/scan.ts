@@ -2,42 +2,30 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
 import { temporarySuffix } from '../disk/durable.ts'
 import type { SnapshotMetadata } from '../raft/entry.ts'
-import type { Chain } from './chain.ts'
-import { type JournalError, journalError } from './errors.ts'
-import { type MarkRead, markName, readMark } from './mark-file.ts'
+import { damaged, type JournalError, journalError, newerFormat, readError } from './errors.ts'
+import { type MarkRead, markName, markStart, readMark } from './mark-file.ts'
 import { type JournalRead, readLog, type SegmentFile } from './read-log.ts'
-import { type Restore, readSnapshotSet, type SpoiledSnapshot } from './read-snapshot-set.ts'
+import { type Restore, readSnapshotSet, type SnapshotsRead } from './read-snapshot-set.ts'
 import { lastIndexOf } from './replay.ts'
 import { readReserve, reserveName } from './reserve.ts'
 import { parseSegmentName } from './segment.ts'
 import { parseSnapshotName } from './snapshot-set.ts'
 
 /** The result of reading a journal directory, before any repair. */
-export interface JournalScan {
+export interface JournalScan extends SnapshotsRead {
   readonly log: JournalRead
   readonly segments: readonly SegmentFile[]
   readonly mark: MarkRead
   /** Length of the torn write after the last intact record. */
   readonly tornBytes: number
-  /** The usable snapshots, newest first; the state begins with the first. */
-  readonly chains: readonly Chain[]
-  readonly spoiled: readonly SpoiledSnapshot[]
-  /** Snapshot files that the log does not name: a step that was interrupted. */
-  readonly orphans: readonly string[]
-  /** The snapshot behind the newest was left for later, and so were the orphans: see `checkSpare`. */
-  readonly isSpareUnread: boolean
   /** Half-made files. */
   readonly leftovers: readonly string[]
   readonly isReserveWhole: boolean
 }
 
-/** Nothing yet, or a directory whose making was interrupted before anything was stored in it. */
-export interface Unborn {
-  readonly leftovers: readonly string[]
-}
-
 export type ScanResult =
-  | { readonly kind: 'unborn'; readonly unborn: Unborn }
+  /** A new directory, or one whose creation was interrupted before anything was stored in it. */
+  | { readonly kind: 'empty'; readonly leftovers: readonly string[] }
   | { readonly kind: 'log'; readonly scan: JournalScan }
 
 /**
@@ -52,7 +40,7 @@ export async function scanDirectory(
     return await scan(disk, restore)
   } catch (cause) {
     if (!(cause instanceof DiskFailed)) throw cause
-    return fail(journalError('disk', { file: cause.file }, `It cannot be read: ${cause.message}.`))
+    return fail(readError(cause))
   }
 }
 
@@ -63,16 +51,14 @@ async function scan(
   const wal = await disk.list('wal')
   const snap = await disk.list('snap')
   const leftovers = [...leftoversIn('wal', wal), ...leftoversIn('snap', snap)]
-  const segments = wal.flatMap(segmentOf).sort((a, b) => a.number - b.number)
+  const segments = segmentsIn(wal)
   const mark = await readMark(disk)
   if (!mark.ok) return mark
   if (segments.length === 0) return judgeEmpty(mark.value, snap, leftovers)
   if (mark.value === null) {
-    return fail(
-      journalError('damaged', { file: markName }, 'It is missing, though there is a log.'),
-    )
+    return damaged({ file: markName }, 'It is missing, though there is a log.')
   }
-  const log = await readLog(disk, segments, mark.value.mark.sequence)
+  const { log } = await readLog(disk, segments, mark.value.mark.sequence)
   if (!log.ok) return log
   const short = judgeMark(log.value, mark.value)
   if (short !== null) return fail(short)
@@ -81,10 +67,7 @@ async function scan(
   const flaw = judgeLog(log.value, snapshots.value.chains[0]?.[0]?.metadata ?? null)
   if (flaw !== null) return fail(flaw)
   const reserve = await readReserve(disk)
-  if (reserve === 'newer') {
-    const message = 'It has a format that this version does not know.'
-    return fail(journalError('newer-format', { file: reserveName, offset: 0 }, message))
-  }
+  if (reserve === 'newer') return fail(newerFormat({ file: reserveName, offset: 0 }))
   return ok({
     kind: 'log',
     scan: {
@@ -104,9 +87,13 @@ function leftoversIn(dir: string, entries: readonly DiskEntry[]): string[] {
   return names.filter((name) => name.endsWith(temporarySuffix)).map((name) => `${dir}/${name}`)
 }
 
-export function segmentOf(entry: DiskEntry): SegmentFile[] {
-  const parsed = parseSegmentName(entry.name)
-  return parsed === null ? [] : [{ name: `wal/${entry.name}`, size: entry.size, ...parsed }]
+/** The segments in a listing of wal/, oldest first. */
+export function segmentsIn(wal: readonly DiskEntry[]): SegmentFile[] {
+  const segments = wal.flatMap(({ name, size }) => {
+    const parsed = parseSegmentName(name)
+    return parsed === null ? [] : [{ name: `wal/${name}`, size, ...parsed }]
+  })
+  return segments.sort((a, b) => a.number - b.number)
 }
 
 /** A directory without segments is either new or has lost its log. */
@@ -117,20 +104,18 @@ function judgeEmpty(
 ): Outcome<ScanResult, JournalError> {
   const hasSnapshot = snap.some((entry) => parseSnapshotName(entry.name) !== null)
   if (!hasSnapshot && (mark === null || mark.mark.sequence === 0)) {
-    return ok({ kind: 'unborn', unborn: { leftovers } })
+    return ok({ kind: 'empty', leftovers })
   }
   const entryIndex = mark?.mark.lastIndex ?? null
-  const message = 'The files of the log are missing, though there was one.'
-  return fail(journalError('damaged', { file: 'wal', entryIndex }, message))
+  return damaged(
+    { file: 'wal', entryIndex },
+    'The files of the log are missing, though there was one.',
+  )
 }
 
 function judgeMark(log: JournalRead, { mark }: MarkRead): JournalError | null {
   if (!mark.journal.equals(log.journal)) {
-    return journalError(
-      'damaged',
-      { file: markName, offset: 0 },
-      'It belongs to another directory.',
-    )
+    return journalError('damaged', markStart, 'It belongs to another directory.')
   }
   if (mark.sequence < log.link.sequence) return null
   const last = lastIndexOf(log.replay)

@@ -1,11 +1,10 @@
 import { crc32 } from 'node:zlib'
 import { assert } from '../../src-shared/base/assert.ts'
-import type { SnapshotMetadata } from '../raft/entry.ts'
-import { decodeSnapshotMetadata, encodeSnapshotMetadata } from '../raft/wire/snapshot.ts'
 import { headChecksum } from './head-checksum.ts'
 import { snapshotKeyBytesMax, snapshotRecordBytesMax } from './limits.ts'
 import type { Pointer } from './snapshot-set.ts'
-import { bufferOf, getU64, putU64 } from './u64.ts'
+import { decodeSnapshotSet, encodeSnapshotSet } from './snapshot-set.ts'
+import { bufferOf } from './u64.ts'
 
 /**
  * A snapshot file is one part or several, newest first; a part is the preamble QUIRESNP and frames:
@@ -19,28 +18,26 @@ import { bufferOf, getU64, putU64 } from './u64.ts'
  *   20       body: key, then bytes
  *    …  u32  checksum of the body, seeded with the header's checksum
  *
- * First a `head` (the metadata), then records and deleted keys, then a `foot` (the part that
+ * First a `head` (the metadata, in raft's wire format), then records and deleted keys, then a `foot` (the part that
  * this one builds on, if any). Newer parts override older ones; the oldest part is a full snapshot.
  */
 export const frameHeaderBytes = 20
 export const frameTrailerBytes = 4
 
 /** These numbers are stored on disk and sent to other members: never reuse one. */
-export const frameTypes = { head: 1, record: 2, gone: 3, foot: 4 } as const
+export const frameTypes = { head: 1, record: 2, deleted: 3, foot: 4 } as const
 export type FrameType = (typeof frameTypes)[keyof typeof frameTypes]
-
-export interface FrameHead {
-  readonly type: FrameType
-  readonly length: number
-  readonly keyLength: number
-  readonly ordinal: number
-  readonly previous: number
-  readonly checksum: number
-}
 
 export interface FrameOrder {
   readonly ordinal: number
   readonly previous: number
+}
+
+export interface FrameHead extends FrameOrder {
+  readonly type: FrameType
+  readonly length: number
+  readonly keyLength: number
+  readonly checksum: number
 }
 
 export function encodeFrame(
@@ -89,36 +86,15 @@ export function readFrameHead(bytes: Buffer): FrameHead | null {
   }
 }
 
-/** Uses raft's wire format. */
-export function encodeMetadata(metadata: SnapshotMetadata): Uint8Array {
-  return encodeSnapshotMetadata(metadata)
-}
-
-export function decodeMetadata(body: Uint8Array): SnapshotMetadata | null {
-  const decoded = decodeSnapshotMetadata(body)
-  return decoded.ok ? decoded.value : null
-}
-
-/** u32 frames before this one · u8 has a parent · its u64 index, u64 term, u32 checksum */
+/** u32 frames before this one, then the parent as a snapshot set of none or one */
 export function encodeFoot(frames: number, parent: Pointer | null): Buffer {
-  const into = Buffer.alloc(parent === null ? 5 : 25)
-  into.writeUInt32LE(frames, 0)
-  if (parent === null) return into
-  into[4] = 1
-  putU64(into, 5, parent.index)
-  putU64(into, 13, parent.term)
-  into.writeUInt32LE(parent.checksum, 21)
-  return into
+  const count = Buffer.alloc(4)
+  count.writeUInt32LE(frames)
+  return Buffer.concat([count, encodeSnapshotSet(parent === null ? [] : [parent])])
 }
 
 /** Undefined when the bytes are no foot; null when it names no parent. */
 export function decodeFootParent(body: Uint8Array): Pointer | null | undefined {
-  const bytes = bufferOf(body)
-  if (bytes.length === 5 && bytes[4] === 0) return null
-  if (bytes.length !== 25 || bytes[4] !== 1) return undefined
-  return {
-    index: getU64(bytes, 5),
-    term: getU64(bytes, 13),
-    checksum: bytes.readUInt32LE(21),
-  }
+  const parents = decodeSnapshotSet(bufferOf(body).subarray(4))
+  return parents === null || parents.length > 1 ? undefined : (parents[0] ?? null)
 }

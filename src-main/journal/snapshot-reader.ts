@@ -15,15 +15,11 @@ export class ChainReader implements SnapshotReader {
   readonly size: number
   #isClosed = false
 
-  constructor(
-    disk: Disk,
-    chain: Chain,
-    own: { metadata: SnapshotMetadata; closed(): Promise<void> },
-  ) {
+  constructor(disk: Disk, chain: Chain, metadata: SnapshotMetadata, closed: () => Promise<void>) {
     this.#disk = disk
     this.#chain = chain
-    this.#closed = own.closed
-    this.metadata = own.metadata
+    this.#closed = closed
+    this.metadata = metadata
     this.size = chain.reduce((sum, file) => sum + file.size, 0)
   }
 

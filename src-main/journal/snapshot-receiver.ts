@@ -1,10 +1,16 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isTransient, removeIfThere, syncOrFail, writeAll } from '../disk/durable.ts'
+import {
+  isTransient,
+  removeIfThere,
+  syncOrFail,
+  unlessTransient,
+  writeAll,
+} from '../disk/durable.ts'
 import type { SnapshotMetadata } from '../raft/entry.ts'
+import { encodeSnapshotMetadata } from '../raft/wire/snapshot.ts'
 import type { SnapshotReceiver, StagedSnapshot } from '../replica/ports.ts'
 import { type Chain, readSnapshotFile } from './chain.ts'
-import { encodeMetadata } from './snapshot-format.ts'
 import { snapshotName } from './snapshot-set.ts'
 
 /** A snapshot from another member cannot be used. The local data is not affected. */
@@ -12,31 +18,27 @@ export class SnapshotUnusable extends Error {
   override readonly name = 'SnapshotUnusable'
 }
 
+/** A snapshot that is being received. */
+interface Incoming {
+  readonly metadata: SnapshotMetadata
+  /** Its temporary file. */
+  readonly file: string
+  failed(cause: DiskFailed): void
+  /** It was discarded after its file got the final name. */
+  abandoned(chain: Chain): Promise<void>
+}
+
 /** Receives a snapshot into a temporary file, which the next start would remove. */
 export class FileReceiver implements SnapshotReceiver {
   readonly #disk: Disk
-  readonly #metadata: SnapshotMetadata
-  readonly #file: string
-  readonly #failed: (cause: DiskFailed) => void
-  readonly #unnamed: (chain: Chain) => Promise<void>
+  readonly #incoming: Incoming
   #size = 0
-  #state: 'open' | 'staged' | 'gone' = 'open'
+  #state: 'open' | 'staged' | 'discarded' = 'open'
   #writing: Promise<void> = Promise.resolve()
 
-  constructor(
-    disk: Disk,
-    own: {
-      metadata: SnapshotMetadata
-      file: string
-      failed(cause: DiskFailed): void
-      unnamed(chain: Chain): Promise<void>
-    },
-  ) {
+  constructor(disk: Disk, incoming: Incoming) {
     this.#disk = disk
-    this.#metadata = own.metadata
-    this.#file = own.file
-    this.#failed = own.failed
-    this.#unnamed = own.unnamed
+    this.#incoming = incoming
   }
 
   async write(offset: number, bytes: Uint8Array): Promise<void> {
@@ -46,7 +48,7 @@ export class FileReceiver implements SnapshotReceiver {
     }
     this.#size += bytes.length
     const before = this.#writing
-    this.#writing = before.then(() => writeAll(this.#disk, this.#file, offset, bytes))
+    this.#writing = before.then(() => writeAll(this.#disk, this.#incoming.file, offset, bytes))
     try {
       await this.#guard(this.#writing)
     } catch (cause) {
@@ -62,10 +64,8 @@ export class FileReceiver implements SnapshotReceiver {
     try {
       if (this.#size === 0) throw new SnapshotUnusable('nothing of the snapshot arrived')
       await this.#guard(this.#writing)
-      await this.#guard(syncOrFail(this.#disk, this.#file))
-      const chain = await this.#check()
-      const [metadata, file, unnamed] = [this.#metadata, this.#file, this.#unnamed]
-      return new StagedFile(this.#disk, { metadata, file, chain, unnamed })
+      await this.#guard(syncOrFail(this.#disk, this.#incoming.file))
+      return new StagedFile(this.#disk, this.#incoming, await this.#check())
     } catch (cause) {
       await this.discard()
       throw cause
@@ -73,24 +73,25 @@ export class FileReceiver implements SnapshotReceiver {
   }
 
   async discard(): Promise<void> {
-    if (this.#state === 'gone') return
-    this.#state = 'gone'
+    if (this.#state === 'discarded') return
+    this.#state = 'discarded'
     await this.#writing.catch(() => undefined) // `write` reported the error
-    await discardFile(this.#disk, this.#file)
+    await discardFile(this.#disk, this.#incoming.file)
   }
 
   /** Every byte is read back from the disk and checked. */
   async #check(): Promise<Chain> {
-    const found = await readSnapshotFile(this.#disk, { name: this.#file, size: this.#size }).catch(
-      (cause) => {
-        if (cause instanceof DiskFailed) throw cause
-        throw new SnapshotUnusable(`the snapshot that arrived is not whole: ${String(cause)}`)
-      },
-    )
-    const isNamed = Buffer.compare(encodeMetadata(found.metadata), encodeMetadata(this.#metadata))
-    if (isNamed !== 0) throw new SnapshotUnusable('another snapshot arrived than was announced')
+    const { file, metadata } = this.#incoming
+    const reading = readSnapshotFile(this.#disk, { name: file, size: this.#size })
+    const found = await reading.catch((cause) => {
+      if (cause instanceof DiskFailed) throw cause
+      throw new SnapshotUnusable(`the snapshot that arrived is not whole: ${String(cause)}`)
+    })
+    if (Buffer.compare(encodeSnapshotMetadata(found.metadata), encodeSnapshotMetadata(metadata))) {
+      throw new SnapshotUnusable('another snapshot arrived than was announced')
+    }
     if (found.parent !== null) throw new SnapshotUnusable('only a part of a snapshot arrived')
-    const name = snapshotName(this.#metadata)
+    const name = snapshotName(metadata)
     const parts = found.parts.map((part) => ({ ...part, file: name }))
     return [{ ...found, name, parts }]
   }
@@ -99,7 +100,7 @@ export class FileReceiver implements SnapshotReceiver {
     try {
       await work
     } catch (cause) {
-      if (cause instanceof DiskFailed && !isTransient(cause)) this.#failed(cause)
+      if (cause instanceof DiskFailed && !isTransient(cause)) this.#incoming.failed(cause)
       throw cause
     }
   }
@@ -110,31 +111,21 @@ export class StagedFile implements StagedSnapshot {
   readonly #disk: Disk
   readonly metadata: SnapshotMetadata
   readonly chain: Chain
-  readonly #file: string
-  readonly #unnamed: (chain: Chain) => Promise<void>
-  #state: 'staged' | 'named' | 'installed' | 'gone' = 'staged'
+  readonly #incoming: Incoming
+  #state: 'staged' | 'named' | 'installed' | 'discarded' = 'staged'
 
-  constructor(
-    disk: Disk,
-    own: {
-      metadata: SnapshotMetadata
-      file: string
-      chain: Chain
-      unnamed(chain: Chain): Promise<void>
-    },
-  ) {
+  constructor(disk: Disk, incoming: Incoming, chain: Chain) {
     this.#disk = disk
-    this.metadata = own.metadata
-    this.chain = own.chain
-    this.#file = own.file
-    this.#unnamed = own.unnamed
+    this.#incoming = incoming
+    this.metadata = incoming.metadata
+    this.chain = chain
   }
 
   /** Calls `name` with the temporary path, unless an earlier attempt to install has already renamed the file. */
   async nameOnce(name: (file: string) => Promise<void>): Promise<void> {
     if (this.#state === 'named') return
     assert(this.#state === 'staged', 'a snapshot is installed once, and not after it was discarded')
-    await name(this.#file)
+    await name(this.#incoming.file)
     this.#state = 'named'
   }
 
@@ -145,19 +136,15 @@ export class StagedFile implements StagedSnapshot {
 
   async discard(): Promise<void> {
     const before = this.#state
-    if (before === 'installed' || before === 'gone') return
-    this.#state = 'gone'
+    if (before === 'installed' || before === 'discarded') return
+    this.#state = 'discarded'
     // The log may reference a renamed file even if the append failed, so the journal decides when to remove it.
-    if (before === 'named') await this.#unnamed(this.chain)
-    else await discardFile(this.#disk, this.#file)
+    if (before === 'named') await this.#incoming.abandoned(this.chain)
+    else await discardFile(this.#disk, this.#incoming.file)
   }
 }
 
 /** On a full or read-only disk the file may stay; the next start removes it. */
 async function discardFile(disk: Disk, file: string): Promise<void> {
-  try {
-    await removeIfThere(disk, file)
-  } catch (cause) {
-    if (!isTransient(cause)) throw cause
-  }
+  await unlessTransient(removeIfThere(disk, file))
 }

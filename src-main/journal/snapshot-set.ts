@@ -14,31 +14,30 @@ export type SnapshotPointers = readonly Pointer[]
 export const snapshotSetMax = 2
 const pointerBytes = 20
 
-/** u8 count, then u64 index, u64 term, u32 checksum each */
-export function encodeSnapshotSet(snapshotSet: SnapshotPointers): Buffer {
-  const into = Buffer.alloc(1 + pointerBytes * snapshotSet.length)
-  into[0] = snapshotSet.length
-  for (const [n, pointer] of snapshotSet.entries()) {
-    const start = 1 + pointerBytes * n
-    putU64(into, start, pointer.index)
-    putU64(into, start + 8, pointer.term)
-    into.writeUInt32LE(pointer.checksum, start + 16)
-  }
+/** u64 index, u64 term, u32 checksum */
+function encodePointer({ index, term, checksum }: Pointer): Buffer {
+  const into = Buffer.alloc(pointerBytes)
+  putU64(into, 0, index)
+  putU64(into, 8, term)
+  into.writeUInt32LE(checksum, 16)
   return into
+}
+
+function pointerAt(bytes: Buffer, at: number): Pointer {
+  const checksum = bytes.readUInt32LE(at + 16)
+  return { index: getU64(bytes, at), term: getU64(bytes, at + 8), checksum }
+}
+
+/** u8 count, then the pointers */
+export function encodeSnapshotSet(snapshotSet: SnapshotPointers): Buffer {
+  return Buffer.concat([Uint8Array.of(snapshotSet.length), ...snapshotSet.map(encodePointer)])
 }
 
 /** Null when the bytes are no snapshot set. */
 export function decodeSnapshotSet(bytes: Buffer): SnapshotPointers | null {
   const count = bytes[0] ?? snapshotSetMax + 1
   if (count > snapshotSetMax || bytes.length !== 1 + pointerBytes * count) return null
-  return Array.from({ length: count }, (_, n) => {
-    const start = 1 + pointerBytes * n
-    return {
-      index: getU64(bytes, start),
-      term: getU64(bytes, start + 8),
-      checksum: bytes.readUInt32LE(start + 16),
-    }
-  })
+  return Array.from({ length: count }, (_, n) => pointerAt(bytes, 1 + pointerBytes * n))
 }
 
 export function snapshotName({ index, term }: { index: number; term: number }): string {

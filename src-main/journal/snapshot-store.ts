@@ -11,9 +11,10 @@ import { writeSnapshot } from './snapshot-writer.ts'
 export class SnapshotStore {
   readonly #disk: Disk
   #chains: readonly Chain[]
-  /** All snapshot files on disk, and the reader count of each open one. */
+  /** All snapshot files on disk. */
   readonly #files = new Set<string>()
-  readonly #readers = new Map<string, number>()
+  /** The open readers, and the files that each needs. */
+  readonly #readers = new Map<ChainReader, Chain>()
   /** Files that have their final name but no record in the log yet. */
   readonly #awaited = new Set<string>()
 
@@ -78,22 +79,20 @@ export class SnapshotStore {
   read(chain: Chain, closed: () => Promise<void>): ChainReader | null {
     const [newest] = chain
     if (newest === undefined) return null
-    for (const { name } of chain) this.#readers.set(name, (this.#readers.get(name) ?? 0) + 1)
-    return new ChainReader(this.#disk, chain, {
-      metadata: newest.metadata,
-      closed: () => {
-        this.#unread(chain)
-        return closed()
-      },
+    const reader = new ChainReader(this.#disk, chain, newest.metadata, () => {
+      this.#readers.delete(reader)
+      return closed()
     })
+    this.#readers.set(reader, chain)
+    return reader
   }
 
   /** Removes unused files. After a full or read-only disk, the next sweep retries. */
   async sweep(): Promise<void> {
-    const needed = new Set(this.#chains.flat().map((file) => file.name))
-    const isIdle = (name: string): boolean =>
-      !needed.has(name) && !this.#readers.has(name) && !this.#awaited.has(name)
-    const idle = [...this.#files].filter(isIdle)
+    const needed = new Set(
+      [...this.#chains, ...this.#readers.values()].flat().map(({ name }) => name),
+    )
+    const idle = [...this.#files].filter((name) => !needed.has(name) && !this.#awaited.has(name))
     try {
       for (const name of idle) {
         await removeIfThere(this.#disk, name)
@@ -102,14 +101,6 @@ export class SnapshotStore {
       if (idle.length > 0) await syncDirOrFail(this.#disk, 'snap')
     } catch (cause) {
       if (!isTransient(cause)) throw cause
-    }
-  }
-
-  #unread(chain: Chain): void {
-    for (const { name } of chain) {
-      const left = (this.#readers.get(name) ?? 1) - 1
-      if (left === 0) this.#readers.delete(name)
-      else this.#readers.set(name, left)
     }
   }
 }

@@ -1,17 +1,12 @@
 import type { Disk } from '../disk/disk.ts'
 import { removeIfThere, syncOrFail, writeAll } from '../disk/durable.ts'
 import type { SnapshotMetadata } from '../raft/entry.ts'
+import { encodeSnapshotMetadata } from '../raft/wire/snapshot.ts'
 import type { FrozenState } from '../replica/ports.ts'
 import { type Chain, partRecords, type SnapshotFile } from './chain.ts'
 import { snapshotWriteBytes } from './limits.ts'
 import { preambleBytes, putPreamble } from './preamble.ts'
-import {
-  encodeFoot,
-  encodeFrame,
-  encodeMetadata,
-  type FrameType,
-  frameTypes,
-} from './snapshot-format.ts'
+import { encodeFoot, encodeFrame, type FrameType, frameTypes } from './snapshot-format.ts'
 import { type Pointer, snapshotName } from './snapshot-set.ts'
 
 /** A chain never grows longer than this: each file in it costs a start one more open. */
@@ -23,7 +18,7 @@ type FrozenRecords = ReturnType<FrozenState['records']>
 
 const nothing = new Uint8Array(0)
 
-/** Writes one part to a new file in small pieces, so that the event loop is not blocked. */
+/** Writes one part to a new file in small chunks, so that the event loop is not blocked. */
 class PartWriter {
   readonly #disk: Disk
   readonly #file: string
@@ -60,11 +55,8 @@ class PartWriter {
   }
 
   put(type: FrameType, key: string, bytes: Uint8Array): void {
-    const frame = encodeFrame(
-      type,
-      { ordinal: this.#ordinal, previous: this.#previous },
-      { key, bytes },
-    )
+    const order = { ordinal: this.#ordinal, previous: this.#previous }
+    const frame = encodeFrame(type, order, { key, bytes })
     this.#ordinal += 1
     this.#previous = frame.readUInt32LE(frame.length - 4)
     this.#add(frame)
@@ -97,18 +89,22 @@ export async function writeSnapshot(
 ): Promise<SnapshotFile> {
   await removeIfThere(disk, temporary)
   const writer = new PartWriter(disk, temporary)
-  writer.put(frameTypes.head, '', encodeMetadata(content.metadata))
+  writer.put(frameTypes.head, '', encodeSnapshotMetadata(content.metadata))
   const seen = new Set<string>()
   for await (const { key, bytes } of content.records) {
     if (content.chain.length > 0) seen.add(key)
-    writer.put(bytes === null ? frameTypes.gone : frameTypes.record, key, bytes ?? nothing)
+    writer.put(bytes === null ? frameTypes.deleted : frameTypes.record, key, bytes ?? nothing)
     if (writer.isDue) await writer.flush()
   }
   const parent = await fold(disk, writer, { seen, chain: content.chain })
   writer.put(frameTypes.foot, '', encodeFoot(writer.frames, parent))
   await writer.flush()
   await syncOrFail(disk, temporary)
-  return fileOf(content.metadata, writer, parent)
+  const { metadata } = content
+  const name = snapshotName(metadata)
+  const pointer = { index: metadata.index, term: metadata.term, checksum: writer.checksum }
+  const part = { file: name, from: 0, to: writer.size, metadata, pointer, parent }
+  return { name, size: writer.size, parts: [part], pointer, metadata, parent }
 }
 
 /** Merges older files into the new one. Returns the newest unmerged file, which becomes the parent. */
@@ -128,22 +124,10 @@ async function fold(
         if (older.seen.has(key)) continue
         if (!isLast) older.seen.add(key)
         if (bytes !== null) writer.put(frameTypes.record, key, bytes)
-        else if (!isLast) writer.put(frameTypes.gone, key, nothing)
+        else if (!isLast) writer.put(frameTypes.deleted, key, nothing)
         if (writer.isDue) await writer.flush()
       }
     }
   }
   return rest[0]?.pointer ?? null
-}
-
-function fileOf(
-  metadata: SnapshotMetadata,
-  writer: PartWriter,
-  parent: Pointer | null,
-): SnapshotFile {
-  const { index, term } = metadata
-  const name = snapshotName(metadata)
-  const pointer = { index, term, checksum: writer.checksum }
-  const part = { file: name, from: 0, to: writer.size, metadata, pointer, parent }
-  return { name, size: writer.size, parts: [part], pointer, metadata, parent }
 }

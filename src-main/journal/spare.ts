@@ -19,24 +19,20 @@ export interface SpareCheck {
  * The second-newest snapshot is only a fallback, so startup does not wait for it. This verifies it and the rest of snap/, and
  * makes the same repairs as a start. It must run before any new snapshot is saved.
  */
-export async function checkSpare(disk: Disk, own: SpareCheck): Promise<void> {
-  const { unread, snapshotStore, log, notify } = own
+export async function checkSpare(disk: Disk, check: SpareCheck): Promise<void> {
+  const { unread, snapshotStore, log, notify } = check
   const snap = await disk.list('snap')
-  const read = await readSnapshotSet(disk, {
-    ...unread,
-    snap,
-    restore: null,
-    known: snapshotStore.newest,
-  })
+  const known = snapshotStore.newest
+  const read = await readSnapshotSet(disk, { ...unread, snap, restore: null, known })
   if (!read.ok) throw new DiskFailed('broken', read.error.file, read.error.message)
-  const { chains, spoiled, orphans } = read.value
+  const { chains, damagedSnapshots, orphans } = read.value
   snapshotStore.adopt(chains)
   for (const notice of snapshotNotices(read.value, unread.snapshotSet)) notify(notice)
   try {
     await clean(disk, orphans)
-    for (const { file } of spoiled) await quarantineSnapshot(disk, file)
-    if (spoiled.length === 0) return
-    await log.append({ kind: 'shelve', snapshotSet: snapshotSetOf(chains), isInstalled: false })
+    for (const { file } of damagedSnapshots) await quarantineSnapshot(disk, file)
+    if (damagedSnapshots.length === 0) return
+    await log.append({ kind: 'snapshots', snapshotSet: snapshotSetOf(chains), isInstalled: false })
   } catch (cause) {
     if (!isTransient(cause)) throw cause // else the next start does it
   }

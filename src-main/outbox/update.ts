@@ -82,6 +82,10 @@ function spliceBetween(before: string, after: string): Splice {
   return [from, before.length - from - same, after.slice(from, after.length - same)]
 }
 
+export function commandCount(pending: readonly PendingNote[]): number {
+  return pending.reduce((sum, { commands }) => sum + commands.length, 0)
+}
+
 /** Roughly the length of its JSON. */
 export function pendingLength({ baseText, commands }: PendingNote): number {
   return commands.reduce((sum, each) => sum + commandLength(each), baseText.length)

@@ -103,7 +103,7 @@ async function readLog(disk: Disk): Promise<Outcome<OldLog, Unreadable>> {
     const salvaged = await salvage(disk)
     return ok({ ...salvaged, term: 0, committedIndex: salvaged.index, isLogCut: true })
   }
-  if (scanned.value.kind === 'unborn') {
+  if (scanned.value.kind === 'empty') {
     const others = [...(await disk.names('notes')), ...(await disk.names('outbox'))]
     if (others.length > 0) return damaged('wal is missing. Restore the directory from a backup.')
     const records = chainRecords(disk, [])

@@ -301,7 +301,7 @@ test('[scenario 33] a torn tail on a read-only disk waits, and nothing is saved 
   torn.isReadOnly = true
   const second = await opened(torn)
   expect(second.recovered.entries).toEqual(entries(1, 3))
-  expect(second.notices.map((notice) => notice.kind)).toEqual(['torn-tail', 'not-mended'])
+  expect(second.notices.map((notice) => notice.kind)).toEqual(['torn-tail', 'not-repaired'])
   await expect(second.journal.save(null, entries(4, 4))).rejects.toThrow()
   torn.isReadOnly = false
   await second.journal.save(null, entries(4, 4))

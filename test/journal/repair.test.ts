@@ -39,7 +39,7 @@ test('[scenario 33] a torn tail that could not be cut at the start is cut before
   const disk = await torn()
   disk.isReadOnly = true
   const { journal, notices } = await opened(disk)
-  expect(notices.map(({ kind }) => kind)).toEqual(['torn-tail', 'not-mended'])
+  expect(notices.map(({ kind }) => kind)).toEqual(['torn-tail', 'not-repaired'])
   disk.isReadOnly = false
   await journal.save(null, entries(4, 4))
   const again = await opened(disk.crash(() => false))
