@@ -38,7 +38,8 @@ export const joiningDir = 'joining'
 export const invitationFile = `${joiningDir}/invitation.json`
 const oldDir = 'old'
 export const intentFile = 'switch.json'
-const intentVersion = 1
+/** Version 2 may name `renames`, and erases `mirror/` too. Version 1 is read as it is. */
+const intentVersion = 2
 const copiedBytes = 256 * 1024
 
 interface Intent {

@@ -32,7 +32,7 @@ export interface Recovery {
   readonly storage: MemoryStorage
   readonly outbox: Outbox
   readonly pending: OutboxOpened['pending']
-  readonly agreed: OutboxOpened['agreed']
+  readonly committed: OutboxOpened['committed']
   readonly store: NoteStore
   readonly peerRecords: PeerRecords
   readonly hints: AddressHints
@@ -157,7 +157,7 @@ async function openFiles(
     storage,
     outbox: outbox.value.outbox,
     pending: outbox.value.pending,
-    agreed: outbox.value.agreed,
+    committed: outbox.value.committed,
     store,
     peerRecords: peerRecords.value,
     hints: await AddressHints.open({ disk, clock, log }),

@@ -2,11 +2,11 @@ import { crc32 } from 'node:zlib'
 import { bodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
 
 /*
- * The bytes of a log file, version 2; version 1 had no `changes` in its updates. All numbers are unsigned 32-bit, little-endian.
+ * The bytes of a log file, version 3. All numbers are unsigned 32-bit, little-endian.
  *
  *   header   0 "quireout"   8 version   12 generation   16 state of the previous file   20 CRC of the first 20 bytes
  *   frame    0 length of the payload   4 sequence   8 CRC of the payload   12 CRC of generation and the first 12 bytes
- *            16 payload: a JSON array of updates (update.ts), UTF-8
+ *            16 payload: a JSON array of updates (update-codec.ts, which also lists the versions), UTF-8
  *
  * A frame's length is trusted only under its own checksum, so that a flipped bit in it can neither end the log early
  * nor exhaust memory. Sequences count 1, 2, 3 … in each file, so that a frame that was lost, repeated or moved is
@@ -14,7 +14,7 @@ import { bodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
  * JSON, because a splice may leave half a surrogate pair, which UTF-8 cannot carry and a JSON escape can.
  */
 
-export const formatVersion = 2
+export const formatVersion = 3
 export const headerBytes = 24
 export const frameHeaderBytes = 16
 /** Fits a note of maximum size with every unit escaped, both as base text and as body, plus a margin. */

@@ -56,7 +56,7 @@ export class KnownNotes {
       known === undefined || known.updates >= updatesMax || pendingLength(pending) <= wholeLengthMax
     const before = isWhole ? noneOf(noteId) : known.pending
     const update = updateFrom(before, pending, this.#takeTrail(before, pending))
-    return { after: isWhole ? 0 : known.sequence, agreed: committed, ...update }
+    return { after: isWhole ? 0 : known.sequence, committed, ...update }
   }
 
   /** Drops a base text that would not shorten the next update: a short one, or that of a note just created (an import). */

@@ -11,6 +11,9 @@ import { KnownNotes } from './known-notes.ts'
 import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
 import type { CommitPosition } from './update.ts'
 import { noneOf, type OutboxChange, pendingLength, updateFrom, updateLength } from './update.ts'
+import { toStoredUpdate } from './update-codec.ts'
+import { commandCount } from './update.ts'
+import { noOffload } from '../../src-shared/base/offload.ts'
 
 /** Garbage allowed before compaction, in a file with few pending notes. */
 export const garbageBytesMax = 4 * 1024 * 1024
@@ -27,14 +30,23 @@ export interface OutboxSizes {
   readonly fileBytes: number
 }
 
-/** See `Outbox` for what its calls promise, and README.md for how it keeps them cheap. */
+export interface LogOptions {
+  /** Relative to the disk's root, without a slash at the end. */
+  readonly dir: string
+  /** Instead of `garbageBytesMax`. */
+  readonly garbageBytesMax?: number
+  /** Encodes long updates. */
+  readonly offload?: Offload
+}
+
+/** This device's edits that the group has not committed yet. Survives a restart. One per data directory. */
 export class LoggedOutbox {
   readonly #writer: OutboxWriter
   #known = new KnownNotes()
   #committed: CommitPosition
   /** At most one state per note. The note's document holds the same state, so this costs little memory. */
   #queue = new Map<NoteId, Waiting>()
-  /** Removals of agreed commands, deferred to the next write. Safe, because a repeated command is recognized by its number. */
+  /** Removals of committed commands, deferred to the next write. Safe, because a repeated command is recognized by its number. */
   #owed = new Map<NoteId, Waiting>()
   /** The failure after which nothing is written any more. */
   #failed: { readonly cause: unknown } | null = null
@@ -46,18 +58,22 @@ export class LoggedOutbox {
   readonly #garbageBytesMax: number
   readonly #offload: Offload
 
-  constructor(
-    disk: Disk,
-    location: { dir: string; garbageBytesMax: number; offload: Offload },
-    found: FoundPending,
-  ) {
-    this.#offload = location.offload
-    this.#writer = new OutboxWriter(disk, location.dir, found)
-    this.#garbageBytesMax = location.garbageBytesMax
+  constructor(disk: Disk, options: LogOptions, found: FoundPending) {
+    this.#offload = options.offload ?? noOffload
+    this.#writer = new OutboxWriter(disk, options.dir, found)
+    this.#garbageBytesMax = options.garbageBytesMax ?? garbageBytesMax
     for (const pending of found.pending) this.#known.put(pending, 0)
-    this.#committed = found.agreed
+    this.#committed = found.committed
   }
 
+  /**
+   * Replaces the note's whole pending state and resolves when it is durable. Exception: a put that only clears sent commands
+   * may resolve at once and be written at the next `settle`. Calls during a write share the next fsync, and the last put per
+   * note wins. Rejects with `DiskFailed`: after `full` and `read-only` the note is unchanged and the caller may retry; any
+   * other failure is final, also for later calls.
+   *
+   * `change` led to the note's base text, and is written in its place. Without it the old and the new text are compared.
+   */
   put(pending: PendingNote, change: BaseChange | null = null): Promise<void> {
     if (change !== null) this.#known.follow(pending, change)
     const { noteId, commands } = pending
@@ -78,20 +94,22 @@ export class LoggedOutbox {
     })
   }
 
+  /** Call when typing pauses: removes committed commands from the log, unless another write has done so. */
   settle(): void {
     if (this.#owed.size > 0) this.#draining ??= this.#drain()
   }
 
+  /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */
   applied(at: CommitPosition): void {
     if (at.index > this.#committed.index) this.#committed = at
   }
 
   sizes(): OutboxSizes {
     const { pending } = this.#known
-    const commands = pending.reduce((sum, each) => sum + each.commands.length, 0)
-    return { notes: pending.length, commands, fileBytes: this.#writer.size }
+    return { notes: pending.length, commands: commandCount(pending), fileBytes: this.#writer.size }
   }
 
+  /** Waits for earlier puts. A put after closing is a bug. */
   async close(): Promise<void> {
     this.#isClosed = true
     this.settle()
@@ -181,13 +199,13 @@ export class LoggedOutbox {
   /** Encodes lazily, to limit memory use. */
   async *#wholes(notes: readonly PendingNote[], committed: CommitPosition) {
     for (const pending of notes) {
-      const update = { ...updateFrom(noneOf(pending.noteId), pending), after: 0, agreed: committed }
+      const update = { ...updateFrom(noneOf(pending.noteId), pending), after: 0, committed }
       yield { pending, bytes: await this.#encoded(update) }
     }
   }
 
   async #encoded(update: OutboxChange): Promise<Uint8Array> {
-    const stored = { ...update, commands: update.commands.map(withStoredNames) }
+    const stored = toStoredUpdate(update)
     const bytes = await offloadFor(this.#offload, updateLength(update)).run(writeJson, stored)
     assert(bytes.length + 2 <= payloadBytesMax, 'what is pending of one note fits one frame')
     return bytes
@@ -196,7 +214,7 @@ export class LoggedOutbox {
 
 interface FoundPending extends FoundLogs {
   readonly pending: readonly PendingNote[]
-  readonly agreed: CommitPosition
+  readonly committed: CommitPosition
 }
 
 interface Waiting {

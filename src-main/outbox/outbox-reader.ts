@@ -14,6 +14,7 @@ import {
 } from './frame.ts'
 import type { CommitPosition } from './update.ts'
 import { noneOf, type OutboxChange, updated } from './update.ts'
+import { decodeUpdates } from './update-codec.ts'
 
 export interface LogFile {
   readonly name: string
@@ -24,7 +25,7 @@ export interface LogFile {
 export interface OutboxRead {
   readonly pending: readonly PendingNote[]
   /** The raft log is known to be committed up to this entry. */
-  readonly agreed: CommitPosition
+  readonly committed: CommitPosition
   readonly state: Before
   /** Offset of the first unreadable byte; the file's size if it is intact. */
   readonly offset: number
@@ -51,7 +52,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
   const header = decodeHeader(await bytes.at(0, headerBytes))
   if (header !== null && header.version > formatVersion) return { version: header.version }
   const isWhole = header !== null && header.generation === file.generation
-  const replay: OutboxReplay = { notes: new Map(), agreed: nowhere, behind: new Set() }
+  const replay: OutboxReplay = { notes: new Map(), committed: emptyLog.committed, behind: new Set() }
   const end: End = { isDamaged: !isWhole, bad: isWhole ? null : 0, sequence: 0 }
   let lastFrame: OutboxRead['lastFrame'] = [0, 0]
   let at = headerBytes
@@ -67,7 +68,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
     // A repeated frame says nothing new.
     if (frame.sequence > end.sequence) {
       for (const update of frame.updates) applyUpdate(replay, update, frame.sequence)
-      replay.agreed = frame.updates.at(-1)?.agreed ?? replay.agreed
+      replay.committed = frame.updates.at(-1)?.committed ?? replay.committed
       end.sequence = frame.sequence
       lastFrame = [at, at + frameHeaderBytes + frame.length]
     }
@@ -75,7 +76,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
   }
   return {
     pending: pendingIn(replay),
-    agreed: replay.agreed,
+    committed: replay.committed,
     state: end.isDamaged ? 'damaged' : end.bad === null ? 'sound' : 'torn',
     offset: end.bad ?? file.size,
     lastFrame,
@@ -84,11 +85,20 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
   }
 }
 
-export const nowhere: CommitPosition = { index: 0, term: 0 }
+/** What a directory without a log holds. */
+export const emptyLog: OutboxRead = {
+  pending: [],
+  committed: { index: 0, term: 0 },
+  state: 'sound',
+  offset: 0,
+  lastFrame: [0, 0],
+  behind: [],
+  before: 'sound',
+}
 
 interface OutboxReplay {
   readonly notes: Map<NoteId, History>
-  agreed: CommitPosition
+  committed: CommitPosition
   readonly behind: Set<NoteId>
 }
 
@@ -125,8 +135,8 @@ function isPending({ updates }: History): boolean {
   return hasCommands(updates.at(-1) as OutboxChange)
 }
 
-function hasCommands({ kept, commands }: OutboxChange): boolean {
-  return kept[1] + commands.length > 0
+function hasCommands({ retained, commands }: OutboxChange): boolean {
+  return retained[1] + commands.length > 0
 }
 
 function pendingIn({ notes }: OutboxReplay): readonly PendingNote[] {
@@ -153,10 +163,7 @@ async function readFrame(bytes: Window, generation: number, at: number): Promise
   if (header === null || at + frameHeaderBytes + header.length > bytes.size) return null
   const payload = await bytes.at(at + frameHeaderBytes, header.length)
   if (payload.length < header.length || crc32(payload) !== header.payloadCrc) return null
-  // No validation needed: the checksum and the version show that we wrote this JSON.
-  const stored = JSON.parse(new TextDecoder().decode(payload)) as OutboxChange[]
-  const updates = stored.map((each) => ({ ...each, commands: each.commands.map(withLoadedNames) }))
-  return { ...header, updates }
+  return { ...header, updates: decodeUpdates(payload) }
 }
 
 /** Where the next header with a sound checksum is; the end of the file when there is none. */

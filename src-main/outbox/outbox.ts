@@ -9,36 +9,15 @@ import { type LogFiles, listLogs } from './outbox-files.ts'
 import { nowhere, type OutboxRead, readLog } from './outbox-reader.ts'
 import type { Leftover } from './outbox-writer.ts'
 import type { CommitPosition } from './update.ts'
+import { unlessTransient } from '../disk/durable.ts'
+import { emptyLog } from './outbox-reader.ts'
+import { type LogOptions } from './logged-outbox.ts'
 
-/** This device's edits that the group has not agreed to yet. Survives a restart. One per data directory. */
-export interface Outbox {
-  /**
-   * Replaces the note's whole pending state and resolves when it is durable. Exception: a put that only clears sent commands
-   * may resolve at once and be written at the next `settle`. Calls during a write share the next fsync, and the last put per
-   * note wins. Rejects with `DiskFailed`: after `full` and `read-only` the note is unchanged and the caller may retry; any
-   * other failure is final, also for later calls.
-   *
-   * `change` led to the note's base text, and is written in its place. Without it the old and the new text are compared.
-   */
-  put(pending: PendingNote, change?: BaseChange | null): Promise<void>
-  /** Call when typing pauses: removes agreed commands from the log, unless another write has done so. */
-  settle(): void
-  /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */
-  applied(at: CommitPosition): void
-  sizes(): OutboxSizes
-  /** Waits for earlier puts. A put after closing is a bug. */
-  close(): Promise<void>
-}
+export type Outbox = LoggedOutbox
 
-export interface OutboxOptions {
-  /** Make durable what is found, because it will be sent or shown as saved. Not for those who only look. */
+export interface OutboxOptions extends LogOptions {
+  /** Make durable what is found, because it will be sent or shown as saved. Not for callers that only inspect. */
   readonly isSynced?: boolean
-  /** Relative to the disk's root, without a slash at the end. */
-  readonly dir: string
-  /** How much garbage the log may hold before it is written anew; `garbageBytesMax` of logged-outbox.ts when not given. */
-  readonly garbageBytesMax?: number
-  /** Encodes long updates. */
-  readonly offload?: Offload
 }
 
 export interface OutboxOpened {
@@ -46,7 +25,7 @@ export interface OutboxOpened {
   /** In the order in which the notes became pending. */
   readonly pending: readonly PendingNote[]
   /** The raft log is committed up to this entry. The journal stores the commit index slightly later than the outbox. */
-  readonly agreed: CommitPosition
+  readonly committed: CommitPosition
   /** Problems to show to the user; empty after a clean stop and after most crashes. */
   readonly notices: readonly OutboxNotice[]
 }
@@ -75,49 +54,33 @@ export async function openOutbox(
   options: OutboxOptions,
 ): Promise<Outcome<OutboxOpened, OutboxError>> {
   try {
-    return await open(disk, {
-      dir: options.dir,
-      garbageBytesMax: options.garbageBytesMax ?? garbageBytesMax,
-      offload: options.offload ?? noOffload,
-      isSynced: options.isSynced ?? false,
-    })
+    return await open(disk, options)
   } catch (failure) {
     if (!(failure instanceof DiskFailed)) throw failure
     return fail({ kind: 'unreadable', file: failure.file, message: failure.message })
   }
 }
 
-async function open(
-  disk: Disk,
-  location: Required<OutboxOptions>,
-): Promise<Outcome<OutboxOpened, OutboxError>> {
-  const files = await listLogs(disk, location.dir)
+async function open(disk: Disk, options: OutboxOptions): Promise<Outcome<OutboxOpened, OutboxError>> {
+  const { dir, isSynced } = options
+  const files = await listLogs(disk, dir)
   const [newest] = files.logs
-  const { highestGeneration } = files
-  if (newest === undefined) {
-    const found = { current: null, size: 0, leftovers: leftoversOf(files, 'sound') }
-    const replay = { pending: [], agreed: nowhere }
-    const outbox = new LoggedOutbox(disk, location, { ...found, ...replay, highestGeneration })
-    return ok({ outbox, ...replay, notices: [] })
-  }
-  if (location.isSynced) await syncFound(disk, location.dir, newest.name)
-  const read = await readLog(disk, newest)
-  if ('version' in read) return fail({ kind: 'newer', file: newest.name, version: read.version })
-  const { pending, agreed, state } = read
-  if (location.isSynced && pending.length > 0) {
-    await rewrite(disk, newest.name, ...read.lastFrame).catch((cause: unknown) => {
-      if (!isTransient(cause)) throw cause // a full or read-only disk must open
-    })
-  }
-  const outbox = new LoggedOutbox(disk, location, {
-    current: { name: newest.name, state },
-    size: newest.size,
+  if (isSynced && newest !== undefined) await syncFound(disk, dir, newest.name)
+  const read = newest === undefined ? emptyLog : await readLog(disk, newest)
+  const name = newest?.name ?? ''
+  if ('version' in read) return fail({ kind: 'newer', file: name, version: read.version })
+  const { pending, committed, state } = read
+  // A full or read-only disk must open.
+  if (isSynced && pending.length > 0) await unlessTransient(rewrite(disk, name, ...read.lastFrame))
+  const outbox = new LoggedOutbox(disk, options, {
+    current: newest === undefined ? null : { name, state },
+    size: newest?.size ?? 0,
     leftovers: leftoversOf(files, state === 'damaged' ? 'damaged' : read.before),
     pending,
-    agreed,
-    highestGeneration,
+    committed,
+    highestGeneration: files.highestGeneration,
   })
-  return ok({ outbox, pending, agreed, notices: noticesOf(newest.name, read) })
+  return ok({ outbox, pending, committed, notices: noticesOf(name, read) })
 }
 
 function leftoversOf(files: LogFiles, older: Leftover['state']): Leftover[] {

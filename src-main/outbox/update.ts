@@ -18,14 +18,14 @@ export interface OutboxChange {
   /** Sequence number of the frame with the base state; 0 for the empty state. */
   readonly after: number
   /** The raft log is known to be committed up to this entry. */
-  readonly agreed: CommitPosition
+  readonly committed: CommitPosition
   readonly base: number
   readonly sentCount: number
-  /** Replaces base text; then the agreed `changes` are applied to it. */
+  /** Replaces base text; then the committed `changes` are applied to it. */
   readonly text: Splice
   readonly changes?: readonly Changes[]
   /** The range of old commands that stay. `commands` follow them. */
-  readonly kept: readonly [from: number, count: number]
+  readonly retained: readonly [from: number, count: number]
   readonly commands: readonly NoteCommand[]
 }
 
@@ -46,12 +46,12 @@ export function updateFrom(
   before: PendingNote,
   { noteId, base, baseText, commands, sentCount }: PendingNote,
   changes: readonly Changes[] | null = null,
-): Omit<OutboxChange, 'after' | 'agreed'> {
+): Omit<OutboxChange, 'after' | 'committed'> {
   const from = Math.max(0, before.commands.indexOf(commands[0] as NoteCommand))
   const changed = commands.findIndex((command, at) => command !== before.commands[from + at])
   const count = changed < 0 ? commands.length : changed
   const text = changes === null ? spliceBetween(before.baseText, baseText) : unchanged
-  const queue = { sentCount, kept: [from, count], commands: commands.slice(count) } as const
+  const queue = { sentCount, retained: [from, count], commands: commands.slice(count) } as const
   return { noteId, base, text, ...(changes?.length ? { changes } : {}), ...queue }
 }
 
@@ -60,7 +60,7 @@ export function updated(before: PendingNote, updates: readonly OutboxChange[]): 
   let pending = before
   let { baseText } = before
   let waiting: Changes[] = []
-  for (const { base, sentCount, kept, commands, text, changes = [] } of updates) {
+  for (const { base, sentCount, retained, commands, text, changes = [] } of updates) {
     const [at, deleted, inserted] = text
     if (deleted > 0 || inserted !== '') {
       const whole = spliceAll(baseText, waiting)
@@ -68,7 +68,7 @@ export function updated(before: PendingNote, updates: readonly OutboxChange[]): 
       waiting = []
     }
     waiting.push(...changes)
-    const older = pending.commands.slice(kept[0], kept[0] + kept[1])
+    const older = pending.commands.slice(retained[0], retained[0] + retained[1])
     pending = { ...pending, base, sentCount, commands: [...older, ...commands] }
   }
   return { ...pending, baseText: spliceAll(baseText, waiting) }

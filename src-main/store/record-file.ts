@@ -4,12 +4,14 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { fromUtf8 } from '../../src-shared/base/utf8.ts'
 
 /*
- * How every file of the store is written, version 1. Text, so that a person can read it:
+ * How every file of the store is written. Text, so that a person can read it:
  *
  *   quire-KIND 1 CHECKSUM     the kind, the version of the format, and the CRC-32 of all else as eight hexadecimal digits
- *   JSON                      on one line. note: {index, note}; list: what list-file.ts says
+ *   JSON                      on one line. note: {index, note}; list: an array of rows
+ *
+ * A row of a version 2 list may have `inlineTags`. A version 1 list is read as it is.
  */
-export const versions = { note: 1, list: 1 }
+export const versions = { note: 1, list: 2 }
 
 export type RecordKind = keyof typeof versions
 

@@ -109,7 +109,7 @@ test('a kill between any two disk calls leaves the old membership or the new one
 test('a membership switch begun by a newer version is rejected and changes nothing', async () => {
   const disk = await newDisk()
   await twoMemberships(disk)
-  await replaceFile(disk, 'switch.json', bytes('{"version":2}'))
+  await replaceFile(disk, 'switch.json', bytes('{"version":3}'))
   await expect(settleLayout(disk)).rejects.toThrow(/switch\.json: .*newer version of Quire/)
   expect(await text(disk, 'wal/file')).toBe('old wal')
   expect(await text(disk, `${joiningDir}/wal/file`)).toBe('new wal')

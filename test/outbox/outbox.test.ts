@@ -104,12 +104,12 @@ test('a log of a newer version is rejected and left unchanged', async () => {
   await outbox.put(pendingNote(a))
   const [name] = disk.fileNames()
   const bytes = disk.get(name as string).slice()
-  bytes[8] = 3
+  bytes[8] = 4
   const { crc32 } = await import('node:zlib')
   new DataView(bytes.buffer).setUint32(20, crc32(bytes.subarray(0, 20)), true)
   disk.put(name as string, bytes)
   const refused = await openOutbox(disk, { dir })
-  expect(refused).toEqual({ ok: false, error: { kind: 'newer', file: name, version: 3 } })
+  expect(refused).toEqual({ ok: false, error: { kind: 'newer', file: name, version: 4 } })
   expect(disk.get(name as string)).toEqual(bytes)
 })
 

@@ -5,6 +5,8 @@ import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { type Changes, replacing } from '../../src-shared/notes/replicated/splice.ts'
 import { created, noteId, pendingNote, typed } from './examples.ts'
+import { decodeUpdates, toStoredUpdate } from '../../src-main/outbox/update-codec.ts'
+import { writeJson } from '../../src-shared/base/json.ts'
 
 const id = noteId(1)
 const long = 'All work and no play.\n'.repeat(300)
@@ -39,8 +41,8 @@ function stored(
   after: PendingNote,
   changes?: readonly Changes[],
 ): OutboxChange {
-  const update = { ...updateFrom(before, after, changes), after: 0, agreed: { index: 0, term: 0 } }
-  return JSON.parse(JSON.stringify(update)) as OutboxChange
+  const update = { ...updateFrom(before, after, changes), after: 0, committed: { index: 0, term: 0 } }
+  return decodeUpdates(writeJson([toStoredUpdate(update)]))[0]
 }
 
 test('any sequence of puts is reproduced by reading the updates back', () => {
@@ -61,13 +63,13 @@ test('unchanged fields are not rewritten, and of a text only the committed chang
   const [first, second, third] = commands as [NoteCommand, NoteCommand, NoteCommand]
   const before = pendingNote(id, { baseText: long, commands: [first, second] })
   const after = { ...before, baseText: `!${long}?`, commands: [second, third], sentCount: 1 }
-  expect(stored(before, after)).toMatchObject({ kept: [1, 1], commands: [third] })
+  expect(stored(before, after)).toMatchObject({ retained: [1, 1], commands: [third] })
   expect(stored(before, after).text).toEqual([0, long.length, `!${long}?`])
   const one = { ...before, baseText: `${long.slice(0, 999)}!${long.slice(999)}` }
   expect(stored(before, one).text).toEqual([999, 0, '!'])
   const changes = [replacing(long.length, 999, 999, '!')]
   const update = stored(before, one, changes)
-  expect(update).toMatchObject({ text: [0, 0, ''], changes, kept: [0, 2], commands: [] })
+  expect(update).toMatchObject({ text: [0, 0, ''], changes, retained: [0, 2], commands: [] })
   expect(updated(before, [update])).toEqual(one)
   const other = { ...one, baseText: one.baseText.slice(1_000) }
   expect(updated(before, [update, stored(one, other)])).toEqual(other)
