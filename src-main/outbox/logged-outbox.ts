@@ -1,19 +1,23 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { writeJson } from '../../src-shared/base/json.ts'
-import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
+import { noOffload, type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
-import { withStoredNames } from '../../src-shared/notes/stored-names.ts'
 import type { Disk } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
 import { payloadBytesMax } from './frame.ts'
 import { KnownNotes } from './known-notes.ts'
 import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
 import type { CommitPosition } from './update.ts'
-import { noneOf, type OutboxChange, pendingLength, updateFrom, updateLength } from './update.ts'
+import {
+  commandCount,
+  noneOf,
+  type OutboxChange,
+  pendingLength,
+  updateFrom,
+  updateLength,
+} from './update.ts'
 import { toStoredUpdate } from './update-codec.ts'
-import { commandCount } from './update.ts'
-import { noOffload } from '../../src-shared/base/offload.ts'
 
 /** Garbage allowed before compaction, in a file with few pending notes. */
 export const garbageBytesMax = 4 * 1024 * 1024

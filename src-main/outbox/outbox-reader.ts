@@ -1,7 +1,6 @@
 import { crc32 } from 'node:zlib'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
-import { withLoadedNames } from '../../src-shared/notes/stored-names.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
   type Before,
@@ -52,7 +51,11 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
   const header = decodeHeader(await bytes.at(0, headerBytes))
   if (header !== null && header.version > formatVersion) return { version: header.version }
   const isWhole = header !== null && header.generation === file.generation
-  const replay: OutboxReplay = { notes: new Map(), committed: emptyLog.committed, behind: new Set() }
+  const replay: OutboxReplay = {
+    notes: new Map(),
+    committed: emptyLog.committed,
+    behind: new Set(),
+  }
   const end: End = { isDamaged: !isWhole, bad: isWhole ? null : 0, sequence: 0 }
   let lastFrame: OutboxRead['lastFrame'] = [0, 0]
   let at = headerBytes

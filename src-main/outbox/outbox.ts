@@ -1,17 +1,13 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isTransient, rewrite, syncFound } from '../disk/durable.ts'
-import { garbageBytesMax, LoggedOutbox, type OutboxSizes } from './logged-outbox.ts'
+import { rewrite, syncFound, unlessTransient } from '../disk/durable.ts'
+import { LoggedOutbox, type LogOptions } from './logged-outbox.ts'
 import { type LogFiles, listLogs } from './outbox-files.ts'
-import { nowhere, type OutboxRead, readLog } from './outbox-reader.ts'
+import { emptyLog, type OutboxRead, readLog } from './outbox-reader.ts'
 import type { Leftover } from './outbox-writer.ts'
 import type { CommitPosition } from './update.ts'
-import { unlessTransient } from '../disk/durable.ts'
-import { emptyLog } from './outbox-reader.ts'
-import { type LogOptions } from './logged-outbox.ts'
 
 export type Outbox = LoggedOutbox
 
@@ -61,7 +57,10 @@ export async function openOutbox(
   }
 }
 
-async function open(disk: Disk, options: OutboxOptions): Promise<Outcome<OutboxOpened, OutboxError>> {
+async function open(
+  disk: Disk,
+  options: OutboxOptions,
+): Promise<Outcome<OutboxOpened, OutboxError>> {
   const { dir, isSynced } = options
   const files = await listLogs(disk, dir)
   const [newest] = files.logs

@@ -17,7 +17,13 @@ type StoredUpdate = Omit<OutboxChange, 'committed' | 'retained'> & {
 
 export function toStoredUpdate(update: OutboxChange): object {
   const { after, committed, retained, commands, ...rest } = update
-  return { after, agreed: committed, ...rest, kept: retained, commands: commands.map(withStoredNames) }
+  return {
+    after,
+    agreed: committed,
+    ...rest,
+    kept: retained,
+    commands: commands.map(withStoredNames),
+  }
 }
 
 /** No validation needed: the checksum and the version show that we wrote this JSON. */

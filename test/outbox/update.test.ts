@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { noneOf, type OutboxChange, updated, updateFrom } from '../../src-main/outbox/update.ts'
+import { decodeUpdates, toStoredUpdate } from '../../src-main/outbox/update-codec.ts'
+import { writeJson } from '../../src-shared/base/json.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { type Changes, replacing } from '../../src-shared/notes/replicated/splice.ts'
 import { created, noteId, pendingNote, typed } from './examples.ts'
-import { decodeUpdates, toStoredUpdate } from '../../src-main/outbox/update-codec.ts'
-import { writeJson } from '../../src-shared/base/json.ts'
 
 const id = noteId(1)
 const long = 'All work and no play.\n'.repeat(300)
@@ -41,7 +41,11 @@ function stored(
   after: PendingNote,
   changes?: readonly Changes[],
 ): OutboxChange {
-  const update = { ...updateFrom(before, after, changes), after: 0, committed: { index: 0, term: 0 } }
+  const update = {
+    ...updateFrom(before, after, changes),
+    after: 0,
+    committed: { index: 0, term: 0 },
+  }
   return decodeUpdates(writeJson([toStoredUpdate(update)]))[0]
 }
 

@@ -47,16 +47,23 @@ test('a log with conditional commands is written as exactly the bytes of version
   expect(Buffer.from(disk.get(file)).toString('latin1')).toBe(fixture(3).toString('latin1'))
 })
 
-test.each([2, 3])('a log of version %i opens unchanged, and the first write makes it version 3', async (version) => {
-  const disk = await diskWith(fixture(version))
-  expect(decodeHeader(disk.get(file))?.version).toBe(version)
-  const [purged, , moved] = states(version)
-  const first = await opened(disk)
-  expect([first.pending, first.committed, first.notices]).toEqual([[purged, moved], committed, []])
-  expect(Buffer.from(disk.get(file))).toEqual(fixture(version))
-  const added = pendingNote(noteId(3))
-  await first.outbox.put(added)
-  expect(disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)).toEqual([3])
-  const second = await reopened(first.outbox, disk)
-  expect([second.pending, second.committed]).toEqual([[purged, moved, added], committed])
-})
+test.each([2, 3])(
+  'a log of version %i opens unchanged, and the first write makes it version 3',
+  async (version) => {
+    const disk = await diskWith(fixture(version))
+    expect(decodeHeader(disk.get(file))?.version).toBe(version)
+    const [purged, , moved] = states(version)
+    const first = await opened(disk)
+    expect([first.pending, first.committed, first.notices]).toEqual([
+      [purged, moved],
+      committed,
+      [],
+    ])
+    expect(Buffer.from(disk.get(file))).toEqual(fixture(version))
+    const added = pendingNote(noteId(3))
+    await first.outbox.put(added)
+    expect(disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)).toEqual([3])
+    const second = await reopened(first.outbox, disk)
+    expect([second.pending, second.committed]).toEqual([[purged, moved, added], committed])
+  },
+)

@@ -42,7 +42,7 @@ export class Lifecycle {
     self.isSilent = removal !== null
     if (files.isLogTruncated) return this.#standStill()
     // The outbox may have dropped commands beyond the commit index that the log stored. Show them from the start [R2].
-    replica.learnCommitted(files.agreed)
+    replica.learnCommitted(files.committed)
     const committed = replica.basicStatus()?.hardState.commit ?? 0
     replica.start()
     await parts.conditions.until(

@@ -64,7 +64,7 @@ export async function readOneText(
 ): Promise<string | null> {
   const outbox = await openOutbox(disk, { dir: 'outbox' })
   if (!outbox.ok) return null
-  const state = await stateWith(disk, noteId, outbox.value.agreed)
+  const state = await stateWith(disk, noteId, outbox.value.committed)
   if (state === null || state.purged.has(noteId)) return null
   const note = loadedNote(state, noteId) ?? null
   const pending = outbox.value.pending.find((each) => each.noteId === noteId) ?? null

@@ -134,7 +134,7 @@ export class Desk {
     const opened = await openOutbox(disk, { dir: 'outbox' })
     if (!opened.ok) throw new Error(JSON.stringify(opened.error))
     const desk = new Desk(client, disk, opened.value)
-    const committed = Math.max(known, opened.value.agreed.index)
+    const committed = Math.max(known, opened.value.committed.index)
     if (committed > 0) await desk.machine.apply(log.entries.slice(0, committed))
     desk.documents.resume(opened.value.pending)
     desk.proposer.led(true)

@@ -36,7 +36,7 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'a snapshot that arrived is not synced',
     file: 'src-main/journal/snapshot-receiver.ts',
-    from: '      await this.#guard(syncOrFail(this.#disk, this.#file))\n',
+    from: '      await this.#guard(syncOrFail(this.#disk, this.#incoming.file))\n',
     to: '',
   },
   {

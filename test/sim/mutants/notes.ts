@@ -31,7 +31,7 @@ const outbox: readonly Mutant[] = [
   {
     name: 'a start does not know what its outbox let go of',
     file: 'src-main/app/membership/lifecycle.ts',
-    from: '    replica.learnCommitted(files.agreed)\n',
+    from: '    replica.learnCommitted(files.committed)\n',
     to: '',
     tests: ['test/notes/editing/restart-after-kill.test.ts'],
   },
