@@ -23,7 +23,13 @@ import type { HistoryFetcher } from './history-fetcher.ts'
 import { type ReviewedHistory, withMerges } from './remerge.ts'
 import { reviewsOf } from './reviews.ts'
 import type { History } from './storage/history.ts'
-import { hasTextAt, type NoteHistory, textAt, versionsOf } from './storage/note-history.ts'
+import {
+  hasTextAt,
+  type NoteHistory,
+  revisionOf,
+  textAt,
+  versionsOf,
+} from './storage/note-history.ts'
 
 export interface ListVersions {
   /** 1 to `listLimitMax`. */
@@ -90,6 +96,12 @@ export class HistoryView {
     const historyStart = await this.version(id, before)
     if (!historyStart.ok) return historyStart
     return ok({ kind: 'forget', before, text: textHash(historyStart.value.text) })
+  }
+
+  /** Asks no other member, because a write waits for it. */
+  async revisionOf(id: NoteId, text: string): Promise<number | null> {
+    const note = await this.#ports.note(id)
+    return note === undefined ? null : revisionOf(await this.#ports.history.read(note), text)
   }
 
   async reviews(id: NoteId): Promise<Outcome<readonly Review[], ApiError>> {

@@ -132,12 +132,10 @@ export class Incoming {
       const same = await this.#noteAt(path, bytes, text)
       if (same !== null) return records.put(path, { hash, stamp: file.stamp, ...same })
     }
-    if (noteId === null || !known?.base || !(await notes.merge(noteId, known.base, text))) {
+    if (noteId === null || !known?.base || !(await notes.merge(noteId, known.base.text, text))) {
       noteId = await notes.create(path, { ...decoded, text }, file.modifiedAt)
     }
-    const note = await notes.read(noteId)
-    const rev = note?.body === text ? note.rev : 0
-    await records.put(path, { hash, stamp: file.stamp, noteId, base: { text, rev, links } })
+    await records.put(path, { hash, stamp: file.stamp, noteId, base: { text, links } })
     layout.noteChanged(noteId)
   }
 
@@ -153,11 +151,11 @@ export class Incoming {
     if (note === null) return null
     const { text: exported, links } = layout.textOf(path, note)
     if (bytes.equals(encodedMarkdown(exported, note.origin?.bom ?? false))) {
-      return { noteId: note.id, base: { text: note.body, rev: note.rev, links } }
+      return { noteId: note.id, base: { text: note.body, links } }
     }
     if (note.origin?.imported.text !== textHash(text)) return null
     layout.noteChanged(note.id)
-    return { noteId: note.id, base: { text, rev: 0, links: [] } }
+    return { noteId: note.id, base: { text, links: [] } }
   }
 
   /** If the new file is a missing one with the same inode, content or name, moves its note and returns its record. */

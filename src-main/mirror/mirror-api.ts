@@ -2,7 +2,6 @@ import { isAbsolute, resolve } from 'node:path'
 import { z } from 'zod'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, type Text, textField } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
@@ -26,7 +25,6 @@ import { forgetRecords, mirrorVersion } from './records.ts'
 /** What the mirror needs of the current membership. */
 export interface MirrorParts {
   readonly source: NoteSource
-  readonly offload: Offload
   readonly attachments: Attachments
   readonly view: Pick<NotesView, 'summary'>
   readonly links: Pick<Links, 'renames'>
@@ -174,10 +172,10 @@ export class MirrorApi {
   async #notes(): Promise<MirroredNotes> {
     const { mirroredNotes } = await import('./mirrored-notes.ts')
     const member = await this.#ports.parts()
-    const { source, attachments, offload, view, links } = member
+    const { source, attachments, view, links } = member
     const { clock } = this.#ports
     return mirroredNotes({
-      ...{ source, attachments, offload, clock },
+      ...{ source, attachments, clock },
       writes: member.writes(),
       renames: links.renames,
       isTrashed: (id: NoteId) => view.summary(id)?.trashed ?? null,

@@ -2,11 +2,8 @@
 import { posix } from 'node:path'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { Offload } from '../../src-shared/base/offload.ts'
-import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../src-shared/base/outcome.ts'
 import { causeOf } from '../../src-shared/i18n/fields.ts'
-import type { Document } from '../../src-shared/notes/editing/document.ts'
-import { rebased } from '../../src-shared/notes/editing/rebase.ts'
 import { toStoredFields } from '../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../src-shared/notes/file-names.ts'
 import { textHash } from '../../src-shared/notes/replicated/forgetting.ts'
@@ -17,8 +14,6 @@ import { validMetadata } from '../import/apply/note-metadata.ts'
 import { decodeText, wideEncodingOf } from '../import/text/encoding.ts'
 import { datesOf, frontMatterMetadataOf } from '../import/text/front-matter-metadata.ts'
 import type { Renames } from '../links/renames.ts'
-import { pushed, textAt } from '../notes/writes/based-edit.ts'
-import { offloaded } from '../notes/writes/planned-edit.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { MirrorError } from './folder.ts'
@@ -34,13 +29,12 @@ export interface NotesPorts {
   readonly attachments: Pick<Attachments, 'out' | 'put'>
   readonly renames: Pick<Renames, 'change'>
   readonly clock: Clock
-  readonly offload: Offload
   /** Null: there is no such note. */
   isTrashed(id: NoteId): boolean | null
 }
 
 export function mirroredNotes(ports: NotesPorts): MirroredNotes {
-  const { writes, attachments, renames, clock, offload } = ports
+  const { writes, attachments, renames, clock } = ports
   return {
     ids: ports.source.ids,
     read: (id) => capture(ports.source, id)(),
@@ -69,15 +63,9 @@ export function mirroredNotes(ports: NotesPorts): MirroredNotes {
     merge: async (id, base, text) => {
       const isTrashed = ports.isTrashed(id)
       if (isTrashed === null) return false
-      if (base.text === text) return true
+      if (base === text) return true
       if (isTrashed) accepted(await writes.editMetadata(id, { kind: 'restore' }, saved))
-      accepted(
-        await writes.change(
-          id,
-          offloaded(offload, (document) => ok(planMerge(document, base, text))),
-          saved,
-        ),
-      )
+      accepted(await writes.mergeText(id, { base, body: text }, saved))
       return true
     },
     move: async (id, from, to) => {
@@ -89,27 +77,6 @@ export function mirroredNotes(ports: NotesPorts): MirroredNotes {
         accepted(await renames.change([{ id, naming: { title: name, isRenamed: true } }]))
     },
     addFile: async (path, bytes) => void accepted(await attachments.put({ source, path }, bytes)),
-  }
-}
-
-/** By words, like an offline edit. A conflict gets a receipt if both of its sides are revisions that a review can show. */
-function planMerge(
-  { text: screen, note }: Document,
-  base: { text: string; rev: number },
-  text: string,
-) {
-  const { rev } = base
-  const isCommitted =
-    note?.body === screen && rev > 0 && rev < note.rev && textAt(note, rev) === base.text
-  const revs = { base: rev, over: [rev + 1, note?.rev ?? 0] as const }
-  // A merge by words compares texts, and needs no changes.
-  const since = { base: base.text, changes: [[]] as const, kind: 'apart', revs } as const
-  return {
-    work: rebased,
-    args: [screen, text, screen === base.text ? null : since] as Parameters<typeof rebased>,
-    length: Math.max(text.length, screen.length),
-    finish: (document: Document, { changes, merged }: ReturnType<typeof rebased>, at: string) =>
-      pushed(document, { changes, merged: isCommitted ? merged : undefined }, at),
   }
 }
 

@@ -51,7 +51,7 @@ async function writeNote(session: Session, noteId: NoteId, path: string): Promis
   if (note === null) return false
   const { text, links } = layout.textOf(path, note)
   const bytes = encodedMarkdown(text, note.origin?.bom ?? false)
-  const entry = { hash: sha256(bytes), noteId, base: { text: note.body, rev: note.rev, links } }
+  const entry = { hash: sha256(bytes), noteId, base: { text: note.body, links } }
   const there = records.contents.get(path)
   const isCurrent = there?.hash === entry.hash && there.noteId === noteId
   const isWritten = !isCurrent && (await replace(session, path, entry, bytes, note.updatedAt))

@@ -11,11 +11,7 @@ export interface MirroredNotes {
   files(): FilesOut
   create(path: string, content: MarkdownText, modifiedAt: string): Promise<NoteId>
   /** Merges the change from `base` to `text`, and takes the note out of the trash. False: it was deleted permanently. */
-  merge(
-    id: NoteId,
-    base: { readonly text: string; readonly rev: number },
-    text: string,
-  ): Promise<boolean>
+  merge(id: NoteId, base: string, text: string): Promise<boolean>
   move(id: NoteId, from: string, to: string): Promise<void>
   addFile(path: string, bytes: AsyncIterable<Uint8Array>): Promise<void>
   /** Rejects if the bytes are no text. */

@@ -26,8 +26,6 @@ const contentSchema = z.object({
 /** The note's text that the file stands for, which is the base when another program's change is merged. */
 const baseSchema = z.object({
   text: z.string(),
-  /** 0: that text was not committed. */
-  rev: z.int().min(0),
   links: z.array(z.tuple([z.string(), z.string()])),
 })
 

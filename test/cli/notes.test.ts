@@ -198,6 +198,7 @@ test('edit merges with changes made meanwhile, and keeps the text whatever happe
   )
   const { body } = await json('show', id)
   for (const day of ['Sunday', 'Tuesday']) expect(body).toContain(day)
+  expect(await device.notes.all()).toMatchObject([{ id, reviews: 1 }])
 
   for (const [text, exitCode] of [
     ['cancelled', 1],

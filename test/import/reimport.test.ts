@@ -161,3 +161,16 @@ test('a preview changes nothing, a cancelled import keeps what it has, and the n
     'not-now',
   )
 })
+
+test('importing a file again lists a conflict with an edit of its note', async () => {
+  const device = await house.start('Laptop')
+  value(await upload(device, 'a.zip', zipOf({ 'trip.md': 'Trip\n\nWe leave on Monday.\n' })))
+  const [{ id }] = await notesOn(device)
+  const body = 'Trip\n\nWe leave on Tuesday.\n'
+  applied(await device.notes.putText(id, { body, baseRev: null }, wait))
+  value(await upload(device, 'a.zip', zipOf({ 'trip.md': 'Trip\n\nWe leave on Sunday.\n' })))
+  await until('the import to commit', async () => (await device.status()).outbox.pending === 0)
+  expect(value(await device.versions.reviews(id))).toMatchObject([
+    { places: [{ mine: 'We leave on Sunday.', theirs: 'We leave on Tuesday.' }] },
+  ])
+})

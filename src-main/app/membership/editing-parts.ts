@@ -29,7 +29,7 @@ export interface EditingParts extends ReplicationParts {
 }
 
 /** None is called before the membership is complete. */
-export interface EditingListeners extends Required<Pick<WritesPorts, 'amend'>> {
+export interface EditingListeners extends Required<Pick<WritesPorts, 'amend' | 'revisionOf'>> {
   /** A note's pending edits have changed. */
   edited(id: NoteId): void
   halt(error: unknown): void
@@ -40,7 +40,7 @@ const catchUpTicks = 30
 
 export function createEditingParts(
   parts: ReplicationParts,
-  { amend, edited, halt }: EditingListeners,
+  { amend, revisionOf, edited, halt }: EditingListeners,
 ): EditingParts {
   const { options, files, machine, self, selfId, replica, peers, conditions } = parts
   const { identity, disk, clock, random, log, offload, events } = options
@@ -88,7 +88,7 @@ export function createEditingParts(
   const writes = (by?: WindowId): Writes =>
     new Writes({
       ...(by === undefined ? {} : { by }),
-      ...{ documents, clock, offload, writeBlocker, amend },
+      ...{ documents, clock, offload, writeBlocker, amend, revisionOf },
       wake: (id) => texts.wake(id),
     })
   const renames: Renames = new Renames({

@@ -81,6 +81,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     halt,
     edited: (id) => views.changed(id, 'pending'),
     amend: (before, after, at) => withFormerName(features.links, before, after, at),
+    revisionOf: (id, text) => features.historyView.revisionOf(id, text),
   })
   const group = createGroupParts(editing, {
     halt,

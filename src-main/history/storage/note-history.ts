@@ -103,6 +103,19 @@ export function textAt(history: NoteHistory, rev: number): string | null {
   return reverse && spliceAll(reverse.text, reverse.undoing)
 }
 
+/** Each try rebuilds a text, so only this many versions of the right length are compared. */
+const revisionTriesMax = 16
+
+/** The newest revision that has this text; null: none was found. */
+export function revisionOf(history: NoteHistory, text: string): number | null {
+  const candidates = [...history.known]
+    .filter(([, { changes }]) => changes !== null && lengthBefore(changes) === text.length)
+    .map(([rev]) => rev - 1)
+    .sort((a, b) => b - a)
+  const revs = [history.note.rev, ...candidates.slice(0, revisionTriesMax)]
+  return revs.find((rev) => textAt(history, rev) === text) ?? null
+}
+
 export function hasTextAt(history: NoteHistory, rev: number): boolean {
   return reverseChangesTo(history, rev) !== null
 }

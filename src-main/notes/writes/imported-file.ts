@@ -1,9 +1,9 @@
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
-import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
+import { revAfter } from '../../../src-shared/notes/editing/queue.ts'
 import { type RebasedFile, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
-import { pushed } from './based-edit.ts'
 import { withMetadataEdits } from './metadata-edit.ts'
 import type { PlannedEdit } from './planned-edit.ts'
+import { pushingMerge } from './text-edits.ts'
 
 /** The current content of a file that a note was imported from. */
 export interface ImportedFile {
@@ -21,6 +21,7 @@ export interface ImportedFile {
 export function planFile(
   { text: screen, note }: Document,
   { source, path, bom, base, text, hash }: ImportedFile,
+  baseRev: number | null,
 ): PlannedEdit<Parameters<typeof rebasedFile>, RebasedFile> {
   const committed = note?.body === screen ? undefined : note?.body
   return {
@@ -28,13 +29,12 @@ export function planFile(
     args: [screen, { base: base ?? '', text }, committed],
     length: Math.max(text.length, screen.length),
     finish(document, edit, at) {
-      const after = pushed(document, edit, at)
+      const after = pushingMerge(baseRev)(document, edit, at)
       if (!after.ok) return after
       // How to rebuild the file's text from the note's history. `note` is the one that `toFile` was computed for.
-      const { pending } = after.value
       const reverse =
         after.value.text === text
-          ? { rev: Math.max(1, pending.base + pending.commands.filter(raisesRev).length) }
+          ? { rev: Math.max(1, revAfter(after.value.pending)) }
           : { rev: note?.rev ?? 1, changes: note === null ? null : edit.toFile }
       const origin = { path, bom, imported: { source, text: hash, ...reverse } }
       return withMetadataEdits(after.value, [{ kind: 'origin', origin }], at)

@@ -2,7 +2,9 @@
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
-import { rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
+import { trimConflictRecord } from '../../../src-shared/notes/editing/merge-offline.ts'
+import { revAfter, withoutSides } from '../../../src-shared/notes/editing/queue.ts'
+import { type RebasedFile, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import { validateText } from '../../../src-shared/notes/replicated/command-check.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
@@ -17,13 +19,26 @@ export interface TextMerge {
 }
 
 /** Plans a three-way merge of `body` into the current text. Where both changed one passage, both versions are kept. */
-export function planMerge(document: Document, { base, body }: TextMerge) {
+export function planMerge(document: Document, { base, body }: TextMerge, baseRev: number | null) {
   if (!fitsInBytes(body, mergedBodyBytesMax)) return fail(tooLarge)
   const error = validateText(body)
   if (error !== null) return fail(doesNotFit(error))
   const args: Parameters<typeof rebasedFile> = [document.text, { base, text: body }]
   const length = Math.max(body.length, document.text.length)
-  return ok({ work: rebasedFile, args, length, finish: pushed })
+  return ok({ work: rebasedFile, args, length, finish: pushingMerge(baseRev) })
+}
+
+/** Lists a conflict for review, as for an offline edit. `baseRev`: the revision that has the merge's base text; null: none is known. */
+export function pushingMerge(baseRev: number | null) {
+  return (document: Document, { changes, conflicting }: RebasedFile, at: string): Edited => {
+    if (conflicting === null) return pushed(document, { changes }, at)
+    const last = revAfter(document.pending)
+    const merged =
+      baseRev === null || baseRev >= last
+        ? withoutSides(last)
+        : trimConflictRecord({ base: baseRev, changes: conflicting, over: [baseRev + 1, last] })
+    return pushed(document, { changes, merged }, at)
+  }
 }
 
 /** Adds `text` on a new line. A note that ended with a line break still does. */

@@ -19,7 +19,7 @@ import type { Fate, OpenNote, Waiter } from '../editing/open-note.ts'
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
 import { doesNotFit, metadataEditsOf, withMetadataEdits } from './metadata-edit.ts'
-import { type Edit, offloaded } from './planned-edit.ts'
+import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
 import { notPurged, notSaved, unreadable } from './write-errors.ts'
 import type { ChangeText, EditNote, PutText, Written } from './write-requests.ts'
@@ -33,6 +33,8 @@ export interface WritesPorts {
   wake(id: NoteId): Promise<void> | null
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
+  /** The newest revision that has this text; null: none is known here. */
+  revisionOf?(id: NoteId, text: string): Promise<number | null>
   /** The requesting window. The steps carry its id, so that it can undo them. */
   readonly by?: WindowId
   /** Adds what must be saved together with an edit of a text or a title. */
@@ -90,8 +92,7 @@ export class Writes {
   }
 
   mergeText(id: NoteId, merge: TextMerge, wait: Wait): Promise<Result> {
-    const plan = (document: Document) => planMerge(document, merge)
-    return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
+    return this.#merge(id, merge.base, wait, (document, rev) => planMerge(document, merge, rev))
   }
 
   appendText(id: NoteId, text: string, wait: Wait): Promise<Result> {
@@ -106,8 +107,7 @@ export class Writes {
 
   /** Merges the changes in an imported file with the edits made to its note. */
   importFile(id: NoteId, file: ImportedFile, wait: Wait): Promise<Result> {
-    const plan = (document: Document) => ok(planFile(document, file))
-    return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
+    return this.#merge(id, file.base, wait, (document, rev) => ok(planFile(document, file, rev)))
   }
 
   edit(id: NoteId, request: EditNote, wait: Wait): Promise<Result> {
@@ -133,6 +133,25 @@ export class Writes {
 
   #isLive(id: NoteId): IsLive {
     return (rev) => this.#ports.documents.isLive(id, rev)
+  }
+
+  /** A merge is given its base as a text. The revision of that text is looked up only if the note has changed since. */
+  #merge<A extends readonly unknown[], R>(
+    id: NoteId,
+    base: string | null,
+    wait: Wait,
+    plan: (document: Document, baseRev: number | null) => Outcome<PlannedEdit<A, R>, ApiError>,
+  ): Promise<Result> {
+    const { offload, revisionOf } = this.#ports
+    // Without a base, the merge starts from the empty text before the creation.
+    let baseRev: number | null | undefined = base ? undefined : 0
+    const edit = offloaded(offload, (document) => plan(document, baseRev ?? null))
+    return this.#edit(id, wait, (document, at) => {
+      if (baseRev !== undefined || document.text === base || !revisionOf) return edit(document, at)
+      return revisionOf(id, base ?? '').then((rev) => {
+        baseRev = rev
+      })
+    })
   }
 
   async #edit(id: NoteId, wait: Wait, change: Edit, amends = true): Promise<Result> {

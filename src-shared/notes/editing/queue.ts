@@ -130,7 +130,22 @@ export function raisesRev(command: NoteCommand): boolean {
 
 function renumbered(command: NoteCommand, seq: number, base: number): NoteCommand {
   if (command.kind !== 'note.change') return command.seq === seq ? command : { ...command, seq }
+  const over = command.receipt?.over
+  // A merge with pending changes names the revisions that they were to get, and a rebase may give them others.
+  if (over !== undefined && (over[0] > over[1] || over[1] > base)) {
+    return { ...command, seq, base, receipt: withoutSides(base) }
+  }
   return command.seq === seq && command.base === base ? command : { ...command, seq, base }
+}
+
+/** The record of a conflict with the text at `rev`, whose two sides cannot be shown. */
+export function withoutSides(rev: number): MergedFrom {
+  return { base: rev - 1, changes: null, over: [rev, rev] }
+}
+
+/** The note's revision after all pending commands are applied. */
+export function revAfter({ base, commands }: PendingNote): number {
+  return base + commands.filter(raisesRev).length
 }
 
 /** The text with all pending commands applied. */

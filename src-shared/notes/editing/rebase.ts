@@ -50,7 +50,11 @@ export function rebased(screen: string, edit: string | Changes, since: SinceBase
   return { changes: diff(screen, text), merged }
 }
 
-export interface RebasedFile extends Rebased {
+export interface RebasedFile {
+  /** A change of the screen. */
+  readonly changes: Changes
+  /** The change from the base to the file's text, if the merge kept both sides somewhere. */
+  readonly conflicting: Changes | null
   /** Lead from the agreed text to the file's. Null if they are too long to keep, or if the screen becomes the file's text. */
   readonly toFile: Changes | null
 }
@@ -65,10 +69,11 @@ export function rebasedFile(
   file: { readonly base: string; readonly text: string },
   committed = screen,
 ): RebasedFile {
-  const { text } = merge(file.base, screen, file.text)
+  const { text, conflicts } = merge(file.base, screen, file.text)
   const toFile = text === file.text ? null : diff(committed, file.text)
   const isKept = toFile !== null && weightOf(toFile) <= importChangesLengthMax
-  return { changes: diff(screen, text), toFile: isKept ? toFile : null }
+  const conflicting = conflicts.length > 0 ? diff(file.base, file.text) : null
+  return { changes: diff(screen, text), conflicting, toFile: isKept ? toFile : null }
 }
 
 function addsOnly(changes: Changes): boolean {

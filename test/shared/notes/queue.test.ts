@@ -10,6 +10,7 @@ import {
   mapOver,
   splitSectionsMax,
   textAfter,
+  withCommands,
 } from '../../../src-shared/notes/editing/queue.ts'
 import { compose } from '../../../src-shared/notes/editing/text.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
@@ -174,4 +175,17 @@ test.each<[string, string, Changes, Changes, string]>([
   ['for two lines, the second deleted', 'a\nb\nc', [[3, 'new'], 2], [2, [2], 1], 'new\nc'],
 ])('a rewritten line keeps a line end %s', (_, text, own, foreign, expected) => {
   expect(bothWays(text, own, foreign)).toEqual([expected, expected])
+})
+
+test('a conflict record that names a dropped pending change stays valid', () => {
+  const header = { kind: 'note.change', noteId: 'a', client: '1', at: '' } as const
+  const receipt = { base: 3, changes: [[1, 'b']], over: [4, 4] }
+  const commands = [
+    { ...header, seq: 1, base: 3, changes: [1] },
+    { ...header, seq: 2, base: 4, changes: [1, [0, 'b']], receipt },
+  ]
+  const pending = { noteId: 'a', base: 3, baseText: 'a', commands: [], sentCount: 0 }
+  expect(withCommands(pending, commands).commands).toMatchObject([
+    { base: 3, receipt: { base: 2, changes: null, over: [3, 3] } },
+  ])
 })
