@@ -97,8 +97,11 @@ function parseInChunks(context: InlineContext): number {
   return context.end
 }
 
-/** Where a node can begin. Mail addresses and impossibly long host names stay text. */
-const nodeStart = /[\\&`<*_~=[\]!#$%^]| {2}|(?:www\.|https?:\/\/)(?![\w.-]{256})/g
+/**
+ * Where a node can begin. Mail addresses and impossibly long host names stay text. Spaces count only before a line break: Lezer
+ * would read the rest of a run from each of its spaces, and the padding of a table is full of long runs.
+ */
+const nodeStart = /[\\&`<*_~=[\]!#$%^]|(?<! ) {2,}\n|(?:www\.|https?:\/\/)(?![\w.-]{256})/g
 const longHost = /(?:www\.|https?:\/\/)[\w.-]{256}/y
 
 /** Otherwise every inline parser is tried at every character. */
