@@ -2,9 +2,9 @@
 import { isDate } from '../../src-shared/daily/local-time.ts'
 import type { ListedTask } from '../../src-shared/ipc/daily-calls.ts'
 import type { Edit } from '../../src-shared/markdown/edits.ts'
+import { parseOnce } from '../../src-shared/markdown/parse.ts'
 import { plainTextOf } from '../../src-shared/markdown/plain-text.ts'
-import { scanMarkdown } from '../../src-shared/markdown/scan.ts'
-import type { Task } from '../../src-shared/markdown/structure.ts'
+import { headingsOf, type Task, tasksOf } from '../../src-shared/markdown/structure.ts'
 import { sha256Hex } from '../../src-shared/notes/replicated/sha256.ts'
 
 export type TextTask = Omit<ListedTask, 'noteId' | 'noteTitle'>
@@ -44,17 +44,19 @@ export function tickEdits(text: string, key: string, isDone: boolean): readonly 
  * better than ticking the wrong line.
  */
 function keyedTasks(text: string): readonly (Task & { readonly key: string })[] {
-  const scan = scanMarkdown(text)
+  const parse = parseOnce()
+  const tasks = tasksOf(text, parse)
   const totals = new Map<string, number>()
-  for (const task of scan.tasks) totals.set(task.text, (totals.get(task.text) ?? 0) + 1)
+  for (const task of tasks) totals.set(task.text, (totals.get(task.text) ?? 0) + 1)
   const seen = new Map<string, number>()
-  let headings = 0
-  return scan.tasks.map((task, at) => {
+  const headings = totals.size < tasks.length ? headingsOf(text, parse) : []
+  let above = 0
+  return tasks.map((task, at) => {
     const [total, index] = [totals.get(task.text), seen.get(task.text) ?? 0]
     seen.set(task.text, index + 1)
     if (total === 1) return { ...task, key: keyOf([task.text]) }
-    while ((scan.headings[headings]?.from ?? text.length) < task.from) headings++
-    const context = [scan.headings[headings - 1]?.text, scan.tasks[at - 1]?.text]
+    while ((headings[above]?.from ?? text.length) < task.from) above++
+    const context = [headings[above - 1]?.text, tasks[at - 1]?.text]
     return { ...task, key: keyOf([task.text, index, total, ...context]) }
   })
 }

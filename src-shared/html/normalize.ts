@@ -59,16 +59,12 @@ function convertCode(root: HtmlElement): void {
     if (!isCode) continue
     const code = textWithLines(element)
     if (code.trim() === '') continue
-    if (isInDataTable(element)) {
+    if (closest(element, /^TABLE$/) !== null) {
       const lines = code.split('\n').filter((line) => line.trim() !== '')
       const spans = lines.map((line) => (line.includes('`') ? `\`\` ${line} \`\`` : `\`${line}\``))
       replaceByMarkdown(element, spans.join('\n'), 'block')
     } else replaceByMarkdown(element, fencedCode(code, languageOf(element)), 'block')
   }
-}
-
-function isInDataTable(element: HtmlElement): boolean {
-  return closest(element, /^TABLE$/) !== null
 }
 
 export function rowsOf(table: HtmlElement): HtmlElement[] {

@@ -3,9 +3,10 @@
 import { noteInLink } from '../ipc/note-link.ts'
 import { decodePercents } from '../markdown/destination.ts'
 import { frontMatterOf, listUnder } from '../markdown/front-matter.ts'
-import type { MarkdownLink } from '../markdown/links.ts'
-import { scanMarkdown } from '../markdown/scan.ts'
-import { distinctTags } from '../markdown/tags.ts'
+import { linksOf, type MarkdownLink } from '../markdown/links.ts'
+import { parseOnce } from '../markdown/parse.ts'
+import { tasksOf } from '../markdown/structure.ts'
+import { distinctTags, tagsOf } from '../markdown/tags.ts'
 import type { Anchor } from './anchors.ts'
 import type { LinkName } from './name-table.ts'
 
@@ -47,12 +48,13 @@ export interface TextInfo {
 }
 
 export function textInfoOf(text: string): TextInfo {
-  const { links, tags, tasks } = scanMarkdown(text)
+  const parse = parseOnce()
+  const links = linksOf(text, parse)
   const names = links.flatMap((link) => linkNameOf(link) ?? []).filter(({ name }) => name !== '')
   return detached({
     links: [...new Set(names.map(packLink))],
-    tags: distinctTags(tags),
-    hasOpenTasks: tasks.some(({ isDone }) => !isDone),
+    tags: distinctTags(tagsOf(text, parse)),
+    hasOpenTasks: tasksOf(text, parse).some(({ isDone }) => !isDone),
   })
 }
 

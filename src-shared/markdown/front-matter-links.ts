@@ -87,8 +87,6 @@ function linkInQuotes(yaml: string, span: Span): MarkdownLink | null {
     quote: yaml[span.from] === '"' ? '"' : "'",
     destinationSpan: move(link.destinationSpan),
     pathSpan: move(link.pathSpan),
-    nameSpan: move(link.nameSpan),
-    subpathSpan: link.subpathSpan && move(link.subpathSpan),
     labelSpan: link.labelSpan && move(link.labelSpan),
   }
 }

@@ -6,7 +6,7 @@ import type { Read } from './span.ts'
 /** The destinations of a text's reference definitions, by normalised label. */
 export type Definitions = Pick<ReadonlyMap<string, Slice>, 'get'>
 
-export function definitionsIn(tree: Tree, read: Read): Definitions {
+function readDefinitions(tree: Tree, read: Read): Definitions {
   const definitions = new Map<string, Slice>()
   tree.iterate({
     enter: (node) => {
@@ -22,12 +22,12 @@ export function definitionsIn(tree: Tree, read: Read): Definitions {
   return definitions
 }
 
-/** Like `definitionsIn`, but walks the tree only when a label is looked up. */
+/** Walks the tree only when a label is looked up. */
 export function lazyDefinitions(tree: Tree, read: Read): Definitions {
   let definitions: Definitions | undefined
   return {
     get: (key) => {
-      definitions ??= definitionsIn(tree, read)
+      definitions ??= readDefinitions(tree, read)
       return definitions.get(key)
     },
   }

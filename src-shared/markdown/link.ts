@@ -25,19 +25,15 @@ export interface MarkdownLink extends Span {
   readonly isAngled: boolean
   /** As written, with the part after `#`. */
   readonly destination: string
-  /** For a reference link it lies in the definition, like `pathSpan`, `nameSpan` and `subpathSpan`. */
+  /** For a reference link it lies in the definition, like `pathSpan`. */
   readonly destinationSpan: Span
   /** Decoded. "" is the note itself. */
   readonly path: string
   readonly pathSpan: Span
-  /** The last segment of the path, without `.md`. */
-  readonly nameSpan: Span
   /** Decoded. A chain of headings keeps its inner `#`. */
   readonly heading: string | null
   /** Without `^`. */
   readonly block: string | null
-  /** After the first `#`. */
-  readonly subpathSpan: Span | null
   /** As written. */
   readonly label: string | null
   readonly labelSpan: Span | null
@@ -74,9 +70,8 @@ export function createLink(source: LinkSource): MarkdownLink {
   const isExternal = isWiki ? /^https?:\/\//i.test(text) : isExternalAddress(text)
   const hash = isExternal ? -1 : isWiki ? text.indexOf('#') : fragmentStart(text)
   const path = hash < 0 ? destination : trimmed(part(destination, 0, hash))
-  const subpath = hash < 0 ? null : trimmed(part(destination, hash + 1))
   const decode = decoders[kind]
-  const fragment = subpath === null ? '' : decode(subpath.text)
+  const fragment = hash < 0 ? '' : decode(text.slice(hash + 1).trim())
   const isBlock = fragment.startsWith('^')
   return {
     from,
@@ -92,10 +87,8 @@ export function createLink(source: LinkSource): MarkdownLink {
     destinationSpan: spanOf(destination),
     path: isExternal ? addressIn(text, kind) : decode(path.text),
     pathSpan: spanOf(path),
-    nameSpan: spanOf(nameIn(path)),
     heading: isBlock || fragment === '' ? null : fragment,
     block: isBlock && fragment !== '^' ? fragment.slice(1) : null,
-    subpathSpan: subpath === null ? null : spanOf(subpath),
     label: label?.text ?? null,
     labelSpan: label === null ? null : spanOf(label),
   }
@@ -105,11 +98,6 @@ export function createLink(source: LinkSource): MarkdownLink {
 function addressIn(text: string, kind: LinkKind): string {
   if (kind === 'wiki') return text
   return kind === 'html' ? decodeEntities(text) : unescapeMarkdown(text)
-}
-
-function nameIn(path: Slice): Slice {
-  const start = path.text.lastIndexOf('/') + 1
-  return part(path, start, /\.md$/i.test(path.text) ? -3 : undefined)
 }
 
 function part({ text, from }: Slice, start: number, end?: number): Slice {

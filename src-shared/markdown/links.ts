@@ -7,7 +7,7 @@ import { type Parse, parseMarkdown } from './parse.ts'
 import type { Read } from './span.ts'
 
 export type { MarkdownLink } from './link.ts'
-export { type Definitions, definitionsIn, linkAt } from './link-nodes.ts'
+export { type Definitions, linkAt } from './link-nodes.ts'
 
 const linkSign = /\[\[|\][(:]|(?:src|href|poster|data)\s{0,80}=/gi
 const linkNodes = new Set(['WikiLink', 'WikiEmbed', 'Link', 'Image', 'LinkReference'])

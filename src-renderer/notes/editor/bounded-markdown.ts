@@ -18,6 +18,7 @@ import { styleTags, tags } from '@lezer/highlight'
 import type { BlockContext, Line, MarkdownExtension, MarkdownParser } from '@lezer/markdown'
 import { dialect } from '../../../src-shared/markdown/dialect.ts'
 import { withoutOpeningLines } from '../../../src-shared/markdown/fragments.ts'
+import { inputOf } from '../../../src-shared/markdown/syntax/internals.ts'
 import { isGrowingTable } from '../../../src-shared/markdown/syntax/tables.ts'
 import { colourCode } from './code-colours.ts'
 
@@ -43,9 +44,9 @@ export const nestingMax = 24
 /** Markdown, with syntax highlighting for code in common languages. */
 export function boundedMarkdown(): Extension {
   const { data, parser } = commonmarkLanguage
-  const extensions = [longFences, boundedBlocks, tagMarks, colouredCode, readAhead]
-  const own = (parser as MarkdownParser).configure(dialect).configure(extensions)
-  return new Language(data, new WholeLines(own), [], 'markdown').extension
+  const extensions = [longFences, boundedBlocks, tagMarks, colouredCode]
+  const configured = (parser as MarkdownParser).configure(dialect).configure(extensions)
+  return new Language(data, new WholeLines(configured), [], 'markdown').extension
 }
 
 /**
@@ -118,19 +119,10 @@ function lineStartBefore(input: Input, to: number): number {
   return 0
 }
 
-/** The input of each parse, for reading beyond the current line. */
-const inputs = new WeakMap<PartialParse, Input>()
-const readAhead: MarkdownExtension = {
-  wrap: (parse, input) => {
-    inputs.set(parse, input)
-    return parse
-  },
-}
-
 /** The block that begins here does not end within the limit. */
 function isEndless(context: BlockContext, end: RegExp): boolean {
   const { lineStart } = context
-  const ahead = inputs.get(context)?.read(lineStart, lineStart + blockLengthMax) ?? ''
+  const ahead = inputOf(context).read(lineStart, lineStart + blockLengthMax)
   return ahead.length === blockLengthMax && !end.test(ahead)
 }
 
@@ -190,7 +182,7 @@ const longFences: MarkdownExtension = {
       composite: (context, _line, fence) => {
         const { lineStart } = context
         const from = Math.max(0, lineStart - fenceLengthMax)
-        const before = inputs.get(context)?.read(from, lineStart - 1) ?? ''
+        const before = inputOf(context).read(from, lineStart - 1)
         return !new RegExp(`\\n {0,3}${closing(fence)}$`).test(before)
       },
     },

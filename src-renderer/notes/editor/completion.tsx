@@ -30,20 +30,18 @@ function iconOf({ icon: Icon }: IconCompletion): Node | null {
   return drawn.get(Icon)?.cloneNode(true) ?? null
 }
 
-export function completion(): Extension {
-  return [
-    autocompletion({
-      icons: false,
-      activateOnTypingDelay: 30,
-      interactionDelay: 0,
-      maxRenderedOptions: 50,
-      addToOptions: [{ render: iconOf, position: 20 }],
-    }),
-    // Whatever scrolls must be able to take the focus.
-    EditorView.updateListener.of(({ view, state }) => {
-      if (completionStatus(state) === null) return
-      view.dom.querySelector('.cm-tooltip-autocomplete > ul')?.setAttribute('tabindex', '0')
-    }),
-    Prec.highest(keymap.of([{ key: 'Tab', run: acceptCompletion }])),
-  ]
-}
+export const completion: Extension = [
+  autocompletion({
+    icons: false,
+    activateOnTypingDelay: 30,
+    interactionDelay: 0,
+    maxRenderedOptions: 50,
+    addToOptions: [{ render: iconOf, position: 20 }],
+  }),
+  // Whatever scrolls must be able to take the focus.
+  EditorView.updateListener.of(({ view, state }) => {
+    if (completionStatus(state) === null) return
+    view.dom.querySelector('.cm-tooltip-autocomplete > ul')?.setAttribute('tabindex', '0')
+  }),
+  Prec.highest(keymap.of([{ key: 'Tab', run: acceptCompletion }])),
+]

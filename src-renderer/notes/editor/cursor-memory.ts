@@ -12,23 +12,19 @@ export interface SavedPosition {
 export const savedPositionsMax = 100
 const key = 'quire.places'
 
-export function savedPositionOf(id: NoteId, storage: Storage = localStorage): SavedPosition | null {
-  return read(storage).find(([stored]) => stored === id)?.[1] ?? null
+export function savedPositionOf(id: NoteId): SavedPosition | null {
+  return read().find(([stored]) => stored === id)?.[1] ?? null
 }
 
-export function savePosition(
-  id: NoteId,
-  position: SavedPosition,
-  storage: Storage = localStorage,
-): void {
-  const others = read(storage).filter(([stored]) => stored !== id)
+export function savePosition(id: NoteId, position: SavedPosition): void {
+  const others = read().filter(([stored]) => stored !== id)
   const newest: StoredEntry = [id, position]
   const positions = [newest, ...others].slice(0, savedPositionsMax)
-  tryToStore(storage, key, JSON.stringify(positions))
+  tryToStore(localStorage, key, JSON.stringify(positions))
 }
 
 type StoredEntry = readonly [NoteId, SavedPosition]
 
-function read(storage: Storage): readonly StoredEntry[] {
-  return storedArray(storage, key) as readonly StoredEntry[]
+function read(): readonly StoredEntry[] {
+  return storedArray(localStorage, key) as readonly StoredEntry[]
 }

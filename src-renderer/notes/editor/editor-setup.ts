@@ -56,12 +56,12 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
     longLines,
     shortenedLines(),
     lineEnds(),
-    lineDirections(),
+    lineDirections,
     countedLists(),
     indentAsWritten(),
-    findPanel(),
+    findPanel,
     editorPhrases,
-    foundMarks(),
+    foundMarks,
     othersLayer(),
     files,
     highlightSelectionMatches({ minSelectionLength: 3, wholeWords: true }),
@@ -99,14 +99,13 @@ const editorKeys = [
 
 export function setWritable(view: EditorView, isWritable: boolean): void {
   if (isLocked(view.state) !== isWritable) return
-  const closed = [
-    locked.of(true),
-    EditorState.readOnly.of(true),
-    EditorView.editable.of(false),
-    readable,
-  ]
   view.dispatch({ effects: writable.reconfigure(isWritable ? [] : closed) })
 }
 
-/** A text that cannot be edited can still be reached and read by keyboard. */
-const readable = EditorView.contentAttributes.of({ 'aria-readonly': 'true' })
+const closed = [
+  locked.of(true),
+  EditorState.readOnly.of(true),
+  EditorView.editable.of(false),
+  // A text that cannot be edited can still be reached and read by keyboard.
+  EditorView.contentAttributes.of({ 'aria-readonly': 'true' }),
+]

@@ -34,7 +34,7 @@ export function showEditor(
     },
   })
   const report = (withinMs?: number): void =>
-    presence.report(() => whereIs(session, view), withinMs)
+    presence.report(() => presenceOf(session, view), withinMs)
   const moved = (): void => report()
   const unsubscribe = presence.subscribe(() => showOthers(session, presence, view))
   session.attach(view)
@@ -64,7 +64,7 @@ export function showEditor(
 /** Maximum number of cursors per note that are sent to other devices. */
 const reportedCursorsMax = 8
 
-function whereIs(session: NoteSession, view: EditorView) {
+function presenceOf(session: NoteSession, view: EditorView) {
   const { id, version, state } = session
   if (id === null) return null
   return { id, version, cursors: view.hasFocus ? inMainText(state, reportedCursorsMax) : [] }

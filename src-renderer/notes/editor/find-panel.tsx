@@ -25,9 +25,7 @@ import './find-panel.css'
 export const countedMatchesMax = 999
 
 /** CodeMirror's search, with a custom panel. */
-export function findPanel(): Extension {
-  return search({ top: true, literal: true, createPanel })
-}
+export const findPanel: Extension = search({ top: true, literal: true, createPanel })
 
 function createPanel(view: EditorView): Panel {
   const dom = document.createElement('div')
@@ -58,10 +56,7 @@ function FindBar({ view, changes }: FindBarProps) {
   useStore(changes)
   const [isReplacing, setReplacing] = useState(false)
   const query = getSearchQuery(view.state)
-  const { isReadOnly, words } = {
-    isReadOnly: view.state.readOnly,
-    words: matchCountLabel(view, query),
-  }
+  const isReadOnly = view.state.readOnly
   const change = (part: { search?: string; replace?: string; caseSensitive?: boolean }): void => {
     const { search: requested, replace, caseSensitive } = { ...query, ...part }
     const next = new SearchQuery({ search: requested, replace, caseSensitive, literal: true })
@@ -91,7 +86,7 @@ function FindBar({ view, changes }: FindBarProps) {
           onKeyDown={find}
         />
         <span className="find-count" role="status">
-          {words}
+          {matchCountLabel(view, query)}
         </span>
         <IconButton
           label={t('Previous match')}
@@ -153,18 +148,14 @@ function matchCountLabel(view: EditorView, query: SearchQuery): string {
   if (query.search === '' || !query.valid) return ''
   const { from, to } = view.state.selection.main
   let [total, current] = [0, 0]
-  for (const match of matches(view, query)) {
+  const cursor = query.getCursor(view.state)
+  for (let match = cursor.next(); match.done !== true; match = cursor.next()) {
     total += 1
-    if (match.from === from && match.to === to) current = total
+    if (match.value.from === from && match.value.to === to) current = total
     if (total > countedMatchesMax) return t('{count}+ matches', { count: countedMatchesMax })
   }
   if (total === 0) return t('No matches')
   return current === 0
     ? t('{count, plural, one {# match} other {# matches}}', { count: total })
     : t('{current} of {total}', { current, total })
-}
-
-function* matches(view: EditorView, query: SearchQuery) {
-  const cursor = query.getCursor(view.state)
-  for (let next = cursor.next(); next.done !== true; next = cursor.next()) yield next.value
 }

@@ -5,11 +5,6 @@ import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts
 import { matchesInMarkdown, matchesOf } from '../../../src-shared/notes/search-matches.ts'
 import { visibleDecorations } from './visible-decorations.ts'
 
-/** Highlights the terms of the list's search in the open note. */
-export function foundMarks(): Extension {
-  return [patterns, marks]
-}
-
 const setPatterns = StateEffect.define<readonly RegExp[]>()
 
 const patterns = StateField.define<readonly RegExp[]>({
@@ -32,10 +27,12 @@ function firstMatch(patterns: readonly RegExp[], text: string): Span | undefined
 
 const mark = Decoration.mark({ class: 'found-mark' })
 
-const marks = visibleDecorations(
-  decorate,
-  ({ startState, state }) => startState.field(patterns) !== state.field(patterns),
-)
+const marks = visibleDecorations(decorate, {
+  isStale: ({ startState, state }) => startState.field(patterns) !== state.field(patterns),
+})
+
+/** Highlights the terms of the list's search in the open note. */
+export const foundMarks: Extension = [patterns, marks]
 
 function decorate({ state, visibleRanges }: EditorView): DecorationSet {
   const highlights = state.field(patterns)

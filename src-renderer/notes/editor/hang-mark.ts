@@ -29,9 +29,9 @@ export function busyWith(id: string): void {
 }
 
 /** Watches for hangs that end, whatever began them, while a note is shown. Returns a function that stops. */
-export function watchHangs(shown: () => string | null): () => void {
+export function watchHangs(openNote: () => string | null): () => void {
   const check = (tasks: readonly PerformanceEntry[]): void => {
-    const id = shown()
+    const id = openNote()
     if (id === null || tasks.every(({ duration }) => duration < endedHangMs)) return
     tryToStore(localStorage, `${prefix}ended`, `0 ${id}`)
   }

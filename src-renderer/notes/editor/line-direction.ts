@@ -1,11 +1,6 @@
-import { type Extension, RangeSetBuilder } from '@codemirror/state'
-import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
-import { visibleDecorations } from './visible-decorations.ts'
-
-/** Lays out each line right to left if it starts in a right-to-left script. */
-export function lineDirections(): Extension {
-  return [EditorView.perLineTextDirection.of(true), directions]
-}
+import type { Extension } from '@codemirror/state'
+import { Decoration, EditorView } from '@codemirror/view'
+import { byLine, visibleDecorations } from './visible-decorations.ts'
 
 const rightToLeft =
   /^[^\p{L}]*[\p{sc=Hebr}\p{sc=Arab}\p{sc=Syrc}\p{sc=Thaa}\p{sc=Nkoo}\p{sc=Adlm}]/u
@@ -19,18 +14,10 @@ export function isRightToLeft(text: string): boolean {
   return rightToLeft.test(text.replace(lettersInMarks, ''))
 }
 
-const directions = visibleDecorations(decorate)
-
-function decorate({ state, visibleRanges }: EditorView): DecorationSet {
-  const builder = new RangeSetBuilder<Decoration>()
-  let done = -1
-  for (const { from, to } of visibleRanges) {
-    for (let at = Math.max(from, done + 1); at <= to; ) {
-      const { from: start, to: end, text } = state.doc.lineAt(at)
-      if (start > done && isRightToLeft(text.slice(0, 1_000))) builder.add(start, start, line)
-      done = start
-      at = end + 1
-    }
-  }
-  return builder.finish()
-}
+/** Lays out each line right to left if it starts in a right-to-left script. */
+export const lineDirections: Extension = [
+  EditorView.perLineTextDirection.of(true),
+  visibleDecorations(
+    byLine(({ from, text }) => (isRightToLeft(text.slice(0, 1_000)) ? line.range(from) : null)),
+  ),
+]

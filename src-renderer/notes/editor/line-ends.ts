@@ -1,13 +1,7 @@
-import {
-  EditorSelection,
-  EditorState,
-  type Extension,
-  RangeSetBuilder,
-  type SelectionRange,
-  Text,
-  Transaction,
-} from '@codemirror/state'
-import { Decoration, EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
+import { EditorState, type Extension, Text, Transaction } from '@codemirror/state'
+import { Decoration, EditorView } from '@codemirror/view'
+import { mapSelection } from './changes.ts'
+import { byLine, visibleDecorations } from './visible-decorations.ts'
 
 /**
  * The CR of a CR LF stays in the text, so that a file is exported byte for byte, but editing treats the pair as one line end: the
@@ -19,61 +13,26 @@ export function lineEnds(): Extension {
 
 const pair = Decoration.mark({})
 
-const atomicLineEnds = ViewPlugin.fromClass(
-  class {
-    pairs
-    constructor(view: EditorView) {
-      this.pairs = pairsIn(view)
-    }
-    update(update: ViewUpdate): void {
-      if (update.docChanged || update.viewportChanged) this.pairs = pairsIn(update.view)
-    }
-  },
-  {
-    provide: (plugin) =>
-      EditorView.atomicRanges.of((view) => view.plugin(plugin)?.pairs ?? Decoration.none),
-  },
+const pairs = byLine(({ to, text }, _visible, doc) =>
+  text.endsWith('\r') && to < doc.length ? pair.range(to - 1, to + 1) : null,
 )
-
-function pairsIn(view: EditorView) {
-  const builder = new RangeSetBuilder<Decoration>()
-  for (const { from, to } of view.visibleRanges) {
-    for (let at = from; at <= to; ) {
-      const line = view.state.doc.lineAt(at)
-      if (line.text.endsWith('\r') && line.to < view.state.doc.length) {
-        builder.add(line.to - 1, line.to + 1, pair)
-      }
-      at = line.to + 1
-    }
-  }
-  return builder.finish()
-}
+const atomicLineEnds = visibleDecorations(pairs, { facet: EditorView.atomicRanges })
 
 function keepTogether(transaction: Transaction) {
   if (transaction.docChanged && isByHand(transaction)) {
     const whole = withWholeLineEnds(transaction)
     if (whole !== null) return whole
   }
-  const selection = transaction.newSelection
-  if (!selection.ranges.some((range) => isBetween(transaction, range))) return transaction
-  return [transaction, { selection: outside(transaction, selection), sequential: true }]
+  const { newSelection } = transaction
+  const isBetween = (at: number) => splitsLineEnd(transaction.newDoc, at)
+  if (!newSelection.ranges.some(({ anchor, head }) => isBetween(head) || isBetween(anchor)))
+    return transaction
+  const selection = mapSelection(newSelection, (at) => (isBetween(at) ? at - 1 : at))
+  return [transaction, { selection, sequential: true }]
 }
 
 function isByHand(transaction: Transaction): boolean {
   return transaction.isUserEvent('input') || transaction.isUserEvent('delete')
-}
-
-function isBetween(transaction: Transaction, range: SelectionRange): boolean {
-  const { newDoc } = transaction
-  return splitsLineEnd(newDoc, range.head) || splitsLineEnd(newDoc, range.anchor)
-}
-
-function outside(transaction: Transaction, selection: EditorSelection): EditorSelection {
-  const step = (at: number) => (splitsLineEnd(transaction.newDoc, at) ? at - 1 : at)
-  const ranges = selection.ranges.map((range) =>
-    EditorSelection.range(step(range.anchor), step(range.head)),
-  )
-  return EditorSelection.create(ranges, selection.mainIndex)
 }
 
 export function splitsLineEnd(doc: Text, at: number): boolean {
@@ -106,15 +65,9 @@ function withWholeLineEnds(transaction: Transaction) {
   if (shifts.length === 0) return null
   const move = (at: number) =>
     at + shifts.reduce((sum, shift) => sum + (shift.at < at ? shift.by : 0), 0)
-  const { newSelection } = transaction
   return {
     changes: repaired,
-    selection: EditorSelection.create(
-      newSelection.ranges.map((range) =>
-        EditorSelection.range(move(range.anchor), move(range.head)),
-      ),
-      newSelection.mainIndex,
-    ),
+    selection: mapSelection(transaction.newSelection, move),
     scrollIntoView: transaction.scrollIntoView,
     annotations: Transaction.userEvent.of(transaction.annotation(Transaction.userEvent) ?? 'input'),
     filter: false,
@@ -131,10 +84,8 @@ function endsInPairs(doc: Text, at: number): boolean {
 function pairedLines(inserted: Text, at: number, shifts: Shift[]): Text {
   const lines: string[] = []
   let position = at
-  let number = 0
   for (const line of inserted.iterLines()) {
-    number += 1
-    const isLast = number === inserted.lines
+    const isLast = lines.length === inserted.lines - 1
     const needs = !isLast && !line.endsWith('\r')
     lines.push(needs ? `${line}\r` : line)
     if (needs) shifts.push({ at: position + line.length, by: 1 })

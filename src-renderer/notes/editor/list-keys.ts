@@ -33,10 +33,10 @@ interface Item {
 }
 
 function linesAround(doc: Text, line: number): Lines {
-  return { doc, quotes: parted(doc, line).quotes }
+  return { doc, quotes: parseLine(doc, line).quotes }
 }
 
-function parted(doc: Text, line: number) {
+function parseLine(doc: Text, line: number) {
   const [all = '', margin = '', white = '', sign = '', number, gap = ''] =
     linePattern.exec(doc.line(line).text) ?? []
   return { all, margin, white, sign, number, gap, quotes: margin.split('>').length - 1 }
@@ -48,8 +48,8 @@ function columnsOf(written: string): number {
 
 function itemAt({ doc, quotes }: Lines, line: number): Item | null {
   if (line < 1 || line > doc.lines) return null
-  const { margin, white, sign, number, gap, quotes: own } = parted(doc, line)
-  if (sign === '' || own !== quotes) return null
+  const { margin, white, sign, number, gap, quotes: depth } = parseLine(doc, line)
+  if (sign === '' || depth !== quotes) return null
   return {
     indent: columnsOf(white),
     text: columnsOf(`${white}${sign}${gap || ' '}`),
@@ -60,10 +60,10 @@ function itemAt({ doc, quotes }: Lines, line: number): Item | null {
 
 /** Null for a blank line. */
 function indentAt({ doc, quotes }: Lines, line: number): number | null {
-  const { all, margin, white, quotes: own } = parted(doc, line)
+  const { all, margin, white, quotes: depth } = parseLine(doc, line)
   const isEmpty = all.length === doc.line(line).length && all === margin + white
   if (isEmpty) return null
-  return own === quotes ? columnsOf(white) : 0
+  return depth === quotes ? columnsOf(white) : 0
 }
 
 /** The last line of the item, including nested content. */
@@ -137,7 +137,7 @@ function indented(columns: number, isTabbed: boolean): string {
 
 /** Changes only the start of the indentation, and keeps the whitespace next to the text. */
 function reindented(doc: Text, line: number, target: string): ChangeSpec {
-  const { margin, white } = parted(doc, line)
+  const { margin, white } = parseLine(doc, line)
   let same = 0
   while (same < white.length && white.at(-1 - same) === target.at(-1 - same)) same++
   const from = doc.line(line).from + margin.length
@@ -251,7 +251,7 @@ function recounted(lines: Lines, first: number, begins: number | null): readonly
     }
     if (number !== list.next) {
       const from = doc.line(at).from + item.before
-      const written = parted(doc, at).number ?? ''
+      const written = parseLine(doc, at).number ?? ''
       const insert = String(list.next).padStart(written.startsWith('0') ? written.length : 0, '0')
       changes.push({ from, to: from + written.length, insert })
     }

@@ -5,6 +5,7 @@ import type { KeyBinding } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { listKeys, nest, onParsedText, unnest } from './list-keys.ts'
+import { closestNode } from './syntax-nodes.ts'
 
 /**
  * Wraps the selected text in the mark, line by line, or removes the marks if the whole selection is inside marked text. With an
@@ -52,7 +53,7 @@ function leaving(state: EditorState, at: number, mark: string) {
   const line = state.doc.lineAt(at)
   const before = line.text.slice(0, at - line.from)
   const { parent } = syntaxTree(state).resolveInner(at, -1)
-  if (parent !== null && parent.name === marked[mark] && parent.to === at) {
+  if (parent !== null && parent.name === markedNodes[mark] && parent.to === at) {
     return { range: EditorSelection.cursor(at - mark.length) }
   }
   const isOpen = before.split(mark).length % 2 === 0 && !before.endsWith(mark)
@@ -87,7 +88,8 @@ function distinct(marks: readonly Span[]): readonly Span[] {
   return [...new Map(marks.map((each) => [each.from, each])).values()]
 }
 
-const marked: Readonly<Record<string, string>> = {
+/** The syntax node that each mark makes. */
+export const markedNodes: Readonly<Record<string, string>> = {
   '**': 'StrongEmphasis',
   '*': 'Emphasis',
   '~~': 'Strikethrough',
@@ -100,18 +102,19 @@ function marksAround(state: EditorState, chosen: Span, mark: string): readonly S
   const range = withoutMarks(state, chosen)
   const at = range.from === range.to ? range.from : range.from + 1
   let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, range.from === range.to ? 0 : -1)
-  while (node !== null) {
+  for (; node !== null; node = node.parent) {
     const isAround = node.from <= range.from && node.to >= range.to
-    if (isAround && node.name === marked[mark]) {
-      const { from, to } = node
-      return [
-        { from, to: from + mark.length },
-        { from: to - mark.length, to },
-      ]
-    }
-    node = node.parent
+    if (isAround && node.name === markedNodes[mark]) return endMarks(node, mark)
   }
   return null
+}
+
+/** The marks at both ends of a marked span. */
+function endMarks({ from, to }: Span, mark: string): readonly Span[] {
+  return [
+    { from, to: from + mark.length },
+    { from: to - mark.length, to },
+  ]
 }
 
 /** Trims marks from both ends of the span: text that is both bold and italic has nested marks. */
@@ -130,8 +133,8 @@ function marksWithin(state: EditorState, range: Span, mark: string): readonly Sp
   syntaxTree(state).iterate({
     ...range,
     enter: ({ name, from, to }) => {
-      if (name !== marked[mark] || from < range.from || to > range.to) return
-      marks.push({ from, to: from + mark.length }, { from: to - mark.length, to })
+      if (name !== markedNodes[mark] || from < range.from || to > range.to) return
+      marks.push(...endMarks({ from, to }, mark))
     },
   })
   return marks
@@ -142,10 +145,7 @@ function marksBeside(state: EditorState, range: Span, mark: string): readonly Sp
   const before = state.sliceDoc(range.from - mark.length, range.from)
   const after = state.sliceDoc(range.to, range.to + mark.length)
   if (before !== mark || after !== mark || isPartOfLonger(state, range, mark)) return null
-  return [
-    { from: range.from - mark.length, to: range.from },
-    { from: range.to, to: range.to + mark.length },
-  ]
+  return endMarks({ from: range.from - mark.length, to: range.to + mark.length }, mark)
 }
 
 /** `*` beside `**` is half of a bold mark, not an italic one. */
@@ -193,12 +193,9 @@ export const toggleTask: StateCommand = ({ state, dispatch }) => {
   return true
 }
 
-const codeBlocks = new Set(['FencedCode', 'CodeBlock'])
-
 function isInCode(state: EditorState): boolean {
-  let node: SyntaxNode | null = syntaxTree(state).resolveInner(state.selection.main.head, -1)
-  while (node !== null && !codeBlocks.has(node.name)) node = node.parent
-  return node !== null
+  const node = syntaxTree(state).resolveInner(state.selection.main.head, -1)
+  return closestNode(node, 'FencedCode', 'CodeBlock') !== null
 }
 
 /** Inserts a tab, except at the start of a line, where it would make a code block. Escape and then Tab leaves the editor. */

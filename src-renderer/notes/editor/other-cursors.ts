@@ -14,6 +14,7 @@ import {
 import { type EditorView, type LayerMarker, layer, RectangleMarker } from '@codemirror/view'
 import type { Present } from '../../../src-shared/ipc/contract.ts'
 import { sendableUpdates } from '../session/collab.ts'
+import { element } from './preview/widgets.ts'
 
 export interface OtherCursor {
   readonly id: string
@@ -53,9 +54,7 @@ class Caret extends RectangleMarker {
 
   override draw(): HTMLDivElement {
     const caret = super.draw()
-    const label = caret.appendChild(document.createElement('span'))
-    label.className = 'cm-other-name'
-    label.textContent = this.#cursor.name
+    caret.append(element('span', 'cm-other-name', this.#cursor.name))
     return caret
   }
 

@@ -7,9 +7,11 @@ import {
   type Text,
   type Transaction,
 } from '@codemirror/state'
-import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view'
+import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
+import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
+import { element, PropsWidget } from './preview/widgets.ts'
 
 /**
  * Collapses very long lines to their start and the text around each cursor. The browser lays out a line in one step, which takes
@@ -44,13 +46,13 @@ const collapsedLines = StateField.define<CollapsedLines>({
   create: (state) => collapseLines(state, [...longLinesOf(state.doc, 0)], []),
   update: (before, transaction) => {
     const { docChanged, selection, effects, changes, state } = transaction
-    const asked = effects.flatMap((effect) => (effect.is(showMore) ? [effect.value] : []))
-    if (!docChanged && selection === undefined && asked.length === 0) return before
+    const requested = effects.flatMap((effect) => (effect.is(showMore) ? [effect.value] : []))
+    if (!docChanged && selection === undefined && requested.length === 0) return before
     const lines = docChanged ? linesAfter(before.lines, transaction) : before.lines
     if (lines.length === 0)
       return before.lines.length === 0 ? before : collapseLines(state, lines, [])
     const ranges = docChanged ? before.ranges.map((range) => mapped(range, changes)) : before.ranges
-    const more = asked.map((at) => within(lines, at, [0, expandLength]))
+    const more = requested.map((at) => within(lines, at, [0, expandLength]))
     return collapseLines(state, lines, [...ranges, ...more])
   },
   provide: (field) => EditorView.decorations.from(field, ({ decorations }) => decorations),
@@ -118,15 +120,15 @@ function collapseLines(
       ranges.push(within([line], head, [contextLength, contextLength]))
     }
   }
-  const kept = ranges.slice(-visibleRangesMax)
+  const retained = ranges.slice(-visibleRangesMax)
   const builder = new RangeSetBuilder<Decoration>()
   for (const line of lines) {
-    for (const { from, to } of gapsIn(line, kept)) {
+    for (const { from, to } of gapsIn(line, retained)) {
       const [start, end] = [besidePair(state, from), besidePair(state, to)]
-      builder.add(start, end, Decoration.replace({ widget: new Rest(end - start) }))
+      builder.add(start, end, Decoration.replace({ widget: new Rest({ length: end - start }) }))
     }
   }
-  return { lines, ranges: kept, decorations: builder.finish() }
+  return { lines, ranges: retained, decorations: builder.finish() }
 }
 
 function isWellIn(range: Span, at: number, line: Span): boolean {
@@ -150,29 +152,15 @@ function gapsIn({ from, to }: Span, ranges: readonly Span[]): readonly Span[] {
 
 /** Never between the halves of a surrogate pair. */
 function besidePair(state: EditorState, at: number): number {
-  const unit = state.sliceDoc(at, at + 1).charCodeAt(0)
-  return unit >= 0xdc00 && unit <= 0xdfff ? at + 1 : at
+  return isInsidePair(state.sliceDoc(at, at + 1), 0) ? at + 1 : at
 }
 
-class Rest extends WidgetType {
-  readonly #length: number
-
-  constructor(length: number) {
-    super()
-    this.#length = length
-  }
-
-  override eq(other: Rest): boolean {
-    return this.#length === other.#length
-  }
-
+class Rest extends PropsWidget<{ length: number }> {
   override toDOM(view: EditorView): HTMLElement {
-    const button = document.createElement('button')
+    const count = this.props.length
+    const text = t('{count, plural, one {# more character} other {# more characters}}', { count })
+    const button = element('button', 'cm-restOfLine', text)
     button.type = 'button'
-    button.className = 'cm-restOfLine'
-    button.textContent = t('{count, plural, one {# more character} other {# more characters}}', {
-      count: this.#length,
-    })
     button.title = t('Show more of this line')
     button.onclick = () => view.dispatch({ effects: showMore.of(view.posAtDOM(button)) })
     return button

@@ -8,6 +8,7 @@ import {
   StateEffect,
   type Text,
   Transaction,
+  type TransactionSpec,
 } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
@@ -15,7 +16,7 @@ import { difference, textOf } from '../session/difference.ts'
 
 /**
  * An edit that spans more than the cursor position and is undone as one step: restoring a version, moving a line, ticking a task.
- * Other devices may edit inside it before the undo, and inverting it position by position would then split their words. So an act
+ * Other devices may edit inside it before the undo, and inverting it position by position would then split their words. So a group
  * stores the text before and after it, and undo is a three-way merge by words and lines.
  */
 interface UndoGroup {
@@ -25,7 +26,7 @@ interface UndoGroup {
 
 const undoGroup = StateEffect.define<UndoGroup>()
 
-/** The undo history, extended to invert acts. */
+/** The undo history, extended to invert undo groups. */
 export function undoGroupHistory(): Extension {
   return [
     history(),
@@ -49,45 +50,35 @@ export function undoGroupHistory(): Extension {
   ]
 }
 
-/** Makes the changes one act, with its own undo step. */
+/** Records a transaction as an undo group, in an undo step of its own. */
+function grouped(before: Text, after: Text): TransactionSpec {
+  return { effects: undoGroup.of({ before, after }), annotations: isolateHistory.of('full') }
+}
+
+/** Makes the changes one undo group. */
 export function asUndoGroup(
   state: EditorState,
-  changes: ChangeSpec,
+  spec: ChangeSpec,
   scrollIntoView = true,
 ): Transaction {
-  const set = state.changes(changes)
-  return state.update({
-    changes: set,
-    effects: undoGroup.of({ before: state.doc, after: set.apply(state.doc) }),
-    annotations: isolateHistory.of('full'),
-    scrollIntoView,
-  })
+  const changes = state.changes(spec)
+  return state.update({ changes, scrollIntoView, ...grouped(state.doc, changes.apply(state.doc)) })
 }
 
-/** Records an already applied change, which the main process made at this window's request, as an act that can be undone. */
+/** Records a change that the main process has already made at this window's request, so that it can be undone. */
 export function recordUndoGroup(state: EditorState, { before, after }: UndoGroup): Transaction {
-  return state.update({
-    effects: undoGroup.of({ before, after }),
-    annotations: isolateHistory.of('full'),
-  })
+  return state.update(grouped(before, after))
 }
 
-/** Wraps a command so that its changes form one act. */
+/** Wraps a command so that its changes form one undo group. */
 export function inOneGo(command: StateCommand): StateCommand {
-  return ({ state, dispatch }) =>
-    command({
-      state,
-      dispatch: ({ changes, newSelection, newDoc }) =>
-        dispatch(
-          state.update({
-            changes,
-            selection: newSelection,
-            effects: undoGroup.of({ before: state.doc, after: newDoc }),
-            annotations: isolateHistory.of('full'),
-            scrollIntoView: true,
-          }),
-        ),
-    })
+  return ({ state, dispatch }) => {
+    const regroup = ({ changes, newSelection: selection, newDoc }: Transaction): void =>
+      dispatch(
+        state.update({ changes, selection, scrollIntoView: true, ...grouped(state.doc, newDoc) }),
+      )
+    return command({ state, dispatch: regroup })
+  }
 }
 
 interface Target {
@@ -106,7 +97,7 @@ function stepping(step: StateCommand): (target: Target) => boolean {
     })
 }
 
-/** The undo or redo transaction, followed by a correction if others have edited the text since the act. */
+/** The undo or redo transaction, followed by a correction if others have edited the text since the group was made. */
 function preservingRemoteEdits(transaction: Transaction): readonly Transaction[] {
   const known = transaction.effects.find((effect) => effect.is(undoGroup))
   if (known === undefined) return [transaction]

@@ -6,7 +6,7 @@ import { completion } from './completion.tsx'
 import { folding } from './folding/folding.ts'
 import { selectionToolbar } from './formatting/selection-toolbar.tsx'
 import { slashMenu } from './formatting/slash-menu.ts'
-import { properties } from './properties/properties.ts'
+import { propertiesPanel } from './properties/properties.ts'
 import { tables } from './tables/tables.ts'
 import { viewUpdates } from './view-updates.ts'
 import { vimKeys } from './vim/vim-keys.ts'
@@ -24,12 +24,12 @@ export function writingTools({ usesVimKeys, attach }: WritingPorts): Extension {
   }
   return [
     vimKeys(usesVimKeys),
-    completion(),
-    tables(),
-    properties(),
+    completion,
+    tables,
+    propertiesPanel,
     pasting({ attach }),
     copying,
-    folding(),
+    folding,
     slashMenu(chooseFiles),
     selectionToolbar,
     viewUpdates,

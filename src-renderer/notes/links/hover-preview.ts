@@ -8,7 +8,7 @@ import { linkInValue } from '../../../src-shared/markdown/front-matter-links.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { unlessLost } from '../../bridge.ts'
 import { linkOf } from '../editor/preview/link-targets.ts'
-import { element } from '../render/rendering.ts'
+import { element } from '../editor/preview/widgets.ts'
 import { noteOf } from '../session/note-of.ts'
 import { type ContentPorts, linkedContent } from './linked-content.ts'
 

@@ -1,7 +1,7 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { element } from '../render/rendering.ts'
+import { element } from '../editor/preview/widgets.ts'
 import { type ContentPorts, type EmbedTarget, keyOf, linkedContent } from './linked-content.ts'
 
 /** Measured heights, so that scrolling past an embed that is drawn again does not jump. */

@@ -1,6 +1,6 @@
 import tokens from '../../styles/tokens.css?inline'
+import { element } from '../editor/preview/widgets.ts'
 import rendered from '../render/rendered.css?inline'
-import { element } from '../render/rendering.ts'
 import page from './page.css?inline'
 
 const policy = "default-src 'none'; img-src data:; style-src 'unsafe-inline'"
@@ -22,10 +22,10 @@ export function htmlFile(title: string, content: HTMLElement): string {
     '<meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
-    element('title', '', [title]).outerHTML,
+    element('title', '', title).outerHTML,
     `<style>${tokens}${rendered}${page}${body}</style>`,
     '</head>',
-    `<body>${element('main', '', [content]).outerHTML}</body>`,
+    `<body>${element('main', '', content).outerHTML}</body>`,
     '</html>',
     '',
   ].join('\n')

@@ -3,11 +3,12 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FileInfo } from '../../../src-shared/ipc/contract.ts'
 import { linkInValue } from '../../../src-shared/markdown/front-matter-links.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { element } from '../editor/preview/widgets.ts'
 import { textsOf } from '../editor/properties/property-edits.ts'
 import { readProperties } from '../editor/properties/property-model.ts'
 import { labelOf } from '../render/link-label.ts'
 import { renderMarkdown } from '../render/render-markdown.ts'
-import { type Embed, element } from '../render/rendering.ts'
+import type { Embed } from '../render/rendering.ts'
 
 export interface NoteText {
   readonly id: NoteId
@@ -77,7 +78,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
   const page = await render(note, [])
   const first = page.firstElementChild
   const isTitled = first?.tagName === 'H1' || first?.textContent?.trim() === title
-  const heading = isTitled && first !== null ? first : element('h1', '', [title])
+  const heading = isTitled && first !== null ? first : element('h1', '', title)
   page.prepend(heading, ...propertyList(note.text))
   return { element: page, missing }
 }
@@ -100,7 +101,7 @@ function propertyList(text: string): readonly HTMLElement[] {
     })
     return formatted.length === 0
       ? []
-      : [element('dt', '', [name]), element('dd', '', [formatted.join(', ')])]
+      : [element('dt', '', name), element('dd', '', formatted.join(', '))]
   })
   return rows.length === 0 ? [] : [element('dl', 'page-properties', rows)]
 }

@@ -9,7 +9,7 @@ import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Exported, WindowBridge } from '../../bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { listed } from '../../ui/number-format.ts'
-import { element } from '../render/rendering.ts'
+import { element } from '../editor/preview/widgets.ts'
 import { htmlFile } from './html-file.ts'
 import { type NoteText, notePage, type PagePorts } from './note-page.ts'
 import './page.css'
@@ -67,7 +67,7 @@ function dataAddress(blob: Blob): Promise<string> {
 /** Puts the page where the print style sheet shows it instead of the window. */
 async function mount(page: HTMLElement): Promise<HTMLElement> {
   document.querySelector('.paper')?.remove()
-  const paper = document.body.appendChild(element('div', 'paper', [page]))
+  const paper = document.body.appendChild(element('div', 'paper', page))
   // Laying the page out starts the loading of its fonts.
   paper.getBoundingClientRect()
   await document.fonts.ready

@@ -1,11 +1,13 @@
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { calloutIcon, calloutStyle } from '../editor/preview/callout-types.ts'
+import { headings } from '../editor/preview/headings.ts'
 import { renderDiagram } from '../editor/preview/render-diagram.ts'
+import { element } from '../editor/preview/widgets.ts'
 import { alignmentOf } from '../editor/tables/table-model.ts'
 import { renderHtmlBlock } from './html.ts'
 import { renderFormula, renderInlines } from './inlines.ts'
-import { childrenOf, element, type Rendering, sourceOf } from './rendering.ts'
+import { childrenOf, type Rendering, sourceOf } from './rendering.ts'
 
 type Block = (rendering: Rendering, node: SyntaxNode) => Node | null
 
@@ -14,14 +16,9 @@ export function renderBlocks(rendering: Rendering, parent: SyntaxNode): readonly
   return childrenOf(parent).flatMap((node) => blocks[node.name]?.(rendering, node) ?? [])
 }
 
-function withText<E extends HTMLElement>(box: E, rendering: Rendering, node: SyntaxNode): E {
-  box.append(renderInlines(rendering, node))
-  box.dir = 'auto'
-  return box
-}
-
 const paragraph: Block = (rendering, node) => {
-  const made = withText(element('p'), rendering, node)
+  const made = element('p', '', renderInlines(rendering, node))
+  made.dir = 'auto'
   return made.childElementCount === 0 && made.textContent?.trim() === '' ? null : made
 }
 
@@ -54,13 +51,13 @@ const list: Block = (rendering, node) => {
 
 const task: Block = (rendering, node) => {
   const isDone = sourceOf(rendering, node.getChild('TaskMarker')).charAt(1) !== ' '
-  const words = element('span', '', [renderInlines(rendering, node)])
+  const words = element('span', '', renderInlines(rendering, node))
   const box = element('input')
   box.type = 'checkbox'
   box.disabled = true
   box.defaultChecked = isDone
   box.setAttribute('aria-label', isDone ? t('Completed') : t('Not completed'))
-  return element('p', isDone ? 'rendered-task is-done' : 'rendered-task', [box, words])
+  return element('p', isDone ? 'rendered-task is-done' : 'rendered-task', box, words)
 }
 
 const quote: Block = (rendering, node) => {
@@ -68,21 +65,14 @@ const quote: Block = (rendering, node) => {
   if (header === null) return element('blockquote', '', renderBlocks(rendering, node))
   const { kind, title } = calloutStyle(sourceOf(rendering, header.getChild('CalloutType')))
   const written = header.getChild('CalloutTitle')
-  const words = element('strong', '', [
-    written === null ? title : renderInlines(rendering, written),
-  ])
+  const words = element('strong', '', written === null ? title : renderInlines(rendering, written))
   const { isDocument = false, isImmediate = false } = rendering.ports
   const head = isImmediate ? [words] : [calloutIcon(kind), words]
   const fold = isDocument || isImmediate ? '' : sourceOf(rendering, header.getChild('CalloutFold'))
-  const content = [
-    element(fold === '' ? 'p' : 'summary', 'rendered-callout-title', head),
-    ...renderBlocks(rendering, node),
-  ]
-  const box = element(
-    fold === '' ? 'blockquote' : 'details',
-    `rendered-callout is-${kind}`,
-    content,
-  )
+  const [tag, titleTag] =
+    fold === '' ? (['blockquote', 'p'] as const) : (['details', 'summary'] as const)
+  const caption = element(titleTag, 'rendered-callout-title', head)
+  const box = element(tag, `rendered-callout is-${kind}`, caption, renderBlocks(rendering, node))
   box.toggleAttribute('open', fold === '+')
   return box
 }
@@ -91,9 +81,9 @@ const code: Block = (rendering, node) => {
   const lines = node.getChildren('CodeText').map((part) => sourceOf(rendering, part))
   const text = lines.join('').replace(/\r\n?/g, '\n').replace(/\r$/, '')
   const [language = ''] = sourceOf(rendering, node.getChild('CodeInfo')).trim().split(/\s/)
-  const made = element('pre', '', [element('code', language && `language-${language}`, [text])])
+  const made = element('pre', '', element('code', language && `language-${language}`, text))
   if (language.toLowerCase() !== 'mermaid' || rendering.ports.isImmediate === true) return made
-  const figure = element('div', 'rendered-diagram', [made])
+  const figure = element('div', 'rendered-diagram', made)
   rendering.pending.push(
     renderDiagram(figure, text, rendering.ports.isDocument ? 'light' : undefined),
   )
@@ -128,7 +118,7 @@ const table: Block = (rendering, node) => {
   const rows = node.getChildren('TableRow').filter((row) => !isBlockId(row))
   const head = element('thead', '', node.getChildren('TableHeader').map(renderRow))
   const body = element('tbody', '', rows.map(renderRow))
-  return element('div', 'rendered-table', [element('table', '', [head, body])])
+  return element('div', 'rendered-table', element('table', '', head, body))
 }
 
 const html: Block = (rendering, node) => {
@@ -137,13 +127,8 @@ const html: Block = (rendering, node) => {
   return renderHtmlBlock(rendering, isQuoted ? source.replace(/\n[ \t>]*/g, '\n') : source)
 }
 
-const headings = [1, 2, 3, 4, 5, 6].flatMap((level) => [
-  `ATXHeading${level}`,
-  `SetextHeading${level}`,
-])
-
 const blocks: Readonly<Record<string, Block>> = {
-  ...Object.fromEntries(headings.map((name) => [name, heading])),
+  ...Object.fromEntries(headings.nodes.map((name) => [name, heading])),
   Paragraph: paragraph,
   BulletList: list,
   OrderedList: list,
@@ -151,7 +136,7 @@ const blocks: Readonly<Record<string, Block>> = {
   Blockquote: quote,
   FencedCode: code,
   CodeBlock: code,
-  MathBlock: (rendering, node) => element('p', '', [renderFormula(rendering, node)]),
+  MathBlock: (rendering, node) => element('p', '', renderFormula(rendering, node)),
   Table: table,
   HTMLBlock: html,
   HorizontalRule: () => element('hr'),

@@ -2,8 +2,9 @@
 import { decodeEntities } from '../../../src-shared/markdown/entities.ts'
 import { htmlTagsIn } from '../../../src-shared/markdown/html.ts'
 import { safeStyle, sanitizeHtml } from '../editor/preview/sanitize.ts'
+import { element } from '../editor/preview/widgets.ts'
 import { renderAddress, renderEmbed } from './links.ts'
-import { element, type Rendering } from './rendering.ts'
+import type { Rendering } from './rendering.ts'
 
 const inlineNames = new Set(
   'abbr b cite code del em font i ins kbd mark q rp rt ruby s small span strike strong sub sup u var'.split(
@@ -39,7 +40,7 @@ export function inlineTag(rendering: Rendering, tag: string): InlineTag | null {
 
 export function renderHtmlBlock(rendering: Rendering, html: string): HTMLElement {
   const box = element('div', 'rendered-html')
-  if (rendering.ports.isImmediate === true) return element('pre', '', [html])
+  if (rendering.ports.isImmediate === true) return element('pre', '', html)
   const fill = (fragment: DocumentFragment): void => {
     box.append(fragment)
     for (const image of box.querySelectorAll('img')) {

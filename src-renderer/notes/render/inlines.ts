@@ -1,11 +1,15 @@
 import type { SyntaxNode } from '@lezer/common'
 import { decodeEntities } from '../../../src-shared/markdown/entities.ts'
 import { linkAt } from '../../../src-shared/markdown/links.ts'
+import { completeAddress } from '../editor/preview/addresses.ts'
+import { colorOf } from '../editor/preview/highlights.ts'
+import { texOf } from '../editor/preview/maths.ts'
 import { renderMaths } from '../editor/preview/render-maths.ts'
+import { element } from '../editor/preview/widgets.ts'
 import { inlineTag } from './html.ts'
 import { labelOf } from './link-label.ts'
 import { embedOf, renderAddress, renderEmbed, renderLink } from './links.ts'
-import { childrenOf, element, type Rendering, sourceOf } from './rendering.ts'
+import { childrenOf, type Rendering, sourceOf } from './rendering.ts'
 
 type Inline = (rendering: Rendering, node: SyntaxNode) => Node | string
 
@@ -22,10 +26,8 @@ export function renderInlines(
   const append = (part: Node | string): void => (open.at(-1)?.node ?? fragment).append(part)
   let at = from
   const appendText = (end: number): void => {
-    for (const [index, line] of rendering
-      .read(at, end)
-      .split(/\r\n?|\n/)
-      .entries()) {
+    const lines = rendering.read(at, end).split(/\r\n?|\n/)
+    for (const [index, line] of lines.entries()) {
       if (index > 0) append(element('br'))
       if (line !== '') append(index > 0 ? line.trimStart() : line)
     }
@@ -53,7 +55,7 @@ function renderInline(rendering: Rendering, node: SyntaxNode): Node | string {
 }
 
 function wrapped(name: 'em' | 'strong' | 'del'): Inline {
-  return (rendering, node) => element(name, '', [renderInlines(rendering, node)])
+  return (rendering, node) => element(name, '', renderInlines(rendering, node))
 }
 
 function between(rendering: Rendering, node: SyntaxNode): string {
@@ -63,26 +65,13 @@ function between(rendering: Rendering, node: SyntaxNode): string {
 const inlineCode: Inline = (rendering, node) => {
   const code = between(rendering, node).replace(/\r?\n[ \t>]*/g, ' ')
   const bare = /^ .*\S.* $/.test(code) ? code.slice(1, -1) : code
-  return element('code', '', [
-    node.matchContext(['TableCell']) ? bare.replaceAll('\\|', '|') : bare,
-  ])
-}
-
-const colours = {
-  '🔴': 'red',
-  '🟠': 'orange',
-  '🟡': 'yellow',
-  '🟢': 'green',
-  '🔵': 'blue',
-  '🟣': 'purple',
+  return element('code', '', node.matchContext(['TableCell']) ? bare.replaceAll('\\|', '|') : bare)
 }
 
 const highlight: Inline = (rendering, node) => {
-  const words = between(rendering, node)
-  const [emoji = '', colour] =
-    Object.entries(colours).find(([each]) => words.startsWith(each)) ?? []
-  const content = renderInlines(rendering, node, (node.firstChild?.to ?? node.from) + emoji.length)
-  return element('mark', colour === undefined ? '' : `is-${colour}`, [content])
+  const color = colorOf(between(rendering, node))
+  const from = (node.firstChild?.to ?? node.from) + (color?.emoji.length ?? 0)
+  return element('mark', color && `is-${color.name}`, renderInlines(rendering, node, from))
 }
 
 const link: Inline = (rendering, node) => {
@@ -100,35 +89,27 @@ function unlinked(rendering: Rendering, node: SyntaxNode): Node | string {
   const [open, close] = node.getChildren('LinkMark')
   if (open === undefined || close === undefined) return sourceOf(rendering, node)
   const words = renderInlines(rendering, node, open.to, close.from)
-  return element('span', '', [
-    sourceOf(rendering, open),
-    words,
-    rendering.read(close.from, node.to),
-  ])
+  return element('span', '', sourceOf(rendering, open), words, rendering.read(close.from, node.to))
 }
 
 const bareAddress: Inline = (rendering, node) => {
   const text = sourceOf(rendering, node.getChild('URL') ?? node)
   if (node.matchContext(['Link'])) return text
-  const scheme = /^[a-z][a-z\d+.-]*:/i.test(text) ? '' : text.includes('@') ? 'mailto:' : 'https://'
-  return renderAddress(rendering, scheme + text, [text])
+  return renderAddress(rendering, completeAddress(text) ?? text, [text])
 }
 
 const hashtag: Inline = (rendering, node) => {
   const text = sourceOf(rendering, node)
-  const pill = element('span', 'rendered-tag', [text])
+  const pill = element('span', 'rendered-tag', text)
   rendering.ports.tag?.(pill, text.slice(1))
   return pill
 }
 
 export function renderFormula(rendering: Rendering, node: SyntaxNode): HTMLElement {
   const isDisplay = node.name !== 'InlineMath'
-  const tex = node
-    .getChildren('MathText')
-    .map((line) => sourceOf(rendering, line))
-    .join('\n')
+  const tex = texOf(node, rendering.read)
   const source = isDisplay ? `$$${tex}$$` : `$${tex}$`
-  const formula = element('span', isDisplay ? 'rendered-formula' : '', [source])
+  const formula = element('span', isDisplay ? 'rendered-formula' : '', source)
   if (rendering.ports.isImmediate !== true)
     rendering.pending.push(renderMaths(formula, tex, isDisplay))
   return formula
@@ -140,9 +121,9 @@ const footnote: Inline = (rendering, node) => {
   const text = node.name === 'InlineFootnote' ? node : footnoteDefinitions.get(label)
   if (text === undefined) return sourceOf(rendering, node)
   const number = footnotes.indexOf(text) + 1 || footnotes.push(text)
-  const anchor = element('a', '', [String(number)])
+  const anchor = element('a', '', String(number))
   if (ports.isDocument === true) anchor.href = `#footnote-${number}`
-  return element('sup', 'rendered-footnote', [anchor])
+  return element('sup', 'rendered-footnote', anchor)
 }
 
 const nothing: Inline = () => ''

@@ -1,7 +1,9 @@
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { safeLink } from '../editor/links.ts'
+import { element } from '../editor/preview/widgets.ts'
+import { foundLink } from '../files/file-links.ts'
 import { labelOf } from './link-label.ts'
-import { type Embed, element, type Rendering } from './rendering.ts'
+import type { Embed, Rendering } from './rendering.ts'
 
 type Label = readonly (Node | string)[]
 
@@ -20,14 +22,9 @@ export function renderLink(rendering: Rendering, link: MarkdownLink, label: Labe
   return anchor
 }
 
-/** `words|300` and `300x200` set a width. */
 export function embedOf(link: MarkdownLink): Embed {
-  const label = link.label ?? ''
-  const size =
-    link.kind === 'wiki' ? /(?:^|\\?\|)(\d{1,5})(?:x\d{1,5})?$/ : /\\?\|(\d{1,5})(?:x\d{1,5})?$/
-  const sized = size.exec(label)
-  const width = sized === null ? null : Number(sized[1])
-  return { destination: link.destination, link, alt: label.slice(0, sized?.index), width }
+  const { alt, width } = foundLink(link)
+  return { destination: link.destination, link, alt, width }
 }
 
 /** Shows a link until the embed is there, and for good if there is none. */

@@ -1,10 +1,11 @@
 /** Markdown as DOM, for embeds, previews, the clipboard, paper and files. A note's text only ever becomes text nodes. */
 import type { SyntaxNode } from '@lezer/common'
-import { definitionsIn } from '../../../src-shared/markdown/links.ts'
+import { lazyDefinitions } from '../../../src-shared/markdown/link-nodes.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
+import { element } from '../editor/preview/widgets.ts'
 import { renderBlocks } from './blocks.ts'
 import { renderInlines } from './inlines.ts'
-import { element, type Rendering, type RenderPorts } from './rendering.ts'
+import type { Rendering, RenderPorts } from './rendering.ts'
 import './rendered.css'
 
 export interface Rendered {
@@ -23,7 +24,7 @@ export function renderMarkdown(text: string, ports: RenderPorts = {}): Rendered 
     const label = node.getChild('FootnoteLabel')
     if (label !== null) footnoteDefinitions.set(read(label.from, label.to).toLowerCase(), node)
   }
-  const definitions = definitionsIn(tree, read)
+  const definitions = lazyDefinitions(tree, read)
   const rendering: Rendering = {
     ports,
     read,

@@ -58,15 +58,15 @@ describe.each(['\n', '\r\n', '\r'])('with the line end %j', (lineEnd) => {
 })
 
 test.each([
-  ['![[ Work/Plan.md #Part \\| words ]]', ['Plan', 'Part', 'words']],
-  ['[*a*](<../My Plan.md#One%20two> "title")', ['My Plan', 'One%20two', '*a*']],
-  ['[a][B]\n\n> [b]: Work/Plan%20B.MD#^id', ['Plan%20B', '^id', 'a']],
-  ["---\nup: '[[Bo''s#A|it''s]]'\n---\n", ["Bo''s", 'A', "it''s"]],
-  ['[https://a.example](Plan#x)', ['Plan', 'x', 'https://a.example']],
-])('gives the offsets of name, heading and label in %j', (text, expected) => {
+  ['![[ Work/Plan.md #Part \\| words ]]', ['Work/Plan.md', 'words']],
+  ['[*a*](<../My Plan.md#One%20two> "title")', ['../My Plan.md', '*a*']],
+  ['[a][B]\n\n> [b]: Work/Plan%20B.MD#^id', ['Work/Plan%20B.MD', 'a']],
+  ["---\nup: '[[Bo''s#A|it''s]]'\n---\n", ["Bo''s", "it''s"]],
+  ['[https://a.example](Plan#x)', ['Plan', 'https://a.example']],
+])('gives the offsets of path and label in %j', (text, expected) => {
   const [link] = linksOf(text)
   const source = (span?: Span | null) => text.slice(span?.from, span?.to)
-  expect([link?.nameSpan, link?.subpathSpan, link?.labelSpan].map(source)).toEqual(expected)
+  expect([link?.pathSpan, link?.labelSpan].map(source)).toEqual(expected)
 })
 
 test('finds quoted links in every form of YAML list, and none in other text', () => {
@@ -113,7 +113,7 @@ test.each(['100% (a) #1 <b>', 'Re: plan', 'a\\(b &amp; c', 'Café 会議'])(
 
 test('two uses of one definition change it once', () => {
   const text = '[a] [b][a]\n\n[a]: Old.md'
-  const edits = linksOf(text).map((link) => ({ ...link.nameSpan, insert: 'New' }))
+  const edits = linksOf(text).map((link) => ({ ...link.pathSpan, insert: 'New.md' }))
   expect(applyEdits(text, edits)).toBe('[a] [b][a]\n\n[a]: New.md')
 })
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
+import { parseMarkdown, parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
-import { scanMarkdown } from '../../../src-shared/markdown/scan.ts'
 import { simplePlainText } from '../../../src-shared/markdown/simple-text.ts'
 import { blockIdsOf, headingsOf, tasksOf } from '../../../src-shared/markdown/structure.ts'
 import { tagsOf } from '../../../src-shared/markdown/tags.ts'
@@ -67,10 +67,16 @@ test('tags may hold any script and emoji, and end at punctuation', () => {
   ])
 })
 
-test('a scan gives every part', () => {
+test('one parse gives every part', () => {
   const text = '# A\n- [ ] [[b]] #c ^d'
-  const { links, tags, headings, tasks } = scanMarkdown(text)
-  const blockIds = blockIdsOf(text)
+  const parse = parseOnce()
+  const [links, tags, headings, blockIds, tasks] = [
+    linksOf,
+    tagsOf,
+    headingsOf,
+    blockIdsOf,
+    tasksOf,
+  ].map((find) => find(text, parse))
   expect([links[0]?.path, tags[0]?.name, headings[0]?.text, blockIds[0]?.id, tasks.length]).toEqual(
     ['b', 'c', 'A', 'd', 1],
   )
@@ -156,4 +162,14 @@ test('the shortcut gives what the parser gives, or nothing', () => {
     if (simple !== null) expect(oneLine(simple)).toBe(oneLine(plainTextOf(text)))
   })
   fc.assert(property, { numRuns: 3_000, seed: 1 })
+})
+
+test('long runs of spaces are passed over quickly, and still make a hard break at the end of a line', () => {
+  const line = `*a*${' '.repeat(500)}`
+  expect(parseMarkdown(`${line}b`).toString()).not.toContain('HardBreak')
+  expect(parseMarkdown(`${line}\nb`).toString()).toContain('HardBreak')
+  const before = process.cpuUsage()
+  // Under the length from which runs are shortened.
+  for (let count = 0; count < 20; count++) parseMarkdown(`*a*${' '.repeat(8_000)}b`)
+  expect(process.cpuUsage(before).user / 1_000).toBeLessThan(500)
 })

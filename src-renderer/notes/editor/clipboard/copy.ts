@@ -1,7 +1,7 @@
-import { type EditorView, ViewPlugin } from '@codemirror/view'
 import { renderMarkdown } from '../../render/render-markdown.ts'
-import { element } from '../../render/rendering.ts'
 import { isWithin } from '../formatting/context.ts'
+import { element } from '../preview/widgets.ts'
+import { scopedPlugin } from '../scoped-plugin.ts'
 
 /** Marks a copy whose plain text is its Markdown source, so that pasting it does not convert its HTML back. */
 export const markdownType = 'text/markdown'
@@ -10,7 +10,7 @@ export const markdownType = 'text/markdown'
 export const copiedLengthMax = 262_144
 
 function htmlOf(markdown: string, isCode: boolean): string {
-  if (isCode) return element('pre', '', [element('code', '', [markdown])]).outerHTML
+  if (isCode) return element('pre', '', element('code', '', markdown)).outerHTML
   const { element: root } = renderMarkdown(markdown, { isImmediate: true })
   // Other programs know neither these style sheets nor checkboxes.
   for (const table of root.querySelectorAll('table')) {
@@ -25,7 +25,7 @@ function htmlOf(markdown: string, isCode: boolean): string {
 }
 
 /** Adds HTML to the Markdown that the editor copies or cuts, for mail and word processors. */
-export const copying = ViewPlugin.define((view: EditorView) => {
+export const copying = scopedPlugin((view, signal) => {
   let isCode = false
   const before = (): void => {
     const { from, to } = view.state.selection.main
@@ -40,10 +40,9 @@ export const copying = ViewPlugin.define((view: EditorView) => {
     const html = markdown.length > copiedLengthMax ? '' : htmlOf(markdown, isCode)
     if (html !== '') clipboardData?.setData('text/html', html)
   }
-  const listening = new AbortController()
   for (const name of ['copy', 'cut'] as const) {
-    view.dom.addEventListener(name, before, { capture: true, signal: listening.signal })
-    view.dom.addEventListener(name, after, { signal: listening.signal })
+    view.dom.addEventListener(name, before, { capture: true, signal })
+    view.dom.addEventListener(name, after, { signal })
   }
-  return { destroy: () => listening.abort() }
+  return {}
 })

@@ -81,21 +81,13 @@ export function fitted(markdown: string, around: Around): string {
   const isBlank = (line: string) => !/[^\s>]/.test(line)
   const last = markdown.slice(markdown.lastIndexOf('\n') + 1)
   const needsGap = /^(?:\| |---)/.test(markdown) && !isBlank(around.lineAbove)
-  const lead = !opensBlock.test(markdown)
-    ? ''
-    : !isBlank(around.before)
-      ? '\n\n'
-      : needsGap
-        ? '\n'
-        : ''
   const endsGap = last.startsWith('| ') && !isBlank(around.lineBelow)
-  const tail = !opensBlock.test(last.trimStart())
-    ? ''
-    : !isBlank(around.after)
-      ? '\n\n'
-      : endsGap
-        ? '\n'
-        : ''
+  const gap = (beside: string, needsEmptyLine: boolean): string => {
+    if (!isBlank(beside)) return '\n\n'
+    return needsEmptyLine ? '\n' : ''
+  }
+  const lead = opensBlock.test(markdown) ? gap(around.before, needsGap) : ''
+  const tail = opensBlock.test(last.trimStart()) ? gap(around.after, endsGap) : ''
   return (lead + markdown + tail).replaceAll('\n', `\n${quote}`)
 }
 

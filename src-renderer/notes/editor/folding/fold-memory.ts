@@ -1,10 +1,10 @@
 /** Remembers on this device what is folded in each note. A note that has changed elsewhere opens unfolded. */
 import { foldEffect, foldedRanges } from '@codemirror/language'
 import type { EditorState } from '@codemirror/state'
-import { ViewPlugin } from '@codemirror/view'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { tryToStore } from '../../../ui/storage.ts'
+import { storedArray, tryToStore } from '../../../ui/storage.ts'
 import { noteOf } from '../../session/note-of.ts'
+import { scopedPlugin } from '../scoped-plugin.ts'
 
 interface Remembered {
   readonly note: string
@@ -19,12 +19,8 @@ const notesMax = 100
 const foldsMax = 200
 
 function readAll(): readonly Remembered[] {
-  try {
-    const all = JSON.parse(localStorage.getItem(key) ?? '[]') as Remembered[]
-    return all.filter(({ folds }) => Array.isArray(folds))
-  } catch {
-    return [] // corrupt value: nothing is folded
-  }
+  const all = storedArray(localStorage, key) as readonly Remembered[]
+  return all.filter((each) => Array.isArray(each?.folds))
 }
 
 function remember(state: EditorState): void {
@@ -32,44 +28,42 @@ function remember(state: EditorState): void {
   if (note === null) return
   const folds: Span[] = []
   foldedRanges(state).between(0, state.doc.length, (from, to) => void folds.push({ from, to }))
-  const own = {
+  const entry = {
     note,
     length: state.doc.length,
     folds: folds.sort((a, b) => a.from - b.from).slice(0, foldsMax),
   }
   const others = readAll().filter((each) => each.note !== note)
-  const all = folds.length === 0 ? others : [own, ...others]
+  const all = folds.length === 0 ? others : [entry, ...others]
   tryToStore(localStorage, key, JSON.stringify(all.slice(0, notesMax)))
 }
 
 function rememberedFolds(state: EditorState): readonly Span[] {
   const { doc, selection } = state
-  const own = readAll().find(({ note, length }) => note === noteOf(state) && length === doc.length)
+  const entry = readAll().find(
+    ({ note, length }) => note === noteOf(state) && length === doc.length,
+  )
   const isLineEnd = (at: number) =>
     at <= doc.length && /^[\r\n]?$/.test(doc.sliceString(at, at + 1))
   const hidesCursor = ({ from, to }: Span) =>
     selection.main.head > from && selection.main.head <= to
-  return own?.folds.filter((f) => isLineEnd(f.from) && isLineEnd(f.to) && !hidesCursor(f)) ?? []
+  return entry?.folds.filter((f) => isLineEnd(f.from) && isLineEnd(f.to) && !hidesCursor(f)) ?? []
 }
 
-export const foldMemory = ViewPlugin.define((view) => {
-  let isAlive = true
+export const foldMemory = scopedPlugin((view, signal) => {
   queueMicrotask(() => {
-    const folds = isAlive && foldedRanges(view.state).size === 0 ? rememberedFolds(view.state) : []
+    if (signal.aborted || foldedRanges(view.state).size > 0) return
+    const folds = rememberedFolds(view.state)
     if (folds.length > 0) view.dispatch({ effects: folds.map((fold) => foldEffect.of(fold)) })
   })
   const leave = (): void => {
     if (foldedRanges(view.state).size > 0) remember(view.state)
   }
-  addEventListener('pagehide', leave)
+  addEventListener('pagehide', leave, { signal })
+  signal.addEventListener('abort', leave)
   return {
     update: ({ state, startState }) => {
       if (foldedRanges(state).size !== foldedRanges(startState).size) remember(state)
-    },
-    destroy: () => {
-      isAlive = false
-      removeEventListener('pagehide', leave)
-      leave()
     },
   }
 })

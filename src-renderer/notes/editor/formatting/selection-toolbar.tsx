@@ -4,6 +4,7 @@ import { type EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { element } from '../preview/widgets.ts'
 import { isWithin } from './context.ts'
 import { ToolbarButtons } from './toolbar-buttons.tsx'
 import { hidesToolbar } from './toolbar-setting.ts'
@@ -96,8 +97,7 @@ class SelectionToolbar {
 }
 
 function createBar(view: EditorView): { dom: HTMLElement; root: Root } {
-  const dom = view.scrollDOM.appendChild(document.createElement('div'))
-  dom.className = 'selection-toolbar'
+  const dom = view.scrollDOM.appendChild(element('div', 'selection-toolbar'))
   dom.setAttribute('role', 'toolbar')
   dom.setAttribute('aria-label', t('Formatting'))
   dom.addEventListener('mousedown', (event) => event.preventDefault())

@@ -18,7 +18,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import { type CommandId, shortcutOf } from '../../../../src-shared/ipc/commands.ts'
 import { IconButton } from '../../../ui/button.tsx'
 import { currentShortcutLabel, type DefaultShortcut } from '../../../ui/changed-shortcuts.ts'
-import { makeLink, toggleMark } from '../markdown-keys.ts'
+import { makeLink, markedNodes, toggleMark } from '../markdown-keys.ts'
 import { tableAt } from '../tables/find-table.ts'
 import { isLineKind, type LineKind, setLineKind } from './block-commands.ts'
 import { isWithin } from './context.ts'
@@ -31,19 +31,13 @@ interface Tool {
   readonly isOn?: (state: EditorState) => boolean
 }
 
-function span(
-  label: string,
-  Icon: LucideIcon,
-  mark: string,
-  node: string,
-  keys: DefaultShortcut,
-): Tool {
-  const name = new RegExp(`^${node}$`)
+function span(label: string, Icon: LucideIcon, mark: string, command: CommandId): Tool {
+  const name = new RegExp(`^${markedNodes[mark]}$`)
   const isOn = (state: EditorState) => {
     const { from, to } = state.selection.main
     return isWithin(state, Math.ceil((from + to - 1) / 2), name)
   }
-  return { label, Icon, keys, run: toggleMark(mark), isOn }
+  return { label, Icon, keys: shortcutOf(command), run: toggleMark(mark), isOn }
 }
 
 function line(label: string, Icon: LucideIcon, kind: LineKind, command: CommandId): Tool {
@@ -53,17 +47,11 @@ function line(label: string, Icon: LucideIcon, kind: LineKind, command: CommandI
 }
 
 const spanTools: readonly Tool[] = [
-  span(t('Bold'), Bold, '**', 'StrongEmphasis', shortcutOf('format.bold')),
-  span(t('Italic'), Italic, '*', 'Emphasis', shortcutOf('format.italic')),
-  span(
-    t('Strikethrough'),
-    Strikethrough,
-    '~~',
-    'Strikethrough',
-    shortcutOf('format.strikethrough'),
-  ),
-  span(t('Highlight'), Highlighter, '==', 'Highlight', shortcutOf('format.highlight')),
-  span(t('Code'), Code, '`', 'InlineCode', shortcutOf('format.code')),
+  span(t('Bold'), Bold, '**', 'format.bold'),
+  span(t('Italic'), Italic, '*', 'format.italic'),
+  span(t('Strikethrough'), Strikethrough, '~~', 'format.strikethrough'),
+  span(t('Highlight'), Highlighter, '==', 'format.highlight'),
+  span(t('Code'), Code, '`', 'format.code'),
   {
     label: t('Link'),
     Icon: Link,

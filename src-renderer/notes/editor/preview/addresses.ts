@@ -11,7 +11,7 @@ function isBare({ parent, prevSibling }: SyntaxNode): boolean {
 }
 
 /** As GitHub reads `www.example.org` and `ann@example.org`. Null for a path. */
-function completed(address: string): string | null {
+export function completeAddress(address: string): string | null {
   if (/^[a-z][a-z0-9+.-]+:/i.test(address)) return address
   if (/^www\./i.test(address)) return `https://${address}`
   return /^[^\s/]+@[^\s/]+$/.test(address) ? `mailto:${address}` : null
@@ -21,7 +21,7 @@ function completed(address: string): string | null {
 export const addresses: Construct = {
   nodes: ['URL'],
   inline: (url, draw) => {
-    if (!isBare(url) || completed(draw.text(url.from, url.to)) === null) return
+    if (!isBare(url) || completeAddress(draw.text(url.from, url.to)) === null) return
     const { from, to } = url.parent?.name === 'Autolink' ? url.parent : url
     if (draw.isRevealed(from, to)) return draw.mark(url.from, url.to, 'md-link is-bare')
     draw.clickable(url.from, url.to, 'md-link is-bare')
@@ -29,7 +29,7 @@ export const addresses: Construct = {
     draw.hide(url.to, to)
   },
   follow: (url, { state }) => {
-    const address = isBare(url) ? completed(state.sliceDoc(url.from, url.to)) : null
+    const address = isBare(url) ? completeAddress(state.sliceDoc(url.from, url.to)) : null
     if (address !== null) state.facet(linkPorts).openAddress(address)
     return address !== null
   },

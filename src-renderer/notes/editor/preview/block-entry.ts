@@ -20,9 +20,7 @@ function enter(isDown: boolean): Command {
   }
 }
 
-export function blockEntry(): Extension {
-  return keymap.of([
-    { key: 'ArrowDown', run: enter(true) },
-    { key: 'ArrowUp', run: enter(false) },
-  ])
-}
+export const blockEntry: Extension = keymap.of([
+  { key: 'ArrowDown', run: enter(true) },
+  { key: 'ArrowUp', run: enter(false) },
+])

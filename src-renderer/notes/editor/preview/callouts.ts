@@ -1,13 +1,14 @@
 import { syntaxTree } from '@codemirror/language'
 import { type EditorState, MapMode, StateEffect, StateField } from '@codemirror/state'
-import { Decoration, type EditorView, WidgetType } from '@codemirror/view'
+import { Decoration, type EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { closestNode } from '../syntax-nodes.ts'
 import { type CalloutKind, calloutIcon, calloutStyle } from './callout-types.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { ems } from './line-layout.ts'
 import { redraw } from './revealing.ts'
-import { element, iconButton } from './widgets.ts'
+import { element, iconButton, PropsWidget, setLabel } from './widgets.ts'
 
 /** In ems. */
 const paddingWidth = 1.1
@@ -95,31 +96,18 @@ function drawHeader(
   if (title !== null) draw.mark(title.from, title.to, 'md-callout-title')
   const line = draw.state.doc.lineAt(header.from)
   if (!draw.isRevealed(line.from, line.to)) {
-    const label = new Label(style.kind, title === null ? style.title : '')
+    const label = new Label({ kind: style.kind, title: title === null ? style.title : '' })
     draw.replace(header.from, title?.from ?? header.to, label)
   }
   if (header.getChild('CalloutFold') === null || header.to >= quote.to) return
-  const arrow = new Arrow(draw.drawnLineEnd(header.from) >= quote.to)
+  const arrow = new Arrow({ isFolded: draw.drawnLineEnd(header.from) >= quote.to })
   // The style sheet puts it at the end of the line; there, a widget would border on the folded text.
   if (draw.mode !== 'source') draw.add(Decoration.widget({ widget: arrow, side: -1 }), line.from)
 }
 
-class Label extends WidgetType {
-  readonly #kind: CalloutKind
-  readonly #title: string
-
-  constructor(kind: CalloutKind, title: string) {
-    super()
-    this.#kind = kind
-    this.#title = title
-  }
-
-  override eq(other: Label): boolean {
-    return this.#kind === other.#kind && this.#title === other.#title
-  }
-
+class Label extends PropsWidget<{ kind: CalloutKind; title: string }> {
   override toDOM(): HTMLElement {
-    return element('span', 'md-callout-title', calloutIcon(this.#kind), this.#title)
+    return element('span', 'md-callout-title', calloutIcon(this.props.kind), this.props.title)
   }
 
   override ignoreEvent(): boolean {
@@ -127,18 +115,7 @@ class Label extends WidgetType {
   }
 }
 
-class Arrow extends WidgetType {
-  readonly #isFolded: boolean
-
-  constructor(isFolded: boolean) {
-    super()
-    this.#isFolded = isFolded
-  }
-
-  override eq(other: Arrow): boolean {
-    return this.#isFolded === other.#isFolded
-  }
-
+class Arrow extends PropsWidget<{ isFolded: boolean }> {
   override toDOM(view: EditorView): HTMLElement {
     const button = iconButton('chevron', 'md-callout-arrow', '')
     const box = element('span', '', button)
@@ -151,9 +128,8 @@ class Arrow extends WidgetType {
 
   override updateDOM(box: HTMLElement): boolean {
     const button = box.firstChild as HTMLElement
-    button.title = this.#isFolded ? t('Expand callout') : t('Collapse callout')
-    button.setAttribute('aria-label', button.title)
-    button.setAttribute('aria-expanded', String(!this.#isFolded))
+    setLabel(button, this.props.isFolded ? t('Expand callout') : t('Collapse callout'))
+    button.setAttribute('aria-expanded', String(!this.props.isFolded))
     return true
   }
 }
@@ -161,8 +137,10 @@ class Arrow extends WidgetType {
 /** `at` is in the header's line. A cursor in the body would keep it open, so it moves to the header. */
 function fold(view: EditorView, at: number, isFolded: boolean): void {
   const { state } = view
-  let header: SyntaxNode | null = syntaxTree(state).resolve(state.doc.lineAt(at).to, -1)
-  while (header !== null && header.name !== 'CalloutHeader') header = header.parent
+  const header = closestNode(
+    syntaxTree(state).resolve(state.doc.lineAt(at).to, -1),
+    'CalloutHeader',
+  )
   if (header === null) return
   const { from, to } = state.selection.main
   const isInside = to > header.to && from <= (header.parent?.to ?? 0)

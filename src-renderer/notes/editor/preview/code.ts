@@ -3,10 +3,11 @@ import type { EditorState } from '@codemirror/state'
 import { type EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { closestNode } from '../syntax-nodes.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { icon } from './icons.ts'
 import { ems } from './line-layout.ts'
-import { iconButton } from './widgets.ts'
+import { element, iconButton, setLabel } from './widgets.ts'
 
 const nodes = ['FencedCode', 'CodeBlock', 'LongCode']
 
@@ -61,12 +62,10 @@ class CopyButton extends WidgetType {
     const button = iconButton('copy', 'md-copy', t('Copy code'))
     const show = (name: 'copy' | 'check' | 'cross', label: string): void => {
       button.replaceChildren(icon(name))
-      button.title = label
-      button.setAttribute('aria-label', label)
+      setLabel(button, label)
     }
     button.addEventListener('click', async () => {
-      let node: SyntaxNode | null = syntaxTree(view.state).resolve(view.posAtDOM(button), -1)
-      while (node !== null && !nodes.includes(node.name)) node = node.parent
+      const node = closestNode(syntaxTree(view.state).resolve(view.posAtDOM(button), -1), ...nodes)
       if (node === null) return
       try {
         await navigator.clipboard.writeText(codeOf(view.state, node))
@@ -76,9 +75,7 @@ class CopyButton extends WidgetType {
       }
       setTimeout(() => show('copy', t('Copy code')), copiedMs)
     })
-    const box = document.createElement('span')
-    box.append(button)
-    return box
+    return element('span', '', button)
   }
 }
 

@@ -1,6 +1,7 @@
 import { type EditorState, Facet, type Line } from '@codemirror/state'
 import type { Decoration, EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import type { Read } from '../../../../src-shared/markdown/span.ts'
 import type { LineLayout } from './line-layout.ts'
 import type { EditorMode } from './mode.ts'
 
@@ -23,7 +24,7 @@ interface Draw {
   readonly state: EditorState
   readonly mode: EditorMode
   isRevealed(from: number, to: number): boolean
-  text(from: number, to: number): string
+  readonly text: Read
   add(decoration: Decoration, from: number, to?: number): void
 }
 

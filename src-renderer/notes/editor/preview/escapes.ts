@@ -13,7 +13,7 @@ export const escapes: Construct = {
     const character = decodeEntities(source)
     // Controls and marks of direction stay visible as their source.
     if (character !== source && !/\p{C}/u.test(character)) {
-      draw.replace(from, to, new TextWidget(character, 'md-entity'))
+      draw.replace(from, to, new TextWidget({ text: character, className: 'md-entity' }))
     }
   },
 }

@@ -51,17 +51,15 @@ function click(event: MouseEvent, view: EditorView): boolean {
   return followAt(view, pos, assoc, event)
 }
 
-export function following(): Extension {
-  return EditorView.domEventHandlers({
-    // The cursor stays where it is, and so the link stays drawn.
-    mousedown: (event) => isFollowing(event) && (clickableAt(event) !== null || isOnSource(event)),
-    click,
-    auxclick: click,
-    keydown: (event, view) => {
-      if (event.key !== 'Enter') return false
-      const focused = clickableAt(event)
-      if (focused !== null) return followElement(view, focused, event)
-      return event.altKey && followAtCursor(view, event)
-    },
-  })
-}
+export const following: Extension = EditorView.domEventHandlers({
+  // The cursor stays where it is, and so the link stays drawn.
+  mousedown: (event) => isFollowing(event) && (clickableAt(event) !== null || isOnSource(event)),
+  click,
+  auxclick: click,
+  keydown: (event, view) => {
+    if (event.key !== 'Enter') return false
+    const focused = clickableAt(event)
+    if (focused !== null) return followElement(view, focused, event)
+    return event.altKey && followAtCursor(view, event)
+  },
+})

@@ -1,11 +1,12 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState } from '@codemirror/state'
-import { EditorView, hoverTooltip, WidgetType } from '@codemirror/view'
+import { EditorView, hoverTooltip } from '@codemirror/view'
 import type { SyntaxNode, Tree } from '@lezer/common'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { plainTextOf } from '../../../../src-shared/markdown/plain-text.ts'
+import { closestNode } from '../syntax-nodes.ts'
 import type { Construct } from './construct.ts'
-import { element } from './widgets.ts'
+import { element, PropsWidget } from './widgets.ts'
 
 /** In a longer note a footnote shows its label: numbering reads the whole tree at every key. UTF-16 units. */
 export const numberedLengthMax = 131_072
@@ -64,8 +65,8 @@ export const footnotes: Construct = {
     const to = isDefinition ? labelEnd(node) : node.to
     if (isDefinition) draw.lines(node.from, node.to, 'md-footnote-text')
     if (draw.isRevealed(node.from, to) || draw.state.doc.lineAt(node.from).to < to) return true
-    const isReading = draw.mode === 'reading'
-    draw.replace(node.from, to, new Numeral(numberOf(draw.state, node), isDefinition, isReading))
+    const [number, isTabStop] = [numberOf(draw.state, node), draw.mode === 'reading']
+    draw.replace(node.from, to, new Numeral({ number, isDefinition, isTabStop }))
     return isDefinition
   },
   follow: (node, view) => {
@@ -87,37 +88,18 @@ export const footnotes: Construct = {
   },
 }
 
-class Numeral extends WidgetType {
-  readonly #number: string
-  readonly #isDefinition: boolean
-  readonly #isTabStop: boolean
-
-  constructor(number: string, isDefinition: boolean, isTabStop: boolean) {
-    super()
-    this.#number = number
-    this.#isDefinition = isDefinition
-    this.#isTabStop = isTabStop
-  }
-
-  override eq(other: Numeral): boolean {
-    return (
-      this.#number === other.#number &&
-      this.#isDefinition === other.#isDefinition &&
-      this.#isTabStop === other.#isTabStop
-    )
-  }
-
+class Numeral extends PropsWidget<{ number: string; isDefinition: boolean; isTabStop: boolean }> {
   override toDOM(): HTMLElement {
-    const numeral = this.#isDefinition
-      ? element('span', 'md-footnote-label md-clickable', `${this.#number}.`)
-      : element('sup', 'md-footnote md-clickable', this.#number)
+    const { number, isDefinition, isTabStop } = this.props
+    const numeral = isDefinition
+      ? element('span', 'md-footnote-label md-clickable', `${number}.`)
+      : element('sup', 'md-footnote md-clickable', number)
     numeral.setAttribute('role', 'link')
-    const number = this.#number
-    const name = this.#isDefinition
+    const name = isDefinition
       ? t('Back to footnote {number}', { number })
       : t('Footnote {number}', { number })
     numeral.setAttribute('aria-label', name)
-    if (this.#isTabStop) numeral.tabIndex = 0
+    if (isTabStop) numeral.tabIndex = 0
     return numeral
   }
 
@@ -140,9 +122,8 @@ function textOf(state: EditorState, node: SyntaxNode): string {
 
 export const footnoteHover = hoverTooltip(
   ({ state }, at, side) => {
-    let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, side)
-    const isUse = (name: string) => name === 'FootnoteReference' || name === 'InlineFootnote'
-    while (node !== null && !isUse(node.name)) node = node.parent
+    const inner = syntaxTree(state).resolveInner(at, side)
+    const node = closestNode(inner, 'FootnoteReference', 'InlineFootnote')
     if (node === null) return null
     const dom = element('div', 'md-footnote-hover', textOf(state, node).trim())
     dom.setAttribute('role', 'tooltip')

@@ -1,9 +1,9 @@
 import { syntaxTree } from '@codemirror/language'
-import { type EditorView, WidgetType } from '@codemirror/view'
+import type { EditorView } from '@codemirror/view'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Construct } from './construct.ts'
 import { hideEnclosingMarks } from './emphasis.ts'
-import { element } from './widgets.ts'
+import { editorButton, element, PropsWidget } from './widgets.ts'
 
 /** An emoji after the opening mark chooses the colour. Without one it is yellow. */
 const colors = [
@@ -18,7 +18,8 @@ const colors = [
 const markLength = 2
 const emojiLength = 2
 
-function colorOf(text: string) {
+/** The colour that a highlight with this text has chosen. */
+export function colorOf(text: string): (typeof colors)[number] | undefined {
   return colors.find(({ emoji }) => text.startsWith(emoji))
 }
 
@@ -31,26 +32,15 @@ export const highlights: Construct = {
     draw.mark(node.from, node.to, `md-highlight md-highlight-${name}`)
     hideEnclosingMarks(node, draw)
     if (draw.isRevealed(node.from, node.to)) {
-      if (!draw.state.readOnly) draw.widget(node.to, new Swatch(name))
+      if (!draw.state.readOnly) draw.widget(node.to, new Swatch({ color: name }))
     } else if (color !== undefined) draw.hide(start, start + emojiLength)
   },
 }
 
 /** A dot behind the highlight that opens the choice of colours. */
-class Swatch extends WidgetType {
-  readonly #color: string
-
-  constructor(color: string) {
-    super()
-    this.#color = color
-  }
-
-  override eq(other: Swatch): boolean {
-    return this.#color === other.#color
-  }
-
+class Swatch extends PropsWidget<{ color: string }> {
   override toDOM(view: EditorView): HTMLElement {
-    const swatch = dot(this.#color, t('Highlight color'))
+    const swatch = dot(this.props.color, t('Highlight color'), () => show(choices.hidden !== false))
     const choices = element('span', 'md-swatch-choices')
     const box = element('span', 'md-swatch', swatch, choices)
     const show = (isOpen: boolean): void => {
@@ -58,26 +48,20 @@ class Swatch extends WidgetType {
       swatch.setAttribute('aria-expanded', String(isOpen))
     }
     show(false)
-    swatch.addEventListener('click', () => show(choices.hidden !== false))
     for (const { name, label, emoji } of colors) {
-      const choice = dot(name, label)
-      choice.addEventListener('click', () => {
+      const choose = (): void => {
         show(false)
         recolor(view, view.posAtDOM(box), name === 'yellow' ? '' : emoji)
-      })
-      choices.append(choice)
+      }
+      choices.append(dot(name, label, choose))
     }
     box.addEventListener('mousedown', (event) => event.preventDefault())
     return box
   }
 }
 
-function dot(color: string, label: string): HTMLButtonElement {
-  const button = element('button', `md-swatch-dot md-highlight-${color}`)
-  button.type = 'button'
-  button.title = label
-  button.setAttribute('aria-label', label)
-  return button
+function dot(color: string, label: string, onClick: () => void): HTMLButtonElement {
+  return editorButton(`md-swatch-dot md-highlight-${color}`, label, onClick)
 }
 
 function recolor(view: EditorView, end: number, insert: string): void {

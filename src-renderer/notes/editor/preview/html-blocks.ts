@@ -59,7 +59,7 @@ export const htmlBlocks: Construct = {
   block: (node, draw) => {
     const source = sourceOf(node, draw)
     if (isOnlyPictures(source) || draw.isRevealed(node.from, node.to)) return
-    draw.replace(node, new RenderedWidget(html, source, 0))
+    draw.replace(node, new RenderedWidget({ renderer: html, source, cursorOffset: 0 }))
   },
   inline: (node, draw) => {
     const source = draw.text(node.from, node.to)

@@ -9,7 +9,7 @@ import {
   type ViewUpdate,
   type WidgetType,
 } from '@codemirror/view'
-import type { Span } from '../../../../src-shared/markdown/span.ts'
+import type { Read, Span } from '../../../../src-shared/markdown/span.ts'
 import { escapeBidi } from '../../../ui/number-format.ts'
 import { construct, type InlineDraw } from './construct.ts'
 import { addLayout, emptyLayout, type LineLayout } from './line-layout.ts'
@@ -47,9 +47,7 @@ class Drawing implements InlineDraw {
     return isRevealed(this.state, from, to)
   }
 
-  text(from: number, to: number): string {
-    return this.state.doc.sliceString(from, to)
-  }
+  readonly text: Read = (from, to) => this.state.doc.sliceString(from, to)
 
   add(decoration: Decoration, from: number, to = from): void {
     // A block that spans two parts is visited for each.
@@ -172,7 +170,7 @@ const plugin = ViewPlugin.fromClass(
 
 /** The link of the picture or player whose widget is at this position, or whose link ends there. */
 export function mediaSourceAt(view: EditorView, at: number, side: 'start' | 'end' = 'start') {
-  let found = null as { readonly from: number; readonly to: number } | null
+  let found = null as Span | null
   view.plugin(plugin)?.drawn.decorations.between(at, at, (from, to, { spec }) => {
     if (spec.linkLength === undefined || (side === 'start' ? from : to) !== at) return
     found = { from: to - spec.linkLength, to }
@@ -180,13 +178,11 @@ export function mediaSourceAt(view: EditorView, at: number, side: 'start' | 'end
   return found
 }
 
-export function inlineBuilder(): Extension {
-  return [
-    plugin,
-    // Outer, so that a search match or a token does not split a slot or a tag in two.
-    EditorView.outerDecorations.of(
-      (view) => view.plugin(plugin)?.drawn.decorations ?? Decoration.none,
-    ),
-    EditorView.atomicRanges.of((view) => view.plugin(plugin)?.drawn.atomic ?? Decoration.none),
-  ]
-}
+export const inlineBuilder: Extension = [
+  plugin,
+  // Outer, so that a search match or a token does not split a slot or a tag in two.
+  EditorView.outerDecorations.of(
+    (view) => view.plugin(plugin)?.drawn.decorations ?? Decoration.none,
+  ),
+  EditorView.atomicRanges.of((view) => view.plugin(plugin)?.drawn.atomic ?? Decoration.none),
+]

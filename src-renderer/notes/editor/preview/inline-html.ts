@@ -6,6 +6,7 @@ import type { Construct, InlineDraw } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 import { drawFile } from './media.ts'
 import { safeStyle } from './sanitize.ts'
+import { element } from './widgets.ts'
 
 const paired = new Set(
   'a abbr b big cite code del em font i ins kbd mark q s samp small span strike strong sub sup u var'.split(
@@ -22,9 +23,7 @@ class LineBreak extends WidgetType {
   }
 
   override toDOM(): HTMLElement {
-    const box = document.createElement('span')
-    box.append(document.createElement('br'))
-    return box
+    return element('span', '', element('br'))
   }
 }
 

@@ -2,6 +2,7 @@ import type { EditorState } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { fileOf, followToFile, hasFileEnding } from '../../files/embedded-files.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
@@ -60,7 +61,7 @@ function drawNoteEmbed(link: MarkdownLink, draw: InlineDraw): boolean {
   return true
 }
 
-const separator = new TextWidget(' › ', 'md-separator')
+const separator = new TextWidget({ text: ' › ', className: 'md-separator' })
 
 function drawLabel(node: SyntaxNode, link: MarkdownLink, isFile: boolean, draw: InlineDraw): void {
   const missing = !isFile && isMissing(draw.state, link) ? ' is-missing' : ''
@@ -82,9 +83,7 @@ function drawLabel(node: SyntaxNode, link: MarkdownLink, isFile: boolean, draw: 
   }
 }
 
-interface Label {
-  readonly from: number
-  readonly to: number
+interface Label extends Span {
   readonly isAlias: boolean
 }
 

@@ -17,14 +17,14 @@ import { tokenClasses } from './token-classes.ts'
 export function livePreview(): Extension {
   return [
     modes(),
-    revealing(),
+    revealing,
     constructs.map((each) => construct.of(each)),
     calloutFolds,
     blockBuilder,
-    inlineBuilder(),
+    inlineBuilder,
     tokenClasses,
     footnoteHover,
-    Prec.high([modeSwitch(), following(), mediaKeys()]),
-    blockEntry(),
+    Prec.high([modeSwitch, following, mediaKeys]),
+    blockEntry,
   ]
 }

@@ -1,8 +1,9 @@
 import type { SyntaxNode } from '@lezer/common'
+import type { Read } from '../../../../src-shared/markdown/span.ts'
 import { drawCodeBox } from './code.ts'
-import type { BlockDraw, Construct, InlineDraw } from './construct.ts'
+import type { BlockDraw, Construct } from './construct.ts'
 import { renderMaths } from './render-maths.ts'
-import { RenderedWidget, type Renderer } from './rendered-widget.ts'
+import { drawRendered, RenderedWidget, type Renderer } from './rendered-widget.ts'
 
 const inLine: Renderer = {
   className: 'md-formula',
@@ -16,23 +17,20 @@ const displayed: Renderer = {
   render: (box, tex) => renderMaths(box, tex, true),
 }
 
-function texOf(node: SyntaxNode, draw: InlineDraw | BlockDraw): string {
+export function texOf(node: SyntaxNode, read: Read): string {
   const tex = node
     .getChildren('MathText')
-    .map(({ from, to }) => draw.text(from, to))
+    .map(({ from, to }) => read(from, to))
     .join('\n')
   // Within a paragraph the text is one node, which includes the marks of enclosing quotes.
   return node.name === 'MathBlock' ? tex : tex.replace(/\n[ \t>]*/g, '\n')
 }
 
 function drawDisplayed(node: SyntaxNode, draw: BlockDraw): void {
-  const tex = texOf(node, draw)
-  if (tex.trim() === '') return
-  if (draw.isRevealed(node.from, node.to)) {
-    return draw.below(node, new RenderedWidget(displayed, tex, null))
-  }
+  const source = texOf(node, draw.text)
+  if (source.trim() === '') return
   const end = node.getChildren('MathText').at(-1)?.to ?? node.from
-  draw.replace(node, new RenderedWidget(displayed, tex, end - node.from))
+  drawRendered(node, draw, { renderer: displayed, source, cursorOffset: end - node.from })
 }
 
 export const maths: Construct = {
@@ -52,8 +50,10 @@ export const maths: Construct = {
     if (isRevealed) draw.mark(from, to, 'md-tex')
     const parent = node.parent?.name
     if (name === 'DisplayMath' && (parent === 'Paragraph' || parent === 'Task')) return
-    const tex = texOf(node, draw)
-    if (isRevealed) draw.widget(to, new RenderedWidget(inLine, tex, null))
-    else draw.replace(from, to, new RenderedWidget(inLine, tex, name === 'InlineMath' ? 1 : 2))
+    const source = texOf(node, draw.text)
+    const cursorOffset = isRevealed ? null : name === 'InlineMath' ? 1 : 2
+    const formula = new RenderedWidget({ renderer: inLine, source, cursorOffset })
+    if (isRevealed) draw.widget(to, formula)
+    else draw.replace(from, to, formula)
   },
 }

@@ -68,12 +68,10 @@ function isLeftToRight(view: EditorView): boolean {
   return view.textDirectionAt(view.state.selection.main.head) === Direction.LTR
 }
 
-export function mediaKeys(): Extension {
-  return keymap.of([
-    { key: 'ArrowRight', run: selectMedia(isLeftToRight) },
-    { key: 'ArrowLeft', run: selectMedia((view) => !isLeftToRight(view)) },
-    { key: 'Delete', run: selectMedia(() => true) },
-    { key: 'Backspace', run: selectMedia(() => false) },
-    { key: 'Enter', run: showSource },
-  ])
-}
+export const mediaKeys: Extension = keymap.of([
+  { key: 'ArrowRight', run: selectMedia(isLeftToRight) },
+  { key: 'ArrowLeft', run: selectMedia((view) => !isLeftToRight(view)) },
+  { key: 'Delete', run: selectMedia(() => true) },
+  { key: 'Backspace', run: selectMedia(() => false) },
+  { key: 'Enter', run: showSource },
+])

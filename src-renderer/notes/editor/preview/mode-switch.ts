@@ -89,6 +89,4 @@ const scrollKeys = EditorView.domEventHandlers({
   },
 })
 
-export function modeSwitch(): Extension {
-  return [rememberedMode, scrollKeys]
-}
+export const modeSwitch: Extension = [rememberedMode, scrollKeys]

@@ -1,14 +1,14 @@
+import { element } from './widgets.ts'
+
 /** Longer messages of a library are cut. */
 const messageLengthMax = 160
 
 /** Shows the source of something that cannot be drawn, and why. */
-export function showRenderError(element: HTMLElement, source: string, message: string): void {
-  const code = document.createElement('code')
-  code.className = 'md-error-source'
-  code.textContent = source
-  const reason = document.createElement('span')
-  reason.className = 'md-error'
-  reason.textContent =
+export function showRenderError(box: HTMLElement, source: string, message: string): void {
+  const reason =
     message.length > messageLengthMax ? `${message.slice(0, messageLengthMax)}…` : message
-  element.replaceChildren(code, reason)
+  box.replaceChildren(
+    element('code', 'md-error-source', source),
+    element('span', 'md-error', reason),
+  )
 }

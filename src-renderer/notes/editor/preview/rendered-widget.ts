@@ -1,5 +1,7 @@
-import { type EditorView, WidgetType } from '@codemirror/view'
-import { element, enterOnClick } from './widgets.ts'
+import type { EditorView } from '@codemirror/view'
+import type { SyntaxNode } from '@lezer/common'
+import type { BlockDraw } from './construct.ts'
+import { element, enterOnClick, PropsWidget } from './widgets.ts'
 
 /** How one kind of source becomes a picture of itself. */
 export interface Renderer {
@@ -14,58 +16,45 @@ export interface Renderer {
 const heights = new Map<string, number>()
 const heightsMax = 2_000
 
+interface RenderedProps {
+  readonly renderer: Renderer
+  readonly source: string
+  /** A click puts the cursor this many units into the replaced text. Null makes the widget a preview. */
+  readonly cursorOffset: number | null
+}
+
 /** A formula, a diagram or a piece of HTML: instead of its source, or as a preview below it. */
-export class RenderedWidget extends WidgetType {
-  readonly #renderer: Renderer
-  readonly #source: string
-  readonly #cursorOffset: number | null
-
-  /** A click puts the cursor `cursorOffset` units into the replaced text. Null makes it a preview. */
-  constructor(renderer: Renderer, source: string, cursorOffset: number | null) {
-    super()
-    this.#renderer = renderer
-    this.#source = source
-    this.#cursorOffset = cursorOffset
-  }
-
-  override eq(other: RenderedWidget): boolean {
-    return (
-      this.#renderer === other.#renderer &&
-      this.#source === other.#source &&
-      this.#cursorOffset === other.#cursorOffset
-    )
-  }
-
+export class RenderedWidget extends PropsWidget<RenderedProps> {
   override get estimatedHeight(): number {
-    return heights.get(this.#key) ?? this.#renderer.usualHeight
+    return heights.get(this.#key) ?? this.props.renderer.usualHeight
   }
 
   get #key(): string {
-    return this.#renderer.className + this.#source
+    return this.props.renderer.className + this.props.source
   }
 
   override toDOM(view: EditorView): HTMLElement {
-    const box = element('span', `md-rendered ${this.#renderer.className}`)
-    const offset = this.#cursorOffset
+    const box = element('span', `md-rendered ${this.props.renderer.className}`)
+    const offset = this.props.cursorOffset
     if (offset === null) box.classList.add('md-preview')
     else enterOnClick(view, box, () => offset)
-    if (this.#renderer.usualHeight > 0) box.style.minHeight = `${this.estimatedHeight}px`
+    if (this.props.renderer.usualHeight > 0) box.style.minHeight = `${this.estimatedHeight}px`
     this.#fill(box, view)
     return box
   }
 
   /** A preview keeps its old picture until the new one is ready, so that it does not flicker at every key. */
   override updateDOM(box: HTMLElement, view: EditorView, old: RenderedWidget): boolean {
-    const isPreview = this.#cursorOffset === null && old.#cursorOffset === null
-    if (!isPreview || this.#renderer !== old.#renderer) return false
+    const isPreview = this.props.cursorOffset === null && old.props.cursorOffset === null
+    if (!isPreview || this.props.renderer !== old.props.renderer) return false
     this.#fill(box, view)
     return true
   }
 
   #fill(box: HTMLElement, view: EditorView): void {
-    void this.#renderer.render(box, this.#source, view).then(() => {
+    void this.props.renderer.render(box, this.props.source, view).then(() => {
       if (box.firstChild !== null) box.style.minHeight = ''
-      if (this.#renderer.usualHeight < 0) return view.requestMeasure()
+      if (this.props.renderer.usualHeight < 0) return view.requestMeasure()
       view.requestMeasure({
         read: () => {
           if (heights.size >= heightsMax) heights.clear()
@@ -77,4 +66,10 @@ export class RenderedWidget extends WidgetType {
       })
     })
   }
+}
+
+/** Draws the widget instead of a block's source, or as a preview below it while that is edited. */
+export function drawRendered(node: SyntaxNode, draw: BlockDraw, props: RenderedProps): void {
+  if (!draw.isRevealed(node.from, node.to)) draw.replace(node, new RenderedWidget(props))
+  else draw.below(node, new RenderedWidget({ ...props, cursorOffset: null }))
 }

@@ -9,7 +9,8 @@ import {
   StateField,
   type Transaction,
 } from '@codemirror/state'
-import { EditorView, ViewPlugin } from '@codemirror/view'
+import { EditorView } from '@codemirror/view'
+import { scopedPlugin } from '../scoped-plugin.ts'
 import { modeOf } from './mode.ts'
 
 interface Revealing {
@@ -83,49 +84,33 @@ export function requestRedraw(view: EditorView): void {
 const afterCompositionMs = 60
 const releaseEvents = ['mouseup', 'dragend', 'keydown', 'contextmenu', 'blur'] as const
 
-const tracking = ViewPlugin.define(
-  (view) => {
-    let isVisible = true
-    const isPressed = () => view.state.field(revealingField).isPressed
-    const isStale = () => view.state.field(revealingField).isFocused !== view.hasFocus
-    const syncFocus = (): void =>
-      queueMicrotask(() => {
-        if (isVisible && isStale()) view.dispatch({ effects: setFocused.of(view.hasFocus) })
-      })
-    const release = (): void => {
-      if (!isVisible || !isPressed()) return
-      const { main } = view.state.selection
-      const isSlip = !main.empty && !hasWidth(view, main)
-      const cursor = isSlip ? { selection: EditorSelection.cursor(main.head) } : {}
-      view.dispatch({ effects: setPressed.of(false), ...cursor })
-    }
-    for (const name of releaseEvents) window.addEventListener(name, release)
-    // The state outlives its view, and may have been left focused or pressed.
-    syncFocus()
-    queueMicrotask(release)
-    return {
-      syncFocus,
-      update: () => isStale() && syncFocus(),
-      destroy: () => {
-        isVisible = false
-        for (const name of releaseEvents) window.removeEventListener(name, release)
-      },
-    }
+const tracking = scopedPlugin((view, signal) => {
+  const isStale = () => view.state.field(revealingField).isFocused !== view.hasFocus
+  const syncFocus = (): void =>
+    queueMicrotask(() => {
+      if (!signal.aborted && isStale()) view.dispatch({ effects: setFocused.of(view.hasFocus) })
+    })
+  const release = (): void => {
+    if (signal.aborted || !view.state.field(revealingField).isPressed) return
+    const { main } = view.state.selection
+    const isSlip = !main.empty && !hasWidth(view, main)
+    const cursor = isSlip ? { selection: EditorSelection.cursor(main.head) } : {}
+    view.dispatch({ effects: setPressed.of(false), ...cursor })
+  }
+  for (const name of releaseEvents) window.addEventListener(name, release, { signal })
+  view.contentDOM.addEventListener('focus', syncFocus, { signal })
+  // The state outlives its view, and may have been left focused or pressed.
+  syncFocus()
+  queueMicrotask(release)
+  return { update: () => isStale() && syncFocus() }
+})
+
+const observers = EditorView.domEventObservers({
+  mousedown: (event, view) => {
+    if (event.button === 0) view.dispatch({ effects: setPressed.of(true) })
   },
-  {
-    eventObservers: {
-      mousedown: (event, view) => {
-        if (event.button === 0) view.dispatch({ effects: setPressed.of(true) })
-      },
-      focus() {
-        this.syncFocus()
-      },
-      compositionend: (_event, view) => {
-        setTimeout(() => requestRedraw(view), afterCompositionMs)
-      },
-    },
-  },
-)
+  compositionend: (_event, view) => void setTimeout(() => requestRedraw(view), afterCompositionMs),
+})
 
 /** False if the range holds only hidden text. */
 function hasWidth(view: EditorView, { from, to }: SelectionRange): boolean {
@@ -159,6 +144,4 @@ const wordOfFirstClick = EditorView.mouseSelectionStyle.of((view, start) => {
   }
 })
 
-export function revealing(): Extension {
-  return [revealingField, tracking, wordOfFirstClick]
-}
+export const revealing: Extension = [revealingField, tracking, observers, wordOfFirstClick]

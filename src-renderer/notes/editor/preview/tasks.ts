@@ -1,11 +1,10 @@
 import { syntaxTree } from '@codemirror/language'
-import { type EditorView, WidgetType } from '@codemirror/view'
-import type { SyntaxNode } from '@lezer/common'
+import type { EditorView } from '@codemirror/view'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { asUndoGroup } from '../undo-groups.ts'
 import type { Construct } from './construct.ts'
 import { isLocked } from './mode.ts'
-import { element } from './widgets.ts'
+import { element, PropsWidget } from './widgets.ts'
 
 /** The box's name for a screen reader is the start of the task. UTF-16 units. */
 const labelLengthMax = 80
@@ -22,32 +21,13 @@ export const tasks: Construct = {
     if (state !== ' ')
       draw.mark(box.to + 1, task.to, /x|-/i.test(state) ? 'md-done md-struck' : 'md-done')
     if (draw.isRevealed(from, box.to)) return draw.mark(box.from, box.to, 'md-box-source')
-    const label = draw.text(box.to, Math.min(line.to, box.to + labelLengthMax)).trim()
-    draw.replace(from, box.to, new Checkbox(state, label || t('Task'), from < box.from))
+    const label = draw.text(box.to, Math.min(line.to, box.to + labelLengthMax)).trim() || t('Task')
+    draw.replace(from, box.to, new Checkbox({ state, label, isMarker: from < box.from }))
   },
 }
 
-class Checkbox extends WidgetType {
-  readonly #state: string
-  readonly #label: string
-  readonly #isMarker: boolean
-
-  /** `isMarker`: it stands where the bullet would. */
-  constructor(state: string, label: string, isMarker: boolean) {
-    super()
-    this.#state = state
-    this.#label = label
-    this.#isMarker = isMarker
-  }
-
-  override eq(other: Checkbox): boolean {
-    return (
-      this.#state === other.#state &&
-      this.#label === other.#label &&
-      this.#isMarker === other.#isMarker
-    )
-  }
-
+/** `isMarker`: it stands where the bullet would. */
+class Checkbox extends PropsWidget<{ state: string; label: string; isMarker: boolean }> {
   override toDOM(view: EditorView): HTMLElement {
     const input = element('input', 'md-checkbox')
     input.type = 'checkbox'
@@ -66,11 +46,11 @@ class Checkbox extends WidgetType {
   override updateDOM(box: HTMLElement): boolean {
     const target = box.firstChild as HTMLElement
     const input = target.firstChild as HTMLInputElement
-    box.className = this.#isMarker ? 'md-marker' : ''
-    input.checked = this.#state !== ' '
-    input.setAttribute('aria-label', this.#label)
-    if (/[ x]/i.test(this.#state)) delete target.dataset.state
-    else target.dataset.state = this.#state
+    box.className = this.props.isMarker ? 'md-marker' : ''
+    input.checked = this.props.state !== ' '
+    input.setAttribute('aria-label', this.props.label)
+    if (/[ x]/i.test(this.props.state)) delete target.dataset.state
+    else target.dataset.state = this.props.state
     return true
   }
 }
@@ -83,7 +63,7 @@ function focusBoxAt(view: EditorView, at: number): void {
 
 /** `at` is the start of the box or of its bullet. Works in the reading view too. */
 function toggle(view: EditorView, at: number): boolean {
-  const node: SyntaxNode = syntaxTree(view.state).resolveInner(at, 1)
+  const node = syntaxTree(view.state).resolveInner(at, 1)
   const box = node.name === 'ListMark' ? node.nextSibling?.firstChild : node
   if (box?.name !== 'TaskMarker' || isLocked(view.state)) return false
   const [from, to] = [box.from + 1, box.to - 1]

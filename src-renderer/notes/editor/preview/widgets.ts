@@ -1,25 +1,44 @@
-/** What the widgets of several constructs share. */
+/** What the widgets of several constructs share, and the rendered Markdown with them. */
 import { EditorView, WidgetType } from '@codemirror/view'
 import { type IconName, icon } from './icons.ts'
 
+type Child = Node | string
+
+/** Children may come in arrays, which can be too long to spread. */
 export function element<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
-  className: string,
-  ...children: (Node | string)[]
+  className = '',
+  ...children: readonly (Child | readonly Child[])[]
 ): HTMLElementTagNameMap[Tag] {
   const made = document.createElement(tag)
-  made.className = className
-  made.append(...children)
+  if (className !== '') made.className = className
+  for (const child of children.flat()) made.append(child)
   return made
 }
 
+/** Sets the tooltip, and the name for screen readers. */
+export function setLabel(control: HTMLElement, label: string): void {
+  control.title = label
+  control.setAttribute('aria-label', label)
+}
+
 /** A click on it leaves the focus and the cursor where they are. */
-export function iconButton(name: IconName, className: string, label: string): HTMLButtonElement {
-  const button = element('button', `md-button ${className}`, icon(name))
+export function editorButton(
+  className: string,
+  label: string,
+  onClick?: () => void,
+): HTMLButtonElement {
+  const button = element('button', className)
   button.type = 'button'
-  button.title = label
-  button.setAttribute('aria-label', label)
+  setLabel(button, label)
   button.addEventListener('mousedown', (event) => event.preventDefault())
+  if (onClick !== undefined) button.addEventListener('click', onClick)
+  return button
+}
+
+export function iconButton(name: IconName, className: string, label: string): HTMLButtonElement {
+  const button = editorButton(`md-button ${className}`, label)
+  button.append(icon(name))
   return button
 }
 
@@ -41,22 +60,24 @@ export function enterOnClick(view: EditorView, widget: HTMLElement, offset: () =
   widget.addEventListener('click', (event) => isMeant(event) && enterSource(view, widget, offset()))
 }
 
-export class TextWidget extends WidgetType {
-  readonly #text: string
-  readonly #className: string
+/** A widget that is drawn from its props alone. It keeps its DOM while they stay the same. */
+export abstract class PropsWidget<Props extends object> extends WidgetType {
+  readonly props: Readonly<Props>
 
-  constructor(text: string, className: string) {
+  constructor(props: Props) {
     super()
-    this.#text = text
-    this.#className = className
+    this.props = props
   }
 
-  override eq(other: TextWidget): boolean {
-    return this.#text === other.#text && this.#className === other.#className
+  override eq({ props }: PropsWidget<Props>): boolean {
+    for (const name in props) if (props[name] !== this.props[name]) return false
+    return true
   }
+}
 
+export class TextWidget extends PropsWidget<{ text: string; className: string }> {
   override toDOM(): HTMLElement {
-    return element('span', this.#className, this.#text)
+    return element('span', this.props.className, this.props.text)
   }
 
   override ignoreEvent(): boolean {

@@ -1,21 +1,21 @@
 import { isolateHistory } from '@codemirror/commands'
 import type { EditorView } from '@codemirror/view'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { Edit } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterLengthMax } from '../../../../src-shared/markdown/front-matter.ts'
 import { panelEdit, propertiesField } from './properties-state.ts'
-import type { Change } from './property-edits.ts'
 import { type Properties, type Property, readProperties } from './property-model.ts'
 
 /** Why an edit was not made; null if it was. */
 export type EditError = string | null
 
 /**
- * Makes an edit of the front matter as it is now, not as it was drawn. `make` returns a string to refuse. Keys typed into a value
+ * Makes an edit of the front matter as it is now, not as it was drawn. `make` returns a string to reject it. Keys typed into a value
  * join in the undo history; every other edit is a step of its own.
  */
 export function editProperties(
   view: EditorView,
-  make: (all: Properties) => Change | string,
+  make: (all: Properties) => Edit | string,
   isTyping = false,
 ): EditError {
   const all = view.state.field(propertiesField).properties
@@ -35,7 +35,7 @@ export function editProperties(
 }
 
 export type EditProperty = (
-  make: (all: Properties, property: Property) => Change | string,
+  make: (all: Properties, property: Property) => Edit | string,
   isTyping?: boolean,
 ) => EditError
 

@@ -13,7 +13,7 @@ import { NameField, PropertyRow } from './property-row.tsx'
 
 interface PanelProps {
   readonly view: EditorView
-  readonly shown: PropertiesState
+  readonly state: PropertiesState
 }
 
 function validateUniqueName(all: Properties, name: string): string | null {
@@ -22,7 +22,7 @@ function validateUniqueName(all: Properties, name: string): string | null {
     : null
 }
 
-export function PropertiesPanel({ view, shown: { properties, isFolded, isAdding } }: PanelProps) {
+export function PropertiesPanel({ view, state: { properties, isFolded, isAdding } }: PanelProps) {
   const list = properties?.list ?? []
   const panel = useRef<HTMLElement>(null)
   const [problem, setProblem] = useState<EditError>(null)
@@ -49,8 +49,8 @@ export function PropertiesPanel({ view, shown: { properties, isFolded, isAdding 
   }
   const rename = (old: string, name: string): EditError => {
     const make = (all: Properties, now: (typeof list)[number]) => {
-      const taken = validateUniqueName(all, name)
-      if (taken !== null) return taken
+      const conflict = validateUniqueName(all, name)
+      if (conflict !== null) return conflict
       rowKeys.set(name, rowKeys.get(old) ?? old)
       rowKeys.set(old, crypto.randomUUID())
       return renameProperty(all, now, name)

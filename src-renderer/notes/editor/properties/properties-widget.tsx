@@ -1,6 +1,7 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
+import { element } from '../preview/widgets.ts'
 import { PropertiesPanel } from './properties-panel.tsx'
 import type { PropertiesState } from './properties-state.ts'
 
@@ -11,21 +12,20 @@ const mounted = new WeakMap<HTMLElement, { root: Root; resizes: ResizeObserver }
 
 /** The panel in the place of the front matter. Its DOM is kept across edits, and with it the focus. */
 export class PropertiesWidget extends WidgetType {
-  readonly #shown: PropertiesState
+  readonly #state: PropertiesState
 
-  constructor(shown: PropertiesState) {
+  constructor(state: PropertiesState) {
     super()
-    this.#shown = shown
+    this.#state = state
   }
 
   override get estimatedHeight(): number {
-    const { isFolded, properties } = this.#shown
+    const { isFolded, properties } = this.#state
     return rowHeight * (isFolded ? 2 : (properties?.list.length ?? 0) + 3)
   }
 
   override toDOM(view: EditorView): HTMLElement {
-    const dom = document.createElement('div')
-    dom.className = 'properties-widget'
+    const dom = element('div', 'properties-widget')
     const resizes = new ResizeObserver(() => view.requestMeasure())
     resizes.observe(dom)
     mounted.set(dom, { root: createRoot(dom), resizes })
@@ -35,7 +35,7 @@ export class PropertiesWidget extends WidgetType {
 
   /** Deferred until the editor's update is over, and still before the next key or frame. */
   override updateDOM(dom: HTMLElement, view: EditorView): boolean {
-    const panel = <PropertiesPanel view={view} shown={this.#shown} />
+    const panel = <PropertiesPanel view={view} state={this.#state} />
     queueMicrotask(() => flushSync(() => mounted.get(dom)?.root.render(panel)))
     return true
   }

@@ -1,29 +1,24 @@
 /** Front matter as a panel of properties, and what keeps the text's cursor and keys out of the YAML behind it. */
 import {
-  EditorSelection,
+  type EditorSelection,
   EditorState,
   type Extension,
   Prec,
   StateField,
   type Transaction,
 } from '@codemirror/state'
-import {
-  type Command,
-  Decoration,
-  type DecorationSet,
-  EditorView,
-  keymap,
-  ViewPlugin,
-} from '@codemirror/view'
+import { type Command, Decoration, type DecorationSet, EditorView, keymap } from '@codemirror/view'
+import { editsOf, lineEndOf, mapSelection } from '../changes.ts'
 import { modeOf } from '../preview/mode.ts'
 import { redraw } from '../preview/revealing.ts'
+import { scopedPlugin } from '../scoped-plugin.ts'
 import { fenceEnd, panelEdit, panelOf, propertiesField, setPanel } from './properties-state.ts'
 import { PropertiesWidget } from './properties-widget.tsx'
 import './properties.css'
 
 function decorate(state: EditorState): DecorationSet {
-  const shown = state.field(propertiesField)
-  const { properties } = shown
+  const field = state.field(propertiesField)
+  const { properties } = field
   if (properties === null || modeOf(state) === 'source') return Decoration.none
   if (properties.problem !== null) {
     const attributes = { 'data-problem': properties.problem }
@@ -34,7 +29,7 @@ function decorate(state: EditorState): DecorationSet {
   // A note that ends with the fence still needs a line for the cursor.
   const inclusiveEnd = properties.source.endsWith('\n')
   const panel = Decoration.replace({
-    widget: new PropertiesWidget(shown),
+    widget: new PropertiesWidget(field),
     block: true,
     inclusiveEnd,
   })
@@ -55,13 +50,10 @@ const decorations = StateField.define<DecorationSet>({
 })
 
 /** The selection behind the front matter; null if it is there already. Selecting all includes the properties. */
-function behind({ ranges, mainIndex, main }: EditorSelection, body: number, length: number) {
-  const isAll = main.anchor === 0 && main.head === length
-  if (isAll || ranges.every(({ from }) => from >= body)) return null
-  const moved = ranges.map(({ anchor, head }) =>
-    EditorSelection.range(Math.max(anchor, body), Math.max(head, body)),
-  )
-  return EditorSelection.create(moved, mainIndex)
+function behind(selection: EditorSelection, body: number, length: number) {
+  const isAll = selection.main.anchor === 0 && selection.main.head === length
+  if (isAll || selection.ranges.every(({ from }) => from >= body)) return null
+  return mapSelection(selection, (at) => Math.max(at, body))
 }
 
 const guard = EditorState.transactionFilter.of((transaction) => {
@@ -81,10 +73,7 @@ function editBehind(transaction: Transaction, source: string) {
   const isAimed = [panelEdit, 'input.replace'].some((event) => transaction.isUserEvent(event))
   const body = source.length
   if (userEvent === undefined || isAimed || !transaction.changes.touchesRange(0, body)) return null
-  const changes: { from: number; to: number; insert: string }[] = []
-  transaction.changes.iterChanges((from, to, _fromB, _toB, inserted) => {
-    changes.push({ from, to, insert: inserted.toString() })
-  })
+  const changes = editsOf(transaction.changes)
   const [first] = changes
   if (first === undefined || changes.length > 1 || (first.from === 0 && first.to >= body))
     return null
@@ -100,27 +89,21 @@ function editBehind(transaction: Transaction, source: string) {
 }
 
 /** A note opens with its cursor at the very start, and a change of mode can leave it anywhere. */
-const cursorGuard = ViewPlugin.define((view) => {
-  let isAlive = true
+const cursorGuard = scopedPlugin((view, signal) => {
   const requested = () => {
     const { selection, doc } = view.state
     const panel = panelOf(view.state)
     return panel === null ? null : behind(selection, panel.source.length, doc.length)
   }
   const move = (): void => {
-    const selection = isAlive ? requested() : null
+    const selection = signal.aborted ? null : requested()
     if (selection !== null) view.dispatch({ selection })
   }
   const update = (): void => {
     if (requested() !== null) queueMicrotask(move)
   }
   update()
-  return {
-    update,
-    destroy: () => {
-      isAlive = false
-    },
-  }
+  return { update }
 })
 
 function isOnFirstLine({ state }: EditorView): boolean {
@@ -145,7 +128,7 @@ export const startProperty: Command = (view) => {
   const { state } = view
   if (state.readOnly) return false
   const { properties } = state.field(propertiesField)
-  const end = state.doc.line(1).text.endsWith('\r') ? '\r\n' : '\n'
+  const end = lineEndOf(state.doc.line(1))
   if (modeOf(state) === 'source' || (properties !== null && properties.problem !== null)) {
     const from = properties?.closing ?? 0
     const insert = properties === null ? `---${end}${end}---${end}` : end
@@ -163,11 +146,16 @@ export const startProperty: Command = (view) => {
   return true
 }
 
-export function properties(): Extension {
-  const keys = keymap.of([
-    { key: 'ArrowUp', run: enterPanel },
-    // The first line of the text has no line above it to change places with.
-    { key: 'Alt-ArrowUp', run: isOnFirstLine },
-  ])
-  return [propertiesField, decorations, Prec.low(guard), cursorGuard, Prec.high(keys)]
-}
+const keys = keymap.of([
+  { key: 'ArrowUp', run: enterPanel },
+  // The first line of the text has no line above it to change places with.
+  { key: 'Alt-ArrowUp', run: isOnFirstLine },
+])
+
+export const propertiesPanel: Extension = [
+  propertiesField,
+  decorations,
+  Prec.low(guard),
+  cursorGuard,
+  Prec.high(keys),
+]

@@ -1,4 +1,6 @@
 /** Edits of properties as small changes to the note. Comments, order, quotes and indentation around them stay as they are. */
+
+import type { Edit } from '../../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import {
   dateTypeOf,
@@ -7,10 +9,6 @@ import {
   type PropertyType,
   type Scalar,
 } from './property-model.ts'
-
-export interface Change extends Span {
-  readonly insert: string
-}
 
 /** How a text is written. `loose` is plain, and lets YAML read it as a number or a boolean. */
 export type Style = Scalar['style'] | 'loose'
@@ -34,7 +32,7 @@ export function encode(text: string, style: Style, isInFlow = false): string {
 }
 
 /** Replaces only the part that differs. */
-function replace({ source }: Properties, { from, to }: Span, insert: string): Change {
+function replace({ source }: Properties, { from, to }: Span, insert: string): Edit {
   const [before, after] = [[...source.slice(from, to)], [...insert]]
   const shorter = Math.min(before.length, after.length)
   let [head, tail] = [0, 0]
@@ -61,11 +59,7 @@ function indentOf(all: Properties, at: number): string {
   return /^ */.exec(all.source.slice(lineStart(all, at), at))?.[0] ?? ''
 }
 
-function writeValue(
-  all: Properties,
-  { colon, valueSpan, value }: Property,
-  written: string,
-): Change {
+function writeValue(all: Properties, { colon, valueSpan, value }: Property, written: string): Edit {
   if (written === '') return { from: colon, to: valueSpan.to, insert: '' }
   if (value.kind === 'scalar') return replace(all, valueSpan, written)
   const isSpaced = value.kind === 'empty' && lineEnd(all, colon) === colon + 1
@@ -73,7 +67,7 @@ function writeValue(
   return { from: colon, to: valueSpan.to, insert: ` ${written}` }
 }
 
-export function setText(all: Properties, property: Property, text: string, style: Style): Change {
+export function setText(all: Properties, property: Property, text: string, style: Style): Edit {
   const { value, valueSpan } = property
   if (text === '') return writeValue(all, property, '')
   if (value.kind !== 'scalar' || value.scalar.style !== 'block') {
@@ -93,9 +87,9 @@ function blockItems(all: Properties, { nameSpan }: Property, texts: readonly str
   return texts.map((text) => lead + encode(text, 'plain')).join('')
 }
 
-export function addItem(all: Properties, property: Property, text: string): Change {
+export function addItem(all: Properties, property: Property, text: string): Edit {
   const { value, valueSpan, colon } = property
-  const at = (from: number, insert: string): Change => ({ from, to: from, insert })
+  const at = (from: number, insert: string): Edit => ({ from, to: from, insert })
   if (value.kind === 'empty') return at(lineEnd(all, colon), blockItems(all, property, [text]))
   if (value.kind !== 'list') {
     const insert = blockItems(all, property, [...textsOf(property), text])
@@ -108,14 +102,14 @@ export function addItem(all: Properties, property: Property, text: string): Chan
   return at(lineEnd(all, last.to), `${all.lineEnd}${indentOf(all, valueSpan.from)}- ${written}`)
 }
 
-export function setItem(all: Properties, { value }: Property, item: Scalar, text: string): Change {
+export function setItem(all: Properties, { value }: Property, item: Scalar, text: string): Edit {
   const isFlow = value.kind === 'list' && value.isFlow
   const style = item.style === 'plain' && number.test(item.text) ? 'loose' : item.style
   const gap = all.source[item.from - 1] === '-' ? ' ' : ''
   return replace(all, item, gap + encode(text, style, isFlow))
 }
 
-export function removeItem(all: Properties, { value, valueSpan }: Property, item: Scalar): Change {
+export function removeItem(all: Properties, { value, valueSpan }: Property, item: Scalar): Edit {
   if (value.kind !== 'list' || !value.isFlow) {
     const dash = all.source.lastIndexOf('-', item.from - 1)
     return { from: lineEnd(all, lineStart(all, dash) - 1), to: lineEnd(all, item.to), insert: '' }
@@ -134,7 +128,7 @@ export function textsOf({ value }: Property): readonly string[] {
 }
 
 /** Null if the value would be lost. */
-export function convert(all: Properties, property: Property, type: PropertyType): Change | null {
+export function convert(all: Properties, property: Property, type: PropertyType): Edit | null {
   const texts = textsOf(property)
   const text = texts.join(', ')
   const write = (written: string) => writeValue(all, property, written)
@@ -157,18 +151,18 @@ export function convert(all: Properties, property: Property, type: PropertyType)
   }
 }
 
-export function renameProperty(all: Properties, { nameSpan }: Property, name: string): Change {
+export function renameProperty(all: Properties, { nameSpan }: Property, name: string): Edit {
   return replace(all, nameSpan, encode(name, 'plain'))
 }
 
-export function addProperty(all: Properties, name: string): Change {
+export function addProperty(all: Properties, name: string): Edit {
   const indent = indentOf(all, all.list[0]?.nameSpan.from ?? 0)
   const insert = `${indent}${encode(name, 'plain')}:${all.lineEnd}`
   return { from: all.closing, to: all.closing, insert }
 }
 
 /** The fences go with the last property, unless a comment stays between them. */
-export function removeProperty(all: Properties, property: Property | null): Change {
+export function removeProperty(all: Properties, property: Property | null): Edit {
   const { source, closing } = all
   const from = property === null ? closing : lineStart(all, property.nameSpan.from)
   const to = property === null ? closing : source.indexOf('\n', property.valueSpan.to) + 1

@@ -7,6 +7,8 @@ import {
   Transaction,
   type TransactionSpec,
 } from '@codemirror/state'
+import type { Edit } from '../../../../src-shared/markdown/edits.ts'
+import { editsOf } from '../changes.ts'
 import { gridAt, isTypingSource } from './find-table.ts'
 import { visiblePart } from './grid.ts'
 import {
@@ -19,12 +21,6 @@ import {
   rowOf,
   type Table,
 } from './table-model.ts'
-
-interface Change {
-  readonly from: number
-  readonly to: number
-  readonly insert: string
-}
 
 /** Runs before the filter for CR LF line ends, which then sees the final edit. */
 export const cellGuard: Extension = Prec.low(
@@ -80,19 +76,12 @@ export function cursorPosition(table: Table, at: number, before: number): number
 /** The edit confined to cells; null if it needs no change. */
 function withinCells(transaction: Transaction): TransactionSpec | null {
   const { startState: state } = transaction
-  const changes: Change[] = []
-  let isRepaired = false
-  let last: RepairedEdit | null = null
-  transaction.changes.iterChanges((from, to, _fromB, _toB, inserted) => {
-    const change = { from, to, insert: inserted.toString() }
-    const repaired = repair(state, change)
-    isRepaired ||= repaired !== null
-    last = repaired ?? { changes: [change], from, length: change.insert.length }
-    changes.push(...last.changes)
-  })
-  if (!isRepaired || last === null) return null
-  const { from, length }: RepairedEdit = last
-  const set = state.changes(changes)
+  const edits = editsOf(transaction.changes)
+  const repairs = edits.map((edit) => repair(state, edit))
+  const last = edits.at(-1)
+  if (last === undefined || repairs.every((each) => each === null)) return null
+  const { from, length } = repairs.at(-1) ?? { from: last.from, length: last.insert.length }
+  const set = state.changes(edits.map((edit, index) => repairs[index]?.changes ?? edit))
   return {
     changes: set,
     selection: EditorSelection.cursor(set.mapPos(from, -1) + length),
@@ -103,13 +92,13 @@ function withinCells(transaction: Transaction): TransactionSpec | null {
 }
 
 interface RepairedEdit {
-  readonly changes: readonly Change[]
+  readonly changes: readonly Edit[]
   /** The cursor goes `length` units behind what was at `from`. */
   readonly from: number
   readonly length: number
 }
 
-function repair(state: EditorState, change: Change): RepairedEdit | null {
+function repair(state: EditorState, change: Edit): RepairedEdit | null {
   const { doc } = state
   const table = gridAt(state, change.from)
   if (table === null) return belowTable(state, change)
@@ -131,17 +120,17 @@ function repair(state: EditorState, change: Change): RepairedEdit | null {
     isAtCursor ? { ...change, from: head, to: head } : change,
   )
   if (home === undefined) return null
-  const own = inCell(state, home, change)
+  const inHome = inCell(state, home, change)
   const cleared = others.flatMap((each) => inCell(state, each, { ...change, insert: '' }).changes)
-  const [only] = own.changes
+  const [only] = inHome.changes
   const isSame =
     only?.from === change.from && only.to === change.to && only.insert === change.insert
-  if (isSame && own.changes.length === 1 && others.length === 0) return null
-  return { ...own, changes: [...own.changes, ...cleared] }
+  if (isSame && inHome.changes.length === 1 && others.length === 0) return null
+  return { ...inHome, changes: [...inHome.changes, ...cleared] }
 }
 
 /** Words typed on the empty line under a table would become a row, so they go one line further. */
-function belowTable(state: EditorState, change: Change): RepairedEdit | null {
+function belowTable(state: EditorState, change: Edit): RepairedEdit | null {
   const line = state.doc.lineAt(change.from)
   if (line.number === 1 || change.to > line.to || !/^\r?$/.test(line.text)) return null
   if (/^[\s|]|^$/.test(change.insert) && !change.insert.includes('|\n')) return null
@@ -156,7 +145,7 @@ interface CellInRow {
   readonly cell: Cell
 }
 
-function touchedCells(table: Table, { from, to }: Change): readonly CellInRow[] {
+function touchedCells(table: Table, { from, to }: Edit): readonly CellInRow[] {
   const [first, last] = [addressAt(table, from), addressAt(table, to)]
   const touched: CellInRow[] = []
   for (let index = first.row; index <= last.row; index++) {
@@ -171,7 +160,7 @@ function touchedCells(table: Table, { from, to }: Change): readonly CellInRow[] 
 function inCell(
   { doc, selection }: EditorState,
   { row, cell }: CellInRow,
-  change: Change,
+  change: Edit,
 ): RepairedEdit {
   const { start, end } = visiblePart(cell, selection.main.empty ? selection.main.head : -1)
   // The browser may report a typed space as inserted on the other side of the padding.

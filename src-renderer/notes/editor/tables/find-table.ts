@@ -1,7 +1,7 @@
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language'
 import { type EditorState, StateField, type Transaction } from '@codemirror/state'
-import type { SyntaxNode } from '@lezer/common'
 import { modeOf } from '../preview/mode.ts'
+import { closestNode } from '../syntax-nodes.ts'
 import {
   addressAt,
   type Cell,
@@ -21,8 +21,7 @@ export function tableAt(state: EditorState, at: number): Table | null {
   if (tree.length < line.to && line.text.includes('|')) {
     tree = ensureSyntaxTree(state, line.to, parseMsMax) ?? tree
   }
-  let node: SyntaxNode | null = tree.resolveInner(line.to, -1)
-  while (node !== null && node.name !== 'Table') node = node.parent
+  const node = closestNode(tree.resolveInner(line.to, -1), 'Table')
   const table = node === null ? null : readTable(state.doc, node.from, node.to)
   return table !== null && at <= table.to ? table : null
 }

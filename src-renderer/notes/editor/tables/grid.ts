@@ -14,7 +14,9 @@ import {
   WidgetType,
 } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { modeOf } from '../preview/mode.ts'
+import { element } from '../preview/widgets.ts'
 import { brokenTableNotice } from './broken-table.ts'
 import { activeCell, isGrid, isTypingSource } from './find-table.ts'
 import { wrappersOf } from './grid-wrappers.ts'
@@ -27,13 +29,8 @@ const longCellMin = 40
 
 /** Stands for a cell that a short row leaves out. */
 class MissingCell extends WidgetType {
-  override eq(): boolean {
-    return true
-  }
-
   override toDOM(): HTMLElement {
-    const cell = document.createElement('span')
-    cell.className = 'grid-cell is-missing'
+    const cell = element('span', 'grid-cell is-missing')
     cell.setAttribute('role', 'cell')
     return cell
   }
@@ -107,20 +104,13 @@ class Grids {
   }
 }
 
-function drawTable(
-  state: EditorState,
-  node: SyntaxNode,
-  visible: { readonly from: number; readonly to: number },
-  drawing: Drawing,
-): void {
+function drawTable(state: EditorState, node: SyntaxNode, visible: Span, drawing: Drawing): void {
   const { doc } = state
   const table = readTable(doc, node.from, node.to)
   if (visible.from > table.to || !isGrid(state, table)) return
   const isBegun = drawing.lastLine >= table.firstLine
-  if (!isBegun)
-    drawing.wrappers.push(
-      ...wrappersOf(table, node).map((each) => each.range(table.from, table.to)),
-    )
+  const wrappers = isBegun ? [] : wrappersOf(table, node)
+  for (const each of wrappers) drawing.wrappers.push(each.range(table.from, table.to))
   const first = doc.lineAt(Math.max(table.from, visible.from)).number - table.firstLine
   const last = doc.lineAt(Math.min(table.to, visible.to)).number - table.firstLine
   const cursor = state.readOnly ? -1 : state.selection.main.head

@@ -3,12 +3,12 @@
  * typing in it.
  */
 import { ChangeSet, type ChangeSpec } from '@codemirror/state'
+import { lineEndOf } from '../changes.ts'
 import {
   type Alignment,
   type CellAddress,
   delimiterRow,
   escapeCell,
-  lineEndOf,
   type Row,
   readTable,
   rowOf,
@@ -70,7 +70,11 @@ function emptyRow(table: Table): string {
 
 function appendRows(table: Table, after: number, count: number, address: CellAddress): TableEdit {
   const { to } = after === 0 ? delimiterRow(table) : rowOf(table, after)
-  const insert = (lineEndOf(table) + rowPrefix(table) + emptyRow(table)).repeat(count)
+  const insert = (
+    lineEndOf(table.doc.line(table.firstLine)) +
+    rowPrefix(table) +
+    emptyRow(table)
+  ).repeat(count)
   return edit(table, { from: to, insert }, address)
 }
 
@@ -89,14 +93,14 @@ function rowText(table: Table, { start, to }: Row): string {
   return table.doc.sliceString(start, to)
 }
 
-/** Moves the other row past the row `kept`, whose text stays untouched unless one of the two is the header. */
-function swapRows(table: Table, kept: number, other: number, address: CellAddress): TableEdit {
-  if (Math.min(kept, other) === 0) return swapHeader(table, address)
-  const [stays, moves] = [rowOf(table, kept), rowOf(table, other)]
+/** Moves the other row past the row `anchor`, whose text stays untouched unless one of the two is the header. */
+function swapRows(table: Table, anchor: number, other: number, address: CellAddress): TableEdit {
+  if (Math.min(anchor, other) === 0) return swapHeader(table, address)
+  const [stays, moves] = [rowOf(table, anchor), rowOf(table, other)]
   const line = table.doc.sliceString(moves.from, moves.to)
-  const end = lineEndOf(table)
+  const end = lineEndOf(table.doc.line(table.firstLine))
   const changes =
-    other < kept
+    other < anchor
       ? [
           { from: moves.from, to: stays.from },
           { from: stays.to, insert: end + line },
@@ -125,15 +129,11 @@ function swapHeader(table: Table, address: CellAddress): TableEdit {
 
 /** Gives the table at least this many columns. */
 function widen(table: Table, columns: number, address: CellAddress): TableEdit {
-  const more = columns - table.alignments.length
-  if (more <= 0) return edit(table, [], address)
-  return andThen(complete(table, allRows(table), address), (whole) => {
-    const changes = allRows(whole).map(({ to, cells }, at) => ({
-      from: to,
-      insert: (at === 1 ? ' --- |' : '  |').repeat(Math.max(0, columns - cells.length)),
-    }))
-    return edit(whole, changes, address)
-  })
+  if (columns <= table.alignments.length) return edit(table, [], address)
+  return editColumns(table, address, ({ to, cells }, isDelimiter) => ({
+    from: to,
+    insert: (isDelimiter ? ' --- |' : '  |').repeat(Math.max(0, columns - cells.length)),
+  }))
 }
 
 export function moveRow(step: 1 | -1): TableOperation {

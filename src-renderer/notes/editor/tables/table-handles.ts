@@ -5,6 +5,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import { currentShortcutLabel } from '../../../ui/changed-shortcuts.ts'
 import { isApple } from '../../../ui/keys.ts'
 import { showMenu } from '../../../ui/show-menu.tsx'
+import { editorButton, element } from '../preview/widgets.ts'
 import { cellElement } from './cell-geometry.ts'
 import { activeCell } from './find-table.ts'
 import { type TableCommand, tableCommand, tableCommands } from './table-commands.ts'
@@ -41,28 +42,21 @@ const appendColumn = tableCommand((table) =>
   addColumn('after')(table, { row: 0, column: table.alignments.length - 1 }),
 )
 
-interface Box {
-  readonly left: number
-  readonly top: number
-  readonly width: number
-  readonly height: number
-}
+type Box = Pick<DOMRect, 'left' | 'top' | 'width' | 'height'>
 
 /** The thickness of a button, in CSS pixels. */
 const size = 24
 
 class Handles {
   readonly #view: EditorView
-  readonly #layer = document.createElement('div')
+  readonly #layer = element('div', 'grid-handles')
   readonly #parts: readonly HTMLElement[]
   #followsCursor = false
 
   constructor(view: EditorView) {
     this.#view = view
-    const frame = document.createElement('div')
-    frame.className = 'grid-frame'
     this.#parts = [
-      frame,
+      element('div', 'grid-frame'),
       button('grid-handle is-row', t('Row options'), (at) => openMenu(view, at, 'row', 'table')),
       button('grid-handle is-column', t('Column options'), (at) =>
         openMenu(view, at, 'column', 'alignment'),
@@ -70,7 +64,6 @@ class Handles {
       button('grid-add is-row', t('Add row'), () => appendRow(view)),
       button('grid-add is-column', t('Add column'), () => appendColumn(view)),
     ]
-    this.#layer.className = 'grid-handles'
     this.#layer.hidden = true
     this.#layer.append(...this.#parts)
     view.scrollDOM.append(this.#layer)
@@ -108,12 +101,12 @@ class Handles {
   #measure(): readonly Box[] | null {
     const view = this.#view
     const active = view.state.readOnly ? null : activeCell(view.state)
-    const element = active && cellElement(view, active.table, active.address)
-    const [grid, scroller] = [element?.closest('.grid'), element?.closest('.grid-scroller')]
-    if (!element || !grid || !scroller) return null
+    const cellBox = active && cellElement(view, active.table, active.address)
+    const [grid, scroller] = [cellBox?.closest('.grid'), cellBox?.closest('.grid-scroller')]
+    if (!cellBox || !grid || !scroller) return null
     const clip = scroller.getBoundingClientRect()
     if (this.#followsCursor) {
-      const { left, right } = element.getBoundingClientRect()
+      const { left, right } = cellBox.getBoundingClientRect()
       scroller.scrollLeft += left < clip.left ? left - clip.left : Math.max(0, right - clip.right)
       this.#followsCursor = false
     }
@@ -124,7 +117,7 @@ class Handles {
       const from = Math.max(left, clip.left)
       return { left: from + x, top: top + y, width: Math.min(right, clip.right) - from, height }
     }
-    const [cell, table] = [clipped(element), clipped(grid)]
+    const [cell, table] = [clipped(cellBox), clipped(grid)]
     return [
       cell,
       { ...cell, left: table.left - size, width: size },
@@ -136,18 +129,12 @@ class Handles {
 }
 
 function button(className: string, label: string, run: (at: Point) => void): HTMLElement {
-  const element = document.createElement('button')
-  element.type = 'button'
-  element.className = className
-  element.title = label
-  element.tabIndex = -1
-  element.setAttribute('aria-label', label)
-  element.addEventListener('mousedown', (event) => event.preventDefault())
-  element.addEventListener('click', () => {
-    const { left, top, width, height } = element.getBoundingClientRect()
+  const handle = editorButton(className, label, () => {
+    const { left, top, width, height } = handle.getBoundingClientRect()
     run({ x: left + width / 2 - size / 2, y: top + height / 2 + size / 2 })
   })
-  return element
+  handle.tabIndex = -1
+  return handle
 }
 
 export const tableHandles = [

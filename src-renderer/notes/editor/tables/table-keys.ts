@@ -1,6 +1,7 @@
 /** Moving through a grid by keyboard. */
 import { EditorSelection, type EditorState, type StateCommand } from '@codemirror/state'
 import type { Command, EditorView, KeyBinding } from '@codemirror/view'
+import { lineEndOf } from '../changes.ts'
 import { positionOnNextLine } from './cell-geometry.ts'
 import { type ActiveCell, activeCell, gridAt } from './find-table.ts'
 import { visiblePart } from './grid.ts'
@@ -48,7 +49,7 @@ const enter = inGrid((view, { table, address: { row } }) => {
 function newLineBelow(view: EditorView, table: Table): boolean {
   const from = table.to - (view.state.sliceDoc(table.to - 1, table.to) === '\r' ? 1 : 0)
   const prefix = rowPrefix(table)
-  const end = table.doc.line(table.firstLine).text.endsWith('\r') ? '\r\n' : '\n'
+  const end = lineEndOf(table.doc.line(table.firstLine))
   const insert = end + prefix.trimEnd() + end + prefix
   const selection = { anchor: from + insert.length }
   view.dispatch({ changes: { from, insert }, selection, scrollIntoView: true })
@@ -67,7 +68,7 @@ function leave(view: EditorView, table: Table, step: 1 | -1): boolean {
     return table.to < table.doc.length ? moveTo(view, table.to + 1) : newLineBelow(view, table)
   }
   if (table.from > 0) return moveTo(view, table.from - 1)
-  const insert = table.doc.line(1).text.endsWith('\r') ? '\r\n' : '\n'
+  const insert = lineEndOf(table.doc.line(1))
   view.dispatch({ changes: { from: 0, insert }, selection: { anchor: 0 }, scrollIntoView: true })
   return true
 }
@@ -89,18 +90,24 @@ function moveVertically(step: 1 | -1): Command {
   return (view) => within(view) || enterGrid(view, step)
 }
 
-function enterGrid(view: EditorView, step: 1 | -1): boolean {
-  const { state } = view
-  const { main } = state.selection
-  const line = state.doc.lineAt(main.head)
+/** The nearest row of a grid on the line after or before the cursor's, and the position on that line next to it. */
+function rowBeside(state: EditorState, step: 1 | -1) {
+  const { empty, head } = state.selection.main
+  const line = state.doc.lineAt(head)
   const beyond = step === 1 ? line.to + 1 : line.from - 1
-  if (!main.empty || state.readOnly || beyond < 0 || beyond > state.doc.length) return false
+  if (!empty || state.readOnly || beyond < 0 || beyond > state.doc.length) return null
   const table = gridAt(state, beyond)
-  if (table === null) return false
+  return table && { beyond, cells: rowOf(table, step === 1 ? 0 : table.rowCount - 1).cells }
+}
+
+function enterGrid(view: EditorView, step: 1 | -1): boolean {
+  const first = rowBeside(view.state, step)?.cells[0]
+  if (first === undefined) return false
+  const { main } = view.state.selection
+  const line = view.state.doc.lineAt(main.head)
   const { head } = view.moveVertically(main, step === 1)
   if (head >= line.from && head <= line.to && head !== main.head) return false
-  const first = rowOf(table, step === 1 ? 0 : table.rowCount - 1).cells[0]
-  return first !== undefined && moveTo(view, first.end)
+  return moveTo(view, first.end)
 }
 
 /** At the start of a cell nothing is deleted, except an empty row. */
@@ -126,15 +133,12 @@ function isBlank({ doc }: EditorState, line: number): boolean {
 function deleteTowards(step: 1 | -1): Command {
   return (view) => {
     const { state } = view
-    const { empty, head } = state.selection.main
+    const { head } = state.selection.main
     const line = state.doc.lineAt(head)
     const isAtEdge = step === 1 ? /^\r?$/.test(state.sliceDoc(head, line.to)) : head === line.from
-    const beyond = step === 1 ? line.to + 1 : line.from - 1
-    if (!empty || !isAtEdge || state.readOnly || beyond < 0 || beyond > state.doc.length)
-      return false
-    const table = gridAt(state, beyond)
-    if (table === null) return false
-    const { cells } = rowOf(table, step === 1 ? 0 : table.rowCount - 1)
+    const row = isAtEdge ? rowBeside(state, step) : null
+    if (row === null) return false
+    const { beyond, cells } = row
     const at = (step === 1 ? cells[0]?.start : cells.at(-1)?.end) ?? beyond
     const isSpare = isBlank(state, line.number) && isBlank(state, line.number - step)
     const spare = step === 1 ? { from: line.from, to: beyond } : { from: beyond, to: line.to }

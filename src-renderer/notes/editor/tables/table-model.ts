@@ -102,10 +102,6 @@ export function rowPrefix(table: Table): string {
   return table.doc.sliceString(from, start)
 }
 
-export function lineEndOf({ doc, firstLine }: Table): string {
-  return doc.line(firstLine).text.endsWith('\r') ? '\r\n' : '\n'
-}
-
 function readRow({ doc, firstLine, indent }: Table, number: number): Row {
   const line = doc.line(number)
   const text = line.text.endsWith('\r') ? line.text.slice(0, -1) : line.text

@@ -8,6 +8,10 @@ import { tablePointer } from './table-pointer.ts'
 import './tables.css'
 
 /** Tables as grids that are edited in their cells. */
-export function tables(): Extension {
-  return [grids, cellGuard, tablePointer, tableHandles, Prec.high(keymap.of(tableKeys))]
-}
+export const tables: Extension = [
+  grids,
+  cellGuard,
+  tablePointer,
+  tableHandles,
+  Prec.high(keymap.of(tableKeys)),
+]

@@ -1,32 +1,36 @@
-import { expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import {
   savedPositionOf,
   savedPositionsMax,
   savePosition,
 } from '../../../../src-renderer/notes/editor/cursor-memory.ts'
 
-function storage(start: string | null = null): Storage {
+function stubStorage(start: string | null = null): void {
   let text = start
-  return {
+  vi.stubGlobal('localStorage', {
     getItem: () => text,
     setItem: (_: string, value: string) => {
       text = value
     },
-  } as unknown as Storage
+  })
 }
 
-const place = (top: number) => ({ anchor: top, head: top, top })
+afterEach(() => vi.unstubAllGlobals())
+
+const position = (top: number) => ({ anchor: top, head: top, top })
 
 test('the last cursor position is remembered for a limited number of notes', () => {
-  const store = storage()
-  for (let at = 0; at <= savedPositionsMax; at += 1) savePosition(`note ${at}`, place(at), store)
-  savePosition('note 50', place(999), store)
-  expect(savedPositionOf('note 50', store)).toEqual(place(999))
-  expect(savedPositionOf('note 0', store)).toBe(null)
-  expect(savedPositionOf(`note ${savedPositionsMax}`, store)).toEqual(place(savedPositionsMax))
+  stubStorage()
+  for (let at = 0; at <= savedPositionsMax; at += 1) savePosition(`note ${at}`, position(at))
+  savePosition('note 50', position(999))
+  expect(savedPositionOf('note 50')).toEqual(position(999))
+  expect(savedPositionOf('note 0')).toBe(null)
+  expect(savedPositionOf(`note ${savedPositionsMax}`)).toEqual(position(savedPositionsMax))
 })
 
 test('invalid stored positions are ignored', () => {
-  expect(savedPositionOf('a', storage('{'))).toBe(null)
-  expect(savedPositionOf('a', storage('{"a":1}'))).toBe(null)
+  stubStorage('{')
+  expect(savedPositionOf('a')).toBe(null)
+  stubStorage('{"a":1}')
+  expect(savedPositionOf('a')).toBe(null)
 })
