@@ -20,8 +20,7 @@ import { emptyConfState, MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { Journal, Log, Recovered } from '../replica/ports.ts'
 import { type Restoring, SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
 import { closedJournal, loadReadOnly } from '../state/read-only-log.ts'
-import { NoteFileStore } from '../store/file-store.ts'
-import type { NoteStore } from '../store/note-store.ts'
+import { NoteStore } from '../store/note-store.ts'
 import { forgetUnsentMark, lossMessage, unsentMissing } from './unsent-mark.ts'
 
 export const notesDir = 'notes'
@@ -137,7 +136,7 @@ async function openFiles(
     garbageBytesMax: limits?.outboxGarbageBytes,
   })
   if (!outbox.ok) return closing(journal, outboxError(outbox.error))
-  const store = new NoteFileStore(disk, {
+  const store = new NoteStore(disk, {
     putOffMs: limits?.putOffMs,
     clock,
     dir: notesDir,

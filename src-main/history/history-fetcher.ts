@@ -84,11 +84,11 @@ export class HistoryFetcher {
     if (this.#isScanning) return
     this.#isScanning = true
     try {
-      const isAnybodyThere = this.#ports.peers.online().length > 0
-      const lacking = isAnybodyThere ? await this.#ports.history.lacking(notesPerScan) : []
+      const isAnyPeerOnline = this.#ports.peers.online().length > 0
+      const lacking = isAnyPeerOnline ? await this.#ports.history.lacking(notesPerScan) : []
       let found = 0
       for (const id of lacking) if (!this.#isClosed && (await this.fetch(id))) found++
-      const isAll = isAnybodyThere && lacking.length < notesPerScan && found === lacking.length
+      const isAll = isAnyPeerOnline && lacking.length < notesPerScan && found === lacking.length
       if (!isAll) this.scheduleScan(found > 0 ? nextScanMs : idleScanMs)
     } catch (error) {
       this.#failed(error)
@@ -97,7 +97,7 @@ export class HistoryFetcher {
     }
   }
 
-  /** Reads in pieces, at most `fetchedBytesMax`. Null: the member has no such history, or gave no valid answer. */
+  /** Reads in chunks, at most `fetchedBytesMax`. Null: the member has no such history, or gave no valid answer. */
   async #read(from: DeviceId, id: NoteId): Promise<Uint8Array | null> {
     const chunks: Buffer[] = []
     for (let have = 0; ; ) {

@@ -84,7 +84,7 @@ export class HistoryView {
     return ok({ ...version, text })
   }
 
-  /** The wish that forgets the versions before `before`. It carries the hash of the oldest text that is kept. */
+  /** The edit that forgets the versions before `before`. It carries the hash of the oldest text that is kept. */
   async toForget(id: NoteId, before: number): Promise<Outcome<MetadataEdit, ApiError>> {
     const note = await this.#ports.note(id)
     if (note === undefined) return fail(noSuchNote)
@@ -118,7 +118,7 @@ export class HistoryView {
     return ok(reviews)
   }
 
-  /** The history with the base texts of the note's receipts, if this device or a connected member has them. */
+  /** The history with the base texts of the note's conflicts, if this device or a connected member has them. */
   async forReview(note: Note): Promise<ReviewedHistory> {
     const history = await this.#ports.history.read(note)
     const isKnown = note.conflicts.every(

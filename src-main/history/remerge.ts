@@ -1,4 +1,4 @@
-/** A receipt holds what went into a merge, not its conflicts. They are found by merging again. */
+/** A conflict record holds what went into a merge, not its conflicts. They are found by merging again. */
 import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import { merge } from '../../src-shared/notes/editing/merging/merge.ts'
 import type { Span } from '../../src-shared/notes/editing/merging/merged-text.ts'
@@ -19,7 +19,7 @@ export interface Remerged {
 }
 
 export interface ReviewedHistory extends NoteHistory {
-  /** By the index of the receipt. Missing: the history needed is not on this device, or the changes were too long for the receipt. */
+  /** By the index of the conflict record. Missing: the history needed is not on this device, or the changes were too long for the conflict record. */
   readonly merges: ReadonlyMap<number, Remerged>
 }
 
@@ -32,7 +32,7 @@ export async function withMerges(history: NoteHistory, offload: Offload): Promis
   return { ...history, merges }
 }
 
-/** A window asks again after each keystroke, and a long text takes seconds to merge. Edits keep a note's receipts the same objects. */
+/** A window requests it again after each keystroke, and a long text takes seconds to merge. Edits keep a note's conflict records the same objects. */
 const known = new WeakMap<TextConflictRecord, Promise<Remerged>>()
 
 function mergeOf(
@@ -45,7 +45,7 @@ function mergeOf(
   const { base, over, rev, changes } = record
   const [text, theirs] = [textAt(history, base), textAt(history, over[1])]
   if (text === null || theirs === null || changes === null) return null
-  // Apply does not check a receipt's changes, because it lacks the base text.
+  // Apply does not check a conflict record's changes, because it lacks the base text.
   if (misfit(changes, text) !== null) return null
   const result = textAt(history, rev)
   const thread = offloadFor(offload, Math.max(text.length, theirs.length))

@@ -28,14 +28,14 @@ export interface ResolveReview {
   /** `Review.id`. */
   readonly review: string
   readonly as: ReviewChoice
-  /** One for each place, in order; absent: the same for all. */
+  /** One for each conflict, in order; absent: the same for all. */
   readonly places?: readonly ConflictChoice[] | undefined
 }
 
 /** Context shown on each side of a conflict, within its line, in UTF-16 units. */
 export const contextLengthMax = 60
 
-/** The revision that the merge made, or 'title': a note has at most one title receipt. */
+/** The revision that the merge made, or 'title': a note has at most one title conflict. */
 export function reviewId(record: ConflictRecord): string {
   return record.kind === 'title' ? 'title' : String(record.rev)
 }
@@ -118,22 +118,14 @@ function changesSince(
   ]
 }
 
-export interface ReviewRequest {
-  readonly id: string
-  readonly as: ReviewChoice
-  /** What is chosen for each place, in order; absent: the same for all. */
-  readonly places?: readonly ConflictChoice[] | undefined
-}
-
 /** Ends the review of a merge; `history` is the note's. */
 export function resolveReview(
   writes: Pick<Writes, 'changeAmended'>,
   history: ReviewedHistory,
-  { review: id, as, places }: ResolveReview,
+  request: ResolveReview,
   wait: Wait,
 ): Promise<Outcome<Written, ApiError>> {
-  const choose = (document: Document, at: string) =>
-    withChoice(history, document, { id, as, places }, at)
+  const choose = (document: Document, at: string) => withChoice(history, document, request, at)
   return writes.changeAmended(history.note.id, choose, wait)
 }
 
@@ -141,7 +133,7 @@ export function resolveReview(
 export function withChoice(
   history: ReviewedHistory,
   document: Document,
-  { id, as, places }: ReviewRequest,
+  { review: id, as, places }: ResolveReview,
   at: string,
 ): Outcome<Document, ApiError> {
   const record = document.note?.conflicts.find((each) => reviewId(each) === id)

@@ -46,11 +46,10 @@ export class VersionsApi {
     const member = await this.#parts()
     const version = await member.historyView.version(id, rev)
     if (!version.ok) return version
-    const writes = member.writes()
-    return writes.putText(id, { body: version.value.text, baseRev: null }, wait)
+    return member.writes().putText(id, { body: version.value.text, baseRev: null }, wait)
   }
 
-  /** Forgets the versions before `before`, for ever and on every device. */
+  /** Forgets the versions before `before`, permanently and on every device. */
   async forget(id: NoteId, before: number, wait: Wait): Promise<Outcome<Written, ApiError>> {
     const member = await this.#parts()
     const requested = await member.historyView.toForget(id, before)

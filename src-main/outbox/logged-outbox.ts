@@ -51,7 +51,7 @@ export class LoggedOutbox {
   /** At most one state per note. The note's document holds the same state, so this costs little memory. */
   #queue = new Map<NoteId, Waiting>()
   /** Removals of committed commands, deferred to the next write. Safe, because a repeated command is recognized by its number. */
-  #owed = new Map<NoteId, Waiting>()
+  #deferred = new Map<NoteId, Waiting>()
   /** The failure after which nothing is written any more. */
   #failed: { readonly cause: unknown } | null = null
   #draining: Promise<void> | null = null
@@ -83,7 +83,7 @@ export class LoggedOutbox {
     const { noteId, commands } = pending
     const isUrgent = this.#draining !== null || !this.#known.hasLeft(noteId)
     if (commands.length === 0 && !isUrgent) {
-      this.#owed.set(noteId, { pending, callers: [] })
+      this.#deferred.set(noteId, { pending, callers: [] })
       return Promise.resolve()
     }
     return new Promise((resolve, reject) => {
@@ -100,7 +100,7 @@ export class LoggedOutbox {
 
   /** Call when typing pauses: removes committed commands from the log, unless another write has done so. */
   settle(): void {
-    if (this.#owed.size > 0) this.#draining ??= this.#drain()
+    if (this.#deferred.size > 0) this.#draining ??= this.#drain()
   }
 
   /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */
@@ -141,8 +141,8 @@ export class LoggedOutbox {
 
   #takeBatch(): Map<NoteId, Waiting> {
     // Deferred removals join this write: text that moved to another note must not be in both notes after a crash.
-    const batch = this.#owed
-    this.#owed = new Map()
+    const batch = this.#deferred
+    this.#deferred = new Map()
     let length = 0
     for (const [noteId, waiting] of this.#queue) {
       const more = pendingLength(waiting.pending)
@@ -155,7 +155,7 @@ export class LoggedOutbox {
   }
 
   #reject({ pending, callers }: Waiting, cause: unknown): void {
-    if (pending.commands.length === 0) this.#owed.set(pending.noteId, { pending, callers: [] })
+    if (pending.commands.length === 0) this.#deferred.set(pending.noteId, { pending, callers: [] })
     for (const each of callers) each.reject(cause)
   }
 

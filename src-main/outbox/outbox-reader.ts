@@ -28,7 +28,7 @@ export interface OutboxRead {
   readonly state: Before
   /** Offset of the first unreadable byte; the file's size if it is intact. */
   readonly offset: number
-  /** The bytes of the last frame that was taken, the only one whose fsync can have failed. */
+  /** The bytes of the last frame that was accepted, the only one whose fsync can have failed. */
   readonly lastFrame: readonly [from: number, to: number]
   /** Notes with a delta that could not be applied, because its base update is lost. */
   readonly behind: readonly NoteId[]
@@ -56,32 +56,26 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
     committed: emptyLog.committed,
     behind: new Set(),
   }
-  const end: End = { isDamaged: !isWhole, bad: isWhole ? null : 0, sequence: 0 }
-  let lastFrame: OutboxRead['lastFrame'] = [0, 0]
-  let at = headerBytes
-  while (at < file.size) {
-    const frame = await readFrame(bytes, file.generation, at)
-    if (frame === null) {
-      end.bad ??= at
-      at = await nextFrameHeader(bytes, file.generation, at + 1)
-      continue
-    }
-    if (frame.sequence !== end.sequence + 1) end.bad ??= at
-    if (end.bad !== null) end.isDamaged = true
-    // A repeated frame says nothing new.
-    if (frame.sequence > end.sequence) {
-      for (const update of frame.updates) applyUpdate(replay, update, frame.sequence)
-      replay.committed = frame.updates.at(-1)?.committed ?? replay.committed
-      end.sequence = frame.sequence
-      lastFrame = [at, at + frameHeaderBytes + frame.length]
-    }
-    at += frameHeaderBytes + frame.length
+  let isDamaged = !isWhole
+  let firstBadByte = isWhole ? null : 0
+  let sequence = 0
+  let lastFrame = emptyLog.lastFrame
+  for await (const { at, frame } of framesIn(disk, file, bytes)) {
+    if (frame?.sequence !== sequence + 1) firstBadByte ??= at
+    if (frame === null) continue
+    if (firstBadByte !== null) isDamaged = true
+    if (frame.sequence <= sequence) continue // a repeated frame has nothing new
+    sequence = frame.sequence
+    const updates = decodeUpdates(frame.payload)
+    for (const update of updates) applyUpdate(replay, update, sequence)
+    replay.committed = updates.at(-1)?.committed ?? replay.committed
+    lastFrame = [at, at + frameHeaderBytes + frame.length]
   }
   return {
     pending: pendingIn(replay),
     committed: replay.committed,
-    state: end.isDamaged ? 'damaged' : end.bad === null ? 'sound' : 'torn',
-    offset: end.bad ?? file.size,
+    state: isDamaged ? 'damaged' : firstBadByte === null ? 'sound' : 'torn',
+    offset: firstBadByte ?? file.size,
     lastFrame,
     behind: [...replay.behind].sort(),
     before: isWhole ? header.before : 'damaged',
@@ -148,16 +142,22 @@ function pendingIn({ notes }: OutboxReplay): readonly PendingNote[] {
   )
 }
 
-interface End {
-  isDamaged: boolean
-  /** Where the first unreadable byte is. */
-  bad: number | null
-  /** Sequence number of the last accepted frame. */
-  sequence: number
+interface Frame extends FrameHeader {
+  readonly payload: Uint8Array
 }
 
-interface Frame extends FrameHeader {
-  readonly updates: readonly OutboxChange[]
+/** The frames of a log with their offsets. A null frame stands for unreadable bytes, which are skipped. */
+export async function* framesIn(
+  disk: Disk,
+  file: LogFile,
+  bytes = new Window(disk, file),
+): AsyncIterable<{ readonly at: number; readonly frame: Frame | null }> {
+  for (let at = headerBytes; at < file.size; ) {
+    const frame = await readFrame(bytes, file.generation, at)
+    yield { at, frame }
+    if (frame === null) at = await nextFrameHeader(bytes, file.generation, at + 1)
+    else at += frameHeaderBytes + frame.length
+  }
 }
 
 /** Null: no whole frame begins at this byte. */
@@ -166,7 +166,7 @@ async function readFrame(bytes: Window, generation: number, at: number): Promise
   if (header === null || at + frameHeaderBytes + header.length > bytes.size) return null
   const payload = await bytes.at(at + frameHeaderBytes, header.length)
   if (payload.length < header.length || crc32(payload) !== header.payloadCrc) return null
-  return { ...header, updates: decodeUpdates(payload) }
+  return { ...header, payload }
 }
 
 /** Where the next header with a sound checksum is; the end of the file when there is none. */

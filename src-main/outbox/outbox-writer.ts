@@ -7,6 +7,7 @@ import {
   syncDirOrFail,
   syncOrFail,
   unlessBusy,
+  unlessTransient,
   writeAll,
 } from '../disk/durable.ts'
 import { type Before, encodeFrame, encodeHeader, headerBytes } from './frame.ts'
@@ -88,12 +89,12 @@ export class OutboxWriter {
   }
 
   /**
-   * Replaces the log with a new file of these updates; `placed` receives each update's sequence number. The old file stays
+   * Replaces the log with a new file of these updates; `onWritten` receives each update's sequence number. The old file stays
    * current until the rename is durable.
    */
   async switchTo<T extends { readonly bytes: Uint8Array }>(
     updates: AsyncIterable<T>,
-    placed: (update: T, sequence: number) => void,
+    onWritten: (update: T, sequence: number) => void,
   ): Promise<void> {
     await this.#makeDir()
     // Clean up first: the new header records the state of the current file only, not of older files.
@@ -101,9 +102,9 @@ export class OutboxWriter {
     this.#highestGeneration += 1
     const generation = this.#highestGeneration
     const name = `${this.#dir}/${logNameOf(generation)}`
-    const half = `${name}.tmp`
-    const { size, sequence } = await this.#writeNew({ half, generation }, updates, placed)
-    await this.#rename(half, name)
+    const temporary = `${name}.tmp`
+    const { size, sequence } = await this.#writeNew({ temporary, generation }, updates, onWritten)
+    await this.#rename(temporary, name)
     const before = this.#current
     this.#current = { name, state: 'sound' }
     this.#generation = generation
@@ -112,48 +113,39 @@ export class OutboxWriter {
     this.#size = size
     this.#sizeAtSwitch = size
     this.#sequence = sequence
-    await this.#tidy().catch(unlessFinal)
+    await unlessTransient(this.#tidy())
   }
 
   async #writeNew<T extends { readonly bytes: Uint8Array }>(
-    { half, generation }: { half: string; generation: number },
+    { temporary, generation }: { temporary: string; generation: number },
     updates: AsyncIterable<T>,
-    placed: (update: T, sequence: number) => void,
+    onWritten: (update: T, sequence: number) => void,
   ): Promise<{ size: number; sequence: number }> {
     const before = this.#current?.state ?? 'sound'
+    let [size, sequence] = [headerBytes, 0]
     try {
-      await writeAll(this.#disk, half, 0, encodeHeader(generation, before))
-      const { size, sequence } = await this.#writeFrames({ half, generation }, updates, placed)
-      await this.#disk.truncate(half, size)
-      await syncOrFail(this.#disk, half)
+      await writeAll(this.#disk, temporary, 0, encodeHeader(generation, before))
+      for await (const group of grouped(updates)) {
+        sequence += 1
+        const bytes = group.map((update) => update.bytes)
+        const frame = encodeFrame(generation, sequence, bytes)
+        await writeAll(this.#disk, temporary, size, frame)
+        size += frame.length
+        for (const update of group) onWritten(update, sequence)
+      }
+      await this.#disk.truncate(temporary, size)
+      await syncOrFail(this.#disk, temporary)
       return { size, sequence }
     } catch (failure) {
-      // The partial file may hold the last free space. If removal fails, the next start lists it as litter.
-      await this.#disk.remove(half).catch(() => undefined)
+      // The partial file may hold the last free space. If removal fails, the next start lists it as stale.
+      await this.#disk.remove(temporary).catch(() => undefined)
       throw failure
     }
   }
 
-  async #writeFrames<T extends { readonly bytes: Uint8Array }>(
-    { half, generation }: { half: string; generation: number },
-    updates: AsyncIterable<T>,
-    placed: (update: T, sequence: number) => void,
-  ): Promise<{ size: number; sequence: number }> {
-    let [size, sequence] = [headerBytes, 0]
-    for await (const group of grouped(updates)) {
-      sequence += 1
-      const bytes = group.map((update) => update.bytes)
-      const frame = encodeFrame(generation, sequence, bytes)
-      await writeAll(this.#disk, half, size, frame)
-      size += frame.length
-      for (const update of group) placed(update, sequence)
-    }
-    return { size, sequence }
-  }
-
-  async #rename(half: string, name: string): Promise<void> {
+  async #rename(temporary: string, name: string): Promise<void> {
     try {
-      await this.#disk.rename(half, name)
+      await this.#disk.rename(temporary, name)
     } catch (failure) {
       // The rename may have happened. The new file would then be current, so the old one must not be appended to.
       this.#isAppendable = false
@@ -187,7 +179,7 @@ export class OutboxWriter {
       await this.#disk.truncate(name, this.#size)
     } catch (failure) {
       this.#isAppendable = false
-      unlessFinal(failure)
+      if (!isTransient(failure)) throw failure
     }
   }
 }
@@ -206,8 +198,4 @@ async function* grouped<T extends { readonly bytes: Uint8Array }>(
     bytes = 0
   }
   if (group.length > 0) yield group
-}
-
-function unlessFinal(failure: unknown): void {
-  if (!isTransient(failure)) throw failure
 }

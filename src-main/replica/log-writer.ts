@@ -22,7 +22,7 @@ export interface LogWriterHost {
   /** Appends are durable, so their responses may leave. */
   written(responses: readonly Message[]): void
   idle(): void
-  /** Writes began to fail for a passing reason, or work again (null). */
+  /** Writes began to fail for a transient reason, or work again (null). */
   blocked(failure: TransientFailure | null): void
   /** A write failed and will be retried. */
   postponed(): void
@@ -40,8 +40,8 @@ export class LogWriter {
   #retryIn = 0
   /** The hard state last saved to the journal, and a newer commit index that is not saved yet. */
   #saved: HardState
-  #owedCommit = 0
-  #owedTicks = 0
+  #unsavedCommit = 0
+  #unsavedTicks = 0
 
   constructor(journal: ReplicaPorts['journal'], storage: MemoryStorage, host: LogWriterHost) {
     this.#journal = journal
@@ -71,13 +71,13 @@ export class LogWriter {
 
   tick(): void {
     if (this.#retryIn > 0) this.#retryIn--
-    if (this.#owedCommit > 0 && ++this.#owedTicks >= commitFlushTicks) this.#flushCommit()
+    if (this.#unsavedCommit > 0 && ++this.#unsavedTicks >= commitFlushTicks) this.#flushCommit()
   }
 
   /** Saves a commit index of at least `commit` as soon as the worker is free. False if there is none to save. */
   flushCommit(commit: number): boolean {
-    this.#owedCommit = Math.max(this.#owedCommit, commit)
-    if (this.#owedCommit === 0) return false
+    this.#unsavedCommit = Math.max(this.#unsavedCommit, commit)
+    if (this.#unsavedCommit === 0) return false
     this.#flushCommit()
     return true
   }
@@ -101,7 +101,7 @@ export class LogWriter {
     }
     const batch = this.#appends.slice(0, cut === -1 ? undefined : cut)
     if (batch.some((append) => needsSync(append, this.#saved))) await this.save(batch)
-    else this.#owe(batch)
+    else this.#deferCommit(batch)
     this.#appends.splice(0, batch.length)
     for (const { entries } of batch) this.#storage.append(entries)
     this.#settleAppends(batch)
@@ -120,23 +120,23 @@ export class LogWriter {
   /** An append without a hard state still carries the commit index that was left unwritten before it. */
   #hardStateFor(append: Append): HardState | null {
     const own = hardStateOf(append)
-    const owed = this.#owedCommit
-    this.#owedCommit = 0
+    const unsaved = this.#unsavedCommit
+    this.#unsavedCommit = 0
     // A newer hard state may already have covered the unsaved commit index.
-    return own !== null || owed <= this.#saved.commit ? own : { ...this.#saved, commit: owed }
+    return own !== null || unsaved <= this.#saved.commit ? own : { ...this.#saved, commit: unsaved }
   }
 
-  #owe(batch: readonly Append[]): void {
+  #deferCommit(batch: readonly Append[]): void {
     for (const { commit } of batch) {
       if (commit === 0) continue
-      this.#owedCommit = commit
-      this.#owedTicks = 0
+      this.#unsavedCommit = commit
+      this.#unsavedTicks = 0
     }
   }
 
   #flushCommit(): void {
     if (this.#appending !== null || this.#retryIn > 0) return
-    this.#appending = this.saveCommit(this.#owedCommit)
+    this.#appending = this.saveCommit(this.#unsavedCommit)
       .catch((error) => this.#appendFailed(error))
       .finally(() => this.#appendDone())
   }
@@ -148,7 +148,7 @@ export class LogWriter {
       await this.#journal.save(hardState, [])
       this.#saved = hardState
     }
-    if (this.#owedCommit <= commit) this.#owedCommit = 0
+    if (this.#unsavedCommit <= commit) this.#unsavedCommit = 0
     this.#unblock()
   }
 

@@ -63,16 +63,16 @@ export class Node {
    * aborts and when the node stops. Success means "handed over", not "committed": proposals can be lost without notice.
    */
   async propose(data: Uint8Array, signal?: AbortSignal): Promise<Outcome<void, NodeError>> {
-    const led = await this.#whenLed(signal)
-    return led.ok ? this.#do(() => this.#raw.propose(data)) : led
+    const waited = await this.#untilLeaderKnown(signal)
+    return waited.ok ? this.#do(() => this.#raw.propose(data)) : waited
   }
 
   async proposeConfChange(
     change: ConfChange | ConfChangeV2,
     signal?: AbortSignal,
   ): Promise<Outcome<void, NodeError>> {
-    const led = await this.#whenLed(signal)
-    return led.ok ? this.#do(() => this.#raw.proposeConfChange(change)) : led
+    const waited = await this.#untilLeaderKnown(signal)
+    return waited.ok ? this.#do(() => this.#raw.proposeConfChange(change)) : waited
   }
 
   /** Like `propose`, but fails with `proposal-dropped` instead of waiting for a leader. */
@@ -103,7 +103,7 @@ export class Node {
   /** `index` is the entry's index. A change that a snapshot includes is not applied twice. Returns the configuration at `index`. */
   applyConfChange(change: ConfChange | ConfChangeV2, index?: number): ConfState {
     const confState = this.#raw.applyConfChange(change, index)
-    this.#noteConfiguration()
+    this.#onConfiguration()
     this.#scheduleTurn()
     return confState
   }
@@ -188,21 +188,21 @@ export class Node {
     for (; this.#ticks > 0; this.#ticks--) this.#raw.tick()
     if (this.#reader === null || !this.#raw.hasReady()) return
     const ready = this.#raw.ready()
-    if (ready.snapshot !== null) this.#noteConfiguration()
-    if (ready.softState !== null) this.#noteLeader(ready.softState.lead)
+    if (ready.snapshot !== null) this.#onConfiguration()
+    if (ready.softState !== null) this.#onLeader(ready.softState.lead)
     const reader = this.#reader
     this.#reader = null
     reader({ done: false, value: ready })
   }
 
-  #noteConfiguration(): void {
+  #onConfiguration(): void {
     const { basic, configuration } = this.#raw.status()
     const { voters, learners } = configuration
     const members = [...voters.incoming, ...voters.outgoing, ...learners]
     this.#mayPropose = members.includes(basic.id)
   }
 
-  #noteLeader(leader: NodeId): void {
+  #onLeader(leader: NodeId): void {
     if (leader === this.#leader) return
     const { hardState } = this.#raw.basicStatus()
     const at = `at term ${hardState.term}`
@@ -218,7 +218,7 @@ export class Node {
     if (leader !== nobody) for (const proposal of [...this.#waiting]) proposal.go()
   }
 
-  #whenLed(signal: AbortSignal | undefined): Promise<Outcome<void, NodeError>> {
+  #untilLeaderKnown(signal: AbortSignal | undefined): Promise<Outcome<void, NodeError>> {
     return new Promise((resolve) => {
       if (this.#stopped) return resolve(fail({ kind: 'stopped' }))
       if (signal?.aborted) return resolve(fail({ kind: 'cancelled' }))

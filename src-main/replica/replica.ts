@@ -3,7 +3,7 @@
  * Messages are sent at once, except votes and acknowledgements: raft attaches those to the append as responses, so that they wait
  * for the disk (thesis §3.8). Requests for votes wait for it too [R3].
  *
- * Appends (log-writer.ts) and applies each have a queue and one worker.
+ * Appends (log-writer.ts) and applies (applier.ts) each have a queue and one worker.
  */
 
 import { assert } from '../../src-shared/base/assert.ts'
@@ -14,15 +14,13 @@ import {
   type Entry,
   type NodeId,
   nobody,
-  type Snapshot,
 } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import { isPlainHeartbeat, type Message, newMessage } from '../raft/message.ts'
 import type { BasicStatus, RaftStatus } from '../raft/raw-node.ts'
 import type { Ready } from '../raft/ready.ts'
+import { Applier } from './applier.ts'
 import { batched, Repetitions } from './batching.ts'
-import { decodedConfChange } from './conf-change.ts'
-import type { Append } from './hard-state.ts'
 import { LogWriter } from './log-writer.ts'
 import { Node, type NodeError } from './node.ts'
 import type { CommittedEntryId, ReplicaEvents, ReplicaOptions, ReplicaPorts } from './options.ts'
@@ -33,8 +31,6 @@ import { StagedSnapshots } from './staged-snapshots.ts'
 import { entriesAfter, logEndOf } from './stored-log.ts'
 import { successor } from './successor.ts'
 
-type Apply = Extract<Message, { type: 'MsgStorageApply' }>
-
 export class Replica {
   readonly #node: Node
   readonly #storage: MemoryStorage
@@ -43,19 +39,14 @@ export class Replica {
   readonly #reads: Reads
   readonly #snapshots: Snapshots
   readonly #writer: LogWriter
-  readonly #applies: Apply[] = []
+  readonly #applier: Applier
   readonly #repetitions = new Repetitions()
   readonly #staged = new StagedSnapshots((error) => this.#halt(error))
   /** They wait until their term is durable. */
   #voteRequests: Message[] = []
-  #applying: Promise<void> | null = null
-  #confState: ConfState
-  #applied: number
   #term: number
   #stopped = false
   #isHolding = false
-  /** The state machine may be ahead of `#applied`. */
-  #isAhead = false
   /** A write has failed, and no successor was found for this leader yet. */
   #isHandOverDue = false
   #running: Promise<void> | null = null
@@ -65,16 +56,14 @@ export class Replica {
     this.#storage = options.storage
     this.#ports = options.ports
     this.#events = options.events
-    this.#confState = options.confState
-    this.#applied = options.applied
     this.#writer = new LogWriter(options.ports.journal, options.storage, {
       isStopped: () => this.#stopped,
-      install: (append) => this.#install(append),
+      install: (append) => this.#applier.install(append),
       written: (responses) => {
         this.#sendVoteRequests()
         this.#respond(responses)
       },
-      idle: () => this.#kickApply(),
+      idle: () => this.#applier.kick(),
       blocked: (failure) => {
         if (failure === null) this.#isHandOverDue = false
         this.#events.blocked(failure)
@@ -87,14 +76,24 @@ export class Replica {
       this.#node.readIndex(context),
     )
     this.#snapshots = new Snapshots({
-      journal: options.ports.journal,
-      transport: options.ports.transport,
+      ...options.ports,
       storage: options.storage,
-      log: options.ports.log,
       limits: options.snapshotLimits,
-      needsLog: options.ports.needsLog,
       fresh: () => this.snapshot(),
       report: (id, arrived) => this.#node.reportSnapshot(id, arrived),
+      failed: (error) => this.#halt(error),
+    })
+    this.#applier = new Applier(options, {
+      node: this.#node,
+      writer: this.#writer,
+      snapshots: this.#snapshots,
+      staged: this.#staged,
+      isStopped: () => this.#stopped,
+      respond: (responses) => this.#respond(responses),
+      advanced: (index) => {
+        this.#reads.applied(index)
+        this.#events.changed()
+      },
       failed: (error) => this.#halt(error),
     })
   }
@@ -103,7 +102,7 @@ export class Replica {
   start(): void {
     assert(this.#running === null, 'a replica is started once')
     // A torn write can keep entries and lose the commit index after them [R4].
-    const changes = this.logAfter(this.#applied).filter(({ type }) => type !== 'EntryNormal')
+    const changes = this.logAfter(this.applied).filter(({ type }) => type !== 'EntryNormal')
     const committed = changes.at(-2)
     if (committed !== undefined) this.learnCommitted(committed)
     this.#running = this.#run()
@@ -116,9 +115,9 @@ export class Replica {
     this.#reads.tick()
     this.#writer.tick()
     if (this.#isHandOverDue) this.#handOver()
-    if (this.#confState.autoLeave) this.#leaveJoint()
+    if (this.confState.autoLeave) this.#leaveJoint()
     this.#writer.kick()
-    if (this.#applying === null) this.#snapshotIfDue()
+    if (this.#applier.applying === null) this.#applier.snapshotIfDue()
   }
 
   /** The caller must have authenticated the sender. */
@@ -147,7 +146,7 @@ export class Replica {
 
   /** Passes a fully received snapshot to raft. It is installed if raft accepts it, and discarded otherwise. */
   receiveSnapshot(message: Message, staged: StagedSnapshot): void {
-    // Raft decides on a snapshot at once, so an earlier one that is not queued for installation was refused.
+    // Raft decides on a snapshot at once, so an earlier one that is not queued for installation was rejected.
     this.#staged.discardAllBut(this.#writer.queuedSnapshots())
     this.#staged.add(staged)
     this.receive(message)
@@ -160,9 +159,9 @@ export class Replica {
 
   /** The last applied entry, which is certainly committed. Null if there is none. */
   lastCommitted(): CommittedEntryId | null {
-    const term = this.#storage.term(this.#applied)
-    if (this.#applied === 0 || !term.ok) return null
-    return { index: this.#applied, term: term.value, reporterTerm: this.#term }
+    const term = this.#storage.term(this.applied)
+    if (this.applied === 0 || !term.ok) return null
+    return { index: this.applied, term: term.value, reporterTerm: this.#term }
   }
 
   /** The current term, durable or not. No applied entry was committed in a later one. */
@@ -227,11 +226,11 @@ export class Replica {
   }
 
   get confState(): ConfState {
-    return this.#confState
+    return this.#applier.confState
   }
 
   get applied(): number {
-    return this.#applied
+    return this.#applier.applied
   }
 
   /** A restart applies the log up to this index without hearing from anybody. */
@@ -240,15 +239,8 @@ export class Replica {
   }
 
   /** Takes a snapshot now if anything was applied since the last one. Resolves when it is durable. */
-  async snapshot(): Promise<void> {
-    // During an apply, the state may be ahead of the applied index.
-    while (this.#applying !== null) await this.#applying
-    if (this.#stopped) return
-    await this.#takeSnapshot()
-  }
-
-  #takeSnapshot(): Promise<void> {
-    return this.#snapshots.take(this.#applied, this.#confState, this.#ports.machine.freeze())
+  snapshot(): Promise<void> {
+    return this.#applier.snapshot()
   }
 
   /** Accepts no more work, and waits for running writes and applies. */
@@ -257,16 +249,11 @@ export class Replica {
     this.#stopped = true
     this.#node.stop()
     this.#reads.stop()
-    await Promise.allSettled([this.#running, this.#writer.writing, this.#applying])
+    await Promise.allSettled([this.#running, this.#writer.writing, this.#applier.applying])
     // The newest commit index may still be queued. Applied entries are committed, so save at least that index.
-    if (this.#writer.flushCommit(isSound ? this.#applied : 0)) await this.#writer.writing
+    if (this.#writer.flushCommit(isSound ? this.applied : 0)) await this.#writer.writing
     await this.#snapshots.settled()
-    // Take a due snapshot now, or the next start would replay all these entries.
-    if (isSound && this.#snapshots.isDue && !this.#isAhead) {
-      await this.#takeSnapshot().catch((error: unknown) =>
-        this.#ports.log.warn(`replica: no snapshot at the end: ${String(error)}`),
-      )
-    }
+    if (isSound) await this.#applier.takeLastSnapshot()
     this.#staged.discardAllBut(new Set())
   }
 
@@ -282,7 +269,7 @@ export class Replica {
     this.#term = ready.hardState?.term ?? this.#term
     for (const message of batched(ready.messages)) {
       if (message.type === 'MsgStorageAppend') this.#writer.add(message)
-      else if (message.type === 'MsgStorageApply') this.#applies.push(message)
+      else if (message.type === 'MsgStorageApply') this.#applier.add(message)
       else if (message.type === 'MsgSnap') this.#snapshots.send(message)
       else if (message.type === 'MsgVote') this.#voteRequests.push(message)
       else this.#ports.transport.send(message)
@@ -290,7 +277,7 @@ export class Replica {
     this.#sendVoteRequests()
     for (const read of ready.readStates) this.#reads.confirm(read.requestContext, read.index)
     this.#writer.kick()
-    this.#kickApply()
+    this.#applier.kick()
     if (ready.softState !== null || ready.hardState !== null) this.#events.changed()
     if (!ready.messages.every(isPlainHeartbeat)) this.#events.working?.()
   }
@@ -302,44 +289,6 @@ export class Replica {
     this.#voteRequests = this.#voteRequests.filter((request) => request.term === term)
     if (term > this.#writer.saved.term) return
     for (const request of this.#voteRequests.splice(0)) this.#ports.transport.send(request)
-  }
-
-  /** Installs a received snapshot: first its file, then the new start of the log, then the hard state. */
-  async #install(append: Append): Promise<void> {
-    const { snapshot } = append
-    assert(snapshot !== null, 'only an append with a snapshot is installed')
-    await this.#appliesAreDone()
-    const replacing = this.#replaceState(append, snapshot)
-    // Counts as an apply, so that a local snapshot requested meanwhile waits.
-    this.#applying = replacing.catch(() => undefined)
-    try {
-      await replacing
-    } finally {
-      this.#applying = null
-    }
-  }
-
-  async #replaceState(append: Append, snapshot: Snapshot): Promise<void> {
-    const { journal, machine } = this.#ports
-    const { metadata } = snapshot
-    await this.#snapshots.settled()
-    const staged = this.#staged.get(metadata.index)
-    // No staged snapshot means a retry: the first attempt installed the file and then found the disk full.
-    const reader =
-      staged === undefined ? await journal.openSnapshot() : await journal.installSnapshot(staged)
-    const isIt = reader !== null && reader.metadata.index === metadata.index
-    assert(isIt, 'raft accepts only a snapshot that has arrived whole')
-    this.#staged.installed(metadata.index)
-    await this.#writer.save([append])
-    // Set before the restore: listeners to membership changes read the outgoing voters from it.
-    this.#confState = metadata.confState
-    await machine.restore(reader.metadata, reader.records())
-    await reader.close()
-    const applied = this.#storage.applySnapshot(snapshot)
-    assert(applied.ok, 'an accepted snapshot is newer than the log')
-    this.#storage.append(append.entries)
-    this.#snapshots.installed(metadata)
-    this.#moveApplied(metadata.index)
   }
 
   /** Right after a quorum check nobody counts as active, so the following ticks look again. */
@@ -356,81 +305,6 @@ export class Replica {
     const status = this.#node.basicStatus()
     if (status?.softState.raftState !== 'StateLeader' || status.applied < status.lastIndex) return
     if (status.leadTransferee === nobody) this.#node.proposeNow(new Uint8Array(0))
-  }
-
-  #kickApply(): void {
-    if (this.#applying !== null || this.#stopped) return
-    const decided = this.#decidedNext()
-    if (decided > this.#writer.saved.commit) {
-      this.#writer.flushCommit(decided)
-      return
-    }
-    const apply = this.#applies.shift()
-    if (apply === undefined) return
-    this.#applying = this.#apply(apply)
-      .catch((error) => this.#halt(error))
-      .finally(() => {
-        this.#applying = null
-        this.#kickApply()
-      })
-  }
-
-  /**
-   * Index of the last configuration change in the next apply batch; 0: none. Its commit index must be durable first [R1].
-   * Otherwise a restarted member could wait forever for the votes of removed members.
-   */
-  #decidedNext(): number {
-    const change = this.#applies[0]?.entries.findLast(({ type }) => type !== 'EntryNormal')
-    return change?.index ?? 0
-  }
-
-  /** The caller occupies the append worker, so a commit index that an apply needs is saved here. */
-  async #appliesAreDone(): Promise<void> {
-    while (!this.#stopped && (this.#applying !== null || this.#applies.length > 0)) {
-      const decided = this.#decidedNext()
-      if (this.#applying === null && decided > this.#writer.saved.commit)
-        await this.#writer.saveCommit(decided)
-      this.#kickApply()
-      await this.#applying
-    }
-  }
-
-  async #apply(apply: Apply): Promise<void> {
-    this.#isAhead = true
-    await this.#applyEntries(apply.entries)
-    if (this.#stopped) return
-    this.#respond(apply.responses)
-    const last = apply.entries.at(-1)
-    if (last !== undefined) this.#moveApplied(last.index)
-    this.#isAhead = false
-    this.#snapshots.applied(apply.entries)
-    this.#snapshotIfDue()
-  }
-
-  #snapshotIfDue(): void {
-    this.#snapshots.maybeTake(this.#applied, this.#confState, this.#ports.machine)
-  }
-
-  async #applyEntries(entries: readonly Entry[]): Promise<void> {
-    let run: Entry[] = []
-    for (const entry of entries) {
-      if (entry.type === 'EntryNormal') {
-        run.push(entry)
-        continue
-      }
-      if (run.length > 0) await this.#ports.machine.apply(run)
-      run = []
-      const change = decodedConfChange(entry)
-      this.#confState = this.#node.applyConfChange(change, entry.index)
-      await this.#ports.machine.applyConfChange(entry, change, this.#confState)
-    }
-    if (run.length > 0) await this.#ports.machine.apply(run)
-  }
-
-  #moveApplied(index: number): void {
-    this.#applied = index
-    this.#reads.applied(index)
-    this.#events.changed()
   }
 
   /** Delivers the responses of a finished write or apply: to this member directly, to others over the network. */

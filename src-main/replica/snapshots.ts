@@ -138,8 +138,8 @@ export class Snapshots {
     // Do not report a superseded stream. Raft would attribute its failure to the new stream and start a third, which would
     // supersede the second, and so on forever.
     const isCurrent = (): boolean => this.#sending.get(to) === stream
-    // A member refuses a snapshot whose configuration lacks it, so a new member needs a fresh one.
-    if (!names(storage.snapshotMetadata().confState, to)) await fresh()
+    // A member rejects a snapshot whose configuration lacks it, so a new member needs a fresh one.
+    if (!includesMember(storage.snapshotMetadata().confState, to)) await fresh()
     const reader = await journal.openSnapshot()
     if (!isCurrent()) return await reader?.close()
     if (reader === null) return report(to, false)
@@ -158,18 +158,17 @@ export class Snapshots {
     const { storage } = this.#options
     const { trailingEntries, trailingBytes } = this.#limits
     const first = Math.max(storage.firstIndex(), index - trailingEntries + 1)
-    const kept = storage.entries(first, index + 1, Number.POSITIVE_INFINITY)
-    assert(kept.ok, 'what was applied since the last snapshot is in the log')
+    const retained = storage.entries(first, index + 1, Number.POSITIVE_INFINITY)
+    assert(retained.ok, 'what was applied since the last snapshot is in the log')
     let bytes = 0
-    for (let at = kept.value.length - 1; at >= 0; at--) {
-      const entry = kept.value[at]
-      bytes += entry?.data?.length ?? 0
-      if (entry !== undefined && bytes > trailingBytes) return entry.index
+    for (const entry of retained.value.toReversed()) {
+      bytes += entry.data?.length ?? 0
+      if (bytes > trailingBytes) return entry.index
     }
     return first - 1
   }
 }
 
-function names({ voters, learners, votersOutgoing }: ConfState, id: NodeId): boolean {
+function includesMember({ voters, learners, votersOutgoing }: ConfState, id: NodeId): boolean {
   return voters.includes(id) || learners.includes(id) || votersOutgoing.includes(id)
 }

@@ -1,23 +1,19 @@
 import { unreachable } from '../../src-shared/base/assert.ts'
 import { type DeviceId, isDeviceId } from '../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { decodeMemberContext, type MemberContext } from '../../src-shared/members/context.ts'
 import type { MemberTable } from '../../src-shared/members/member.ts'
 import type { MemberChange } from '../../src-shared/members/table.ts'
 import type { ConfChangeV2 } from '../raft/entry.ts'
 
-type Context =
-  | { readonly kind: 'known'; readonly value: MemberContext }
-  | { readonly kind: 'newer'; readonly version: number }
+export const noContext: MemberContext = { id: '0', name: null, addresses: null, pin: null, by: '0' }
 
-/** A missing or malformed context refers to no device, so that all members apply the change alike. */
-export function contextOf(change: ConfChangeV2): Context {
-  const none: MemberContext = { id: '0', name: null, addresses: null, pin: null, by: '0' }
-  const bytes = change.context
-  if (bytes === null || bytes.length === 0) return { kind: 'known', value: none }
+/** Fails with the version of a newer context. A missing or malformed one refers to no device, so that all members apply the change alike. */
+export function contextOf({ context: bytes }: ConfChangeV2): Outcome<MemberContext, number> {
+  if (bytes === null || bytes.length === 0) return ok(noContext)
   const decoded = decodeMemberContext(bytes)
-  if (decoded.ok) return { kind: 'known', value: decoded.value }
-  if (decoded.error.kind === 'newer') return { kind: 'newer', version: decoded.error.version }
-  return { kind: 'known', value: none }
+  if (decoded.ok) return decoded
+  return decoded.error.kind === 'newer' ? fail(decoded.error.version) : ok(noContext)
 }
 
 /** Who a configuration change adds, removes and keeps, given the table before it. */

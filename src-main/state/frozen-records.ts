@@ -15,7 +15,7 @@ import type { FrozenState as Records, StateRecord } from '../replica/ports.ts'
 export interface Freezing {
   /** The clients that had a half-sent command at any time since this state was loaded. */
   readonly seriesSeen: ReadonlySet<DeviceId>
-  /** Loads the text of a resting note. */
+  /** Loads the text of an evicted note. */
   whole(note: EvictedNote): Promise<Note>
   /** Encodes long notes. */
   readonly offload: Offload
@@ -29,7 +29,7 @@ export const allLoaded: Freezing = {
 }
 
 /**
- * The state as snapshot records: all of it, or only the changes after an index for an incremental snapshot. A resting text is
+ * The state as snapshot records: all of it, or only the changes after an index for an incremental snapshot. An evicted text is
  * loaded only while its record is written.
  */
 export function frozenRecords(frozen: FrozenNotesState, freezing = allLoaded): Records {

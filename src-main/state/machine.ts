@@ -81,7 +81,7 @@ export class StateMachine implements Machine {
   #seriesSeen = new Set<DeviceId>()
   /** Since the last pause, also of earlier batches: they may share a turn. The smallest change copies its whole text. */
   #copiedLength = 0
-  #texts: TextLoader = noneRests
+  #texts: TextLoader = noneEvicted
   #released: () => void = () => undefined
   readonly #whenReleased: Promise<void>
 
@@ -103,12 +103,12 @@ export class StateMachine implements Machine {
     return this.#index
   }
 
-  /** Sets the loader for resting texts. */
+  /** Sets the loader for evicted texts. */
   restIn(texts: TextLoader): void {
     this.#texts = texts
   }
 
-  /** Swaps a note for its resting or awake form. */
+  /** Swaps a note for its evicted or loaded form. */
   exchange(note: HeldNote): void {
     exchangeNote(this.#state, note)
   }
@@ -141,7 +141,7 @@ export class StateMachine implements Machine {
   async applyConfChange(entry: Entry, change: ConfChangeV2, confState: ConfState): Promise<void> {
     this.#moveTo(entry.index)
     const context = contextOf(change)
-    if (context.kind === 'newer') return this.#waitForUpdate(context.version, entry.index)
+    if (!context.ok) return this.#waitForUpdate(context.error, entry.index)
     const members = memberChangeOf(change, this.#state.members)
     applyMembers(this.#state, members, context.value, entry.index)
     this.#events.members(members, confState, entry.index)
@@ -276,4 +276,4 @@ class Outdated extends Error {
 }
 
 /** For a state whose texts are all in memory. */
-const noneRests: TextLoader = { wake: () => null, whole: allLoaded.whole }
+const noneEvicted: TextLoader = { wake: () => null, whole: allLoaded.whole }

@@ -32,11 +32,11 @@ export class StateHashes {
   /** Records the digest after the entry at `index`; idempotent. Copies the digest, because the state mutates it. */
   passed(index: number, digest: Digest): void {
     if (index === 0 || this.#newest.at(-1)?.index === index) return
-    const kept = { index, digest: digest.slice() }
-    this.#newest.push(kept)
+    const entry = { index, digest: digest.slice() }
+    this.#newest.push(entry)
     if (this.#newest.length > newestRetained) this.#newest.shift()
     if (index % hashEvery !== 0) return
-    this.#sparse.push(kept)
+    this.#sparse.push(entry)
     if (this.#sparse.length > hashesRetained) this.#sparse.shift()
   }
 
@@ -72,21 +72,21 @@ export type HashesVerdict =
 
 /** Compares at the newest of the indices that most members share. Each device has one vote, this one included. */
 export function judgeHashes(local: HashesOf, responses: readonly HashesOf[]): HashesVerdict {
-  let best: { index: number; heard: readonly HashesOf[] } | null = null
+  let best: { index: number; peers: readonly HashesOf[] } | null = null
   for (const { index } of local.hashes) {
     const received = responses.filter(({ hashes }) => hashAt(hashes, index) !== null)
-    if (received.length > 0 && received.length >= (best?.heard.length ?? 0))
-      best = { index, heard: received }
+    if (received.length > 0 && received.length >= (best?.peers.length ?? 0))
+      best = { index, peers: received }
   }
   if (best === null) return { kind: 'alone' }
-  const { index, heard } = best
+  const { index, peers } = best
   const ours = hashAt(local.hashes, index)
-  const others = heard.filter(({ hashes }) => hashAt(hashes, index) !== ours).map(({ id }) => id)
-  if (others.length === 0) return { kind: 'agreed', index, with: heard.map(({ id }) => id) }
-  const total = heard.length + 1
+  const others = peers.filter(({ hashes }) => hashAt(hashes, index) !== ours).map(({ id }) => id)
+  if (others.length === 0) return { kind: 'agreed', index, with: peers.map(({ id }) => id) }
+  const total = peers.length + 1
   if (2 * (total - others.length) > total) return { kind: 'confirmed', index, others }
   const counts = new Map<string, number>()
-  for (const { hashes } of heard) {
+  for (const { hashes } of peers) {
     const hash = hashAt(hashes, index) ?? ''
     counts.set(hash, (counts.get(hash) ?? 0) + 1)
   }

@@ -69,9 +69,9 @@ export class StateRepair {
     const leader = leaderId()
     if (leader === null) return
     this.#isRunning = true
-    if (leader === this.#ports.selfId) return this.#leadNoMore()
+    if (leader === this.#ports.selfId) return this.#stepDown()
     this.#repair(leader)
-      .catch((error: unknown) => log.warn(`app: not mended: ${String(error)}`))
+      .catch((error: unknown) => log.warn(`app: not repaired: ${String(error)}`))
       .finally(() => {
         this.#isRunning = false
         this.#ticksLeft = repairRetryTicks
@@ -94,7 +94,7 @@ export class StateRepair {
   }
 
   /** This member may have been elected after it was outvoted, and a leader cannot receive a snapshot. */
-  #leadNoMore(): void {
+  #stepDown(): void {
     const { handOver, log } = this.#ports
     handOver()
       .catch((error: unknown) => log.warn(`app: not handed over: ${String(error)}`))
@@ -112,7 +112,7 @@ export class StateRepair {
     try {
       const above = lastIndex()
       const response = await peers.request(leader, sendRequest, { above }, sendMs)
-      if (!response.ok) return log.warn(`app: not mended: ${response.error.kind}`)
+      if (!response.ok) return log.warn(`app: not repaired: ${response.error.kind}`)
       // An append that was already in flight, or a change of leader, means that the snapshot will not be installed.
       const isInVain = (): boolean => lastIndex() > above || leaderId() !== leader
       const isOver = (): boolean => this.#restoredTo > above || isInVain()
@@ -121,11 +121,11 @@ export class StateRepair {
         if (!wasReceiving && !this.#ports.isReceiving()) break
         wasReceiving = this.#ports.isReceiving()
       }
-      if (this.#restoredTo <= above) return log.warn('app: not mended: no snapshot was taken in')
+      if (this.#restoredTo <= above) return log.warn('app: not repaired: no snapshot was installed')
     } finally {
       hold(false)
     }
-    log.warn(`app: the state was taken anew from ${leader}, at ${this.#restoredTo}`)
+    log.warn(`app: the state was replaced with that of ${leader}, at ${this.#restoredTo}`)
     this.#isQuarantined = false
     onRepaired()
   }

@@ -22,7 +22,7 @@ export const pollMs = 30_000
 export const idleMs = 300_000
 /** No text is evicted while all loaded texts together have at most this many UTF-16 units. */
 export const loadedLengthMax = 1024 * 1024
-/** Other work gets a turn this often while texts are put to rest. */
+/** Other work gets a turn this often while texts are evicted. */
 const sliceMs = 8
 
 export interface TextEvictionPorts {
@@ -51,7 +51,7 @@ export interface TextLimits {
 const realLimits: TextLimits = { pollMs, idleMs, loadedLengthMax }
 
 /**
- * Evicts unused texts from memory (they rest), and loads them on demand (they wake).
+ * Evicts unused texts from memory, and loads them on demand.
  *
  * [E15] A text is evicted only if both the newest snapshot and the note's own file hold its current version. A loaded copy must
  * match the note's chain. A file that does not match is rewritten from the snapshot; if neither matches, the member halts.
@@ -61,12 +61,12 @@ export class TextEviction implements TextLoader {
   readonly #limits: TextLimits
   readonly #usedAt = new Map<NoteId, number>()
   #allUsedAt = Number.NEGATIVE_INFINITY
-  /** Loaded texts, for frozen states that still hold the resting note: the disk may have a newer version by now. */
-  readonly #woken = new WeakMap<EvictedNote, Note>()
+  /** Loaded texts, for frozen states that still hold the evicted note: the disk may have a newer version by now. */
+  readonly #loaded = new WeakMap<EvictedNote, Note>()
   #stopClock: (() => void) | null = null
   #isScanning = false
   /** Avoids a scan of all notes on each keystroke of a search. */
-  #mayAnyRest = false
+  #mayHaveEvicted = false
 
   constructor(ports: TextEvictionPorts) {
     this.#ports = ports
@@ -90,7 +90,7 @@ export class TextEviction implements TextLoader {
   wake(id: NoteId): Promise<void> | null {
     this.#usedAt.set(id, this.#ports.clock.now())
     const note = this.#notes.get(id)
-    return note === undefined || isLoaded(note) ? null : this.#wake(note)
+    return note === undefined || isLoaded(note) ? null : this.#load(note)
   }
 
   async note(id: NoteId): Promise<Note | undefined> {
@@ -102,18 +102,18 @@ export class TextEviction implements TextLoader {
   async wakeAll(): Promise<void> {
     for (;;) {
       this.#allUsedAt = this.#ports.clock.now()
-      if (!this.#mayAnyRest) return
+      if (!this.#mayHaveEvicted) return
       const evicted = [...this.#notes.values()].filter((note) => !isLoaded(note)) as EvictedNote[]
-      this.#mayAnyRest = evicted.length > 0
-      if (!this.#mayAnyRest) return
+      this.#mayHaveEvicted = evicted.length > 0
+      if (!this.#mayHaveEvicted) return
       // Reading the note files one by one would take seconds.
       await this.#inSnapshot(evicted, (note, found) => this.#restoreText(note, found))
-      for (const note of evicted) if (this.#notes.get(note.id) === note) await this.#wake(note)
+      for (const note of evicted) if (this.#notes.get(note.id) === note) await this.#load(note)
     }
   }
 
   async whole(note: EvictedNote): Promise<Note> {
-    return this.#woken.get(note) ?? (await this.#read(note)) ?? this.#lost(note)
+    return this.#loaded.get(note) ?? (await this.#read(note)) ?? this.#lost(note)
   }
 
   /** Evicts texts that were not used for `idleMs`. */
@@ -128,9 +128,9 @@ export class TextEviction implements TextLoader {
     for (const id of [...this.#notes.keys()]) {
       if (length <= this.#limits.loadedLengthMax || this.#stopClock === null) break
       const note = this.#notes.get(id)
-      if (note === undefined || !isLoaded(note) || !this.#mayRest(note)) continue
+      if (note === undefined || !isLoaded(note) || !this.#mayEvict(note)) continue
       machine.exchange(rested(note))
-      this.#mayAnyRest = true
+      this.#mayHaveEvicted = true
       length -= note.body.length
       count++
       if (clock.now() - began < sliceMs) continue
@@ -145,7 +145,7 @@ export class TextEviction implements TextLoader {
     return this.#ports.machine.state.notes
   }
 
-  #mayRest(note: Note): boolean {
+  #mayEvict(note: Note): boolean {
     const { store, snapshotIndex, isOpen } = this.#ports
     const usedAt = this.#usedAt.get(note.id) ?? Number.NEGATIVE_INFINITY
     if (!this.#isLongAgo(usedAt) || !this.#isLongAgo(this.#allUsedAt)) return false
@@ -156,7 +156,7 @@ export class TextEviction implements TextLoader {
     return this.#ports.clock.now() - at >= this.#limits.idleMs
   }
 
-  async #wake(note: EvictedNote): Promise<void> {
+  async #load(note: EvictedNote): Promise<void> {
     const found = await this.#read(note)
     // Meanwhile the state may have been replaced, or another caller may have loaded the text.
     if (this.#notes.get(note.id) !== note) return
@@ -164,7 +164,7 @@ export class TextEviction implements TextLoader {
   }
 
   #restoreText(note: EvictedNote, found: Note): void {
-    this.#woken.set(note, found)
+    this.#loaded.set(note, found)
     if (this.#notes.get(note.id) === note) this.#ports.machine.exchange(found)
   }
 

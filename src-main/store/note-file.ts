@@ -1,5 +1,4 @@
 import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
-import type { HeldNote } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 
 /*
@@ -10,7 +9,6 @@ import type { Note } from '../../src-shared/notes/replicated/note.ts'
  *   aside/ID-N.json     set aside: unreadable, or of a later version; kept until a person removes it
  */
 export const quarantineDir = 'aside'
-const noteName = /^([0-9a-f]{32})\.json$/
 
 export function noteNameOf(id: NoteId): string {
   return `${id}.json`
@@ -18,8 +16,8 @@ export function noteNameOf(id: NoteId): string {
 
 /** Null: not the name of a note's file. */
 export function noteIdOf(name: string): NoteId | null {
-  const id = noteName.exec(name)?.[1]
-  return id !== undefined && isNoteId(id) ? id : null
+  const id = name.slice(0, -'.json'.length)
+  return name === noteNameOf(id) && isNoteId(id) ? id : null
 }
 
 export interface StoredNote {
@@ -34,8 +32,4 @@ export interface Fingerprint {
   readonly chain: string
   /** Bytes of the file; 0 when not known. */
   readonly size: number
-}
-
-export function isFingerprintOf({ index, chain }: Fingerprint, note: HeldNote): boolean {
-  return index === note.index && chain === note.chain
 }

@@ -1,6 +1,6 @@
 import { Low } from 'lowdb'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
+import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { DurableFile, RecordUnreadable } from './durable-file.ts'
 import { type Fingerprint, noteIdOf, quarantineDir, type StoredNote } from './note-file.ts'
 
@@ -27,7 +27,7 @@ export const readersMax = 8
 export async function scan(disk: Disk, dir: string): Promise<Scan> {
   const entries = await disk.list(dir)
   const files = new Map<NoteId, Fingerprint>()
-  const errors: { noteId: NoteId; file: string; reason: string }[] = []
+  const errors: Omit<DamagedFile, 'quarantinedAs'>[] = []
   await inParallel(entries, readersMax, async ({ name, size }) => {
     const noteId = noteIdOf(name)
     if (noteId === null) return
@@ -39,7 +39,7 @@ export async function scan(disk: Disk, dir: string): Promise<Scan> {
   return {
     files,
     damaged: await withQuarantinePaths(disk, dir, errors),
-    staleFiles: entries.filter(isHalf).map(({ name }) => `${dir}/${name}`),
+    staleFiles: entries.flatMap(({ name }) => (name.endsWith('.json.tmp') ? `${dir}/${name}` : [])),
   }
 }
 
@@ -49,10 +49,8 @@ export async function readNote(
   { noteId, file, size }: { noteId: NoteId; file: string; size: number },
 ): Promise<StoredNote | string> {
   try {
-    const low = new Low<StoredNote | null>(
-      new DurableFile('note', { disk, name: file, size }),
-      null,
-    )
+    const location = { disk, name: file, size }
+    const low = new Low<StoredNote | null>(new DurableFile('note', location), null)
     await low.read()
     // A sound file under another note's name was moved, or written to the wrong place.
     if (low.data?.note.id !== noteId) return 'It is the file of another note.'
@@ -65,14 +63,10 @@ export async function readNote(
   }
 }
 
-function isHalf({ name }: DiskEntry): boolean {
-  return name.endsWith('.json.tmp')
-}
-
 async function withQuarantinePaths(
   disk: Disk,
   dir: string,
-  errors: readonly { noteId: NoteId; file: string; reason: string }[],
+  errors: readonly Omit<DamagedFile, 'quarantinedAs'>[],
 ): Promise<DamagedFile[]> {
   if (errors.length === 0) return []
   const taken = new Set(await disk.names(`${dir}/${quarantineDir}`))

@@ -13,13 +13,7 @@ import {
   temporarySuffix,
 } from '../disk/durable.ts'
 import { DurableFile } from './durable-file.ts'
-import {
-  type Fingerprint,
-  isFingerprintOf,
-  noteNameOf,
-  quarantineDir,
-  type StoredNote,
-} from './note-file.ts'
+import { type Fingerprint, noteNameOf, quarantineDir, type StoredNote } from './note-file.ts'
 import { type DamagedFile, inParallel, readNote, type Scan } from './scan.ts'
 
 /** Files that are written at a time. */
@@ -58,9 +52,8 @@ export class StoreDirectory {
   /** With `note` null: whether the note has no file. */
   holds(id: NoteId, note: HeldNote | null): boolean {
     const fingerprint = this.#files.get(id)
-    if (fingerprint === undefined || note === null)
-      return fingerprint === undefined && note === null
-    return isFingerprintOf(fingerprint, note)
+    if (note === null) return fingerprint === undefined
+    return fingerprint?.index === note.index && fingerprint.chain === note.chain
   }
 
   /** Call for a note that its file holds: keeps the note's id and chain in place of the copies that were read from the file. */
@@ -106,18 +99,10 @@ export class StoreDirectory {
     const write = async ([id, { note }]: readonly [NoteId, { readonly note: Note | null }]) => {
       written.set(id, note === null ? await this.#removeNote(id) : await this.#writeNote(note))
     }
-    const isLong = (note: Note | null) => note !== null && note.body.length >= longLengthMin
-    const all = [...notes]
-    await inParallel(
-      all.filter(([, { note }]) => !isLong(note)),
-      writersMax,
-      write,
-    )
-    await inParallel(
-      all.filter(([, { note }]) => isLong(note)),
-      1,
-      write,
-    )
+    const long = [...notes].filter(([, { note }]) => isLong(note))
+    const short = [...notes].filter(([, { note }]) => !isLong(note))
+    await inParallel(short, writersMax, write)
+    await inParallel(long, 1, write)
     await syncDirOrFail(this.#disk, this.#dir)
     this.#staleFiles = []
     for (const [id, fingerprint] of written) {
@@ -139,11 +124,8 @@ export class StoreDirectory {
   async #writeNote(note: Note): Promise<Fingerprint> {
     const { index, chain } = note
     const location = { disk: this.#disk, name: this.#fileOf(note.id) }
-    const file = new DurableFile<object>(
-      'note',
-      location,
-      offloadFor(this.#offload, note.body.length),
-    )
+    const offload = offloadFor(this.#offload, note.body.length)
+    const file = new DurableFile<object>('note', location, offload)
     await new Low(file, { note: withStoredNames(note), index }).write()
     return { index, chain, size: file.size }
   }
@@ -156,4 +138,8 @@ export class StoreDirectory {
   #fileOf(id: NoteId): string {
     return `${this.#dir}/${noteNameOf(id)}`
   }
+}
+
+function isLong(note: Note | null): boolean {
+  return note !== null && note.body.length >= longLengthMin
 }

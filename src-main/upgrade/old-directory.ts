@@ -1,7 +1,6 @@
 /** Reads a data directory of release 7101224 into today's state. It writes nothing there. */
-import { type ClusterId, type DeviceId, isDeviceId } from '../../src-shared/base/ids.ts'
+import type { ClusterId, DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { decodeMemberContext } from '../../src-shared/members/context.ts'
 import { applyDeviceCommand } from '../../src-shared/members/table.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { applyNote } from '../../src-shared/notes/replicated/apply.ts'
@@ -27,6 +26,7 @@ import { type Salvage, salvage } from '../journal/salvage.ts'
 import { scanDirectory } from '../journal/scan.ts'
 import type { Entry } from '../raft/entry.ts'
 import { decodedConfChange } from '../replica/conf-change.ts'
+import { contextOf, memberChangeOf, noContext } from '../state/change-context.ts'
 import { OldEntries } from './old-commands.ts'
 import { convertHistory } from './old-history.ts'
 import { readOldOutbox } from './old-outbox.ts'
@@ -57,7 +57,7 @@ export interface Unreadable {
   readonly message: string
 }
 
-/** Writes the converted histories to `histories`, unsynced. Refuses what that release refused to start on. */
+/** Writes the converted histories to `histories`, unsynced. Rejects what that release did not start on. */
 export async function readOldDirectory(
   disk: Disk,
   histories: HistoryFiles,
@@ -93,12 +93,9 @@ async function readLog(disk: Disk): Promise<Outcome<OldLog, Unreadable>> {
   const scanned = await scanDirectory(disk)
   if (!scanned.ok) {
     const { kind, file, message, advice } = scanned.error
-    if (kind !== 'behind-its-mark') {
-      return fail({
-        kind: kind === 'disk' ? kind : 'damaged',
-        message: `${file}: ${message} ${advice}`,
-      })
-    }
+    const text = `${file}: ${message} ${advice}`
+    if (kind === 'disk') return fail({ kind, message: text })
+    if (kind !== 'behind-its-mark') return damaged(text)
     // The device gets a new id, so its lost votes do no harm.
     const salvaged = await salvage(disk)
     return ok({ ...salvaged, term: 0, committedIndex: salvaged.index, isLogCut: true })
@@ -153,18 +150,12 @@ async function notesFrom(
   return { state, pending, isOutboxDamaged: isDamaged }
 }
 
-/** Keeps the devices' names for the history, and the removals, after which a device's commands were refused. */
+/** Keeps the devices' names for the history, and the removals, after which a device's commands were rejected. */
 function applyConfChange(state: NotesState, entry: Entry): void {
-  const { changes, context: bytes } = decodedConfChange(entry)
-  const context = decodeMemberContext(bytes ?? new Uint8Array(0))
-  const added: DeviceId[] = []
-  const removed: DeviceId[] = []
-  for (const { type, nodeId } of changes) {
-    const id = String(nodeId)
-    if (isDeviceId(id)) (type === 'ConfChangeRemoveNode' ? removed : added).push(id)
-  }
-  const none = { id: '0', name: null, addresses: null, pin: null, by: '0' }
-  applyMembers(state, { added, removed, kept: [] }, context.ok ? context.value : none, entry.index)
+  const change = decodedConfChange(entry)
+  const context = contextOf(change)
+  const members = memberChangeOf(change, state.members)
+  applyMembers(state, members, context.ok ? context.value : noContext, entry.index)
 }
 
 function damaged(message: string): Outcome<never, Unreadable> {

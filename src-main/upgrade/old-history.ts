@@ -1,13 +1,10 @@
-/** Converts a history file of release 7101224. Chains hash the encoded commands, so they are computed anew. */
-import { crc32 } from 'node:zlib'
-import { isCount, isFields, readJson } from '../../src-shared/base/json.ts'
-import { isNoteCommand } from '../../src-shared/notes/replicated/command-tuple.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readIfThere } from '../disk/durable.ts'
 import {
   type HistoryFrame,
   headerBytes,
+  readFrame,
   type StepFrame,
   versionIn,
 } from '../history/storage/frames.ts'
@@ -21,8 +18,6 @@ export interface ConvertedHistory {
   readonly frames: readonly HistoryFrame[]
   readonly walk: Walk
 }
-
-const frameHeaderBytes = 8
 
 /** The history up to `note`, which is from the snapshot. Later commands come from the log. */
 export async function convertHistory(disk: Disk, note: Note): Promise<ConvertedHistory> {
@@ -74,29 +69,10 @@ async function readWhole(disk: Disk, name: string): Promise<Uint8Array | null> {
 /** The valid prefix of a file. */
 function* framesIn(bytes: Uint8Array): Iterable<HistoryFrame> {
   if (versionIn(bytes) === null) return
-  const view = new DataView(bytes.buffer, bytes.byteOffset)
-  for (let at = headerBytes; at + frameHeaderBytes <= bytes.length; ) {
-    const end = at + frameHeaderBytes + view.getUint32(at, true)
-    const payload = bytes.subarray(at + frameHeaderBytes, end)
-    const isSound = crc32(payload) === view.getUint32(at + 4, true)
-    const frame = isSound ? frameFrom(readJson(payload)) : null
-    if (frame === null) return
-    yield frame
-    at = end
+  for (let at = headerBytes; ; ) {
+    const read = readFrame(bytes, at, (tuple) => commandFromOldTuple(tuple, () => null))
+    if (read.kind !== 'frame') return
+    yield read.frame
+    at += read.length
   }
-}
-
-function frameFrom(value: unknown): HistoryFrame | null {
-  if (!isFields(value)) return null
-  const { i: index, t: term, c: tuple, r: removed = '', x: rev, b: body, g: gap, k: kept } = value
-  const mark = gap ?? kept
-  if (Array.isArray(mark)) {
-    const [rev, index, chain] = mark as [number, number, string]
-    return { kind: gap === undefined ? 'kept' : 'gap', rev, index, chain }
-  }
-  if (isCount(rev) && typeof body === 'string') return { kind: 'text', rev, body }
-  const command = commandFromOldTuple(tuple, () => null)
-  if (command === null || !isNoteCommand(command)) return null
-  if (!isCount(index) || !isCount(term) || typeof removed !== 'string') return null
-  return { kind: 'step', index, term, command, removed }
 }

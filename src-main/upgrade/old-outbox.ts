@@ -1,5 +1,3 @@
-/** Reads the pending edits of release 7101224. Its outbox has today's frames, with other updates in them. */
-import { crc32 } from 'node:zlib'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type {
@@ -10,8 +8,8 @@ import type {
 } from '../../src-shared/notes/replicated/command.ts'
 import type { Origin } from '../../src-shared/notes/replicated/note.ts'
 import type { Disk } from '../disk/disk.ts'
-import { decodeFrameHeader, frameHeaderBytes, headerBytes } from '../outbox/frame.ts'
 import { listLogs } from '../outbox/outbox-files.ts'
+import { framesIn } from '../outbox/outbox-reader.ts'
 import { fieldsFrom, notebookFrom, originFrom, type TitleOf } from './old-commands.ts'
 
 type Head = Pick<NoteCommand, 'noteId' | 'client' | 'seq' | 'at'>
@@ -63,12 +61,14 @@ export interface OldOutbox {
 export async function readOldOutbox(disk: Disk, titleOf: TitleOf): Promise<OldOutbox> {
   const [file] = (await listLogs(disk, 'outbox')).logs
   if (file === undefined) return { pending: [], isDamaged: false }
-  const bytes = await disk.read(file.name, 0, file.size)
   const notes = new Map<NoteId, OldPending & { readonly sequence: number }>()
   let last = 0
   let isDamaged = false
-  for (const { sequence, updates } of framesIn(bytes, file.generation)) {
-    if (sequence <= last) continue
+  for await (const { frame } of framesIn(disk, file)) {
+    if (frame === null || frame.sequence <= last) continue
+    const { sequence, payload } = frame
+    // No validation needed: the checksums show that the release wrote this JSON.
+    const updates = JSON.parse(new TextDecoder().decode(payload)) as readonly Update[]
     isDamaged ||= sequence > last + 1
     last = sequence
     for (const update of updates) {
@@ -86,21 +86,6 @@ export async function readOldOutbox(disk: Disk, titleOf: TitleOf): Promise<OldOu
       commands: commands.map((command) => currentCommand(command, titleOf)),
     }))
   return { pending, isDamaged }
-}
-
-/** Skips unreadable bytes. */
-function* framesIn(bytes: Uint8Array, generation: number) {
-  for (let at = headerBytes; at < bytes.length; at++) {
-    const start = at + frameHeaderBytes
-    const header = decodeFrameHeader(generation, bytes.subarray(at, start))
-    if (header === null) continue
-    const payload = bytes.subarray(start, start + header.length)
-    if (payload.length < header.length || crc32(payload) !== header.payloadCrc) continue
-    // No validation needed: the checksums show that the release wrote this JSON.
-    const updates = JSON.parse(new TextDecoder().decode(payload)) as readonly Update[]
-    yield { sequence: header.sequence, updates }
-    at = start + header.length - 1
-  }
 }
 
 function updated(before: OldPending, update: Update): OldPending {

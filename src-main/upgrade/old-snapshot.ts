@@ -1,5 +1,5 @@
-/** Reads the snapshot records of release 7101224. They are framed as today's; a note's header differs. */
-import { isCount, isFields, readJson } from '../../src-shared/base/json.ts'
+import { z } from 'zod'
+import { parseJson } from '../../src-shared/base/json.ts'
 import { fromUtf8 } from '../../src-shared/base/utf8.ts'
 import type { MemberEntry } from '../../src-shared/members/member.ts'
 import { originToTuple } from '../../src-shared/notes/replicated/command-tuple.ts'
@@ -21,7 +21,18 @@ export interface OldSnapshot {
   readonly series: Series[]
 }
 
-type Header = Readonly<Record<string, unknown>>
+const headerSchema = z.record(z.string(), z.unknown())
+type Header = z.infer<typeof headerSchema>
+
+/** The properties of a note that differ from today's; `readNote` checks the others. */
+const oldNoteSchema = z.object({
+  pinned: z.boolean(),
+  rev: z.int().min(0),
+  origin: z
+    .object({ path: z.string(), bom: z.boolean().catch(false) })
+    .nullable()
+    .catch(null),
+})
 
 const kinds = ['head', 'members', 'purged', 'note', 'series'] as const
 const prefixBytes = 6
@@ -36,9 +47,9 @@ export async function readOldSnapshot(
     if (bytes === null) continue
     if (bytes.length < prefixBytes) return null
     const end = prefixBytes + new DataView(bytes.buffer, bytes.byteOffset).getUint32(2)
-    const header = readJson(bytes.subarray(prefixBytes, end))
+    const header = parseJson(bytes.subarray(prefixBytes, end), headerSchema)
     const kind = kinds[(bytes[1] as number) - 1]
-    if (!isFields(header) || kind === undefined) return null
+    if (header === null || kind === undefined) return null
     if (kind === 'head') head = header
     else if (!addRecord(snapshot, kind, header, Uint8Array.from(bytes.subarray(end)))) return null
   }
@@ -74,11 +85,10 @@ function addAll<T>(list: T[], items: readonly (T | null)[]): boolean {
 }
 
 function noteFrom(header: Header, body: string | null): Note | null {
-  const { pinned, notebook, origin: file, receipts = [], rev } = header
-  if (body === null || typeof pinned !== 'boolean' || !isCount(rev)) return null
+  const old = oldNoteSchema.safeParse(header).data
+  if (body === null || old === undefined) return null
+  const { notebook, receipts = [] } = header
   // The conversion of the note's history replaces this origin, if it has the imported text.
-  const origin = isFields(file)
-    ? originToTuple(originFrom({ path: String(file.path), bom: file.bom === true }, body, rev))
-    : null
-  return readNote({ ...header, fields: fieldsFrom(pinned, notebook), origin, receipts }, body)
+  const origin = old.origin && originToTuple(originFrom(old.origin, body, old.rev))
+  return readNote({ ...header, fields: fieldsFrom(old.pinned, notebook), origin, receipts }, body)
 }

@@ -1,5 +1,7 @@
 /** Tells the user that the directory was converted. Stored with the identity, so that it ends when the device joins a group. */
-import { isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+
+import { z } from 'zod'
+import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { listOf, sentences } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { Disk } from '../disk/disk.ts'
@@ -8,15 +10,17 @@ import { readSmallFile, removeForGood, replaceFile } from '../disk/durable.ts'
 /** {"version": 1, "others": ["Desktop"], "isDamaged": false, "lacksVersions": false} */
 const noticeFile = 'identity/upgraded.json'
 const version = 1
-
-export interface UpgradeNotice {
+const schema = z.object({
+  version: z.literal(version),
   /** The names of the other devices in the former group. */
-  readonly others: readonly string[]
+  others: z.array(z.string()).readonly(),
   /** Some of the old files were unreadable. */
-  readonly isDamaged: boolean
+  isDamaged: z.boolean().catch(false),
   /** The device had not fetched all older versions. A group keeps its own histories, so this device should be the one that joins. */
-  readonly lacksVersions?: boolean
-}
+  lacksVersions: z.boolean().catch(false),
+})
+
+export type UpgradeNotice = Readonly<Omit<z.infer<typeof schema>, 'version'>>
 
 export function writeUpgradeNotice(disk: Disk, notice: UpgradeNotice): Promise<void> {
   return replaceFile(disk, noticeFile, writeJson({ version, ...notice }))
@@ -27,15 +31,7 @@ export function removeUpgradeNotice(disk: Disk): Promise<void> {
 }
 
 export async function readUpgradeNotice(disk: Disk): Promise<UpgradeNotice | null> {
-  const bytes = await readSmallFile(disk, noticeFile)
-  const value = bytes === null ? null : readJson(bytes)
-  if (!isFields(value) || value.version !== version || !Array.isArray(value.others)) return null
-  const { others, isDamaged, lacksVersions } = value
-  return {
-    others: others.map(String),
-    isDamaged: isDamaged === true,
-    lacksVersions: lacksVersions === true,
-  }
+  return parseJson(await readSmallFile(disk, noticeFile), schema)
 }
 
 export function upgradeMessage({ others, isDamaged, lacksVersions }: UpgradeNotice): Message {

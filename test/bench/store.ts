@@ -5,8 +5,7 @@ import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { systemClock } from '../../src-main/host/system-clock.ts'
 import type { Entry } from '../../src-main/raft/entry.ts'
 import { StateMachine } from '../../src-main/state/machine.ts'
-import { NoteFileStore } from '../../src-main/store/file-store.ts'
-import type { NoteStore } from '../../src-main/store/note-store.ts'
+import { NoteStore } from '../../src-main/store/note-store.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
@@ -164,7 +163,7 @@ async function filled(notes: number): Promise<Filled> {
 }
 
 function open(disk: NodeDisk): NoteStore {
-  return new NoteFileStore(disk, { clock: systemClock, dir: 'notes' })
+  return new NoteStore(disk, { clock: systemClock, dir: 'notes' })
 }
 
 /** In turns, so that what the machine does besides hits both alike; the median of each. */

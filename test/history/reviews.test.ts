@@ -37,7 +37,7 @@ async function reviewsAt(desk: Desk): Promise<readonly Review[]> {
 
 async function choose(desk: Desk, id: string, as: ReviewChoice): Promise<void> {
   const history = await historyAt(desk.log.note)
-  const chosen = withChoice(history, desk.document, { id, as }, desk.now)
+  const chosen = withChoice(history, desk.document, { review: id, as }, desk.now)
   if (!chosen.ok) throw new Error(chosen.error.message)
   desk.document = chosen.value
 }
@@ -106,7 +106,7 @@ test('each conflict has its own choice, and all are applied as one change', asyn
   const { log, mine, theirs } = merged()
   const history = await historyAt(log.note)
   const chooseEach = (desk: Desk, choices: readonly ConflictChoice[]) =>
-    withChoice(history, desk.document, { id: '3', as: 'done', places: choices }, desk.now)
+    withChoice(history, desk.document, { review: '3', as: 'done', places: choices }, desk.now)
   expect(chooseEach(mine, ['mine'])).toMatchObject({ ok: false, error: { kind: 'not-now' } })
   const chosen = chooseEach(mine, ['theirs', { text: 'sea salt, coarse' }])
   if (!chosen.ok) throw new Error(chosen.error.message)
@@ -132,7 +132,7 @@ test('a finished or unknown review is rejected with a message', async () => {
   mine.catchUp()
   for (const id of ['3', '9', 'title']) {
     const history = await historyAt(mine.log.note)
-    expect(withChoice(history, mine.document, { id, as: 'mine' }, mine.now)).toEqual({
+    expect(withChoice(history, mine.document, { review: id, as: 'mine' }, mine.now)).toEqual({
       ok: false,
       error: reviewedElsewhere,
     })
@@ -149,7 +149,7 @@ test('a conflict that cannot be shown side by side can still be resolved', async
   mine.settle()
   expect(await reviewsAt(mine)).toMatchObject([{ kind: 'text', places: null }])
   const history = await historyAt(log.note)
-  expect(withChoice(history, mine.document, { id: '3', as: 'mine' }, mine.now)).toMatchObject({
+  expect(withChoice(history, mine.document, { review: '3', as: 'mine' }, mine.now)).toMatchObject({
     ok: false,
     error: { kind: 'not-now' },
   })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { NoteFileStore, roundNotesMax } from '../../src-main/store/file-store.ts'
+import { NoteStore, roundNotesMax } from '../../src-main/store/note-store.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { HandClock } from '../net/hand-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
@@ -17,7 +17,7 @@ function note(n: number): Note {
 test('a close that times out stops after the current round, and the rest is rebuilt', async () => {
   const disk = new LyingDisk()
   const clock = new HandClock()
-  const store = new NoteFileStore(disk, { clock, dir: 'notes' })
+  const store = new NoteStore(disk, { clock, dir: 'notes' })
   const notes = Array.from({ length: 3 * roundNotesMax }, (_, n) => note(n + 1))
   store.reconcile(notes, notes.length)
   let renames = 0
@@ -28,7 +28,7 @@ test('a close that times out stops after the current round, and the rest is rebu
   await store.close(100)
   expect(store.waiting()).toBe(2 * roundNotesMax)
   disk.fault = () => null
-  const again = new NoteFileStore(disk, { clock, dir: 'notes' })
+  const again = new NoteStore(disk, { clock, dir: 'notes' })
   again.reconcile(notes, notes.length)
   await again.flush()
   expect(again.durableIndex()).toBe(notes.length)

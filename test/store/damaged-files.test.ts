@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { retryMs } from '../../src-main/store/file-store.ts'
 import { readListFile, writeListFile } from '../../src-main/store/list-file.ts'
+import { retryMs } from '../../src-main/store/note-store.ts'
 import { versions } from '../../src-main/store/record-file.ts'
 import { settleMs } from '../../src-main/store/waiting-notes.ts'
 import { WatchedDisk } from '../support/watched-disk.ts'

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { NoteFileStore, putOffMsMax } from '../../src-main/store/file-store.ts'
+import { NoteStore, putOffMsMax } from '../../src-main/store/note-store.ts'
 import { settleMs } from '../../src-main/store/waiting-notes.ts'
 import { HandClock } from '../net/hand-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
@@ -13,7 +13,7 @@ async function firstWrite(typingMs: number) {
   const timers = vi.spyOn(clock, 'after')
   const fault = vi.fn(() => null)
   disk.fault = fault
-  const store = new NoteFileStore(disk, { clock, dir: 'notes' })
+  const store = new NoteStore(disk, { clock, dir: 'notes' })
   let ms = 0
   for (; fault.mock.calls.length === 0; ms += keyMs) {
     if (ms <= typingMs) store.reflect(note(1, 1 + ms))

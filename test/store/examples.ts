@@ -1,7 +1,6 @@
 import type { DiskFailed } from '../../src-main/disk/disk.ts'
-import { NoteFileStore } from '../../src-main/store/file-store.ts'
 import type { StoredNote } from '../../src-main/store/note-file.ts'
-import type { NoteStore } from '../../src-main/store/note-store.ts'
+import { NoteStore } from '../../src-main/store/note-store.ts'
 import { scan } from '../../src-main/store/scan.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { HandClock } from '../net/hand-clock.ts'
@@ -53,7 +52,7 @@ export function opened(disk: WatchedDisk): Opened {
   const clock = new HandClock()
   const failures: DiskFailed[] = []
   const failed = (failure: DiskFailed) => void failures.push(failure)
-  return { store: new NoteFileStore(disk, { clock, dir, failed }), clock, failures }
+  return { store: new NoteStore(disk, { clock, dir, failed }), clock, failures }
 }
 
 /** As the store of a new group begins: there are no notes. */

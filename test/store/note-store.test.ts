@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { roundNotesMax } from '../../src-main/store/file-store.ts'
+import { roundNotesMax } from '../../src-main/store/note-store.ts'
 import { settleMs, settleMsMax, waitingLengthMax } from '../../src-main/store/waiting-notes.ts'
 import { originAt } from '../shared/notes/commands.ts'
 import { WatchedDisk } from '../support/watched-disk.ts'

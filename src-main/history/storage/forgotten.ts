@@ -14,16 +14,16 @@ import {
 import { historyOf, textAt } from './note-history.ts'
 import { after, beginning, type Walk } from './walk.ts'
 
-/** Enough bytes to hold a file's first frame, if that is a `kept` or `gap` frame. */
+/** Enough bytes to hold a file's first frame, if that is a `start` or `gap` frame. */
 export const firstFrameBytes = 512
 
-/** Whether a file that starts with `bytes` holds no version before `kept`. An unreadable file holds none. */
+/** Whether a file that starts with `bytes` holds no version before `historyStart`. An unreadable file holds none. */
 export function beginsAt(bytes: Uint8Array, historyStart: HistoryStart): boolean {
   if (versionIn(bytes) === null) return true
   const read = readFrame(bytes, headerBytes)
   if (read.kind !== 'frame') return read.kind === 'torn'
   const { frame } = read
-  return frame.kind === 'kept'
+  return frame.kind === 'start'
     ? frame.rev >= historyStart.rev - 1
     : frame.kind === 'gap' && frame.rev >= historyStart.rev
 }
@@ -36,7 +36,7 @@ export function beginningWith(
 ): readonly HistoryFrame[] {
   const { rev, index, chain } = before
   return [
-    { kind: 'kept', rev, index, chain },
+    { kind: 'start', rev, index, chain },
     // The removed text would reveal the forgotten version.
     { ...step, removed: '' },
     { kind: 'text', rev: rev + 1, body: text },
@@ -44,7 +44,7 @@ export function beginningWith(
 }
 
 /**
- * Drops the versions before `kept`. If the kept version is missing or has the wrong hash, the result starts with a gap, to be
+ * Drops the versions before `historyStart`. If the kept version is missing or has the wrong hash, the result starts with a gap, to be
  * filled from another device. Empty if all frames are older.
  */
 export function without(
@@ -56,38 +56,19 @@ export function without(
   for (const [at, frame] of frames.entries()) {
     const next = after(walk, frame)
     if (next === null) return []
-    if (next.rev >= historyStart.rev)
-      return beginningAt(walk, next, { frames: frames.slice(at), note, historyStart })
+    if (next.rev >= historyStart.rev) {
+      const rest = frames.slice(at + 1)
+      if (frame.kind !== 'step' || !raisesRev(frame.command)) return [frame, ...rest]
+      const text = textAt(historyOf(note, [gapAt(walk), frame, ...rest]), historyStart.rev)
+      if (text === null || textHash(text) !== historyStart.text) return [gapAt(next), ...rest]
+      const later = rest.filter((each) => each.kind !== 'text' || each.rev !== historyStart.rev)
+      return [...beginningWith(walk, frame, text), ...later]
+    }
     walk = next
   }
   return []
 }
 
-interface Rest {
-  /** The first frame reaches or passes the kept version. */
-  readonly frames: readonly HistoryFrame[]
-  readonly note: Note
-  readonly historyStart: HistoryStart
-}
-
-function beginningAt(
-  before: HistoryMark,
-  next: HistoryMark,
-  { frames, note, historyStart }: Rest,
-): readonly HistoryFrame[] {
-  const [first, ...rest] = frames
-  if (first?.kind !== 'step' || !raisesRev(first.command)) return frames
-  const text = textAt(
-    historyOf(note, [{ kind: 'gap', ...markOf(before) }, ...frames]),
-    historyStart.rev,
-  )
-  if (text === null || textHash(text) !== historyStart.text)
-    return [{ kind: 'gap', ...markOf(next) }, ...rest]
-  const isThere = (frame: HistoryFrame): boolean =>
-    frame.kind === 'text' && frame.rev === historyStart.rev
-  return [...beginningWith(before, first, text), ...rest.filter((frame) => !isThere(frame))]
-}
-
-function markOf({ rev, index, chain }: HistoryMark): HistoryMark {
-  return { rev, index, chain }
+function gapAt({ rev, index, chain }: HistoryMark): HistoryFrame {
+  return { kind: 'gap', rev, index, chain }
 }

@@ -5,7 +5,7 @@
  *   header   0 "quirehist" and a line end   10 version, 1 byte
  *   frame    0 length of the payload   4 CRC-32 of the payload (both unsigned 32-bit, little-endian)   8 payload, JSON in UTF-8:
  *
- *   {i, t, c, r?}    a command that changed the note: its place in the log (index, term), its tuple, and the text it took out
+ *   {i, t, c, r?}    a command that changed the note: its position in the log (index, term), its tuple, and the text it took out
  *   {x, b}           a checkpoint: the text at revision x, so that reading an old one does not have to undo everything since
  *   {k: [rev, index, chain]}   the first frame, where older versions were forgotten: the note's state before the first kept change.
  *                              That change is stored without its removed text, and the resulting text follows in full.
@@ -13,8 +13,9 @@
  */
 
 import { crc32 } from 'node:zlib'
+import { z } from 'zod'
 import { joined } from '../../../src-shared/base/bytes.ts'
-import { isCount, isFields, readJson, writeJson } from '../../../src-shared/base/json.ts'
+import { readJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import {
   commandFromTuple,
@@ -48,7 +49,7 @@ export type HistoryFrame =
     }
   | { readonly kind: 'text'; readonly rev: number; readonly body: string }
   | ({ readonly kind: 'gap' } & HistoryMark)
-  | ({ readonly kind: 'kept' } & HistoryMark)
+  | ({ readonly kind: 'start' } & HistoryMark)
 
 export type StepFrame = Extract<HistoryFrame, { kind: 'step' }>
 
@@ -77,7 +78,7 @@ export function encodeFrames(frames: readonly HistoryFrame[]): Uint8Array {
 }
 
 function fieldsOf(frame: HistoryFrame): unknown {
-  if (frame.kind === 'kept') return { k: [frame.rev, frame.index, frame.chain] }
+  if (frame.kind === 'start') return { k: [frame.rev, frame.index, frame.chain] }
   if (frame.kind === 'gap') return { g: [frame.rev, frame.index, frame.chain] }
   if (frame.kind === 'text') return { x: frame.rev, b: frame.body }
   const { index: i, term: t, command, removed: r } = frame
@@ -90,7 +91,8 @@ export type FrameRead =
   | { readonly kind: 'more'; readonly length: number }
   | { readonly kind: 'torn' }
 
-export function readFrame(bytes: Uint8Array, at: number): FrameRead {
+/** `commandOf` is given for the tuples of an earlier release. */
+export function readFrame(bytes: Uint8Array, at: number, commandOf = commandFromTuple): FrameRead {
   if (bytes.length - at < frameHeaderBytes) return { kind: 'more', length: frameHeaderBytes }
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   const length = frameHeaderBytes + view.getUint32(at, true)
@@ -98,26 +100,29 @@ export function readFrame(bytes: Uint8Array, at: number): FrameRead {
   if (bytes.length - at < length) return { kind: 'more', length }
   const payload = bytes.subarray(at + frameHeaderBytes, at + length)
   if (crc32(payload) !== view.getUint32(at + 4, true)) return { kind: 'torn' }
-  const frame = frameFrom(readJson(payload))
+  const frame = frameFrom(readJson(payload), commandOf)
   return frame === null ? { kind: 'torn' } : { kind: 'frame', frame, length }
 }
 
-function frameFrom(value: unknown): HistoryFrame | null {
-  if (!isFields(value)) return null
-  const { i: index, t: term, c, r: removed = '', x: rev, b: body, g, k } = value
-  if (Array.isArray(g)) return markFrom('gap', g)
-  if (Array.isArray(k)) return markFrom('kept', k)
-  if (isCount(rev) && typeof body === 'string') return { kind: 'text', rev, body }
-  const command = commandFromTuple(c)
-  if (command === null || !isNoteCommand(command)) return null
-  if (!isCount(index) || !isCount(term) || typeof removed !== 'string') return null
-  return { kind: 'step', index, term, command, removed }
-}
+const count = z.int().min(0)
+const markSchema = z
+  .tuple([count, count, z.string()])
+  .transform(([rev, index, chain]) => ({ rev, index, chain }))
+/** Steps come first, because nearly all frames are steps. */
+const payloadSchema = z.union([
+  z.object({ i: count, t: count, c: z.unknown(), r: z.string().default('') }),
+  z.object({ x: count, b: z.string() }),
+  z.object({ g: markSchema }),
+  z.object({ k: markSchema }),
+])
 
-function markFrom(
-  kind: 'gap' | 'kept',
-  [rev, index, chain]: readonly unknown[],
-): HistoryFrame | null {
-  if (!isCount(rev) || !isCount(index) || typeof chain !== 'string') return null
-  return { kind, rev, index, chain }
+function frameFrom(json: unknown, commandOf: typeof commandFromTuple): HistoryFrame | null {
+  const payload = payloadSchema.safeParse(json).data
+  if (payload === undefined) return null
+  if ('g' in payload) return { kind: 'gap', ...payload.g }
+  if ('k' in payload) return { kind: 'start', ...payload.k }
+  if ('x' in payload) return { kind: 'text', rev: payload.x, body: payload.b }
+  const command = commandOf(payload.c)
+  if (command === null || !isNoteCommand(command)) return null
+  return { kind: 'step', index: payload.i, term: payload.t, command, removed: payload.r }
 }

@@ -54,11 +54,17 @@ export class HistoryFiles {
     if (known !== undefined) return known
     // One directory listing saves two failed opens for each new note of an import.
     this.#listed ??= new Set((await this.#disk.names(this.#dir)).map(noteIdIn))
-    return this.#listed.has(id) ? this.scan(id, () => undefined) : noFile
+    return this.#listed.has(id) ? this.#scan(id, () => undefined) : noFile
   }
 
-  /** Reads the note's file from its beginning. */
-  async scan(id: NoteId, onFrame: (frame: HistoryFrame) => void): Promise<FileState> {
+  /** The sound frames of the note's file, and the state after them. */
+  async readAll(id: NoteId): Promise<{ frames: readonly HistoryFrame[]; walk: Walk }> {
+    const frames: HistoryFrame[] = []
+    const { walk } = await this.#scan(id, (frame) => frames.push(frame))
+    return { frames, walk }
+  }
+
+  async #scan(id: NoteId, onFrame: (frame: HistoryFrame) => void): Promise<FileState> {
     const state = await readHistory(this.#disk, this.#namesOf(id), onFrame, this.#offload)
     this.#files.set(id, state)
     return state
@@ -93,7 +99,7 @@ export class HistoryFiles {
     if (bytes.length === 0) return
     await this.#makeDir()
     this.#listed?.add(id)
-    const name = this.#nameOf(id, more.walk)
+    const name = (more.walk.isComplete ? completeName : partName)(this.#dir, id)
     const isNew = state.size === 0
     if (state.isTorn && state.name !== null) await this.#cut(id, state.name, state.size)
     if (state.name !== null && state.name !== name) await this.#disk.rename(state.name, name)
@@ -111,7 +117,9 @@ export class HistoryFiles {
     await this.#makeDir()
     this.#listed?.add(id)
     const [complete, part] = this.#namesOf(id)
-    const [name, other] = frames.some(isGap) ? [part, complete] : [complete, part]
+    const [name, other] = frames.some(({ kind }) => kind === 'gap')
+      ? [part, complete]
+      : [complete, part]
     this.#files.delete(id)
     await writeAtomically(this.#disk, name, encodeFile(frames))
     await removeIfThere(this.#disk, other)
@@ -165,12 +173,4 @@ export class HistoryFiles {
   #namesOf(id: NoteId): readonly [string, string] {
     return [completeName(this.#dir, id), partName(this.#dir, id)]
   }
-
-  #nameOf(id: NoteId, walk: Walk): string {
-    return (walk.isComplete ? completeName : partName)(this.#dir, id)
-  }
-}
-
-function isGap({ kind }: HistoryFrame): boolean {
-  return kind === 'gap'
 }

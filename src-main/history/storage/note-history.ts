@@ -48,7 +48,7 @@ export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHist
   const authors = new Authors()
   let rev = 0
   for (const frame of frames) {
-    if (frame.kind === 'gap' || frame.kind === 'kept') rev = frame.rev
+    if (frame.kind === 'gap' || frame.kind === 'start') rev = frame.rev
     else if (frame.kind === 'text') texts.set(frame.rev, frame.body)
     else {
       const author = authors.of(frame.command)

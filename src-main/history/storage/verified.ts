@@ -40,7 +40,7 @@ interface Start {
 export async function verified(
   bytes: Uint8Array,
   { mark, historyStart }: HistoryGoal,
-  rest: () => Promise<void>,
+  pause: () => Promise<void>,
 ): Promise<readonly HistoryFrame[] | null> {
   const version = versionIn(bytes)
   const start = version === null || version > formatVersion ? null : startOf(bytes, historyStart)
@@ -50,39 +50,39 @@ export async function verified(
   let steps = 0
   while (walk.index < mark.index) {
     if (++steps >= Math.min(stepsPerTurn, charsPerTurn / text.length)) {
-      await rest()
+      await pause()
       steps = 0
     }
     const read = readFrame(bytes, at)
     if (read.kind !== 'frame') return null
     at += read.length
     const { frame } = read
-    if (frame.kind === 'gap' || frame.kind === 'kept') return null
+    if (frame.kind === 'gap' || frame.kind === 'start') return null
     if (frame.kind === 'text') {
       if (frame.body !== text || frame.rev !== walk.rev) return null
       if (frame.rev !== historyStart?.rev) frames.push(frame)
       continue
     }
     const next = after(walk, frame)
-    const own = remade(frame, text)
-    if (next === null || own === null) return null
+    const recomputed = recompute(frame, text)
+    if (next === null || recomputed === null) return null
     const begun = isFirstRetained(walk, next, historyStart)
-      ? provenBeginning(walk, own, historyStart)
+      ? provenBeginning(walk, recomputed, historyStart)
       : undefined
     if (begun === null) return null
-    if (begun === undefined) frames.push(own.step)
+    if (begun === undefined) frames.push(recomputed.step)
     else frames = [...begun]
     walk = next
-    text = own.text
+    text = recomputed.text
   }
-  if (historyStart !== null && frames[0]?.kind !== 'kept') return null
+  if (historyStart !== null && frames[0]?.kind !== 'start') return null
   return walk.chain === mark.chain && walk.rev === mark.rev ? frames : null
 }
 
 /** A file starts before the note's creation, or at the first version that its sender keeps. */
 function startOf(bytes: Uint8Array, historyStart: HistoryStart | null): Start | null {
   const first = readFrame(bytes, headerBytes)
-  if (first.kind !== 'frame' || first.frame.kind !== 'kept') {
+  if (first.kind !== 'frame' || first.frame.kind !== 'start') {
     return { walk: beginning, text: '', at: headerBytes, frames: [] }
   }
   const before = after(beginning, first.frame)
@@ -94,13 +94,8 @@ function startOf(bytes: Uint8Array, historyStart: HistoryStart | null): Start | 
   if (walk === null || third.kind !== 'frame' || third.frame.kind !== 'text') return null
   const { rev, body: text } = third.frame
   // The sender may keep more versions than we do, but not fewer.
-  if (
-    historyStart === null ||
-    walk.rev > historyStart.rev ||
-    rev !== walk.rev ||
-    rev !== before.rev + 1
-  )
-    return null
+  if (historyStart === null || walk.rev > historyStart.rev) return null
+  if (rev !== walk.rev || rev !== before.rev + 1) return null
   const frames = isFirstRetained(before, walk, historyStart)
     ? provenBeginning(before, { step, text }, historyStart)
     : []
@@ -124,7 +119,7 @@ function provenBeginning(
   return textHash(text) === historyStart.text ? beginningWith(before, step, text) : null
 }
 
-function remade(
+function recompute(
   step: StepFrame,
   text: string,
 ): { readonly step: StepFrame; readonly text: string } | null {

@@ -52,7 +52,7 @@ export function after(walk: Walk, frame: HistoryFrame): Walk | null {
       if (index < walk.index || rev < walk.rev) return null
       return { rev, index, chain, isComplete: false, changesSinceText: 0 }
     }
-    case 'kept': {
+    case 'start': {
       const { rev, index, chain } = frame
       if (walk.index > 0) return null
       return { rev, index, chain, isComplete: true, changesSinceText: 0 }

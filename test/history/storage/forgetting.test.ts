@@ -81,7 +81,7 @@ test('pruning works at the first version, at the newest, and a second time', asy
   author.forget(5, history)
   await expectKept(history, author, 5)
   expect((await framesOf(disk)).map(({ kind }) => kind).slice(0, 3)).toEqual([
-    'kept',
+    'start',
     'step',
     'text',
   ])
@@ -218,7 +218,7 @@ test('a received history with another first link, text, author or change, or too
   const { author, disk, file } = await holderOf('cut')
   const frames = await framesOf(disk)
   const [first, second, third, ...rest] = frames
-  if (first?.kind !== 'kept' || second?.kind !== 'step' || third?.kind !== 'text') {
+  if (first?.kind !== 'start' || second?.kind !== 'step' || third?.kind !== 'text') {
     throw new Error('not what a cut file begins with')
   }
   const { command } = second

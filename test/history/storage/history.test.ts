@@ -4,15 +4,14 @@ import {
   encodeHeader,
   headerBytes,
 } from '../../../src-main/history/storage/frames.ts'
+import { fetchedBytesMax, type History } from '../../../src-main/history/storage/history.ts'
 import {
   backlogNotesMax,
-  fetchedBytesMax,
   flushMs,
-  type History,
   putOffMsMax,
   syncMs,
   waitingLengthMax,
-} from '../../../src-main/history/storage/history.ts'
+} from '../../../src-main/history/storage/history-writer.ts'
 import { textAt, versionsOf } from '../../../src-main/history/storage/note-history.ts'
 import { charsPerTurn, verified } from '../../../src-main/history/storage/verified.ts'
 import { checkpointChanges } from '../../../src-main/history/storage/waiting-steps.ts'

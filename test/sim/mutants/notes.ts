@@ -12,7 +12,7 @@ const outbox: readonly Mutant[] = [
   {
     name: 'the new file of the outbox is not synced',
     file: 'src-main/outbox/outbox-writer.ts',
-    from: '      await syncOrFail(this.#disk, half)\n',
+    from: '      await syncOrFail(this.#disk, temporary)\n',
     to: '',
   },
   {

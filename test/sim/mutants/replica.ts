@@ -1,6 +1,7 @@
 import type { Mutant } from './mutant.ts'
 
 const replica = 'src-main/replica/replica.ts'
+const applier = 'src-main/replica/applier.ts'
 const logWriter = 'src-main/replica/log-writer.ts'
 
 export const replicaMutants: readonly Mutant[] = [
@@ -79,34 +80,34 @@ export const replicaMutants: readonly Mutant[] = [
   },
   {
     name: 'the hard state that speaks of a snapshot is written before it',
-    file: replica,
-    from: '    const staged = this.#staged.get(metadata.index)\n',
-    to: '    const staged = this.#staged.get(metadata.index)\n    await this.#writer.save([append])\n',
+    file: applier,
+    from: '    const staged = this.#host.staged.get(metadata.index)\n',
+    to: '    const staged = this.#host.staged.get(metadata.index)\n    await this.#host.writer.save([append])\n',
     tests: ['test/sim/scenarios/logs.test.ts'],
   },
   {
     name: 'a snapshot is installed while older entries are applied',
-    file: replica,
+    file: applier,
     from: '    await this.#appliesAreDone()\n',
     to: '',
     tests: ['test/replica/replica.test.ts', 'test/replica/replica-restarts.test.ts'],
   },
   {
     name: 'a change of the configuration counts before its commit is durable',
-    file: replica,
-    from: '    if (decided > this.#writer.saved.commit) {',
-    to: '    if (decided > Number.MAX_SAFE_INTEGER) {',
+    file: applier,
+    from: '    if (confChange > this.#host.writer.saved.commit) {',
+    to: '    if (confChange > Number.MAX_SAFE_INTEGER) {',
     tests: ['test/replica/changes.test.ts'],
   },
   {
     name: 'a snapshot replaces the log and not the state',
-    file: replica,
+    file: applier,
     from: '    await machine.restore(reader.metadata, reader.records())\n',
     to: '',
   },
   {
     name: 'a change of the configuration overtakes the entries before it',
-    file: replica,
+    file: applier,
     from: '      if (run.length > 0) await this.#ports.machine.apply(run)\n      run = []\n',
     to: '',
   },

@@ -120,7 +120,7 @@ export const speedMutants: readonly Mutant[] = [
   },
   {
     name: 'a sound disk that is behind loses history',
-    file: 'src-main/history/storage/history.ts',
+    file: 'src-main/history/storage/history-writer.ts',
     from: 'this.#isDiskUnwritable && this.#waitingLength',
     to: 'this.#waitingLength',
     tests: ['test/history/storage/history.test.ts'],
