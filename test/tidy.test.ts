@@ -170,11 +170,12 @@ const rules: Readonly<Record<string, Rule>> = {
       ...stores,
       'src-shared/members',
       'src-shared/markdown/front-matter.ts',
+      'src-main/state/change-context.ts',
       ...['raft', 'replica', 'journal', 'identity', 'outbox', 'history/storage'].map(
         (name) => `src-main/${name}`,
       ),
     ],
-    packages: ['node:zlib'],
+    packages: ['zod'],
   },
   'src-main/host': {
     modules: [...base, 'src-main/disk', 'src-main/replica/ports.ts'],
