@@ -2,6 +2,8 @@
  * Finds other devices on the local network. Multicast responses can be forged, so they are only hints: a name to show and an
  * address to dial; the handshake identifies the peer. The table of found devices is bounded, and its entries expire.
  */
+import { isDeepStrictEqual } from 'node:util'
+import { z } from 'zod'
 import { assert } from '../../src-shared/base/assert.ts'
 import { toHex } from '../../src-shared/base/bytes.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
@@ -26,13 +28,22 @@ export const sessionMs = 60_000
 /** Seconds after which a new session asks again: a network that was just joined loses the first packets (RFC 6762 §5.2). */
 const requeryAfterSeconds: readonly number[] = [1, 3]
 
-type Standing = 'waiting' | 'host' | 'other'
+/** An announcement's TXT record: version, cluster id, state, name, and the host if that is a loopback address. */
+const txtSchema = z.object({
+  v: z.literal('1'),
+  c: clusterIdSchema,
+  s: z.enum(['waiting', 'host', 'other']),
+  n: z.string().transform(cleanName).pipe(z.string().min(1)),
+  a: z.string().optional(),
+})
+
+type AnnouncedState = z.infer<typeof txtSchema>['s']
 
 /** What we say about ourselves. */
 export interface Announcement {
   readonly clusterId: ClusterId
   /** waiting: shows a code in order to join; host: shows a code so that others can join. */
-  readonly state: Standing
+  readonly state: AnnouncedState
   readonly name: string
   /** Host of the peer listener. Only devices on this machine use a loopback host. */
   readonly host: string
@@ -44,7 +55,7 @@ export interface FoundDevice {
   readonly ref: string
   readonly name: string
   readonly clusterId: ClusterId
-  readonly state: Standing
+  readonly state: AnnouncedState
   /** "HOST:PORT", the likeliest first, at least one. */
   readonly addresses: readonly string[]
 }
@@ -94,11 +105,11 @@ export class Discovery {
   /** Keyed by interface and error code: IPv4 and IPv6 may fail for different reasons. */
   readonly #failures = new Map<string, MulticastFailure>()
   /** A goodbye has arrived. One query follows within a second, however many goodbyes arrive. */
-  #isDoubtful = false
+  #hasGoodbye = false
 
   constructor(options: DiscoveryOptions) {
     this.#options = options
-    this.#instance = instanceName(options.random)
+    this.#instance = toHex(options.random.bytes(8))
   }
 
   start(): void {
@@ -113,7 +124,7 @@ export class Discovery {
 
   /** Null stops the announcement. */
   announce(announcement: Announcement | null): void {
-    if (same(this.#announcement, announcement)) return
+    if (isDeepStrictEqual(this.#announcement, announcement)) return
     this.#announcement = announcement
     this.#advertise()
   }
@@ -182,7 +193,7 @@ export class Discovery {
   }
 
   #query(): void {
-    this.#isDoubtful = false
+    this.#hasGoodbye = false
     this.#session?.browse({
       seen: (seen) => this.#seen(seen),
       onGoodbye: (instance) => this.#onGoodbye(instance),
@@ -200,7 +211,7 @@ export class Discovery {
     const ref = before?.found.ref ?? this.#refOf(seen.instance, read) ?? `found-${this.#nextRef++}`
     const found: FoundDevice = { ref, ...read }
     this.#entries.set(key, { found, instance: seen.instance, source: seen.source, forgetAt })
-    if (before !== undefined && same(before.found, found)) return
+    if (before !== undefined && isDeepStrictEqual(before.found, found)) return
     this.#options.found(found)
     this.#options.changed()
   }
@@ -241,14 +252,14 @@ export class Discovery {
     for (const entry of this.#entries.values()) {
       if (entry.instance !== instance) continue
       entry.forgetAt = Math.min(entry.forgetAt, soon)
-      this.#isDoubtful = true
+      this.#hasGoodbye = true
     }
   }
 
   #requery(): void {
     this.#forget()
     this.#secondsQueried += 1
-    if (this.#isDoubtful || requeryAfterSeconds.includes(this.#secondsQueried)) this.#query()
+    if (this.#hasGoodbye || requeryAfterSeconds.includes(this.#secondsQueried)) this.#query()
   }
 
   #forget(): void {
@@ -272,16 +283,13 @@ const instancePattern = /^[0-9a-f]{16}$/
 /** Null if the response is not a valid Quire announcement or is too large. */
 function readSeen(seen: Seen, isLocalMachine: boolean): Omit<FoundDevice, 'ref'> | null {
   if (!instancePattern.test(seen.instance) || seen.txtBytes > txtBytesMax) return null
-  const { v, s, n, a } = seen.txt
-  const c = clusterIdSchema.safeParse(seen.txt.c).data
-  const isStanding = s === 'waiting' || s === 'host' || s === 'other'
-  if (v !== '1' || c === undefined || !isStanding) return null
-  const name = cleanName(n ?? '')
+  const txt = txtSchema.safeParse(seen.txt)
+  if (!txt.success) return null
+  const { c: clusterId, s: state, n: name, a: loopback } = txt.data
   // Another machine's loopback is not ours.
-  if (a !== undefined && !(isLocalMachine && isLoopback(a))) return null
-  const addresses = a === undefined ? addressesOf(seen) : usable([a], seen.port)
-  if (name === '' || addresses.length === 0) return null
-  return { name, clusterId: c, state: s, addresses }
+  if (loopback !== undefined && !(isLocalMachine && isLoopback(loopback))) return null
+  const addresses = loopback === undefined ? addressesOf(seen) : usable([loopback], seen.port)
+  return addresses.length === 0 ? null : { name, clusterId, state, addresses }
 }
 
 /** Addresses to dial. The packet's source comes first, because it is known to be connected to our network. */
@@ -312,11 +320,3 @@ function shortName(name: string): string {
 }
 
 const nameBytesMax = 96
-
-function instanceName(random: Random): string {
-  return toHex(random.bytes(8))
-}
-
-function same(a: unknown, b: unknown): boolean {
-  return JSON.stringify(a) === JSON.stringify(b)
-}

@@ -1,3 +1,4 @@
+import { joined } from '../../src-shared/base/bytes.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { decodeFrame, type FramePart, type WholeFrame } from './frame.ts'
 import { frameBytesMax } from './limits.ts'
@@ -13,12 +14,7 @@ export class FrameParts {
     if (this.#bytes > frameBytesMax) return fail('parts of more than a frame')
     this.#parts.push(bytes)
     if (!isLast) return ok(null)
-    const whole = new Uint8Array(this.#bytes)
-    let at = 0
-    for (const part of this.#parts) {
-      whole.set(part, at)
-      at += part.length
-    }
+    const whole = joined(this.#parts)
     this.#parts = []
     this.#bytes = 0
     const frame = decodeFrame(whole)

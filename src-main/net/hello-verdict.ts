@@ -3,7 +3,7 @@ import type { MemberRecord } from '../../src-shared/members/member.ts'
 import type { Snapshot } from '../raft/entry.ts'
 import { isLocal, isStorageThread, type Message, type MessageType } from '../raft/message.ts'
 import type { ChannelProof } from './channel.ts'
-import type { Bye, ByeReason, Hello } from './hello.ts'
+import { type Bye, type ByeReason, type Hello, plainBye } from './hello.ts'
 import { logIndexMax, termLeapMax } from './limits.ts'
 
 /** One run of a device's program, as its hello names it. */
@@ -69,7 +69,7 @@ function isLogTruncated({ lastIndex, session }: Hello, before: KnownIncarnation)
 }
 
 function reject(reason: ByeReason, from: DeviceId | null = null): HelloVerdict {
-  return { kind: 'refuse', bye: { reason, from, index: null, by: null } }
+  return { kind: 'refuse', bye: plainBye(reason, from) }
 }
 
 /** A message's receiver and sender, and the receiver's term. */

@@ -1,7 +1,7 @@
 /** The first and the last frame of a link: hello and bye. */
 
 import { z } from 'zod'
-import type { ClusterId, DeviceId } from '../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { type MemberRecord, serializeMember } from '../../src-shared/members/member.ts'
 import {
@@ -15,39 +15,6 @@ import {
   textSchema,
 } from '../identity/schemas.ts'
 import { byeBytesMax, helloBytesMax } from './limits.ts'
-
-/** The sender's identity and member table. */
-export interface Hello {
-  readonly cluster: ClusterId
-  readonly id: DeviceId
-  readonly name: string
-  /** App version. */
-  readonly version: string
-  /** Durable count of the device's starts, used to detect a copy of its files. */
-  readonly boot: number
-  /** Random at each start: two hellos with one boot counter and two sessions come from two processes. */
-  readonly session: string
-  /** Last index of the sender's log; null if its version does not send it. */
-  readonly lastIndex: number | null
-  /** The sender's wall clock, ISO 8601 UTC, for display only; null if its version does not send it. */
-  readonly wall: string | null
-  /** The sender was added but has not switched to its new membership yet, and may still return to its old group. */
-  readonly isJoining: boolean
-  /** Where it listens, "HOST:PORT". */
-  readonly addresses: readonly string[]
-  /** Includes removed members, so that a member that was offline learns of additions and removals. */
-  readonly members: readonly MemberRecord[]
-}
-
-/** Why a link ends. */
-export interface Bye {
-  readonly reason: ByeReason
-  /** Null when sent to an unknown device, which must not learn our id. */
-  readonly from: DeviceId | null
-  /** For `removed`: the log index of the removal and who asked for it. */
-  readonly index: number | null
-  readonly by: DeviceId | null
-}
 
 export const byeReasons = [
   'closing',
@@ -69,26 +36,46 @@ export type ByeReason = (typeof byeReasons)[number]
 const versionLengthMax = 64
 const wallLengthMax = 32
 
-const helloSchema: z.ZodType<Hello> = z.object({
+const helloSchema = z.object({
   cluster: clusterIdSchema,
   id: deviceIdSchema,
   name: deviceNameSchema,
+  /** App version. */
   version: textSchema(versionLengthMax),
+  /** Durable count of the device's starts, used to detect a copy of its files. */
   boot: countSchema,
+  /** Random at each start: two hellos with one boot counter and two sessions come from two processes. */
   session: clusterIdSchema,
+  /** Last index of the sender's log; null if its version does not send it. */
   lastIndex: countSchema.nullable().default(null),
+  /** The sender's wall clock, ISO 8601 UTC, for display only; null if its version does not send it. */
   wall: textSchema(wallLengthMax).nullable().default(null),
+  /** The sender was added but has not switched to its new membership yet, and may still return to its old group. */
   isJoining: z.boolean().catch(false),
-  addresses: addressesSchema,
+  /** Where it listens, "HOST:PORT". */
+  addresses: addressesSchema.readonly(),
+  /** Includes removed members, so that a member that was offline learns of additions and removals. */
   members: membersSchema,
 })
 
-const byeSchema: z.ZodType<Bye> = z.object({
+const byeSchema = z.object({
   reason: z.enum(byeReasons),
+  /** Null when sent to an unknown device, which must not learn our id. */
   from: deviceIdSchema.nullable(),
+  /** For `removed`: the log index of the removal and who asked for it. */
   index: countSchema.nullable(),
   by: deviceIdSchema.nullable(),
 })
+
+/** The sender's identity and member table. */
+export type Hello = Readonly<z.infer<typeof helloSchema>>
+/** Why a link ends. */
+export type Bye = Readonly<z.infer<typeof byeSchema>>
+
+/** A bye for any reason but a removal. */
+export function plainBye(reason: ByeReason, from: DeviceId | null = null): Bye {
+  return { reason, from, index: null, by: null }
+}
 
 export function encodeHello(hello: Hello): Uint8Array {
   let members = introduced(hello.members).map(serializeMember)

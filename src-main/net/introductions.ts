@@ -1,8 +1,9 @@
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { type Address, formatAddress, masked } from './address.ts'
 import { encodeFrame } from './frame.ts'
-import { greet } from './greeting.ts'
 import type { Bye, Hello } from './hello.ts'
 import { judgeHello } from './hello-verdict.ts'
+import { helloMs } from './limits.ts'
 import { PeerLink } from './link.ts'
 import type { Incoming } from './listener.ts'
 import type { PeerNetworkOptions } from './network.ts'
@@ -14,6 +15,12 @@ export interface IntroductionHandlers {
   /** The peer's hello was accepted and ours was sent. Call `link.listen` before returning. */
   onConnected(link: PeerLink, hello: Hello, isNewIncarnation: boolean): void
   onRejected(bye: Bye, link: PeerLink): void
+}
+
+/** Why a link ended without a hello. `bye` is the peer's, if it sent one. */
+interface NoHello {
+  readonly reason: string
+  readonly bye: Bye | null
 }
 
 /**
@@ -34,36 +41,29 @@ export class Introductions {
 
   /** Handles an incoming connection. */
   accept({ link, vouched }: Incoming): void {
-    this.#pending.add(link)
-    greet(link, this.#options.clock, {
-      hello: (hello) => {
-        this.#pending.delete(link)
-        if (!this.#judge(link, hello)) return
-        vouched()
-        link.send(encodeFrame({ kind: 'hello', hello: this.#hello() }))
-        this.#connect(link, hello)
-      },
-      failed: (reason) => {
-        this.#pending.delete(link)
-        this.#options.log.info(`net: ${masked(link.address)} was no member: ${reason}`)
-      },
+    this.#awaitHello(link, (hello) => {
+      if (!hello.ok)
+        return this.#options.log.info(
+          `net: ${masked(link.address)} was no member: ${hello.error.reason}`,
+        )
+      if (!this.#judge(link, hello.value)) return
+      vouched()
+      this.#sendHello(link)
+      this.#connect(link, hello.value)
     })
   }
 
   /** Resolves to true if a member is at the address. */
   async dial(address: Address, ms: number): Promise<boolean> {
     const { channel, clock, log } = this.#options
+    const text = formatAddress(address)
     const dialled = await dialUpgrade(channel, clock, { address, protocol: memberProtocol, ms })
     if (!dialled.ok) {
-      log.debug(`net: nobody at ${masked(formatAddress(address))}: ${dialled.error}`)
+      log.debug(`net: nobody at ${masked(text)}: ${dialled.error}`)
       return false
     }
-    const link = new PeerLink({
-      ...dialled.value,
-      address: formatAddress(address),
-      isDialled: true,
-    })
-    if (!this.#isMembers(link.proof.pin)) {
+    const link = new PeerLink({ ...dialled.value, address: text, isDialled: true })
+    if (!this.#isMemberKey(link.proof.pin)) {
       link.terminate('its key is no member’s')
       return false
     }
@@ -79,36 +79,54 @@ export class Introductions {
   }
 
   /** Checked before our hello, so that an unknown device at a member's old address does not learn our id. */
-  #isMembers(pin: string): boolean {
+  #isMemberKey(pin: string): boolean {
     return this.#options.members().some((member) => member.removedAt === null && member.pin === pin)
   }
 
   #introduce(link: PeerLink): Promise<boolean> {
-    const { clock, log } = this.#options
-    this.#pending.add(link)
-    link.send(encodeFrame({ kind: 'hello', hello: this.#hello() }))
+    this.#sendHello(link)
     return new Promise((settle) => {
-      greet(link, clock, {
-        hello: (hello) => {
-          this.#pending.delete(link)
-          const isWelcome = this.#judge(link, hello)
-          if (isWelcome) this.#connect(link, hello)
-          settle(isWelcome)
-        },
-        failed: (reason, bye) => {
-          this.#pending.delete(link)
-          log.info(`net: not taken in at ${masked(link.address)}: ${reason}`)
-          if (bye !== null) this.#handlers.onRejected(bye, link)
-          link.terminate(reason)
-          settle(false)
-        },
+      this.#awaitHello(link, (hello) => {
+        if (hello.ok) {
+          const isWelcome = this.#judge(link, hello.value)
+          if (isWelcome) this.#connect(link, hello.value)
+          return settle(isWelcome)
+        }
+        const { reason, bye } = hello.error
+        this.#options.log.info(`net: not taken in at ${masked(link.address)}: ${reason}`)
+        if (bye !== null) this.#handlers.onRejected(bye, link)
+        link.terminate(reason)
+        settle(false)
       })
     })
   }
 
-  #hello(): Hello {
+  /**
+   * Waits for the first frame, which must be a hello. Calls `done` once, and synchronously: a promise would let the next frames
+   * arrive before the link's new owner listens.
+   */
+  #awaitHello(link: PeerLink, done: (hello: Outcome<Hello, NoHello>) => void): void {
+    this.#pending.add(link)
+    const stopClock = this.#options.clock.after(helloMs, () => link.terminate('no hello in time'))
+    const end = (hello: Outcome<Hello, NoHello>): void => {
+      if (!this.#pending.delete(link)) return
+      stopClock()
+      done(hello)
+    }
+    link.listen({
+      onActivity: () => undefined,
+      closed: (reason) => end(fail({ reason, bye: null })),
+      frame: (frame) => {
+        if (frame.kind === 'hello') end(ok(frame.hello))
+        else if (frame.kind === 'bye') end(fail({ reason: frame.bye.reason, bye: frame.bye }))
+        else if (this.#pending.has(link)) link.reject(`a ${frame.kind} before a hello`)
+      },
+    })
+  }
+
+  #sendHello(link: PeerLink): void {
     const { self, listener, members, clock } = this.#options
-    return {
+    const hello: Hello = {
       cluster: self.clusterId,
       id: self.nodeId,
       name: self.name,
@@ -121,6 +139,7 @@ export class Introductions {
       addresses: listener.addresses,
       members: members(),
     }
+    link.send(encodeFrame({ kind: 'hello', hello }))
   }
 
   /** False: the hello was refused, and the link was closed with the reason. */
@@ -146,10 +165,6 @@ export class Introductions {
     const before = incarnations.get(hello.id)
     const { boot, session } = hello
     incarnations.set(hello.id, { boot, session, acknowledged: before?.acknowledged ?? 0 })
-    this.#handlers.onConnected(
-      link,
-      hello,
-      before !== undefined && before.session !== hello.session,
-    )
+    this.#handlers.onConnected(link, hello, before !== undefined && before.session !== session)
   }
 }

@@ -80,7 +80,7 @@ export const redialMsMin = 250
 export const redialMsMax = 5_000
 export const addressesMax = 64
 /** Addresses remembered per member. */
-export const whereaboutsMax = 16
+export const addressesPerPeerMax = 16
 export const dialsInFlightMax = 16
 
 /** A member may lie; no honest log comes near this (2^48 entries). */

@@ -2,7 +2,7 @@ import type { Duplex } from 'node:stream'
 import type { RawData, WebSocket } from 'ws'
 import type { ChannelProof } from './channel.ts'
 import { decodeFrame, encodeFrame, type PeerFrame } from './frame.ts'
-import type { Bye } from './hello.ts'
+import { type Bye, plainBye } from './hello.ts'
 
 /** Close codes of our own (RFC 6455 §7.4.2 leaves 4000 to 4999 to applications). The bye frame says more. */
 const closeCode = 4000
@@ -32,7 +32,7 @@ export class PeerLink {
   #handlers: LinkHandlers | null = null
   #reason = ''
   #isClosed = false
-  #isDeaf = false
+  #isIgnoringFrames = false
 
   constructor(options: {
     socket: WebSocket
@@ -112,7 +112,7 @@ export class PeerLink {
   /** Sends the bye, then closes. Frames still in flight are delivered only if the link was superseded. */
   close(bye: Bye): void {
     this.#explain(bye.reason)
-    if (bye.reason !== 'superseded') this.#isDeaf = true
+    if (bye.reason !== 'superseded') this.#isIgnoringFrames = true
     if (!this.isOpen) return
     this.send(encodeFrame({ kind: 'bye', bye }))
     this.#socket.close(closeCode, bye.reason)
@@ -120,13 +120,13 @@ export class PeerLink {
 
   /** Closes at once, without a bye. */
   terminate(reason: string): void {
-    this.#isDeaf = true
+    this.#isIgnoringFrames = true
     this.#explain(reason)
     this.#socket.terminate()
   }
 
   #receive(data: RawData, isBinary: boolean): void {
-    if (this.#isDeaf) return
+    if (this.#isIgnoringFrames) return
     this.#handlers?.onActivity()
     if (!isBinary) return this.reject('a text message')
     const decoded = decodeFrame(data as Buffer)
@@ -138,7 +138,7 @@ export class PeerLink {
   /** Closes after a protocol violation. Later frames are ignored. */
   reject(what: string): void {
     this.#explain(what)
-    this.close({ reason: 'malformed', from: null, index: null, by: null })
+    this.close(plainBye('malformed'))
   }
 
   /** Keeps the first reason; later ones are side effects of closing. */

@@ -69,7 +69,7 @@ export class PeerListener {
   /** Keyed by remote address, because the upgraded stream may be a wrapper around the accepted socket. */
   readonly #strangers = new Strangers()
   /** Remote addresses of the connections that have not reached the upgrade yet. */
-  readonly #knocking = new Set<string>()
+  readonly #beforeUpgrade = new Set<string>()
   #open: { readonly server: Server; readonly channel: SecureChannel } | null = null
   #port: number
   #gate: MemberGate | null = null
@@ -165,14 +165,14 @@ export class PeerListener {
     this.#sockets.add(socket)
     this.#strangers.add(from, socket)
     const stopClock = this.#options.clock.after(handshakeMs, () => {
-      if (this.#knocking.delete(from)) socket.destroy()
+      if (this.#beforeUpgrade.delete(from)) socket.destroy()
     })
-    this.#knocking.add(from)
+    this.#beforeUpgrade.add(from)
     socket.once('close', () => {
       stopClock()
       this.#sockets.delete(socket)
       this.#strangers.delete(from)
-      this.#knocking.delete(from)
+      this.#beforeUpgrade.delete(from)
     })
   }
 
@@ -192,9 +192,9 @@ export class PeerListener {
     }
     const error = this.#capacityError(protocol)
     if (error !== null) return this.#reject(stream, 503, error)
-    this.#knocking.delete(remoteAddress(stream))
+    this.#beforeUpgrade.delete(remoteAddress(stream))
     this.#upgraders[protocol].handleUpgrade(request, stream, head, (socket) => {
-      this.#handOn(protocol, { socket, stream, proof: proof.value })
+      this.#passOn(protocol, { socket, stream, proof: proof.value })
     })
   }
 
@@ -203,17 +203,16 @@ export class PeerListener {
       return this.#reject(stream, 403, 'no member that is here has its key')
     }
     const from = remoteAddress(stream)
-    this.#knocking.delete(from)
+    this.#beforeUpgrade.delete(from)
     this.#strangers.delete(from)
   }
 
   #capacityError(protocol: Protocol): string | null {
     if (protocol === memberProtocol) return this.#gate === null ? 'no membership yet' : null
-    if (this.#acceptPairing === null) return 'no code is shown'
-    return null
+    return this.#acceptPairing === null ? 'no code is shown' : null
   }
 
-  #handOn(
+  #passOn(
     protocol: Protocol,
     end: { socket: WebSocket; stream: Duplex; proof: ChannelProof },
   ): void {

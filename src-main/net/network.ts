@@ -78,8 +78,6 @@ export interface ClocksRead {
 /** `rejected`: the peer returned an error. `lost`, `timed-out`: the peer may have run the request. Others: it was not sent. */
 export type RequestFailure =
   | { readonly kind: 'rejected'; readonly error: PeerError }
-  | { readonly kind: 'unreachable' }
-  | { readonly kind: 'too-many' }
-  | { readonly kind: 'too-large' }
-  | { readonly kind: 'lost' }
-  | { readonly kind: 'timed-out' }
+  | { readonly kind: 'unreachable' | 'too-many' | 'too-large' | 'lost' | 'timed-out' }
+
+export type RequestResult = Outcome<unknown, RequestFailure>

@@ -3,7 +3,7 @@ import type { RawData, WebSocket } from 'ws'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
 import { userError } from '../../src-shared/i18n/fields.ts'
-import { message } from '../../src-shared/i18n/message.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { DialPairing, PairingLink } from '../identity/pairing.ts'
 import { formatAddress, parseAddress } from './address.ts'
 import type { ChannelProof, SecureChannel } from './channel.ts'
@@ -37,10 +37,10 @@ export function pairingLink(end: {
       if (socket.readyState === socket.OPEN) socket.send(bytes, { binary: true })
     },
     listen: (handlers) => {
-      let isDeaf = false
+      let isRejected = false
       socket.on('message', (data: RawData, isBinary: boolean) => {
-        if (isDeaf) return
-        isDeaf = !isBinary
+        if (isRejected) return
+        isRejected = !isBinary
         if (isBinary) handlers.message(data as Buffer)
         else socket.terminate()
       })
@@ -66,7 +66,7 @@ export function dialFirstAvailable(
       const waiting = [...addresses]
       let left = addresses.length
       let isOver = false
-      const error: Awaited<ReturnType<DialPairing>>[] = []
+      const failures: Awaited<ReturnType<DialPairing>>[] = []
       const dialNext = (count: number): void => {
         for (const address of waiting.splice(0, count)) void dial(address).then(tried)
       }
@@ -76,11 +76,11 @@ export function dialFirstAvailable(
         left -= 1
         if (isOver && dialled.ok) dialled.value.close()
         if (isOver) return
-        if (!dialled.ok) error.push(dialled)
+        if (!dialled.ok) failures.push(dialled)
         isOver = dialled.ok || left === 0
         // "The device shows no code" is a more useful error than "unreachable".
-        const telling = error.find((each) => !each.ok && each.error.kind !== 'unreachable')
-        if (isOver) settle(dialled.ok ? dialled : (telling ?? dialled))
+        const specific = failures.find((each) => !each.ok && each.error.kind !== 'unreachable')
+        if (isOver) settle(dialled.ok ? dialled : (specific ?? dialled))
         else dialNext(waiting.length)
       }
       dialNext(1)
@@ -91,29 +91,23 @@ export function pairingDialler(channel: SecureChannel, clock: Clock): DialPairin
   return async (text) => {
     const parsed = parseAddress(text)
     if (!parsed.ok) return fail(userError('not-allowed', parsed.error))
-    const address = parsed.value
-    const to = { address, protocol: pairingProtocol, ms: patienceMsMax } as const
+    const address = formatAddress(parsed.value)
+    const to = { address: parsed.value, protocol: pairingProtocol, ms: patienceMsMax } as const
     const dialled = await dialUpgrade(channel, clock, to)
-    if (dialled.ok) return ok(pairingLink({ ...dialled.value, address: formatAddress(address) }))
-    const formatted = formatAddress(address)
-    return / 503$/.test(dialled.error)
-      ? fail(
-          userError(
-            'closed',
-            message('pairing.no-code-at', 'The device at {address} isn’t showing a code.', {
-              address: formatted,
-            }),
-          ),
-        )
-      : fail(
-          userError(
-            'unreachable',
-            message(
-              'pairing.nobody-at',
-              'Couldn’t reach Quire at {address}. Check the address and try again.',
-              { address: formatted },
-            ),
-          ),
-        )
+    if (dialled.ok) return ok(pairingLink({ ...dialled.value, address }))
+    if (/ 503$/.test(dialled.error)) return fail(userError('closed', noCodeAt(address)))
+    return fail(userError('unreachable', nobodyAt(address)))
   }
+}
+
+function noCodeAt(address: string): Message {
+  return message('pairing.no-code-at', 'The device at {address} isn’t showing a code.', { address })
+}
+
+function nobodyAt(address: string): Message {
+  return message(
+    'pairing.nobody-at',
+    'Couldn’t reach Quire at {address}. Check the address and try again.',
+    { address },
+  )
 }

@@ -1,34 +1,29 @@
 /**
- * Over 300 lines, because everything here shares the table of peers. The rest is elsewhere: introductions.ts makes links,
- * peer.ts keeps them, dialler.ts and peer-addresses.ts handle addresses, snapshot-traffic.ts handles snapshots.
+ * The table of peers, and the module's API on top of it. Over 300 lines, most of them calls that pass on to a part:
+ * introductions.ts makes links, peer.ts keeps them, frame-router.ts handles what arrives, and dialler.ts finds offline members.
  */
+
 import { assert } from '../../src-shared/base/assert.ts'
 import { toHex } from '../../src-shared/base/bytes.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
-import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
+import { fail } from '../../src-shared/base/outcome.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 import type { Message } from '../raft/message.ts'
-import { describeWireError } from '../raft/wire/errors.ts'
-import { decodeMessage, encodeMessage } from '../raft/wire/message.ts'
+import { encodeMessage } from '../raft/wire/message.ts'
 import type { SnapshotReader, Transport } from '../replica/ports.ts'
 import { onOurLinks, parseAddress } from './address.ts'
 import { Dialler } from './dialler.ts'
-import { encodeFrame, type PeerResponse, type SnapshotFrame, type WholeFrame } from './frame.ts'
-import type { Bye, ByeReason, Hello } from './hello.ts'
-import { judgeMessage, removedBye } from './hello-verdict.ts'
+import { encodeFrame, type WholeFrame } from './frame.ts'
+import { FrameRouter } from './frame-router.ts'
+import { type Bye, type ByeReason, type Hello, plainBye } from './hello.ts'
+import { removedBye } from './hello-verdict.ts'
 import { Introductions } from './introductions.ts'
-import {
-  farewellMs,
-  frameBytesMax,
-  housekeepingMs,
-  requestsInFlightMax,
-  statusBytesMax,
-} from './limits.ts'
+import { farewellMs, frameBytesMax, housekeepingMs, statusBytesMax } from './limits.ts'
 import type { PeerLink } from './link.ts'
 import type { StatusTable } from './member-messages.ts'
-import type { ClocksRead, PeerNetworkOptions, RequestFailure } from './network.ts'
+import type { ClocksRead, PeerNetworkOptions, RequestResult } from './network.ts'
 import { PeerMember } from './peer.ts'
-import { PeerAddresses, type Search } from './peer-addresses.ts'
+import { PeerAddresses } from './peer-addresses.ts'
 import { type PipeIn, type PipeOut, Pipes } from './pipes.ts'
 import { type Probed, probe } from './probe.ts'
 import type { SendClass } from './send-queue.ts'
@@ -42,13 +37,12 @@ import { SnapshotTraffic } from './snapshot-traffic.ts'
 export class PeerNetwork implements Transport {
   readonly #options: PeerNetworkOptions
   readonly #peers = new Map<DeviceId, PeerMember>()
-  readonly #peerAddresses = new PeerAddresses()
+  readonly #addresses: PeerAddresses
   readonly #introductions: Introductions
   readonly #dialler: Dialler
   readonly #snapshots: SnapshotTraffic
   readonly #pipes: Pipes
-  /** Number of requests from each member that we have not answered yet. */
-  readonly #openRequests = new Map<DeviceId, number>()
+  readonly #router: FrameRouter
   readonly #clocks = new Map<DeviceId, ClocksRead>()
   /** To be reported at the end of this turn. */
   readonly #unreachable = new Set<DeviceId>()
@@ -57,9 +51,15 @@ export class PeerNetwork implements Transport {
 
   constructor(options: PeerNetworkOptions) {
     this.#options = options
-    const { clock, random } = options
+    const { clock, random, listener } = options
+    this.#addresses = new PeerAddresses({
+      listener,
+      others: () => this.#others(),
+      isOnline: (id) => this.isOnline(id),
+    })
+    const candidates = () => (this.#isOpen ? this.#addresses.candidates() : null)
     this.#introductions = new Introductions(options, toHex(random.bytes(16)), {
-      isSearching: () => this.#dialCandidates() !== null,
+      isSearching: () => candidates() !== null,
       onConnected: (link, hello, isNewIncarnation) =>
         this.#onConnected(link, hello, isNewIncarnation),
       onRejected: (bye, link) => this.#onRejected(bye, link),
@@ -67,14 +67,15 @@ export class PeerNetwork implements Transport {
     this.#dialler = new Dialler({
       clock,
       random,
-      candidates: () => this.#dialCandidates(),
-      isTaken: (text) => this.#isTaken(text),
+      candidates,
+      isTaken: (text) => this.#addresses.isTaken(text),
       dial: (address, ms) => this.#introductions.dial(address, ms),
     })
     this.#pipes = new Pipes(options)
     this.#snapshots = new SnapshotTraffic(options, (to, frame) => {
       this.#peers.get(to)?.sendFrame(frame.kind === 'chunk' ? 'chunk' : 'append', frame)
     })
+    this.#router = new FrameRouter(options, this.#snapshots)
   }
 
   /** Starts accepting and dialling members. */
@@ -103,8 +104,8 @@ export class PeerNetwork implements Transport {
     if (!this.#isOpen) return
     for (const { id } of [...this.#peers.values()]) {
       const record = this.#record(id)
-      if (record === undefined) this.cut(id, plainBye('unknown-member', null))
-      else if (record.removedAt !== null) this.cut(id, removedBye(this.#selfId, record))
+      if (record === undefined) this.#cut(id, plainBye('unknown-member'))
+      else if (record.removedAt !== null) this.#cut(id, removedBye(this.#selfId, record))
     }
     for (const { id } of this.#others()) this.#peer(id)
     this.#dialler.refresh()
@@ -117,7 +118,7 @@ export class PeerNetwork implements Transport {
 
   /** Call after a network change: pings the existing links and retries failed addresses. */
   moved(): void {
-    for (const peer of this.#peers.values()) peer.doubt()
+    for (const peer of this.#peers.values()) peer.checkAlive()
     this.#dialler.forgetFailures()
   }
 
@@ -133,9 +134,9 @@ export class PeerNetwork implements Transport {
     const frame = encodeFrame({ kind: 'raft', message: encodeMessage(message) })
     if (frame.length > frameBytesMax) {
       this.#options.log.error(`net: a ${message.type} of ${frame.length} bytes cannot be sent`)
-      return this.#lostTo(id)
+      return this.#reportUnreachable(id)
     }
-    if (this.#peers.get(id)?.send(classOf(message), frame) !== true) this.#lostTo(id)
+    if (this.#peers.get(id)?.send(classOf(message), frame) !== true) this.#reportUnreachable(id)
   }
 
   sendSnapshot(
@@ -156,20 +157,9 @@ export class PeerNetwork implements Transport {
   }
 
   /** Sends the request `name` to a member. Always resolves, at the latest with a timeout. */
-  request(
-    id: DeviceId,
-    name: string,
-    body: unknown,
-    timeoutMs: number,
-  ): Promise<Outcome<unknown, RequestFailure>> {
+  request(id: DeviceId, name: string, body: unknown, timeoutMs: number): Promise<RequestResult> {
     const peer = this.#peers.get(id)
-    if (peer === undefined || !peer.hasLink) return Promise.resolve(fail({ kind: 'unreachable' }))
-    if (peer.requests.isFull) return Promise.resolve(fail({ kind: 'too-many' }))
-    const { id: number, response } = peer.requests.open(timeoutMs)
-    const frame = encodeFrame({ kind: 'request', id: number, name, body: body ?? null })
-    if (frame.length > frameBytesMax) peer.requests.fail(number, { kind: 'too-large' })
-    else if (!peer.send('append', frame)) peer.requests.fail(number, { kind: 'too-many' })
-    return response
+    return peer?.request(name, body, timeoutMs) ?? Promise.resolve(fail({ kind: 'unreachable' }))
   }
 
   /** Opens a separate connection to receive file bytes from a member; null: use the link instead. */
@@ -197,15 +187,6 @@ export class PeerNetwork implements Transport {
     for (const peer of this.#peers.values()) peer.send('urgent', frame)
   }
 
-  /** Closes the links to a device with a bye. The member table decides whether the device may reconnect. */
-  cut(id: DeviceId, bye: Bye): void {
-    this.#snapshots.cut(id)
-    this.#pipes.cut(id)
-    this.#peers.get(id)?.close(bye)
-    const record = this.#record(id)
-    if (record === undefined || record.removedAt !== null) this.#peers.delete(id)
-  }
-
   /** Progress of the incoming snapshot; null if there is none. */
   get incoming(): SnapshotProgress | null {
     return this.#snapshots.incoming
@@ -228,7 +209,7 @@ export class PeerNetwork implements Transport {
 
   /** Where a member was met or said that it listens, newest first. */
   addressesOf(id: DeviceId): readonly string[] {
-    return this.#peerAddresses.of(id)
+    return this.#addresses.of(id)
   }
 
   /** Both wall clocks at the member's last hello; null if there was none since the start. */
@@ -254,6 +235,14 @@ export class PeerNetwork implements Transport {
     await Promise.all([...this.#peers.values()].map((peer) => peer.leave(bye, farewellMs)))
   }
 
+  /** Closes the links to a device that is no member any more. */
+  #cut(id: DeviceId, bye: Bye): void {
+    this.#snapshots.cut(id)
+    this.#pipes.cut(id)
+    this.#peers.get(id)?.close(bye)
+    this.#peers.delete(id)
+  }
+
   get #selfId(): DeviceId {
     return this.#options.self.nodeId
   }
@@ -270,28 +259,19 @@ export class PeerNetwork implements Transport {
   #peer(id: DeviceId): PeerMember {
     const known = this.#peers.get(id)
     if (known !== undefined) return known
-    const peer = new PeerMember({
-      id,
-      self: this.#selfId,
-      boot: this.#options.self.bootCounter,
-      clock: this.#options.clock,
-      handlers: {
-        frame: (from, frame, link) => this.#frame(from, frame, link),
-        presence: (of, online) => this.#presence(of, online),
-        relinked: (of) => this.#snapshots.relinked(of.id),
-        lost: (of, reason) => this.#lost(of, reason),
-      },
+    const peer = new PeerMember(id, this.#options, {
+      frame: (from, frame, link) => this.#onFrame(from, frame, link),
+      presence: (of, online) => this.#presence(of, online),
+      relinked: (of) => this.#snapshots.relinked(of.id),
+      lost: (of, reason) => this.#lost(of, reason),
     })
     this.#peers.set(id, peer)
     return peer
   }
 
-  // ---- presence --- -----------------------------------------------------------------------------
-
   #onConnected(link: PeerLink, hello: Hello, isNewIncarnation: boolean): void {
-    const { id, session, addresses } = hello
-    const at = link.isDialled ? [link.address, ...addresses] : seenFirst(link.address, addresses)
-    this.#peerAddresses.onConnected(id, session, at)
+    const { id } = hello
+    this.#addresses.onConnected(link, hello)
     if (hello.wall !== null) {
       this.#clocks.set(id, { theirs: hello.wall, ours: this.#options.clock.wall() })
     }
@@ -302,23 +282,6 @@ export class PeerNetwork implements Transport {
     }
     peer.attach(link, this.#selfId, isNewIncarnation)
     this.#options.events.onHello(id, hello)
-  }
-
-  #search(): Search {
-    return this.#peerAddresses.search(this.#others(), (id) => this.isOnline(id))
-  }
-
-  /** Candidate addresses of the offline members; null: all members are online. */
-  #dialCandidates(): readonly string[] | null {
-    const candidates = this.#isOpen ? this.#search().candidates : null
-    const { zones } = this.#options.listener
-    return candidates === null ? null : candidates.flatMap((text) => onOurLinks(text, zones))
-  }
-
-  /** Whether the address belongs to this device or to an online member. */
-  #isTaken(text: string): boolean {
-    const isOwn = this.#options.listener.addresses.includes(text)
-    return isOwn || this.#search().taken.has(text)
   }
 
   #presence(peer: PeerMember, online: boolean): void {
@@ -333,7 +296,7 @@ export class PeerNetwork implements Transport {
     this.#pipes.cut(peer.id)
     if (!this.#isOpen) return
     this.#options.log.info(`net: lost ${peer.id}: ${reason}`)
-    this.#lostTo(peer.id)
+    this.#reportUnreachable(peer.id)
     this.#dialler.refresh()
   }
 
@@ -345,83 +308,17 @@ export class PeerNetwork implements Transport {
     this.#options.events.onRejected(bye, isKnown)
   }
 
-  // ---- frames -----------------------------------------------------------------------------------
-
-  #frame(peer: PeerMember, frame: WholeFrame, link: PeerLink): void {
-    const error = this.#isOpen ? this.#handleFrame(peer, frame, link) : null
+  #onFrame(peer: PeerMember, frame: WholeFrame, link: PeerLink): void {
+    if (!this.#isOpen) return
+    if (frame.kind === 'bye') return this.#onRejected({ ...frame.bye, from: peer.id }, link)
+    const error = this.#router.route(peer, frame)
     if (error === null) return
     this.#options.log.warn(`net: ${peer.id} sent ${error}; closed`)
     link.reject(error)
   }
 
-  /** Returns the reason to close the link, or null. */
-  #handleFrame(peer: PeerMember, frame: WholeFrame, link: PeerLink): string | null {
-    switch (frame.kind) {
-      case 'raft':
-        return this.#message(peer, frame.message)
-      case 'status':
-        this.#options.events.onStatus(peer.id, frame.table)
-        return null
-      case 'request':
-        this.#onRequest(peer, frame)
-        return null
-      case 'response':
-        peer.requests.resolve(frame.id, frame.response)
-        return null
-      case 'bye':
-        this.#onRejected({ ...frame.bye, from: peer.id }, link)
-        return null
-      case 'hello':
-        return 'a second hello'
-      default:
-        return this.#snapshotFrame(peer, frame)
-    }
-  }
-
-  #message(peer: PeerMember, bytes: Uint8Array): string | null {
-    const message = this.#judged(peer, bytes)
-    if (!message.ok) return message.error
-    if (message.value.type === 'MsgSnap') return 'a MsgSnap without its snapshot'
-    this.#options.events.onMessage(message.value)
-    return null
-  }
-
-  #snapshotFrame(peer: PeerMember, frame: SnapshotFrame): string | null {
-    if (frame.kind !== 'offer') return this.#snapshots.received(peer.id, frame)
-    const message = this.#judged(peer, frame.message)
-    if (!message.ok) return message.error
-    if (message.value.type !== 'MsgSnap') return `a snapshot with a ${message.value.type}`
-    const { stream, size } = frame
-    this.#snapshots.offered(peer.id, { stream, size, message: message.value })
-    return null
-  }
-
-  #judged(peer: PeerMember, bytes: Uint8Array): Outcome<Message, string> {
-    const decoded = decodeMessage(bytes)
-    if (!decoded.ok) return fail(describeWireError(decoded.error))
-    const between = {
-      self: BigInt(this.#selfId),
-      peer: BigInt(peer.id),
-      term: this.#options.term(),
-    }
-    const error = judgeMessage(decoded.value, between)
-    return error === null ? decoded : fail(error)
-  }
-
-  #onRequest(peer: PeerMember, request: Extract<WholeFrame, { kind: 'request' }>): void {
-    const { events } = this.#options
-    const open = this.#openRequests.get(peer.id) ?? 0
-    if (open >= requestsInFlightMax) return sendResponse(peer, request.id, fail(busy))
-    this.#openRequests.set(peer.id, open + 1)
-    events
-      .onRequest(peer.id, request.name, request.body)
-      .then((response) => sendResponse(peer, request.id, response))
-      .catch((error: unknown) => events.onBroken(error))
-      .finally(() => this.#openRequests.set(peer.id, (this.#openRequests.get(peer.id) ?? 1) - 1))
-  }
-
   /** Reports once, in a microtask, to avoid re-entering the caller of `send`. */
-  #lostTo(id: DeviceId): void {
+  #reportUnreachable(id: DeviceId): void {
     this.#unreachable.add(id)
     if (this.#unreachable.size > 1) return
     queueMicrotask(() => {
@@ -442,34 +339,7 @@ const rejectionReasons: ReadonlySet<ByeReason> = new Set([
   'wrong-key',
 ])
 
-const busy = { kind: 'busy', message: 'This device is busy.' }
-const tooLarge = { kind: 'too-large', message: 'The answer is too large.' }
-
-function sendResponse(peer: PeerMember, id: number, response: PeerResponse): void {
-  const frame = encodeFrame({ kind: 'response', id, response })
-  // Binary responses are bulk data and get the lowest priority.
-  const isChunk = response.ok && response.value instanceof Uint8Array
-  if (frame.length <= frameBytesMax) peer.send(isChunk ? 'chunk' : 'append', frame)
-  else peer.sendFrame('append', { kind: 'response', id, response: fail(tooLarge) })
-}
-
 /** Elections and acknowledgements are small and urgent; what carries entries waits behind them. */
 function classOf(message: Message): SendClass {
   return message.type === 'MsgApp' || message.type === 'MsgProp' ? 'append' : 'urgent'
-}
-
-/** Sorts a peer's advertised addresses so that the host it connected from comes first. */
-function seenFirst(from: string, addresses: readonly string[]): readonly string[] {
-  const host = hostOf(from)?.replace(/^::ffff:/, '')
-  const isSeen = (text: string) => Number(hostOf(text) === host)
-  return [...addresses].sort((a, b) => isSeen(b) - isSeen(a))
-}
-
-function hostOf(text: string): string | null {
-  const parsed = parseAddress(text)
-  return parsed.ok ? parsed.value.host : null
-}
-
-function plainBye(reason: ByeReason, from: DeviceId | null): Bye {
-  return { reason, from, index: null, by: null }
 }

@@ -3,29 +3,22 @@ import { assert } from '../../src-shared/base/assert.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import type { PeerError } from './member-messages.ts'
-import type { RequestFailure } from './network.ts'
+import type { RequestResult } from './network.ts'
 
 export interface PeersPorts {
   /** The other members that are connected. */
   online(): readonly DeviceId[]
-  request(
-    to: DeviceId,
-    name: string,
-    body: unknown,
-    ms: number,
-  ): Promise<Outcome<unknown, RequestFailure>>
+  request(to: DeviceId, name: string, body: unknown, ms: number): Promise<RequestResult>
 }
 
 export type PeerReply = Outcome<unknown, PeerError>
+type Handler<Body> = (body: Body, from: DeviceId) => PeerReply | Promise<PeerReply>
 
 /** Requests and responses between members, outside the log. Each module registers its own handlers by name. */
 export class Peers {
   readonly online: PeersPorts['online']
   readonly request: PeersPorts['request']
-  readonly #handlers = new Map<
-    string,
-    (body: unknown, from: DeviceId) => PeerReply | Promise<PeerReply>
-  >()
+  readonly #handlers = new Map<string, Handler<unknown>>()
 
   constructor({ online, request }: PeersPorts) {
     this.online = online
@@ -33,11 +26,7 @@ export class Peers {
   }
 
   /** Registers a handler. A request that does not match `schema` is refused before the handler runs. */
-  on<Body>(
-    name: string,
-    schema: z.ZodType<Body>,
-    handler: (body: Body, from: DeviceId) => PeerReply | Promise<PeerReply>,
-  ): void {
+  on<Body>(name: string, schema: z.ZodType<Body>, handler: Handler<Body>): void {
     assert(!this.#handlers.has(name), 'a question is answered by one module')
     this.#handlers.set(name, (body, from) => {
       const parsed = schema.safeParse(body)
@@ -61,7 +50,4 @@ export class Peers {
   }
 }
 
-const malformed: PeerError = {
-  kind: 'malformed',
-  message: 'The request is malformed.',
-}
+const malformed: PeerError = { kind: 'malformed', message: 'The request is malformed.' }

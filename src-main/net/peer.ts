@@ -1,9 +1,11 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { fail } from '../../src-shared/base/outcome.ts'
 import { encodeFrame, type PeerFrame, type WholeFrame } from './frame.ts'
 import { FrameParts } from './frame-parts.ts'
-import type { Bye } from './hello.ts'
+import { type Bye, plainBye } from './hello.ts'
 import {
+  frameBytesMax,
   linksPerPeerMax,
   noResponseMs,
   pingMs,
@@ -12,6 +14,7 @@ import {
   suspectMs,
 } from './limits.ts'
 import type { PeerLink } from './link.ts'
+import type { PeerNetworkOptions, RequestResult } from './network.ts'
 import { PendingRequests } from './pending-requests.ts'
 import { RateLimit } from './rate-limit.ts'
 import { RoundTrip } from './round-trip.ts'
@@ -47,10 +50,10 @@ export class PeerMember {
   readonly #rateLimit: RateLimit
   /** Links that the rate limit has paused. */
   readonly #paused = new Set<PeerLink>()
-  readonly #paces = new WeakMap<PeerLink, SendWindow>()
+  readonly #sendWindows = new WeakMap<PeerLink, SendWindow>()
   readonly #trip: RoundTrip
-  #isPumpPlanned = false
-  #isPresent = false
+  #isPumpScheduled = false
+  #isOnline = false
   #lastReceivedAt = 0
   /** Time of our first send since we last received anything from the peer. */
   #awaitingReplySince: number | null = null
@@ -58,20 +61,18 @@ export class PeerMember {
   #lastSeen: string | null = null
   #left: () => void = () => undefined
 
-  constructor(options: {
-    id: DeviceId
-    self: DeviceId
-    boot: number
-    clock: Clock
-    handlers: PeerHandlers
-  }) {
-    this.id = options.id
-    this.#clock = options.clock
-    this.#handlers = options.handlers
-    this.#isDecider = BigInt(options.self) < BigInt(options.id)
-    this.requests = new PendingRequests(options.clock, options.boot)
-    this.#rateLimit = new RateLimit(options.clock)
-    this.#trip = new RoundTrip(options.clock)
+  constructor(
+    id: DeviceId,
+    { self, clock }: Pick<PeerNetworkOptions, 'self' | 'clock'>,
+    handlers: PeerHandlers,
+  ) {
+    this.id = id
+    this.#clock = clock
+    this.#handlers = handlers
+    this.#isDecider = BigInt(self.nodeId) < BigInt(id)
+    this.requests = new PendingRequests(clock, self.bootCounter)
+    this.#rateLimit = new RateLimit(clock)
+    this.#trip = new RoundTrip(clock)
   }
 
   get hasLink(): boolean {
@@ -80,7 +81,7 @@ export class PeerMember {
 
   /** The peer has a link, and no ping is overdue. */
   get isOnline(): boolean {
-    return this.#isPresent
+    return this.#isOnline
   }
 
   /** Upper estimate of the round-trip time; null: not measured yet. */
@@ -90,7 +91,7 @@ export class PeerMember {
 
   /** Wall time when it was last heard; null: never since the start. */
   get lastSeen(): string | null {
-    return this.#isPresent ? this.#clock.wall() : this.#lastSeen
+    return this.#isOnline ? this.#clock.wall() : this.#lastSeen
   }
 
   /** Adds a link whose hello was accepted. `isNewIncarnation`: the peer has restarted, so its older links are dead. */
@@ -98,41 +99,50 @@ export class PeerMember {
     const older = this.#links
     this.#links = [...older, link]
     this.#queue.restart()
-    const pace = new SendWindow(this.#clock)
-    this.#paces.set(link, pace)
+    const sendWindow = new SendWindow(this.#clock)
+    this.#sendWindows.set(link, sendWindow)
     const parts = new FrameParts()
     link.listen({
       onActivity: () => this.#onActivity(),
       marked: (mark) => {
         if (mark < 0) return this.#trip.onPong(mark)
-        pace.arrived(mark)
-        this.#plan()
+        sendWindow.arrived(mark)
+        this.#schedulePump()
       },
       frame: (frame) => this.#frame(frame, parts, link),
       closed: (reason) => this.#closed(link, reason),
     })
     for (const old of older) {
       if (isNewIncarnation) old.terminate('its device was started anew')
-      else if (this.#isDecider) {
-        old.close({ reason: 'superseded', from: self, index: null, by: null })
-      }
+      else if (this.#isDecider) old.close(plainBye('superseded', self))
     }
     if (older.length >= linksPerPeerMax) older[0]?.terminate('too many links')
     this.#onActivity()
     this.#handlers.relinked(this)
     this.#measure()
-    this.#plan()
+    this.#schedulePump()
   }
 
   /** False if the frame is dropped: there is no link, or the queue is full. */
   send(kind: SendClass, frame: Uint8Array): boolean {
     if (!this.hasLink || !this.#queue.push(kind, frame)) return false
-    this.#plan()
+    this.#schedulePump()
     return true
   }
 
   sendFrame(kind: SendClass, frame: PeerFrame): boolean {
     return this.send(kind, encodeFrame(frame))
+  }
+
+  /** Always resolves, at the latest with a timeout. */
+  request(name: string, body: unknown, timeoutMs: number): Promise<RequestResult> {
+    if (!this.hasLink) return Promise.resolve(fail({ kind: 'unreachable' }))
+    if (this.requests.isFull) return Promise.resolve(fail({ kind: 'too-many' }))
+    const { id, response } = this.requests.open(timeoutMs)
+    const frame = encodeFrame({ kind: 'request', id, name, body: body ?? null })
+    if (frame.length > frameBytesMax) this.requests.fail(id, { kind: 'too-large' })
+    else if (!this.send('append', frame)) this.requests.fail(id, { kind: 'too-many' })
+    return response
   }
 
   /** Call once a second: pings silent links and closes dead ones. */
@@ -144,8 +154,8 @@ export class PeerMember {
     const unanswered = this.#awaitingReplySince === null ? 0 : now - this.#awaitingReplySince
     if (this.#pingedAt === null) {
       if (now - this.#lastReceivedAt < pingMs && unanswered < noResponseMs) return
-      this.doubt()
-    } else if (now - this.#pingedAt >= suspectMs - noResponseMs) this.#show(false)
+      this.checkAlive()
+    } else if (now - this.#pingedAt >= suspectMs - noResponseMs) this.#setOnline(false)
   }
 
   #measure(slowdown = 1): void {
@@ -154,7 +164,7 @@ export class PeerMember {
   }
 
   /** Pings the peer. Without a prompt response it counts as offline and is redialled. */
-  doubt(): void {
+  checkAlive(): void {
     if (!this.hasLink || this.#pingedAt !== null) return
     this.#pingedAt = this.#clock.now()
     for (const link of this.#links) link.ping()
@@ -181,11 +191,11 @@ export class PeerMember {
   }
 
   #frame(frame: PeerFrame, parts: FrameParts, link: PeerLink): void {
-    const restMs = this.#rateLimit.take()
-    if (restMs > 0 && !this.#paused.has(link)) {
+    const pauseMs = this.#rateLimit.take()
+    if (pauseMs > 0 && !this.#paused.has(link)) {
       this.#paused.add(link)
       link.pause()
-      this.#clock.after(restMs, () => {
+      this.#clock.after(pauseMs, () => {
         this.#paused.delete(link)
         link.resume()
       })
@@ -200,14 +210,14 @@ export class PeerMember {
     this.#lastReceivedAt = this.#clock.now()
     this.#awaitingReplySince = null
     this.#pingedAt = null
-    if (!this.#isPresent) this.#show(true)
+    if (!this.#isOnline) this.#setOnline(true)
   }
 
-  #show(isPresent: boolean): void {
-    if (this.#isPresent === isPresent || (isPresent && !this.hasLink)) return
-    if (!isPresent) this.#lastSeen = this.#clock.wall()
-    this.#isPresent = isPresent
-    this.#handlers.presence(this, isPresent)
+  #setOnline(isOnline: boolean): void {
+    if (this.#isOnline === isOnline || (isOnline && !this.hasLink)) return
+    if (!isOnline) this.#lastSeen = this.#clock.wall()
+    this.#isOnline = isOnline
+    this.#handlers.presence(this, isOnline)
   }
 
   #closed(link: PeerLink, reason: string): void {
@@ -216,39 +226,39 @@ export class PeerMember {
     if (this.hasLink) {
       if (wasActive) this.#queue.restart()
       if (wasActive) this.#handlers.relinked(this)
-      return this.#plan()
+      return this.#schedulePump()
     }
     this.#queue.clear()
     this.#awaitingReplySince = null
     this.#pingedAt = null
     this.requests.failAll('lost')
-    this.#show(false)
+    this.#setOnline(false)
     this.#handlers.lost(this, reason)
     this.#left()
   }
 
   /** Sends in a microtask, so that the frames of one turn go out in one write. */
-  #plan(): void {
-    if (this.#isPumpPlanned) return
-    this.#isPumpPlanned = true
+  #schedulePump(): void {
+    if (this.#isPumpScheduled) return
+    this.#isPumpScheduled = true
     queueMicrotask(() => {
-      this.#isPumpPlanned = false
+      this.#isPumpScheduled = false
       this.#pump()
     })
   }
 
   #pump(): void {
     const link = this.#links.at(-1)
-    const pace = link && this.#paces.get(link)
-    if (link === undefined || pace === undefined || !link.isOpen) return
+    const sendWindow = link && this.#sendWindows.get(link)
+    if (link === undefined || sendWindow === undefined || !link.isOpen) return
     link.cork()
     while (link.bufferedBytes < socketBytesMax) {
       const urgent = this.#queue.shiftUrgent()
-      const frame = urgent ?? (pace.hasRoom ? this.#queue.shift(pace.partBytes) : null)
+      const frame = urgent ?? (sendWindow.hasRoom ? this.#queue.shift(sendWindow.partBytes) : null)
       if (frame === null) break
       this.#awaitingReplySince ??= this.#clock.now()
-      link.send(frame, () => this.#plan())
-      const mark = urgent === null ? pace.sent(frame.length) : null
+      link.send(frame, () => this.#schedulePump())
+      const mark = urgent === null ? sendWindow.sent(frame.length) : null
       if (mark !== null) link.mark(mark)
     }
     link.uncork()

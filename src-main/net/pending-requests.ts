@@ -1,12 +1,12 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { fail } from '../../src-shared/base/outcome.ts'
 import type { PeerResponse } from './frame.ts'
 import { requestsInFlightMax, requestTimeoutMsMax } from './limits.ts'
-import type { RequestFailure } from './network.ts'
+import type { RequestFailure, RequestResult } from './network.ts'
 import { requestNumbers } from './request-numbers.ts'
 
 interface Pending {
-  settle(outcome: Outcome<unknown, RequestFailure>): void
+  settle(outcome: RequestResult): void
   stopClock(): void
 }
 
@@ -27,9 +27,9 @@ export class PendingRequests {
   }
 
   /** Returns the request id and the promise of the response. */
-  open(timeoutMs: number): { id: number; response: Promise<Outcome<unknown, RequestFailure>> } {
+  open(timeoutMs: number): { id: number; response: Promise<RequestResult> } {
     const id = this.#nextId()
-    const response = new Promise<Outcome<unknown, RequestFailure>>((settle) => {
+    const response = new Promise<RequestResult>((settle) => {
       const ms = Math.min(timeoutMs, requestTimeoutMsMax)
       const stopClock = this.#clock.after(ms, () => this.#settle(id, fail({ kind: 'timed-out' })))
       this.#pending.set(id, { settle, stopClock })
@@ -39,10 +39,7 @@ export class PendingRequests {
 
   /** A late or unknown response is dropped. */
   resolve(id: number, response: PeerResponse): void {
-    const outcome = response.ok
-      ? ok(response.value)
-      : fail({ kind: 'rejected' as const, error: response.error })
-    this.#settle(id, outcome)
+    this.#settle(id, response.ok ? response : fail({ kind: 'rejected', error: response.error }))
   }
 
   failAll(kind: 'lost' | 'unreachable'): void {
@@ -53,7 +50,7 @@ export class PendingRequests {
     this.#settle(id, fail(error))
   }
 
-  #settle(id: number, outcome: Outcome<unknown, RequestFailure>): void {
+  #settle(id: number, outcome: RequestResult): void {
     const pending = this.#pending.get(id)
     if (pending === undefined) return
     this.#pending.delete(id)

@@ -95,16 +95,11 @@ export class SnapshotDownloader {
     download.isRewinding = false
     download.expected = end
     this.#progress(download)
-    const { receiver } = download
+    const { receiver, stream } = download
     this.#then(download, async () => {
       await receiver.write(frame.offset, frame.bytes)
       if (this.#download !== download) return
-      this.#options.reply(from, {
-        kind: 'ack',
-        stream: download.stream,
-        offset: end,
-        isRewind: false,
-      })
+      this.#options.reply(from, { kind: 'ack', stream, offset: end, isRewind: false })
       if (end === download.size) await this.#finish(download, receiver)
     })
     return null

@@ -56,43 +56,34 @@ export class SnapshotSender {
   /** Call at the start and whenever the link changes. */
   offer(): void {
     if (this.#isOver) return
-    this.#pause()
+    this.pause()
     const { stream, message, reader, send } = this.#options
     send({ kind: 'offer', stream, size: reader.size, message })
   }
 
-  /** The link broke; the transfer waits for another. */
+  /** Stops sending until the receiver names an offset, as after a broken link. */
   pause(): void {
-    this.#pause()
+    this.#next = null
+    this.#run += 1
+    this.#isReading = false
+    this.#inFlight = []
   }
 
   acknowledged(offset: number, isRewind: boolean): void {
     if (this.#isOver) return
     if (this.#next === null && !isRewind) return // Sent before our new offer, which gets its own reply.
-    if (offset > this.#furthest)
-      return this.#end(false, 'an acknowledgement of what was never sent')
+    if (offset > this.#furthest) return this.cancel('an acknowledgement of what was never sent')
     if (offset > this.#acknowledged) this.#progress()
     this.#acknowledged = offset
     if (isRewind) {
-      this.#pause()
+      this.pause()
       this.#next = offset
     } else this.#adjust(offset)
     this.#fill()
   }
 
-  done(arrived: boolean, reason: string): void {
-    this.#end(arrived, reason)
-  }
-
   cancel(reason: string): void {
-    this.#end(false, reason)
-  }
-
-  #pause(): void {
-    this.#next = null
-    this.#run += 1
-    this.#isReading = false
-    this.#inFlight = []
+    this.done(false, reason)
   }
 
   #adjust(offset: number): void {
@@ -105,7 +96,7 @@ export class SnapshotSender {
   }
 
   #fill(): void {
-    const { reader } = this.#options
+    const { reader, stream, send, clock } = this.#options
     if (this.#isOver || this.#isReading || this.#next === null || this.#next >= reader.size) return
     if (this.#next - this.#acknowledged >= this.#window) return
     this.#isReading = true
@@ -116,31 +107,24 @@ export class SnapshotSender {
       (bytes) => {
         if (this.#isOver || run !== this.#run) return
         this.#isReading = false
-        if (bytes.length !== length) return this.#end(false, 'the snapshot is shorter than it says')
+        if (bytes.length !== length) return this.cancel('the snapshot is shorter than it says')
         this.#next = offset + length
         this.#furthest = Math.max(this.#furthest, this.#next)
-        this.#inFlight.push({ end: this.#next, at: this.#options.clock.now() })
-        this.#options.send({
-          kind: 'chunk',
-          stream: this.#options.stream,
-          offset,
-          bytes,
-          isIntact: true,
-        })
+        this.#inFlight.push({ end: this.#next, at: clock.now() })
+        send({ kind: 'chunk', stream, offset, bytes, isIntact: true })
         this.#fill()
       },
-      (error: unknown) => this.#end(false, `it cannot be read: ${String(error)}`),
+      (error: unknown) => this.cancel(`it cannot be read: ${String(error)}`),
     )
   }
 
   #progress(): void {
     this.#stopClock()
-    this.#stopClock = this.#options.clock.after(snapshotIdleMs, () =>
-      this.#end(false, 'no progress'),
-    )
+    this.#stopClock = this.#options.clock.after(snapshotIdleMs, () => this.cancel('no progress'))
   }
 
-  #end(arrived: boolean, reason: string): void {
+  /** Ends the transfer; only the first call counts. */
+  done(arrived: boolean, reason: string): void {
     if (this.#isOver) return
     this.#isOver = true
     this.#stopClock()

@@ -36,8 +36,7 @@ export function tlsChannel(clock: Clock, credential: Credential): SecureChannel 
       const proof = proofs.get(socket)
       return proof === undefined ? fail('it has shown no certificate') : ok(proof)
     },
-    connect: (host, port, ms, onData) =>
-      connectSecurely({ clock, credential, host, port, ms, ...(onData && { onData }) }),
+    connect: (...target) => connectSecurely(clock, credential, ...target),
   }
 }
 
@@ -74,15 +73,11 @@ function proofOf(socket: TLSSocket): ChannelProof | null {
   }
 }
 
-function connectSecurely(to: {
-  readonly clock: Clock
-  readonly credential: Credential
-  readonly host: string
-  readonly port: number
-  readonly ms: number
-  readonly onData?: (bytes: Uint8Array) => void
-}): Promise<Outcome<Connected, string>> {
-  const { clock, credential, host, port, ms, onData } = to
+function connectSecurely(
+  clock: Clock,
+  credential: Credential,
+  ...[host, port, ms, onData]: Parameters<SecureChannel['connect']>
+): Promise<Outcome<Connected, string>> {
   return new Promise((settle) => {
     const socket = connect({
       ...settings(credential),

@@ -21,6 +21,7 @@ export const pairingProtocol = 'quire-pairing.1'
 export type Protocol = typeof memberProtocol | typeof pairingProtocol
 /** Raw bytes without WebSocket framing (pipes.ts). */
 export const bytesProtocol = 'quire-bytes.1'
+const protocols = [memberProtocol, pairingProtocol, bytesProtocol] as const
 
 /** How long the peer has to answer our close before the socket is destroyed, in ms. */
 const closeTimeout = 2_000
@@ -53,16 +54,8 @@ export function judgeUpgrade(
   if (headers.origin !== undefined) return fail('it has an Origin: a browser page')
   if (headers.cookie !== undefined) return fail('it has a cookie: a browser page')
   if (!isLiteralHost(headers.host)) return fail('its Host is not a literal address')
-  switch (headers['sec-websocket-protocol']) {
-    case memberProtocol:
-      return ok(memberProtocol)
-    case pairingProtocol:
-      return ok(pairingProtocol)
-    case bytesProtocol:
-      return ok(bytesProtocol)
-    default:
-      return fail('it does not ask for a subprotocol of ours')
-  }
+  const protocol = protocols.find((each) => each === headers['sec-websocket-protocol'])
+  return protocol === undefined ? fail('it does not ask for a subprotocol of ours') : ok(protocol)
 }
 
 export interface Upgraded {

@@ -53,8 +53,8 @@ export type NetworkWiring = Pick<
   'members' | 'incarnations' | 'lastIndex' | 'term' | 'slowdown' | 'events'
 >
 
-/** The network as a member uses it: the real one, or the simulator's. */
-export type MemberNetwork = Omit<PeerNetwork, 'cut'>
+/** The public members of `PeerNetwork`, so that the simulator's network can stand in for it. */
+export type MemberNetwork = Pick<PeerNetwork, keyof PeerNetwork>
 
 /** Timing and cleanup thresholds. Only tests lower them. */
 export interface MemberLimits extends StorageLimits {
