@@ -10,6 +10,7 @@ import {
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { DiskFailed, type TransientFailure } from '../disk/disk.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
+import type { FenceReason } from './fenced-file.ts'
 
 /** Why this device has stopped or refuses writes; `message` is for the user. */
 export interface DeviceFailure extends Translatable<'message'> {
@@ -18,14 +19,7 @@ export interface DeviceFailure extends Translatable<'message'> {
    * older copy, or also in use elsewhere. forgetful: the log lost acknowledged entries. differs: a majority has another state.
    * disputed: the states differ, and none has a majority.
    */
-  readonly kind:
-    | 'halted'
-    | 'outdated'
-    | TransientFailure
-    | 'clone'
-    | 'forgetful'
-    | 'differs'
-    | 'disputed'
+  readonly kind: 'halted' | 'outdated' | TransientFailure | FenceReason | 'differs' | 'disputed'
   readonly message: string
   /** For `halted`: the error that was thrown. */
   readonly cause?: unknown
@@ -156,11 +150,6 @@ export function updateFirst(failure: DeviceFailure): DeviceFailure {
     { trouble: causeOf(failure) },
   )
   return userError(failure.kind, text)
-}
-
-/** The group no longer accepts this identity. If the other devices are lost, this one can still recover with its copy. */
-export function isLeftBehind(failure: DeviceFailure | null): boolean {
-  return failure?.kind === 'clone' || failure?.kind === 'forgetful'
 }
 
 /** The local state differs from another member's: reading and exporting work, writing does not. */

@@ -1,42 +1,51 @@
 /** The leader's side of all membership changes. Over 300 lines, to keep each change together with its preconditions. */
+
 import { z } from 'zod'
 import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
-import { type DeviceId, isDeviceId } from '../../src-shared/base/ids.ts'
+import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { type Text, userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
-import { encodeMemberContext, isDeviceName } from '../../src-shared/members/context.ts'
+import {
+  encodeMemberContext,
+  isDeviceName,
+  type MemberContext,
+} from '../../src-shared/members/context.ts'
 import {
   addressesMax,
   addressLengthMax,
   type MemberEntry,
 } from '../../src-shared/members/member.ts'
+import { deviceIdSchema } from '../identity/schemas.ts'
 import type { PeerError } from '../net/member-messages.ts'
 import type { PeerReply, Peers } from '../net/peer-requests.ts'
 import type { ConfChangeSingle, ConfChangeType, ConfChangeV2 } from '../raft/entry.ts'
-import type { ApiError } from '../requests/errors.ts'
+import { failWith } from '../requests/errors.ts'
 import { AwaitedMembers } from './awaited-members.ts'
 import { removalBlocker } from './removal.ts'
 import { changeToVote, type GroupRoles, nextRoleChange, type RoleChange, stepsIn } from './roles.ts'
 import type { MemberView } from './status-sentence.ts'
 
-export interface GroupChangesPorts {
+/** What both sides of a group change need. */
+export interface GroupAccess {
   readonly selfId: DeviceId
   /** Null: none is known now. */
   leaderId(): DeviceId | null
   /** Present members with their roles, as the last applied configuration has them. */
   members(): readonly MemberView[]
   record(id: DeviceId): MemberEntry | undefined
+  /** Members send their change requests to the leader through this. */
+  readonly peers: Peers
+  /** Notified when the leader, the configuration or the member table changes. */
+  readonly conditions: ConditionWaiter
+}
+
+export interface GroupChangesPorts extends GroupAccess {
   /** Only while this member leads. */
   roles(): GroupRoles | null
   /** Resolves ok once a majority has confirmed that this member leads, and all it committed is applied. */
   read(ticksMax: number): Promise<Outcome<unknown, unknown>>
   propose(change: ConfChangeV2): Promise<Outcome<unknown, { readonly kind: string }>>
   transferTo(id: DeviceId): void
-  /** Members send their change requests to the leader through this. */
-  readonly peers: Peers
-  /** Notified when the leader, the configuration or the member table changes. */
-  readonly conditions: ConditionWaiter
 }
 
 /** How long a majority may take to confirm that a change can commit, in ticks. */
@@ -54,20 +63,23 @@ export const readinessCheckMs = 400
 export const membersMax = 31
 
 const joinerSchema = z.strictObject({
-  id: z.string().refine(isDeviceId),
+  id: deviceIdSchema,
   name: z.string().refine(isDeviceName),
   addresses: z.array(z.string().max(addressLengthMax)).max(addressesMax),
   pin: z.string(),
 })
-const emptySchema = z.null()
-const memberSchema = z.strictObject({ id: z.string().refine(isDeviceId) })
+
+const memberSchema = z.strictObject({ id: deviceIdSchema })
 const removalSchema = z.strictObject({
-  id: z.string().refine(isDeviceId),
+  id: deviceIdSchema,
   /** The learner that replaces the member as voter; null: the leader chooses. */
-  successor: z.string().refine(isDeviceId).nullable().default(null),
+  successor: deviceIdSchema.nullable().default(null),
 })
 
 export type NewMember = z.infer<typeof joinerSchema>
+
+/** The device that a change is about, and the one that asked for it. */
+type Subject = Pick<MemberContext, 'id' | 'by'> & Partial<NewMember>
 
 /** `next` replaces `id` as voter, at the request of `by`. */
 interface Exchange {
@@ -89,19 +101,17 @@ export class GroupChanges {
 
   constructor(ports: GroupChangesPorts) {
     this.#ports = ports
-    this.#on('group/can-change', emptySchema, () => this.#confirm())
+    this.#on('group/can-change', z.null(), () => this.#confirm())
     this.#on('group/add', joinerSchema, (member, from) => this.#add(member, from))
     this.#on('group/remove', removalSchema, (going, from) => this.#remove(going, from))
     this.#on('group/vote', memberSchema, ({ id }, from) => this.#letVote(id, from))
     this.#on('group/lead', memberSchema, async ({ id }) => {
       if (await this.#handedTo(id)) return ok(null)
-      return fail(
-        peerError(
-          'not-now',
-          message(
-            'group.transfer-timeout',
-            'That device didn’t take over as leader in time. Try again.',
-          ),
+      return failWith(
+        'not-now',
+        message(
+          'group.transfer-timeout',
+          'That device didn’t take over as leader in time. Try again.',
         ),
       )
     })
@@ -126,15 +136,11 @@ export class GroupChanges {
   settleRoles(): void {
     const roles = this.#ports.roles()
     if (roles === null || this.#pending > 0) return
+    const { selfId } = this.#ports
     const silent = this.#awaited.tick(roles.members)
-    if (silent !== null) {
-      void this.#oneAtATime(() => this.#removeMember(silent, this.#ports.selfId))
-      return
-    }
+    if (silent !== null) return void this.#oneAtATime(() => this.#removeMember(silent, selfId))
     const change = nextRoleChange(roles)
-    if (change !== null) {
-      void this.#oneAtATime(() => this.#changeRole(change, this.#ports.selfId))
-    }
+    if (change !== null) void this.#oneAtATime(() => this.#changeRole(change, selfId))
   }
 
   #changeRole(change: RoleChange, by: DeviceId): Promise<PeerReply> {
@@ -143,7 +149,7 @@ export class GroupChanges {
     const isPromoted = kind === 'promote'
     const type = isPromoted ? 'ConfChangeAddNode' : 'ConfChangeAddLearnerNode'
     const isDone = () => this.#isMember(id) && this.#votes(id) === isPromoted
-    return this.#change({ type, id, member: null, by }, isDone)
+    return this.#propose([step(type, id)], { id, by }, isDone)
   }
 
   #add(member: NewMember, by: DeviceId): Promise<PeerReply> {
@@ -152,23 +158,19 @@ export class GroupChanges {
       if (!confirmed.ok) return confirmed
       if (this.#isMember(member.id)) return ok(null)
       if (this.#ports.record(member.id) !== undefined) {
-        return fail(
-          peerError(
-            'removed',
-            message('group.rejoin', 'That device was removed. Add it again with a new code.'),
-          ),
+        return failWith(
+          'removed',
+          message('group.rejoin', 'That device was removed. Add it again with a new code.'),
         )
       }
       if (this.#ports.members().length >= membersMax) {
-        return fail(
-          peerError(
-            'not-now',
-            message('group.full', 'A group can have at most {max} devices.', { max: membersMax }),
-          ),
+        return failWith(
+          'not-now',
+          message('group.full', 'A group can have at most {max} devices.', { max: membersMax }),
         )
       }
-      const type = 'ConfChangeAddLearnerNode'
-      return this.#change({ type, id: member.id, member, by }, () => this.#isMember(member.id))
+      const steps = [step('ConfChangeAddLearnerNode', member.id)]
+      return this.#propose(steps, { ...member, by }, () => this.#isMember(member.id))
     })
   }
 
@@ -177,19 +179,19 @@ export class GroupChanges {
       const { selfId } = this.#ports
       // Checked twice: first for a message that names the offline devices, then against the confirmed state.
       const before = this.#removalBlocker(id)
-      if (before !== null) return fail(peerError('not-now', before))
+      if (before !== null) return failWith('not-now', before)
       const confirmed = await this.#confirm()
       if (!confirmed.ok) return confirmed
       if (!this.#isMember(id)) return ok(null)
       const reason = this.#removalBlocker(id)
-      if (reason !== null) return fail(peerError('not-now', reason))
+      if (reason !== null) return failWith('not-now', reason)
       const members = this.#ports.members()
       if (members.length === 1)
-        return fail(peerError('not-now', message('group.only-device', 'This is the only device.')))
+        return failWith('not-now', message('group.only-device', 'This is the only device.'))
       if (id === selfId) return this.#handOver()
       const next = await this.#whenReady(successor, (roles) => stepsIn(roles, id, successor))
       if (successor !== null && next === null && !this.#votes(successor)) {
-        return fail(peerError('not-now', this.#promotionBlocker(successor)))
+        return failWith('not-now', this.#promotionBlocker(successor))
       }
       return next === null ? this.#removeMember(id, by) : this.#replace({ id, next, by })
     })
@@ -202,7 +204,7 @@ export class GroupChanges {
       if (!confirmed.ok || this.#votes(id)) return confirmed
       const change = await this.#whenReady(id, (roles) => changeToVote(roles, id))
       if (change !== null) return this.#changeRole(change, by)
-      return fail(peerError('not-now', this.#promotionBlocker(id)))
+      return failWith('not-now', this.#promotionBlocker(id))
     })
   }
 
@@ -240,8 +242,7 @@ export class GroupChanges {
   }
 
   #removeMember(id: DeviceId, by: DeviceId): Promise<PeerReply> {
-    const type = 'ConfChangeRemoveNode'
-    return this.#change({ type, id, member: null, by }, () => !this.#isMember(id))
+    return this.#propose([step('ConfChangeRemoveNode', id)], { id, by }, () => !this.#isMember(id))
   }
 
   #replace(how: Exchange): Promise<PeerReply> {
@@ -259,14 +260,9 @@ export class GroupChanges {
     type: ConfChangeType,
     isRemoved: () => boolean,
   ): Promise<PeerReply> {
-    const changes: ConfChangeSingle[] = [
-      { type: 'ConfChangeAddNode', nodeId: BigInt(next) },
-      { type, nodeId: BigInt(id) },
-    ]
-    const context = encodeMemberContext({ id, name: null, addresses: null, pin: null, by })
     // Done when the joint configuration is left again: until then nothing else can be changed.
     const isDone = () => isRemoved() && this.#votes(next) && this.#ports.roles() !== null
-    return this.#proposeChange({ changes, context }, isDone)
+    return this.#propose([step('ConfChangeAddNode', next), step(type, id)], { id, by }, isDone)
   }
 
   #votes(id: DeviceId): boolean {
@@ -277,14 +273,15 @@ export class GroupChanges {
     const member = this.#ports.members().find((each) => each.id === id)
     if (member === undefined)
       return message('group.replacement-unknown', 'The replacement device isn’t in this group.')
-    if (member.online === false)
+    const { name, online } = member
+    if (online === false)
       return message('group.replacement-offline', '{name} is offline. Try again when it is back.', {
-        name: member.name,
+        name,
       })
     return message(
       'group.replacement-behind',
       '{name} is still catching up. Try again when it is up to date.',
-      { name: member.name },
+      { name },
     )
   }
 
@@ -295,21 +292,14 @@ export class GroupChanges {
       .filter((each) => each.role === 'voter' && each.active && each.id !== this.#ports.selfId)
       .sort((a, b) => b.match - a.match)[0]
     if (best === undefined)
-      return fail(
-        peerError(
-          'not-now',
-          message('group.no-successor', 'No other device can take over as leader right now.'),
-        ),
+      return failWith(
+        'not-now',
+        message('group.no-successor', 'No other device can take over as leader right now.'),
       )
     if (await this.#handedTo(best.id)) return fail(notLeader)
-    return fail(
-      peerError(
-        'not-now',
-        message(
-          'group.successor-timeout',
-          'No other device took over as leader in time. Try again.',
-        ),
-      ),
+    return failWith(
+      'not-now',
+      message('group.successor-timeout', 'No other device took over as leader in time. Try again.'),
     )
   }
 
@@ -329,51 +319,30 @@ export class GroupChanges {
    */
   async #confirm(): Promise<PeerReply> {
     const read = await this.#ports.read(confirmTicks)
-    if (read.ok) return ok(null)
-    return fail(peerError('not-now', tooFewOnline))
+    return read.ok ? ok(null) : failWith('not-now', tooFewOnline)
   }
 
-  async #change(
-    requested: { type: ConfChangeType; id: DeviceId; member: NewMember | null; by: DeviceId },
-    isDone: () => boolean,
-  ): Promise<PeerReply> {
-    const { type, id, member, by } = requested
-    const { name = null, addresses = null, pin = null } = member ?? {}
-    const changes = [{ type, nodeId: BigInt(id) }]
-    const context = encodeMemberContext({ id, name, addresses, pin, by })
-    return this.#proposeChange({ changes, context }, isDone)
-  }
-
-  async #proposeChange(
-    change: Pick<ConfChangeV2, 'changes' | 'context'>,
+  async #propose(
+    changes: ConfChangeSingle[],
+    subject: Subject,
     isDone: () => boolean,
   ): Promise<PeerReply> {
     // The proposal must not be forwarded to another leader, which has not made these checks.
     if (this.#ports.leaderId() !== this.#ports.selfId) return fail(notLeader)
+    const context = encodeMemberContext({ name: null, addresses: null, pin: null, ...subject })
     const transition = 'ConfChangeTransitionAuto'
-    const proposed = await this.#ports.propose({ kind: 'v2', transition, ...change })
+    const proposed = await this.#ports.propose({ kind: 'v2', transition, changes, context })
     if (!proposed.ok) return fail(notLeader)
     if (await this.#ports.conditions.until(isDone, changeMs)) return ok(null)
-    return fail(
-      peerError(
-        'not-now',
-        message(
-          'group.change-timeout',
-          'Your devices didn’t confirm the change in time. Try again.',
-        ),
-      ),
+    return failWith(
+      'not-now',
+      message('group.change-timeout', 'Your devices didn’t confirm the change in time. Try again.'),
     )
   }
 
-  async #oneAtATime(change: () => Promise<PeerReply>): Promise<PeerReply> {
+  #oneAtATime(change: () => Promise<PeerReply>): Promise<PeerReply> {
     this.#pending++
-    const turn = this.#changing.then(async () => {
-      try {
-        return await change()
-      } finally {
-        this.#pending--
-      }
-    })
+    const turn = this.#changing.then(change).finally(() => this.#pending--)
     this.#changing = turn
     return turn
   }
@@ -390,6 +359,6 @@ export const tooFewOnline = message(
   'Not enough devices are online to make this change. Try again when more of them are back.',
 )
 
-function peerError(kind: ApiError['kind'], text: Text): PeerError {
-  return userError(kind, text)
+function step(type: ConfChangeType, id: DeviceId): ConfChangeSingle {
+  return { type, nodeId: BigInt(id) }
 }

@@ -1,27 +1,25 @@
-import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { RenameDevice, SetVoterLimit } from '../../src-shared/members/command.ts'
-import type { MaxVoters, MemberEntry, VoterLimitSetting } from '../../src-shared/members/member.ts'
+import type { MaxVoters, VoterLimitSetting } from '../../src-shared/members/member.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
 import type { PeerError } from '../net/member-messages.ts'
-import type { PeerReply, Peers } from '../net/peer-requests.ts'
-import type { ApiError } from '../requests/errors.ts'
-import { notNow } from '../requests/errors.ts'
-import { changeMs, type NewMember, notLeader, tooFewOnline, transferMs } from './group-changes.ts'
-import type { MemberView } from './status-sentence.ts'
+import type { PeerReply } from '../net/peer-requests.ts'
+import { type ApiError, failWith } from '../requests/errors.ts'
+import {
+  changeMs,
+  type GroupAccess,
+  type NewMember,
+  notLeader,
+  tooFewOnline,
+  transferMs,
+} from './group-changes.ts'
 
-export interface GroupPorts {
-  readonly selfId: DeviceId
-  /** Null: none is known now. */
-  leaderId(): DeviceId | null
-  members(): readonly MemberView[]
-  record(id: DeviceId): MemberEntry | undefined
+export interface GroupPorts extends GroupAccess {
   /** The user's limit on the number of voters; null if never set. */
   voterLimit(): VoterLimitSetting | null
-  readonly peers: Peers
   /** Sends an entry to the leader. Success is known only when the entry is applied. */
   proposeEntry(entry: Uint8Array): Outcome<unknown, unknown>
   /** The log says that this member is removed. */
@@ -29,8 +27,6 @@ export interface GroupPorts {
   /** Called when the leader confirms this member's removal. */
   left(): void
   wall(): string
-  /** Notified when the leader, the configuration or the member table changes. */
-  readonly conditions: ConditionWaiter
 }
 
 /** Timeout of one request to the leader; long enough to include a leadership transfer. */
@@ -43,6 +39,8 @@ export const renameMs = 2_000
 /** Most leaders that one request is sent to. */
 const leadersTried = 4
 
+type ChangeResult = Promise<Outcome<null, ApiError>>
+
 /** The requesting side of group changes. Sends each request to the leader, and retries if the leader changes. */
 export class Group {
   readonly #ports: GroupPorts
@@ -52,23 +50,19 @@ export class Group {
   }
 
   /** Whether a change could commit now. Has no side effects. */
-  async canChange(): Promise<Outcome<null, ApiError>> {
+  async canChange(): ChangeResult {
     const response = await this.#requestFromLeader('group/can-change', null)
     return response.ok ? ok(null) : response
   }
 
   /** Resolves once the addition is committed and applied on this device. */
-  async add(member: NewMember): Promise<Outcome<null, ApiError>> {
+  async add(member: NewMember): ChangeResult {
     const response = await this.#requestFromLeader('group/add', member)
-    const isIn = () => this.#isMember(member.id)
-    // The change may have committed even if the reply was lost, so check the applied state.
-    const seen = await this.#ports.conditions.until(isIn, response.ok ? changeMs : 0)
-    if (seen) return ok(null)
-    return response.ok ? fail(notSyncedYet) : response
+    return this.#whenApplied(response, () => this.#isMember(member.id))
   }
 
   /** `successor`: the learner that becomes a voter in the same change; null: the leader picks one if needed. */
-  async remove(id: DeviceId, successor: DeviceId | null): Promise<Outcome<null, ApiError>> {
+  async remove(id: DeviceId, successor: DeviceId | null): ChangeResult {
     if (!this.#isMember(id)) return fail(unknownDevice)
     const response = await this.#requestFromLeader('group/remove', { id, successor })
     if (id === this.#ports.selfId) {
@@ -77,66 +71,50 @@ export class Group {
       if (response.ok) left()
       return response.ok || (await conditions.until(isRemoved, removedMs)) ? ok(null) : response
     }
-    const seen = await this.#ports.conditions.until(
-      () => !this.#isMember(id),
-      response.ok ? changeMs : 0,
-    )
-    if (seen) return ok(null)
-    return response.ok ? fail(notSyncedYet) : response
+    return this.#whenApplied(response, () => !this.#isMember(id))
   }
 
-  async lead(id: DeviceId): Promise<Outcome<null, ApiError>> {
+  async lead(id: DeviceId): ChangeResult {
     const target = this.#ports.members().find((member) => member.id === id)
     if (target === undefined) return fail(unknownDevice)
     if (this.#ports.leaderId() === id) return ok(null)
-    if (target.role !== 'voter') {
-      return fail(
-        notNow(
-          message('group.leader-must-vote', '{name} doesn’t vote, so it can’t be the leader.', {
-            name: target.name,
-          }),
-        ),
+    const { name, role, online } = target
+    if (role !== 'voter')
+      return failWith(
+        'not-now',
+        message('group.leader-must-vote', '{name} doesn’t vote, so it can’t be the leader.', {
+          name,
+        }),
       )
-    }
-    if (target.online === false)
-      return fail(
-        notNow(
-          message('group.leader-offline', '{name} is offline, so it can’t be the leader.', {
-            name: target.name,
-          }),
-        ),
+    if (online === false)
+      return failWith(
+        'not-now',
+        message('group.leader-offline', '{name} is offline, so it can’t be the leader.', { name }),
       )
     const response = await this.#requestFromLeader('group/lead', { id })
     if (!response.ok) return response
-    const led = await this.#ports.conditions.until(() => this.#ports.leaderId() === id, transferMs)
-    return led
-      ? ok(null)
-      : fail(
-          notNow(
-            message(
-              'group.leader-timeout',
-              '{name} didn’t take over as leader in time. Try again.',
-              { name: target.name },
-            ),
-          ),
-        )
+    const isLeader = () => this.#ports.leaderId() === id
+    if (await this.#ports.conditions.until(isLeader, transferMs)) return ok(null)
+    return failWith(
+      'not-now',
+      message('group.leader-timeout', '{name} didn’t take over as leader in time. Try again.', {
+        name,
+      }),
+    )
   }
 
   /** Promotes a learner. If the voter limit is reached, it replaces the voter with the least uptime. */
-  async letVote(id: DeviceId): Promise<Outcome<null, ApiError>> {
+  async letVote(id: DeviceId): ChangeResult {
     const votes = () =>
       this.#ports.members().some((member) => member.id === id && member.role === 'voter')
     if (!this.#isMember(id)) return fail(unknownDevice)
     if (votes()) return ok(null)
-    const response = await this.#requestFromLeader('group/vote', { id })
-    const seen = await this.#ports.conditions.until(votes, response.ok ? changeMs : 0)
-    if (seen) return ok(null)
-    return response.ok ? fail(notSyncedYet) : response
+    return this.#whenApplied(await this.#requestFromLeader('group/vote', { id }), votes)
   }
 
-  rename(id: DeviceId, name: string): Promise<Outcome<null, ApiError>> {
+  rename(id: DeviceId, name: string): ChangeResult {
     const { record, selfId, wall } = this.#ports
-    return this.#agree(() => {
+    return this.#commit(() => {
       const known = record(id)
       if (known === undefined || known.removedAt !== null) return fail(unknownDevice)
       if (known.name === name) return ok(null)
@@ -146,9 +124,9 @@ export class Group {
   }
 
   /** Sets the voter limit. The leader then adjusts the roles. */
-  setVoterLimit(maxVoters: MaxVoters): Promise<Outcome<null, ApiError>> {
+  setVoterLimit(maxVoters: MaxVoters): ChangeResult {
     const { voterLimit, selfId, wall } = this.#ports
-    return this.#agree(() => {
+    return this.#commit(() => {
       const known = voterLimit()
       if ((known?.maxVoters ?? 3) === maxVoters) return ok(null)
       const base = known?.index ?? 0
@@ -156,21 +134,25 @@ export class Group {
     })
   }
 
+  /** The change may have committed even if the response was lost, so the applied state decides. */
+  async #whenApplied(response: Outcome<unknown, ApiError>, isApplied: () => boolean): ChangeResult {
+    if (await this.#ports.conditions.until(isApplied, response.ok ? changeMs : 0)) return ok(null)
+    return response.ok ? fail(notSyncedYet) : response
+  }
+
   /** Proposes an ordinary command (any member may) and retries until its effect is visible. */
-  async #agree(
+  async #commit(
     missing: () => RenameDevice | SetVoterLimit | Outcome<null, ApiError>,
-  ): Promise<Outcome<null, ApiError>> {
+  ): ChangeResult {
     const { conditions, proposeEntry } = this.#ports
     for (let tries = 0; tries < renameTries; tries++) {
       const command = missing()
       if ('ok' in command) return command
       const entries = encodeCommand(command)
       if (!entries.ok)
-        return fail(
-          userError(
-            'malformed',
-            message('group.name-too-long', 'The name is too long. Use a shorter one.'),
-          ),
+        return failWith(
+          'malformed',
+          message('group.name-too-long', 'The name is too long. Use a shorter one.'),
         )
       if (!(await conditions.until(() => this.#ports.leaderId() !== null, transferMs))) break
       proposeEntry(entries.value[0])
@@ -180,7 +162,7 @@ export class Group {
       }
       await conditions.until(isNews, renameMs)
     }
-    return fail(notNow(tooFewOnline))
+    return failWith('not-now', tooFewOnline)
   }
 
   /** Sends the request to the leader, and again after each change of leader, up to `leadersTried` times. */
@@ -200,7 +182,7 @@ export class Group {
       if (response.ok) return response
       if (response.error.kind !== notLeader.kind) return fail(toApiError(response.error))
     }
-    return fail(notNow(tooFewOnline))
+    return failWith('not-now', tooFewOnline)
   }
 
   async #requestFromPeer(leader: DeviceId, name: string, body: unknown): Promise<PeerReply> {

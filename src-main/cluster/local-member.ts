@@ -3,8 +3,7 @@ import { userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { Removal } from './conf-state.ts'
-import type { DeviceFailure } from './failure.ts'
-import { isLeftBehind, rejectionOf } from './failure.ts'
+import { type DeviceFailure, rejectionOf } from './failure.ts'
 import { Health } from './health.ts'
 
 /** What this device knows of itself as a member: who leads it, whether it still belongs, and whether it takes writes. */
@@ -31,9 +30,9 @@ export class LocalMember {
     return this.removal !== null
   }
 
-  /** The group rejects this identity: its files are a copy, or have lost data. */
+  /** The group rejects this identity: its files are a copy, or have lost data. It can still recover with its copy. */
   get isFenced(): boolean {
-    return isLeftBehind(this.failure)
+    return this.failure?.kind === 'clone' || this.failure?.kind === 'forgetful'
   }
 
   /** Why this device refuses writes now; null: they are allowed. */

@@ -56,7 +56,7 @@ export class OutdatedMembers {
     this.#isClosed = true
   }
 
-  /** Call at startup for a member that an earlier run had disowned. It stays if its original is here after all. */
+  /** Call at startup for a member that an earlier run had fenced. It stays if its original is here after all. */
   async resume(id: DeviceId): Promise<void> {
     const { conditions, isOnline } = this.#ports
     if (!(await conditions.until(() => isOnline(id), aliveMs)) && !this.#isClosed)

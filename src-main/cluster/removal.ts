@@ -30,8 +30,10 @@ const onlyDevice = message(
   'This is the only device, so there is no group to leave.',
 )
 
-export function consequences(allowed: boolean, lines: readonly Text[]): Consequences {
-  return { allowed, lines: lines.map(englishOf), linesI18n: lines }
+/** Null lines are left out. */
+export function consequences(allowed: boolean, lines: readonly (Text | null)[]): Consequences {
+  const linesI18n = lines.filter((line) => line !== null)
+  return { allowed, lines: linesI18n.map(englishOf), linesI18n }
 }
 
 /** What removing a device would mean. Refused where it would leave too few to agree on anything. */
@@ -45,41 +47,38 @@ export function removalConsequences(view: RemovalView): Consequences {
   const others = view.members.filter((member) => member !== target)
   const error = others.length === 0 ? onlyDevice : removalBlocker(view, target)
   if (error !== null) return consequences(false, [error])
-  const lines = target.isSelf ? leaveLines(view) : removeLines(target)
   const learners = others.filter(({ role, online }) => role === 'learner' && online === true)
-  if (target.role === 'voter' && learners.length > 0) {
-    lines.push(
-      message(
-        'removal.replacement',
-        '{count, plural, one {{names}} other {One of {names}}} will vote in its place.',
-        { ...named(learners) },
-      ),
-    )
-  }
-  if (others.length === 1)
-    lines.push(message('removal.one-remains', 'Your notes will then be on one device only.'))
-  if (view.heldNowhereElse > 0) {
-    lines.push(
-      message(
-        'removal.lost-notes',
-        'The latest changes to {count, plural, one {# note} other {# notes}} are only on that device and would be lost.',
-        { count: view.heldNowhereElse },
-      ),
-    )
-  }
-  if (view.filesNowhereElse.length > 0) {
-    lines.push(
-      message(
-        'removal.lost-files',
-        'No other device is known to have {files}, so {count, plural, one {it} other {they}} would be lost.',
-        {
-          files: listOf(view.filesNowhereElse.map(quoted), filesNamedMax),
-          count: view.filesNowhereElse.length,
-        },
-      ),
-    )
-  }
-  return consequences(true, lines)
+  const replacement = message(
+    'removal.replacement',
+    '{count, plural, one {{names}} other {One of {names}}} will vote in its place.',
+    named(learners),
+  )
+  const oneRemains = message('removal.one-remains', 'Your notes will then be on one device only.')
+  return consequences(true, [
+    ...(target.isSelf ? leaveLines(view) : removeLines(target)),
+    target.role === 'voter' && learners.length > 0 ? replacement : null,
+    others.length === 1 ? oneRemains : null,
+    lostNotesLine(view.heldNowhereElse),
+    lostFilesLine(view.filesNowhereElse),
+  ])
+}
+
+function lostNotesLine(count: number): Message | null {
+  if (count === 0) return null
+  return message(
+    'removal.lost-notes',
+    'The latest changes to {count, plural, one {# note} other {# notes}} are only on that device and would be lost.',
+    { count },
+  )
+}
+
+function lostFilesLine(names: readonly string[]): Message | null {
+  if (names.length === 0) return null
+  return message(
+    'removal.lost-files',
+    'No other device is known to have {files}, so {count, plural, one {it} other {they}} would be lost.',
+    { files: listOf(names.map(quoted), filesNamedMax), count: names.length },
+  )
 }
 
 function leaveLines({ pending }: RemovalView): Message[] {
@@ -113,7 +112,7 @@ export function removalBlocker(
 ): Message | null {
   const { name } = target
   const voters = members.filter((member) => member.role === 'voter')
-  const missing = voters.filter((member) => !isHere(member))
+  const missing = voters.filter((member) => !isOnline(member))
   if (leaderId === null || voters.length - missing.length < majority(voters.length)) {
     if (voters.length === 2 && members.length === 2 && !target.isSelf) {
       return message(
@@ -144,8 +143,8 @@ export function removalBlocker(
       { name },
     )
   }
-  if (left.filter(isHere).length >= majority(left.length)) return null
-  const away = left.filter((member) => !isHere(member))
+  if (left.filter(isOnline).length >= majority(left.length)) return null
+  const away = left.filter((member) => !isOnline(member))
   return message(
     'removal.would-stall',
     'Without {name}, too few devices would be online to sync. Bring {count, plural, one {{names}} other {one of {names}}} online first.',
@@ -153,6 +152,6 @@ export function removalBlocker(
   )
 }
 
-function isHere(member: MemberView): boolean {
+function isOnline(member: MemberView): boolean {
   return member.isSelf || member.online === true
 }

@@ -84,6 +84,13 @@ export class Roster {
     })
   }
 
+  /** The address book without this device and without removed ones. */
+  otherRecords(): readonly MemberRecord[] {
+    return this.addressBook().filter(
+      ({ id, removedAt }) => removedAt === null && id !== this.#ports.selfId,
+    )
+  }
+
   /** Best address first. */
   addressesOf(id: DeviceId): readonly string[] {
     return this.addressBook().find((record) => record.id === id)?.addresses ?? []

@@ -148,26 +148,21 @@ function outlookSentence(pending: number, needed: number, awaited: number): Mess
     '{pending, plural, =0 {Your edits are} one {# edit is} other {# edits are}} saved here.',
     { pending },
   )
-  if (needed <= 0)
-    return sentences(saved, message('status.electing', 'Syncing resumes in a moment.'))
-  if (awaited < needed) {
-    return sentences(
-      saved,
-      message(
-        'status.recover-needed',
-        'To sync again, choose “Recover with this copy” under Devices, Advanced, then add your other devices again.',
-      ),
+  return sentences(saved, resumeSentence(needed, awaited))
+}
+
+function resumeSentence(needed: number, awaited: number): Message {
+  if (needed <= 0) return message('status.electing', 'Syncing resumes in a moment.')
+  if (awaited < needed)
+    return message(
+      'status.recover-needed',
+      'To sync again, choose “Recover with this copy” under Devices, Advanced, then add your other devices again.',
     )
-  }
-  if (awaited === 1)
-    return sentences(saved, message('status.resumes-with-it', 'Syncing resumes when it is back.'))
-  return sentences(
-    saved,
-    message(
-      'status.resumes-with-some',
-      'Syncing resumes when {needed, plural, one {one of them is} other {# of them are}} back.',
-      { needed },
-    ),
+  if (awaited === 1) return message('status.resumes-with-it', 'Syncing resumes when it is back.')
+  return message(
+    'status.resumes-with-some',
+    'Syncing resumes when {needed, plural, one {one of them is} other {# of them are}} back.',
+    { needed },
   )
 }
 
@@ -197,7 +192,7 @@ export function unsyncedSentence(pending: number): Message {
 /** Warning on quit about edits that only this device has; null if none is needed. */
 export function quitWarning(pending: number, members: number): string | null {
   if (pending === 0 || members <= 1) return null
-  return `${edits(pending)} ${pending === 1 ? 'is' : 'are'} only on this device.`
+  return `${pending} ${pending === 1 ? 'edit is' : 'edits are'} only on this device.`
 }
 
 /** Shown after `quitWarning`. */
@@ -222,8 +217,4 @@ export function named(members: readonly { readonly name: string }[]) {
 /** "Desktop", "Desktop and ThinkPad", "Desktop, NAS and ThinkPad". */
 export function nameList(members: readonly { readonly name: string }[]): Text {
   return listOf(members.map((member) => member.name).sort())
-}
-
-function edits(count: number): string {
-  return count === 1 ? '1 edit' : `${count} edits`
 }

@@ -1,7 +1,5 @@
-import type { Clock } from '../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import type { Random } from '../../src-shared/base/random.ts'
-import { causeOf, sentences, textField, userError } from '../../src-shared/i18n/fields.ts'
+import { causeOf, sentences, type Text } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import { codeCheck } from '../identity/code-check.ts'
@@ -13,40 +11,15 @@ import {
   windowMs,
 } from '../identity/pairing.ts'
 import { openPairing, type PairingWindow } from '../identity/pairing-window.ts'
-import type { PeerListener } from '../net/listener.ts'
-import type { ApiError } from '../requests/errors.ts'
+import { type ApiError, failWith } from '../requests/errors.ts'
+import { type CodePorts, pairingState } from './code-ports.ts'
 import { type InvitingPorts, isLost, leftBehind, letIn, tooOld } from './inviting.ts'
 import { burnt } from './join-messages.ts'
-import type { PairingMember } from './pairing-member.ts'
 
-export interface HostingPorts {
-  readonly clock: Clock
-  readonly random: Random
-  readonly listener: PeerListener
-  name(): string
-  /** "HOST:PORT" where a neighbour can reach this device, best first. */
-  addresses(): readonly string[]
-  member(): PairingMember
+export interface HostingPorts extends CodePorts {
   inviting(): InvitingPorts
   /** Runs `work` unless this device is joining another one, and keeps it from joining one meanwhile. */
   asAdding<T>(work: () => Promise<Outcome<T, ApiError>>): Promise<Outcome<T, ApiError>>
-  /** Publishes the pairing state. */
-  emit(state: PairingState): void
-  /** Called when the listener or the announcement may need an update. */
-  changed(): void
-  /** Whether somebody guessed at the last code of either kind. It outlasts a restart. */
-  isGuessedAt(): boolean
-  guessedAt(isGuessedAt: boolean): void
-}
-
-const closed: PairingState = {
-  state: 'closed',
-  code: null,
-  expiresAt: null,
-  address: null,
-  detail: null,
-  progress: null,
-  isHost: true,
 }
 
 /**
@@ -56,7 +29,7 @@ const closed: PairingState = {
 export class Hosting {
   readonly #ports: HostingPorts
   #window: PairingWindow | null = null
-  #state = closed
+  #state: PairingState = { ...pairingState('closed'), isHost: true }
   #stopRejectingSpentCode: (() => void) | null = null
   #resolveDecision: (isWelcome: boolean) => void = () => undefined
 
@@ -84,15 +57,12 @@ export class Hosting {
   open(): Outcome<PairingState, ApiError> {
     const { clock, random, listener, member } = this.#ports
     const { self, identity } = member()
-    const { leaderId } = self
-    if (leaderId === null) {
-      return fail(
-        userError(
-          'not-now',
-          message(
-            'pairing.host-no-majority',
-            'Not enough devices are online to add a device. Try again when more of them are back.',
-          ),
+    if (self.leaderId === null) {
+      return failWith(
+        'not-now',
+        message(
+          'pairing.host-no-majority',
+          'Not enough devices are online to add a device. Try again when more of them are back.',
         ),
       )
     }
@@ -105,7 +75,7 @@ export class Hosting {
       pin: identity.credential.pin,
       isLong,
       pairingBlocker: () => null,
-      describe: () => this.#card(),
+      describe: () => this.#describeSelf(),
       join: async () => fail('This device is adding a device and can’t join another group.'),
       admit: (request) => this.#onJoinRequest(request),
       changed: (state) => {
@@ -129,7 +99,7 @@ export class Hosting {
     if (this.#stopRejectingSpentCode !== null) this.#shut()
     this.#window?.close()
     this.#resolveDecision(false)
-    if (this.#state.state !== 'joining' && this.#state.state !== 'closed') this.#show(closed)
+    if (this.#state.state !== 'joining' && this.#state.state !== 'closed') this.#show('closed')
     return this.#state
   }
 
@@ -141,69 +111,52 @@ export class Hosting {
   }
 
   /** Describes only this device, not the group, because the user has not approved the joiner yet. */
-  #card(): JoinerInfo {
-    const { name, addresses: positions, member } = this.#ports
+  #describeSelf(): JoinerInfo {
+    const { name, addresses, member } = this.#ports
     const { selfId, identity } = member()
     const { pin } = identity.credential
-    const addresses = [...positions()]
-    return { id: selfId, name: name(), addresses, pin, hasNotes: false, isHost: true }
+    return { id: selfId, name: name(), addresses: addresses(), pin, hasNotes: false, isHost: true }
   }
 
   async #onJoinRequest(request: PendingJoin): Promise<void> {
     const { name, member, inviting, asAdding } = this.#ports
     const { joiner, bring } = request
     const { present } = joiner
+    const params = { name: joiner.name }
     const host = { id: member().selfId, name: name(), bring: false }
     // A device of another group asks only if it has no leader there, as after a Recover that left it behind.
     if (present?.clusterId === member().identity.clusterId) {
       if (!isLost(member(), present)) {
         request.reject(`This device is in the group of ${name()} already. Nothing was changed.`)
-        return this.#show(closed)
+        return this.#show('closed')
       }
       request.linked(host)
       void member().memberAddresses.link(present.id, joiner.addresses)
-      return this.#show({
-        ...closed,
-        state: 'joined',
-        ...textField(
-          'detail',
-          message('pairing.reconnected', '{name} is connected again.', { name: joiner.name }),
-        ),
-      })
+      return this.#show(
+        'joined',
+        message('pairing.reconnected', '{name} is connected again.', params),
+      )
     }
     const outdated = tooOld(member(), joiner)
     if (outdated !== null) {
       request.reject(outdated.message)
-      return this.#show({ ...closed, state: 'failed', ...textField('detail', causeOf(outdated)) })
+      return this.#show('failed', causeOf(outdated))
     }
     if (!(await this.#isWelcome(joiner))) {
       request.reject(`${name()} declined to add this device.`)
-      return this.#show(closed)
+      return this.#show('closed')
     }
-    this.#show({
-      ...closed,
-      state: 'joining',
-      ...textField('detail', message('pairing.adding', 'Adding {name}…', { name: joiner.name })),
-    })
-    let isLeftToLetIn = false
+    this.#show('joining', message('pairing.adding', 'Adding {name}…', params))
+    let isAnsweredByLetIn = false
     const admitted = await asAdding(async () => {
       const can = await member().group.canChange()
-      isLeftToLetIn = can.ok
+      isAnsweredByLetIn = can.ok
       return can.ok ? letIn(inviting(), request, bring) : can
     })
-    if (!admitted.ok && !isLeftToLetIn) request.reject(admitted.error.message)
-    this.#show(
-      admitted.ok
-        ? {
-            ...closed,
-            state: 'joined',
-            ...textField(
-              'detail',
-              message('pairing.added', '{name} was added.', { name: joiner.name }),
-            ),
-          }
-        : { ...closed, state: 'failed', ...textField('detail', causeOf(admitted.error)) },
-    )
+    if (admitted.ok)
+      return this.#show('joined', message('pairing.added', '{name} was added.', params))
+    if (!isAnsweredByLetIn) request.reject(admitted.error.message)
+    this.#show('failed', causeOf(admitted.error))
   }
 
   /** Asks the user. A timeout counts as a refusal. */
@@ -219,7 +172,7 @@ export class Hosting {
         message('pairing.confirm', 'Add {name} to your devices?', { name: joiner.name }),
         leftBehind(joiner),
       )
-      this.#show({ ...closed, state: 'asking', ...textField('detail', question) })
+      this.#show('asking', question)
     })
   }
 
@@ -227,37 +180,25 @@ export class Hosting {
     if (state.kind !== 'waiting') this.#ports.guessedAt(this.#window?.isGuessedAt ?? false)
     // A device that tries a burnt code learns why it fails.
     if (state.kind !== 'waiting' && state.kind !== 'burnt') this.#ports.listener.admitPairing(null)
-    switch (state.kind) {
-      case 'waiting': {
-        const { code, expiresAt, outdated } = state
-        const detail = outdated === undefined ? null : updateFirst(outdated)
-        const [address = null, ...otherAddresses] = this.#ports.addresses()
-        this.#show({
-          ...closed,
-          state: 'waiting',
-          code,
-          expiresAt,
-          address,
-          otherAddresses,
-          ...textField('detail', detail),
-        })
-        break
-      }
-      case 'burnt':
-        this.#stopRejectingSpentCode ??= this.#ports.clock.after(windowMs, () => this.#shut())
-        this.#show({ ...closed, state: 'burnt', ...textField('detail', burnt(state.hosts)) })
-        break
-      case 'expired':
-        this.#show({ ...closed, state: state.kind })
-        break
-      default:
-        break // #asked reports the later states
-    }
+    if (state.kind === 'waiting') {
+      const { code, expiresAt, outdated } = state
+      const detail = outdated === undefined ? null : updateFirst(outdated)
+      const [address = null, ...otherAddresses] = this.#ports.addresses()
+      this.#show('waiting', detail, { code, expiresAt, address, otherAddresses })
+    } else if (state.kind === 'burnt') {
+      this.#stopRejectingSpentCode ??= this.#ports.clock.after(windowMs, () => this.#shut())
+      this.#show('burnt', burnt(state.hosts))
+    } else if (state.kind === 'expired') this.#show('expired')
+    // `#onJoinRequest` reports the later states.
   }
 
-  #show(state: PairingState): void {
-    this.#state = state
-    this.#ports.emit(state)
+  #show(
+    state: PairingState['state'],
+    detail: Text | null = null,
+    more?: Partial<PairingState>,
+  ): void {
+    this.#state = { ...pairingState(state, detail), isHost: true, ...more }
+    this.#ports.emit(this.#state)
     this.#ports.changed()
   }
 }

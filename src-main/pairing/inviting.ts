@@ -1,7 +1,5 @@
-import type { Clock } from '../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import type { Random } from '../../src-shared/base/random.ts'
 import { causeOf, sentences, textField, userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { hasSpoken } from '../../src-shared/members/table.ts'
@@ -13,15 +11,14 @@ import { pairWith } from '../identity/pair-with.ts'
 import type { JoinerInfo, PairedJoiner, PendingJoin, PresentGroup } from '../identity/pairing.ts'
 import type { ChannelOf } from '../net/channel.ts'
 import { dialFirstAvailable, pairingDialler } from '../net/pairing-link.ts'
-import type { Log } from '../replica/ports.ts'
-import type { ApiError } from '../requests/errors.ts'
+import { type ApiError, failWith } from '../requests/errors.ts'
+import type { CodePorts } from './code-ports.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { PairingMember } from './pairing-member.ts'
 
-export interface InvitingPorts {
-  readonly clock: Clock
-  readonly log: Log
-  readonly random: Random
+export type Added = Outcome<{ readonly deviceId: DeviceId }, ApiError>
+
+export interface InvitingPorts extends Pick<CodePorts, 'clock' | 'random' | 'log'> {
   readonly channel: ChannelOf
   /** This device's current addresses. */
   readonly addresses: readonly string[]
@@ -30,7 +27,7 @@ export interface InvitingPorts {
   /** The group that ours was recovered from. */
   readonly parent: Parent | null
   /** Called if the dialled device is hosting (reverse pairing), which makes this device the joiner. */
-  enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>>
+  enter(entry: EntryByCode): Promise<Added>
 }
 
 export interface EntryByCode {
@@ -59,25 +56,19 @@ export const movedInMs = 60_000
  * Adds a joiner; runs on any member. Checks the code, then the consent to bring the joiner's notes, then that the group can
  * commit. Only then is the code consumed and the leader asked for the change.
  */
-export async function invite(
-  ports: InvitingPorts,
-  request: Inviting,
-): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
+export async function invite(ports: InvitingPorts, request: Inviting): Promise<Added> {
   const { random, clock, member } = ports
   // This device may turn out to be the joiner, and a new membership needs a new key.
   const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
   const { addresses, code, bring } = request
   const [address = ''] = addresses
-  const dial = dialFirstAvailable(
-    pairingDialler(ports.channel(credential), clock),
-    addresses,
-    clock,
-  )
+  const dialOne = pairingDialler(ports.channel(credential), clock)
+  const dial = dialFirstAvailable(dialOne, addresses, clock)
   const { pin } = credential
   const paired = await pairWith({ address, code, pin, dial, check: codeCheck(random), clock })
   if (!paired.ok) {
-    const isWalled = request.discoveredName !== null && paired.error.kind === 'unreachable'
-    return fail(isWalled ? walledOff(request.discoveredName) : toApiError(paired.error))
+    const isBlocked = request.discoveredName !== null && paired.error.kind === 'unreachable'
+    return fail(isBlocked ? blockedByFirewall(request.discoveredName) : toApiError(paired.error))
   }
   const { joiner } = paired.value
   const { present } = joiner
@@ -91,14 +82,12 @@ export async function invite(
     paired.value.linked({ id: member.selfId, name: ports.name, bring: false })
     if (await member.memberAddresses.link(present.id, addresses))
       return ok({ deviceId: present.id })
-    return fail(
-      userError(
-        'not-now',
-        message(
-          'pairing.already-member',
-          '{name} is already in your group, but couldn’t be reached. Keep both devices online for a moment.',
-          { name: joiner.name },
-        ),
+    return failWith(
+      'not-now',
+      message(
+        'pairing.already-member',
+        '{name} is already in your group, but couldn’t be reached. Keep both devices online for a moment.',
+        { name: joiner.name },
       ),
     )
   }
@@ -124,7 +113,7 @@ export async function letIn(
   ports: InvitingPorts,
   paired: Pick<PendingJoin, 'joiner' | 'complete' | 'reject'>,
   bring: boolean,
-): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
+): Promise<Added> {
   const { member } = ports
   const { id, name, addresses, pin } = paired.joiner
   // The group may have switched its format while the user was asked.
@@ -142,7 +131,7 @@ export async function letIn(
   return reply.ok ? ok({ deviceId: id }) : reply
 }
 
-function walledOff(name: string): ApiError {
+function blockedByFirewall(name: string): ApiError {
   return userError(
     'unreachable',
     message(
@@ -210,9 +199,9 @@ async function invitationBlocker(
   )
 }
 
-/** The joiner's reply to its invitation. `refusal` is null unless it has refused. */
+/** The joiner's reply to its invitation. `error` is null unless it cannot join. */
 interface InvitationReply {
-  refusal: string | null
+  error: string | null
 }
 
 /** Removes the joiner at once if it reports that it cannot join. The leader removes a silent one after a timeout. */
@@ -221,7 +210,7 @@ function sendInvitation(
   paired: Pick<PairedJoiner, 'joiner' | 'complete'>,
   bring: boolean,
 ): InvitationReply {
-  const response: InvitationReply = { refusal: null }
+  const response: InvitationReply = { error: null }
   const { clusterId } = member.identity
   const { id } = paired.joiner
   // Our own addresses in the log may be from another network.
@@ -231,8 +220,8 @@ function sendInvitation(
   const revoked = async (): Promise<void> => {
     const joined = await paired.complete({ clusterId, id, members, bring, parent })
     if (joined.ok) return
-    response.refusal = joined.error.message
-    log.warn(`app: ${id} was added and cannot join: ${response.refusal}`)
+    response.error = joined.error.message
+    log.warn(`app: ${id} was added and cannot join: ${response.error}`)
     await member.group.remove(id, null)
   }
   void revoked()
@@ -251,31 +240,27 @@ async function waitForJoiner(
   const isStopped = () => member.self.writeBlocker() !== null
   while (!(await member.conditions.until(() => hasSpoken(record()) || isRemoved(), leaderlessMs))) {
     if (member.self.isRemoved) {
-      return fail(
-        userError(
-          'removed',
-          message('pairing.host-left', 'This device left its group before {name} responded.', {
-            name,
-          }),
-        ),
+      return failWith(
+        'removed',
+        message('pairing.host-left', 'This device left its group before {name} responded.', {
+          name,
+        }),
       )
     }
     if (member.self.leaderId !== null && !isStopped()) continue
-    return fail(
-      userError(
-        'unavailable',
-        message(
-          'pairing.added-no-majority',
-          '{name} was added, but not enough devices are online. It will finish joining when they are back.',
-          { name },
-        ),
+    return failWith(
+      'unavailable',
+      message(
+        'pairing.added-no-majority',
+        '{name} was added, but not enough devices are online. It will finish joining when they are back.',
+        { name },
       ),
     )
   }
   if (isRemoved()) {
-    const { refusal } = response
+    const cause = response.error
     const text =
-      refusal === null
+      cause === null
         ? message(
             'pairing.newcomer-silent',
             '{name} didn’t respond, so it wasn’t added. Its notes are unchanged; show a new code there to try again.',
@@ -283,13 +268,11 @@ async function waitForJoiner(
           )
         : message('pairing.newcomer-failed', '{name} wasn’t added. It reported: {cause}', {
             name,
-            cause: refusal,
+            cause,
           })
-    return fail(userError('not-now', text))
+    return failWith('not-now', text)
   }
-  await member.conditions.until(
-    () => member.roster.joined(id) === 'complete' || isStopped(),
-    movedInMs,
-  )
+  const hasSwitched = () => member.roster.joined(id) === 'complete'
+  await member.conditions.until(() => hasSwitched() || isStopped(), movedInMs)
   return ok(null)
 }

@@ -1,4 +1,4 @@
-/** Messages for the user of a device whose pairing is incomplete. */
+/** Messages for the user of a device that joins a group. */
 
 import { listOf } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
@@ -27,3 +27,34 @@ export function burnt(hosts: readonly string[]): Message {
     { hosts: listOf(hosts) },
   )
 }
+
+export function joinedWith(host: string): Message {
+  return message('joining.joined', 'This device is now in a group with {host}.', { host })
+}
+
+export function linkedWith(host: string): Message {
+  return message(
+    'joining.reconnected',
+    'This device was already in a group with {host}. They are connected again.',
+    { host },
+  )
+}
+
+export function alreadyWith(host: string): Message {
+  return message(
+    'joining.already',
+    'This device is already in a group with {host}. Keep both online for a moment and they will reconnect.',
+    { host },
+  )
+}
+
+export function addedBy(host: string): Message {
+  return message('joining.adding', '{host} is adding this device.', { host })
+}
+
+export const expired = message('joining.expired', 'The code has expired. Show a new one.')
+
+export const alsoAdding = message(
+  'joining.busy-adding',
+  'This device is adding another device right now. Try again when that is done.',
+)

@@ -25,24 +25,19 @@ export interface JoinProgressPorts {
 }
 
 /** Reports progress while a joining device catches up. Resolves to false if the transfer stalls. */
-export function reportJoinProgress({
-  clock,
-  over,
-  idleMs,
-  progress: readProgress,
-  emit,
-}: JoinProgressPorts): Promise<boolean> {
+export function reportJoinProgress(ports: JoinProgressPorts): Promise<boolean> {
+  const { clock, over, idleMs, emit } = ports
   return new Promise((resolve) => {
     let seen = ''
-    const end = (isHere: boolean): void => {
+    const end = (isOver: boolean): void => {
       stopPolling()
       stopWaiting()
-      resolve(isHere)
+      resolve(isOver)
     }
     const waitAgain = () => clock.after(idleMs, () => end(false))
     let stopWaiting = waitAgain()
     const stopPolling = clock.every(progressIntervalMs, () => {
-      const progress = readProgress()
+      const progress = ports.progress()
       const now = JSON.stringify(progress)
       if (progress === null || now === seen) return
       seen = now

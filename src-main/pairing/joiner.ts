@@ -3,17 +3,9 @@
  * the state that the user sees.
  */
 
-import type { Clock } from '../../src-shared/base/clock.ts'
 import { type DeviceId, newDeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import type { Random } from '../../src-shared/base/random.ts'
-import {
-  causeOf,
-  englishOf,
-  type Text,
-  textField,
-  userError,
-} from '../../src-shared/i18n/fields.ts'
+import { causeOf, englishOf, type Text, userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { JoiningProgress, PairingState } from '../../src-shared/ipc/contract.ts'
 import { commandVersion } from '../../src-shared/notes/replicated/command-codec.ts'
@@ -30,26 +22,16 @@ import {
   windowMs,
 } from '../identity/pairing.ts'
 import { openPairing, type PairingWindow } from '../identity/pairing-window.ts'
-import type { PeerListener } from '../net/listener.ts'
-import type { Log } from '../replica/ports.ts'
-import type { ApiError } from '../requests/errors.ts'
-import { type EntryByCode, mayJoin } from './inviting.ts'
-import { burnt, noResponseMessage } from './join-messages.ts'
+import { type ApiError, failWith } from '../requests/errors.ts'
+import { type CodePorts, pairingState } from './code-ports.ts'
+import { type Added, type EntryByCode, mayJoin } from './inviting.ts'
+import * as messages from './join-messages.ts'
 import { toApiError } from './pairing-errors.ts'
-import type { Entering, Joining, PairingMember } from './pairing-member.ts'
+import type { Entering, Joining } from './pairing-member.ts'
 
-export interface JoinerPorts {
-  readonly clock: Clock
-  readonly random: Random
-  readonly log: Log
-  readonly listener: PeerListener
-  name(): string
-  /** "HOST:PORT" where a neighbour can reach this device, best first. */
-  addresses(): readonly string[]
+export interface JoinerPorts extends CodePorts {
   /** The command that lets others in through the firewall of this machine; null: none is known to be on. */
-  opening(): string | null
-  /** The current membership. */
-  member(): PairingMember
+  firewallCommand(): string | null
   hasNotes(): boolean
   /** True while this device is adding another device. */
   isAdding(): boolean
@@ -60,40 +42,8 @@ export interface JoinerPorts {
    * or with an error message.
    */
   join(joining: Joining): Promise<Outcome<null, Text>>
-  /** Whether wrong guesses used up a code. Persists across restarts. */
-  isGuessedAt(): boolean
-  guessedAt(isGuessedAt: boolean): void
   /** The join that continues in the background, if any. */
   entering(): Entering | null
-  /** Publishes the pairing state. */
-  emit(state: PairingState): void
-  /** Called when the listener or the announcement may need an update. */
-  changed(): void
-}
-
-function stateOf({ kind }: PairingWindowState): PairingState['state'] {
-  if (kind === 'linked') return 'joined'
-  return kind === 'asked' ? 'asking' : kind
-}
-
-function joinedWith(host: string): Message {
-  return message('joining.joined', 'This device is now in a group with {host}.', { host })
-}
-
-function linkedWith(host: string): Message {
-  return message(
-    'joining.reconnected',
-    'This device was already in a group with {host}. They are connected again.',
-    { host },
-  )
-}
-
-function alreadyWith(host: string): Message {
-  return message(
-    'joining.already',
-    'This device is already in a group with {host}. Keep both online for a moment and they will reconnect.',
-    { host },
-  )
 }
 
 const hasLocalNotes: ApiError = userError(
@@ -104,21 +54,12 @@ const hasLocalNotes: ApiError = userError(
   ),
 )
 
-const closed: PairingState = {
-  state: 'closed',
-  code: null,
-  expiresAt: null,
-  address: null,
-  detail: null,
-  progress: null,
-}
-
 /** Shows a pairing code. Any device that knows the code may add this device to its group. */
 export class Joiner {
   readonly #ports: JoinerPorts
   #window: PairingWindow | null = null
   #credential: Credential | null = null
-  #state = closed
+  #state = pairingState('closed')
   #stopClock: () => void = () => undefined
 
   constructor(ports: JoinerPorts) {
@@ -141,7 +82,7 @@ export class Joiner {
   /** Each call shows a new code and invalidates the previous one. */
   open(): Outcome<PairingState, ApiError> {
     const error = this.#pairingBlocker()
-    if (error !== null) return fail(userError('not-now', error))
+    if (error !== null) return failWith('not-now', error)
     this.#window?.close()
     const isLong = this.#ports.isGuessedAt()
     const { random, clock, listener } = this.#ports
@@ -154,9 +95,9 @@ export class Joiner {
       pin: credential.pin,
       isLong,
       pairingBlocker: () => this.#joinBlocker()?.text ?? null,
-      describe: () => this.#card(id, credential.pin),
+      describe: () => this.#describeSelf(id, credential.pin),
       join: async (invitation, { id: hostId, name: host }) => {
-        if (this.#isMemberOf(invitation, hostId)) return fail(alreadyWith(host))
+        if (this.#isMemberOf(invitation, hostId)) return fail(messages.alreadyWith(host))
         const joined = await this.#join(invitation, host, credential)
         if (!joined.ok) void this.#follow()
         return joined
@@ -177,47 +118,39 @@ export class Joiner {
   }
 
   /** Reverse pairing: the user typed a member's code on this device, which now asks to join. */
-  async enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
+  async enter(entry: EntryByCode): Promise<Added> {
     const { paired, credential, addresses, bring } = entry
     const { id: hostId, name: host } = paired.joiner
-    const error = this.#ports.addsAnother() ? alsoAdding : this.#pairingBlocker()
-    const card = this.#card(newDeviceId(this.#ports.random), credential.pin)
-    const isRelinking = card.present?.others.includes(hostId) ?? false
-    if (error !== null || (card.hasNotes && !bring && !isRelinking)) {
+    const error = this.#ports.addsAnother() ? messages.alsoAdding : this.#pairingBlocker()
+    const info = this.#describeSelf(newDeviceId(this.#ports.random), credential.pin)
+    const isRelinking = info.present?.others.includes(hostId) ?? false
+    if (error !== null || (info.hasNotes && !bring && !isRelinking)) {
       paired.abandon()
       return fail(error === null ? hasLocalNotes : userError('not-now', error))
     }
     this.close() // A code of its own would keep the port on that code's key.
-    const ended = (state: 'joined' | 'failed', detail: Text) =>
-      this.#show({ ...closed, state, ...textField('detail', detail) })
-    this.#show({
-      ...closed,
-      state: 'joining',
-      ...textField(
-        'detail',
-        message('joining.waiting', 'Waiting for you to confirm on {host}.', { host }),
-      ),
-    })
-    const response = await paired.requestJoin({ joiner: card, bring })
+    const waiting = message('joining.waiting', 'Waiting for you to confirm on {host}.', { host })
+    this.#show(pairingState('joining', waiting))
+    const response = await paired.requestJoin({ joiner: info, bring })
     if (!response.ok) {
-      ended('failed', causeOf(response.error))
+      this.#show(pairingState('failed', causeOf(response.error)))
       return fail(toApiError(response.error))
     }
     if (response.value.kind === 'linked') {
       await this.#ports.member().memberAddresses.link(hostId, addresses)
-      ended('joined', linkedWith(host))
+      this.#show(pairingState('joined', messages.linkedWith(host)))
       return ok({ deviceId: this.#ports.member().selfId })
     }
     const { invitation } = response.value
     const joined = await this.#join(invitation, host, credential)
     paired.joined(joined.ok ? null : englishOf(joined.error))
     if (joined.ok) {
-      ended('joined', joinedWith(host))
+      this.#show(pairingState('joined', messages.joinedWith(host)))
       return ok({ deviceId: invitation.id })
     }
-    ended('failed', joined.error)
+    this.#show(pairingState('failed', joined.error))
     void this.#follow()
-    return fail(userError('not-now', joined.error))
+    return failWith('not-now', joined.error)
   }
 
   #join(
@@ -233,11 +166,7 @@ export class Joiner {
   resume(): void {
     const entering = this.#ports.entering()
     if (entering === null) return
-    this.#show({
-      ...closed,
-      state: 'failed',
-      ...textField('detail', noResponseMessage(entering.host)),
-    })
+    this.#show(pairingState('failed', messages.noResponseMessage(entering.host)))
     void this.#follow()
   }
 
@@ -248,11 +177,8 @@ export class Joiner {
     const joined = await entering.ended
     // Do not overwrite a newer state, such as a new code.
     if (this.#state.state !== 'failed') return
-    this.#show(
-      joined.ok
-        ? { ...closed, state: 'joined', ...textField('detail', joinedWith(entering.host)) }
-        : { ...closed, state: 'failed', ...textField('detail', joined.error) },
-    )
+    if (joined.ok) this.#show(pairingState('joined', messages.joinedWith(entering.host)))
+    else this.#show(pairingState('failed', joined.error))
   }
 
   /** Dismisses the code or the result. A confirmed join continues. */
@@ -260,7 +186,7 @@ export class Joiner {
     this.#window?.close()
     const { state } = this.#state
     if (state === 'burnt') this.#shut()
-    if (state !== 'joining' && state !== 'closed') this.#show(closed)
+    if (state !== 'joining' && state !== 'closed') this.#show(pairingState('closed'))
     return this.#state
   }
 
@@ -318,15 +244,15 @@ export class Joiner {
     )
   }
 
-  #card(id: DeviceId, pin: string): JoinerInfo {
+  #describeSelf(id: DeviceId, pin: string): JoinerInfo {
     const { name, listener, hasNotes } = this.#ports
     const notes = { hasNotes: hasNotes(), reads: commandVersion }
-    const card = { id, name: name(), addresses: listener.addresses, pin, ...notes }
+    const info = { id, name: name(), addresses: listener.addresses, pin, ...notes }
     const { selfId, identity, roster, self } = this.#ports.member()
     const { isRemoved, isFenced } = self
     const others = roster.memberIds().filter((each) => each !== selfId)
-    if (others.length === 0 || isRemoved || isFenced) return card
-    return { ...card, present: { clusterId: identity.clusterId, id: selfId, others } }
+    if (others.length === 0 || isRemoved || isFenced) return info
+    return { ...info, present: { clusterId: identity.clusterId, id: selfId, others } }
   }
 
   #changed(state: PairingWindowState): void {
@@ -346,51 +272,36 @@ export class Joiner {
   }
 
   #toPairingState(state: PairingWindowState): PairingState {
-    const { addresses, opening } = this.#ports
-    const [address = null, ...otherAddresses] = addresses()
-    const shown = { ...closed, state: stateOf(state), address }
+    const [address = null, ...otherAddresses] = this.#ports.addresses()
+    const withAddress = (name: PairingState['state'], detail: Text | null): PairingState => ({
+      ...pairingState(name, detail),
+      address,
+    })
     switch (state.kind) {
       case 'waiting': {
         const { code, expiresAt, triesLeft, outdated } = state
         const isUntried = triesLeft === null || triesLeft === triesMax
         const usual = isUntried ? this.#warning() : wrongCode(triesLeft)
         const detail = outdated === undefined ? usual : updateFirst(outdated)
-        const command = opening()
+        const command = this.#ports.firewallCommand()
         const more = command === null ? { otherAddresses } : { otherAddresses, opening: command }
-        return { ...shown, code, expiresAt, ...textField('detail', detail), ...more }
+        return { ...withAddress('waiting', detail), code, expiresAt, ...more }
       }
       case 'joining':
-        return {
-          ...shown,
-          ...textField(
-            'detail',
-            message('joining.adding', '{host} is adding this device.', { host: state.host.name }),
-          ),
-        }
+        return withAddress('joining', messages.addedBy(state.host.name))
       case 'joined':
-        return { ...shown, ...textField('detail', joinedWith(state.host.name)) }
+        return withAddress('joined', messages.joinedWith(state.host.name))
       case 'linked':
-        return { ...shown, ...textField('detail', linkedWith(state.host.name)) }
+        return withAddress('joined', messages.linkedWith(state.host.name))
       case 'burnt':
-        return { ...shown, ...textField('detail', burnt(state.hosts)) }
+        return withAddress('burnt', messages.burnt(state.hosts))
       case 'expired':
-        return {
-          ...shown,
-          ...textField(
-            'detail',
-            message('joining.expired', 'The code has expired. Show a new one.'),
-          ),
-        }
+        return withAddress('expired', messages.expired)
       case 'failed':
-        return { ...shown, ...textField('detail', state.reason) }
+        return withAddress('failed', state.reason)
       case 'closed':
       case 'asked': // occurs only on a hosting member
-        return closed
+        return pairingState('closed')
     }
   }
 }
-
-const alsoAdding = message(
-  'joining.busy-adding',
-  'This device is adding another device right now. Try again when that is done.',
-)

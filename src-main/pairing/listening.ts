@@ -1,13 +1,8 @@
-import type { Clock } from '../../src-shared/base/clock.ts'
 import type { Credential } from '../identity/credential.ts'
 import type { ChannelOf } from '../net/channel.ts'
-import type { PeerListener } from '../net/listener.ts'
-import type { Log } from '../replica/ports.ts'
+import type { CodePorts } from './code-ports.ts'
 
-export interface ListeningPorts {
-  readonly clock: Clock
-  readonly log: Log
-  readonly listener: PeerListener
+export interface ListeningPorts extends Pick<CodePorts, 'clock' | 'log' | 'listener'> {
   readonly channel: ChannelOf
   /** The key to listen with; null if the port should be closed. */
   credential(): Credential | null
@@ -23,7 +18,7 @@ export const retryMs = 5_000
 /** Keeps the peer port open only while the group has other members or a pairing code is shown. */
 export class Listening {
   readonly #ports: ListeningPorts
-  #now: Credential | null = null
+  #openWith: Credential | null = null
   #moving: Promise<void> | null = null
   #stopTimer: (() => void) | null = null
   #isClosed = false
@@ -33,13 +28,13 @@ export class Listening {
   }
 
   get isOpen(): boolean {
-    return this.#now !== null
+    return this.#openWith !== null
   }
 
   /** Call when `credential` may have changed. Does not wait for a delayed close or retry. */
   refresh(): Promise<void> {
     if (this.#moving !== null) return this.#moving
-    if (this.#isClosed || this.#stopTimer !== null || !this.#isOff()) return Promise.resolve()
+    if (this.#isClosed || this.#stopTimer !== null || !this.#needsChange()) return Promise.resolve()
     if (this.#ports.credential() === null) {
       this.#later(lingerMs)
       return Promise.resolve()
@@ -53,26 +48,26 @@ export class Listening {
     this.#stopTimer = null
     await this.refresh()
     while (this.#moving !== null) await this.#moving
-    return this.isOpen && !this.#isOff()
+    return this.isOpen && !this.#needsChange()
   }
 
   async close(): Promise<void> {
     this.#isClosed = true
     this.#stopTimer?.()
     await this.#moving
-    this.#now = null
+    this.#openWith = null
     await this.#ports.listener.close()
   }
 
-  #isOff(): boolean {
-    return this.#ports.credential()?.pin !== this.#now?.pin
+  #needsChange(): boolean {
+    return this.#ports.credential()?.pin !== this.#openWith?.pin
   }
 
   #move(): Promise<void> {
     this.#moving = this.#step().finally(() => {
       this.#moving = null
       this.#ports.moved()
-      if (this.#isClosed || !this.#isOff() || this.#stopTimer !== null) return
+      if (this.#isClosed || !this.#needsChange() || this.#stopTimer !== null) return
       if (this.#ports.credential() === null) this.#later(lingerMs)
       else void this.#move()
     })
@@ -80,14 +75,14 @@ export class Listening {
   }
 
   async #step(): Promise<void> {
-    const { listener, channel, log, credential: requested } = this.#ports
-    this.#now = null
+    const { listener, channel, log } = this.#ports
+    this.#openWith = null
     await listener.close()
-    const credential = requested()
+    const credential = this.#ports.credential()
     if (credential === null || this.#isClosed) return
     const started = await listener.start(channel(credential))
     if (started.ok) {
-      this.#now = credential
+      this.#openWith = credential
       return
     }
     log.warn(`app: the port cannot be opened: ${started.error.message}`)
@@ -97,7 +92,7 @@ export class Listening {
   #later(ms: number): void {
     this.#stopTimer = this.#ports.clock.after(ms, () => {
       this.#stopTimer = null
-      if (!this.#isClosed && this.#isOff()) void this.#move()
+      if (!this.#isClosed && this.#needsChange()) void this.#move()
     })
   }
 }

@@ -1,17 +1,14 @@
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { Outcome } from '../../src-shared/base/outcome.ts'
 import type { Text } from '../../src-shared/i18n/fields.ts'
-import { userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { DestructiveAction } from '../../src-shared/ipc/contract.ts'
 import { consequences } from '../cluster/removal.ts'
 import { type GroupView, nameList } from '../cluster/status-sentence.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
-import type { ApiError } from '../requests/errors.ts'
-import { notNow } from '../requests/errors.ts'
+import { type ApiError, failWith } from '../requests/errors.ts'
 
-/** The user confirms an irreversible action by typing this device's name. */
-function isConfirmed(typed: string, name: string): boolean {
-  return typed.normalize().trim() === name.normalize().trim()
+function disallowed(name: string, reason: Message): DestructiveAction {
+  return { ...consequences(false, [reason]), confirm: name }
 }
 
 /** Whether "Recover with this copy" is allowed, and its consequences. */
@@ -20,12 +17,9 @@ export function recovering(
   name: string,
 ): DestructiveAction {
   const others = members.filter(({ isSelf }) => !isSelf)
-  const reject = (line: Message): DestructiveAction => ({
-    ...consequences(false, [line]),
-    confirm: name,
-  })
   if (removed !== null) {
-    return reject(
+    return disallowed(
+      name,
       message(
         'recover.removed',
         'This device was removed. Add it to a group with a code, or erase it.',
@@ -33,33 +27,32 @@ export function recovering(
     )
   }
   if (others.length === 0) {
-    return reject(
+    return disallowed(
+      name,
       message('recover.only-device', 'This is the only device, so there is nothing to recover.'),
     )
   }
   if (leaderId !== null) {
-    return reject(
+    return disallowed(
+      name,
       message(
         'recover.not-needed',
         'Enough devices are online, so recovery isn’t needed. Remove a lost device instead.',
       ),
     )
   }
+  const unsynced = message(
+    'recover.unsynced',
+    '{pending, plural, one {# unsynced edit} other {# unsynced edits}} on this device will be kept.',
+    { pending },
+  )
   const lines = [
     message(
       'recover.new-group',
       'This device starts a new group with all its notes, without {names}.',
       { names: nameList(others) },
     ),
-    ...(pending === 0
-      ? []
-      : [
-          message(
-            'recover.unsynced',
-            '{pending, plural, one {# unsynced edit} other {# unsynced edits}} on this device will be kept.',
-            { pending },
-          ),
-        ]),
+    pending === 0 ? null : unsynced,
     message(
       'recover.missing',
       'Edits that never synced to this device will be missing until you add the other devices again. Edits that were only on a lost device can’t be recovered.',
@@ -71,24 +64,22 @@ export function recovering(
 }
 
 export function erasing({ pending, removed }: GroupView, name: string): DestructiveAction {
-  if (removed === null) {
-    const line = message('erase.leave-first', 'Leave the group before you erase this device.')
-    return { ...consequences(false, [line]), confirm: name }
-  }
+  if (removed === null)
+    return disallowed(
+      name,
+      message('erase.leave-first', 'Leave the group before you erase this device.'),
+    )
+  const unsynced = message(
+    'erase.unsynced',
+    '{pending, plural, one {# unsynced edit} other {# unsynced edits}} will be lost.',
+    { pending },
+  )
   const lines = [
     message(
       'erase.everything',
       'All notes, version history, keys and recovery copies on this device will be deleted. This can’t be undone.',
     ),
-    ...(pending === 0
-      ? []
-      : [
-          message(
-            'erase.unsynced',
-            '{pending, plural, one {# unsynced edit} other {# unsynced edits}} will be lost.',
-            { pending },
-          ),
-        ]),
+    pending === 0 ? null : unsynced,
     message(
       'erase.others-keep',
       'Your other devices keep their notes. You can add this device again later.',
@@ -97,40 +88,21 @@ export function erasing({ pending, removed }: GroupView, name: string): Destruct
   return { ...consequences(true, lines), confirm: name }
 }
 
-interface RecoveryRequest {
-  readonly would: DestructiveAction
-  readonly confirm: string
-}
-
-export async function recoverHere(
-  request: RecoveryRequest,
-  recover: () => Promise<Outcome<{ readonly backup: string }, Text>>,
-): Promise<Outcome<{ readonly backup: string }, ApiError>> {
-  const error = checkConfirmation(request)
-  if (error !== null) return fail(error)
-  const recovered = await recover()
-  return recovered.ok ? recovered : fail(notNow(recovered.error))
-}
-
-export async function eraseHere(
-  request: RecoveryRequest,
-  erase: () => Promise<Outcome<null, Text>>,
-): Promise<Outcome<null, ApiError>> {
-  const error = checkConfirmation(request)
-  if (error !== null) return fail(error)
-  const erased = await erase()
-  return erased.ok ? ok(null) : fail(notNow(erased.error))
-}
-
-function checkConfirmation({ would, confirm }: RecoveryRequest): ApiError | null {
-  if (!would.allowed) return notNow(would.linesI18n?.[0] ?? would.lines.join(' '))
-  if (isConfirmed(confirm, would.confirm)) return null
-  return userError(
-    'malformed',
-    message('recover.confirm', 'To confirm, type the name of this device: {name}', {
-      name: would.confirm,
-    }),
-  )
+/** Runs an irreversible action if it is allowed, and the user has confirmed it by typing this device's name. */
+export async function ifConfirmed<T>(
+  { allowed, lines, linesI18n, confirm: name }: DestructiveAction,
+  typed: string,
+  run: () => Promise<Outcome<T, Text>>,
+): Promise<Outcome<T, ApiError>> {
+  if (!allowed) return failWith('not-now', linesI18n?.[0] ?? lines.join(' '))
+  if (typed.normalize().trim() !== name.normalize().trim()) {
+    return failWith(
+      'malformed',
+      message('recover.confirm', 'To confirm, type the name of this device: {name}', { name }),
+    )
+  }
+  const result = await run()
+  return result.ok ? result : failWith('not-now', result.error)
 }
 
 /** Notes with edits that never reached the others. */

@@ -1,5 +1,6 @@
 /** The errors that every call of a device may answer with. */
 
+import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import type { Text } from '../../src-shared/i18n/fields.ts'
 import { userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
@@ -38,4 +39,8 @@ export const noSuchNote: ApiError = userError(
 
 export function notNow(text: Text): ApiError {
   return userError('not-now', text)
+}
+
+export function failWith(kind: ApiErrorKind, text: Text): Outcome<never, ApiError> {
+  return fail(userError(kind, text))
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { causeOf, userError } from '../../../src-shared/i18n/fields.ts'
+import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type {
   Consequences,
@@ -12,12 +12,11 @@ import type {
 } from '../../../src-shared/ipc/contract.ts'
 import type { MaxVoters } from '../../../src-shared/members/member.ts'
 import type { DiscoveryState } from '../../cluster/discovery/discovery-state.ts'
-import { examined } from '../../cluster/discovery/network-diagnosis.ts'
-import { isLeftBehind } from '../../cluster/failure.ts'
+import { diagnose } from '../../cluster/discovery/network-diagnosis.ts'
 import { consequences, removalConsequences } from '../../cluster/removal.ts'
 import { cleanName } from '../../identity/name.ts'
-import { eraseHere, erasing, recoverHere, recovering, unsentOf } from '../../pairing/recovery.ts'
-import type { ApiError } from '../../requests/errors.ts'
+import { erasing, ifConfirmed, recovering, unsentOf } from '../../pairing/recovery.ts'
+import { type ApiError, failWith } from '../../requests/errors.ts'
 import type { CurrentMembership } from '../membership/current-membership.ts'
 import type { Membership } from '../membership/membership.ts'
 import { eraseDevice, recoverGroup } from '../membership/start-over.ts'
@@ -56,7 +55,7 @@ export class GroupApi {
     const clean = cleanName(name)
     return this.#allowed(async ({ group }) =>
       clean === ''
-        ? fail(userError('malformed', message('group.name-empty', 'Enter a name for the device.')))
+        ? failWith('malformed', message('group.name-empty', 'Enter a name for the device.'))
         : group.rename(id, clean),
     )
   }
@@ -100,7 +99,7 @@ export class GroupApi {
     await discovery.search()
     const member = await this.#ports.member()
     const known = { loss: member.files.loss, notices: member.notices() }
-    return examined(member, { clock, port: port(), ...known, ...discovery.findings() })
+    return diagnose(member, { clock, port: port(), ...known, ...discovery.findings() })
   }
 
   async recovering(): Promise<DestructiveAction> {
@@ -129,7 +128,7 @@ export class GroupApi {
     }
     const would = await this.recovering()
     const { memberships, dataDir } = this.#ports
-    const recovered = await recoverHere({ would, confirm }, () => recoverGroup(memberships))
+    const recovered = await ifConfirmed(would, confirm, () => recoverGroup(memberships))
     return recovered.ok ? ok({ backup: join(dataDir, recovered.value.backup) }) : recovered
   }
 
@@ -139,7 +138,7 @@ export class GroupApi {
 
   async erase(confirm: string): ChangeResult {
     const would = await this.erasing()
-    return eraseHere({ would, confirm }, () => eraseDevice(this.#ports.memberships))
+    return ifConfirmed(would, confirm, () => eraseDevice(this.#ports.memberships))
   }
 
   /** Notes with edits that only this device has. */
@@ -163,7 +162,6 @@ export class GroupApi {
 
 function recoveryBlocker(member: Membership): ApiError | null {
   const error = member.self.writeBlocker()
-  const needsRecovery =
-    isLeftBehind(member.self.failure) || member.self.failure?.kind === 'disputed'
+  const needsRecovery = member.self.isFenced || member.self.failure?.kind === 'disputed'
   return error?.kind === 'stopped' && needsRecovery ? null : error
 }

@@ -1,8 +1,6 @@
 /** The calls for both sides of pairing, which share the peer port and must exclude each other. */
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
+
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby, PairingState } from '../../../src-shared/ipc/contract.ts'
@@ -10,14 +8,13 @@ import type { DiscoveryState } from '../../cluster/discovery/discovery-state.ts'
 import type { Credential } from '../../identity/credential.ts'
 import type { ChannelOf } from '../../net/channel.ts'
 import type { Announcement } from '../../net/discovery.ts'
-import type { PeerListener } from '../../net/listener.ts'
+import type { CodePorts } from '../../pairing/code-ports.ts'
 import { Hosting } from '../../pairing/hosting.ts'
-import { type InvitingPorts, invite } from '../../pairing/inviting.ts'
+import { type Added, type InvitingPorts, invite } from '../../pairing/inviting.ts'
 import { Joiner } from '../../pairing/joiner.ts'
 import { Listening } from '../../pairing/listening.ts'
 import { hasNotes } from '../../pairing/migration/migrate-notes.ts'
-import type { Log } from '../../replica/ports.ts'
-import type { ApiError } from '../../requests/errors.ts'
+import { type ApiError, failWith } from '../../requests/errors.ts'
 import type { CurrentMembership } from '../membership/current-membership.ts'
 import { joinGroup } from '../membership/join.ts'
 import type { Membership } from '../membership/membership.ts'
@@ -30,23 +27,13 @@ export interface AddDevice {
   readonly bring: boolean
 }
 
-export interface PairingPorts {
+export interface PairingPorts extends Omit<CodePorts, 'addresses' | 'member' | 'changed'> {
   /** The user has named no peer port. */
   readonly isPortAutomatic: boolean
   portChanged(): void
-  readonly clock: Clock
-  readonly random: Random
-  readonly log: Log
-  readonly listener: PeerListener
   readonly channel: ChannelOf
   readonly memberships: CurrentMembership
   readonly discovery: DiscoveryState
-  name(): string
-  /** Whether code guessing was detected on this device; survives restarts. */
-  isGuessedAt(): boolean
-  guessedAt(isGuessedAt: boolean): void
-  /** Emits the `pairing` event. */
-  emit(state: PairingState): void
 }
 
 const beingAdded: ApiError = userError(
@@ -68,55 +55,35 @@ export class PairingApi {
 
   constructor(ports: PairingPorts) {
     this.#ports = ports
-    const { clock, random, log, listener, channel, memberships, discovery, name, emit } = ports
-    const announce = () => discovery.announce()
-    const changed = () => {
-      void this.#listening.refresh()
-      announce()
-    }
-    const addresses = () => discovery.localAddresses()
+    const { memberships, discovery } = ports
     const member = () => memberships.current
-    this.#joiner = new Joiner({
-      clock,
-      random,
-      log,
-      listener,
-      name,
-      addresses,
-      opening: () => discovery.firewall()?.command ?? null,
+    const shared: CodePorts = {
+      ...ports,
       member,
+      addresses: () => discovery.localAddresses(),
+      changed: () => {
+        this.refresh()
+        discovery.announce()
+      },
+    }
+    this.#joiner = new Joiner({
+      ...shared,
+      firewallCommand: () => discovery.firewall()?.command ?? null,
       hasNotes: () => hasNotes(member()),
       isAdding: () => this.#adding > 0,
       addsAnother: () => this.#adding > 1,
-      isGuessedAt: ports.isGuessedAt,
-      guessedAt: ports.guessedAt,
       join: (joining) => joinGroup(memberships, joining),
       entering: () => memberships.entering,
-      emit,
-      changed,
     })
     this.#hosting = new Hosting({
-      clock,
-      random,
-      listener,
-      name,
-      addresses,
-      member,
+      ...shared,
       inviting: () => this.#inviting(member()),
       asAdding: (work) => this.#asAdding(work),
-      emit,
-      changed,
-      isGuessedAt: ports.isGuessedAt,
-      guessedAt: ports.guessedAt,
     })
-    const requested = () => this.#listenCredential()
     this.#listening = new Listening({
-      clock,
-      log,
-      listener,
-      channel,
-      credential: requested,
-      moved: announce,
+      ...ports,
+      credential: () => this.#listenCredential(),
+      moved: () => discovery.announce(),
     })
   }
 
@@ -204,14 +171,12 @@ export class PairingApi {
     }
     this.stop()
     const at = this.#ports.listener.addresses[0] ?? ''
-    return fail(
-      userError(
-        'not-now',
-        message(
-          'pairing.port-taken',
-          'Another program is using the port at {address}. Quit it and try again.',
-          { address: at },
-        ),
+    return failWith(
+      'not-now',
+      message(
+        'pairing.port-taken',
+        'Another program is using the port at {address}. Quit it and try again.',
+        { address: at },
       ),
     )
   }
@@ -237,7 +202,7 @@ export class PairingApi {
    * Pairs with the device at `ref` (from `nearby`) or at an address. Resolves when its addition is committed. If that device shows
    * its code as a member (see `host`), this one joins it instead.
    */
-  async add(request: AddDevice): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
+  async add({ ref, address, code, bring }: AddDevice): Promise<Added> {
     const { discovery } = this.#ports
     if (discovery.isDiscovering) await discovery.search()
     const member = await this.#ports.memberships.settled()
@@ -245,9 +210,13 @@ export class PairingApi {
     const isRejected = (member.self.isRemoved || member.self.isFenced) && !member.self.isLeaving
     const error = isRejected ? null : member.self.writeBlocker()
     if (error !== null) return fail(error)
-    const addresses = this.#ports.discovery.addressesOf(request)
-    if (!addresses.ok) return addresses
-    return this.#asAdding(() => this.#invite(member, request, addresses.value))
+    const found = discovery.addressesOf(ref, address)
+    if (!found.ok) return found
+    const addresses = found.value
+    return this.#asAdding(() => {
+      const discoveredName = discovery.nameAt(addresses)
+      return invite(this.#inviting(member), { addresses, code, bring, discoveredName })
+    })
   }
 
   /** While `work` runs, nobody else can add this device. */
@@ -271,18 +240,10 @@ export class PairingApi {
     return null
   }
 
-  #invite(member: Membership, { code, bring }: AddDevice, addresses: readonly string[]) {
-    const discoveredName = this.#ports.discovery.nameAt(addresses)
-    return invite(this.#inviting(member), { addresses, code, bring, discoveredName })
-  }
-
   #inviting(member: Membership): InvitingPorts {
-    const { clock, random, log, listener, channel, memberships, name } = this.#ports
+    const { listener, memberships, name } = this.#ports
     return {
-      clock,
-      random,
-      log,
-      channel,
+      ...this.#ports,
       member,
       name: name(),
       addresses: listener.addresses,

@@ -18,7 +18,7 @@ import { type UpgradeNotice, upgradeMessage } from '../../upgrade/upgrade-notice
 import type { Membership } from '../membership/membership.ts'
 import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
 
-export interface StatusAbout {
+export interface StatusInput {
   readonly member: Membership
   readonly name: string
   readonly version: string
@@ -34,8 +34,8 @@ export interface StatusAbout {
 }
 
 /** The group's status for a window. Unknown numbers are null, never estimated. */
-export function statusOf(about: StatusAbout): Status {
-  const { member, name, version, caution, loss } = about
+export function statusOf(input: StatusInput): Status {
+  const { member, name, version, caution, loss } = input
   const basic = member.replica.basicStatus()
   const { commands, oldest } = member.proposer.sizes
   const failure = failureText(member.self.failure)
@@ -50,19 +50,19 @@ export function statusOf(about: StatusAbout): Status {
       commitIndex: hardState.commit,
       appliedIndex: member.machine.index,
     },
-    members: memberStatuses(about),
+    members: memberStatuses(input),
     voting: votingStatus(member),
     notes: { total: member.view.total },
     outbox: { pending: commands, oldest },
     ...textField('trouble', failure),
     ...textField('caution', caution),
     ...textField('loss', loss),
-    ...(about.upgrade ? textField('upgrade', upgradeMessage(about.upgrade)) : {}),
+    ...(input.upgrade ? textField('upgrade', upgradeMessage(input.upgrade)) : {}),
     keptNotes: member.keptNotes.all,
-    ...textField('sentence', sentence(groupView(about, commands))),
-    steady: displayStatusOf(about),
+    ...textField('sentence', sentence(groupView(input, commands))),
+    steady: displayStatusOf(input),
     version,
-    details: detailsOf(about, hardState, diagnostics),
+    details: detailsOf(input, hardState, diagnostics),
     diagnostics,
   }
 }
@@ -72,13 +72,13 @@ function votingStatus({ roster, machine }: Membership): Status['voting'] {
   return votingOf(members, voterLimitOf(machine.state.members)?.maxVoters ?? null)
 }
 
-type GroupAbout = Pick<StatusAbout, 'member' | 'isUnreachable'>
+type GroupInput = Pick<StatusInput, 'member' | 'isUnreachable'>
 
-function displayStatusOf(about: GroupAbout): DisplayStatus {
-  const { member } = about
+function displayStatusOf(input: GroupInput): DisplayStatus {
+  const { member } = input
   const { debounced, progress } = member
   const isWaiting = debounced.waiting > 0
-  const view = groupView(about, member.self.isRemoved ? member.proposer.sizes.commands : 0)
+  const view = groupView(input, member.self.isRemoved ? member.proposer.sizes.commands : 0)
   const members = view.members.map((each) => {
     const holdsAll = each.holdsAll === null ? null : progress.holdsAll(each.id, debounced.index)
     return { ...each, holdsAll }
@@ -90,7 +90,7 @@ function displayStatusOf(about: GroupAbout): DisplayStatus {
   }
 }
 
-export function groupView({ member, isUnreachable }: GroupAbout, pending: number): GroupView {
+export function groupView({ member, isUnreachable }: GroupInput, pending: number): GroupView {
   const by = member.self.removal?.by ?? null
   const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
   return {
@@ -127,7 +127,7 @@ function roleOf(member: Membership): DeviceRole {
 }
 
 /** Everybody who is or was in the group, by id. */
-function memberStatuses({ member, isUnreachable }: GroupAbout): readonly MemberStatus[] {
+function memberStatuses({ member, isUnreachable }: GroupInput): readonly MemberStatus[] {
   const { roster, replication, network, selfId } = member
   const { leaderId } = member.self
   const learners = new Set(member.replica.confState.learners.map(String))
@@ -142,7 +142,7 @@ function memberStatuses({ member, isUnreachable }: GroupAbout): readonly MemberS
       role: learners.has(id) ? 'learner' : 'voter',
       online: removedAt === null ? roster.isOnline(id) : null,
       matchIndex: removedAt === null ? matchIndex : null,
-      holds: removedAt === null ? holdsOf(member, isSelf, matchIndex) : null,
+      holds: removedAt === null ? heldNotesOf(member, isSelf, matchIndex) : null,
       isLeader: id === leaderId,
       isSelf,
       removed: removedAt !== null,
@@ -153,7 +153,11 @@ function memberStatuses({ member, isUnreachable }: GroupAbout): readonly MemberS
   })
 }
 
-function holdsOf(member: Membership, isSelf: boolean, matchIndex: number | null): number | null {
+function heldNotesOf(
+  member: Membership,
+  isSelf: boolean,
+  matchIndex: number | null,
+): number | null {
   if (isSelf) return member.byIndex.total
   return matchIndex === null ? null : member.byIndex.heldAt(matchIndex)
 }
@@ -165,7 +169,7 @@ function formatsOf({ machine }: Membership): string {
 }
 
 function detailsOf(
-  { member, version, peerAddress, dataDir, parent }: StatusAbout,
+  { member, version, peerAddress, dataDir, parent }: StatusInput,
   { term, commit }: { readonly term: number; readonly commit: number },
   diagnostics: Diagnostics,
 ): Status['details'] {

@@ -10,11 +10,10 @@ import { zipOfNotes } from '../../export/write-zip.ts'
 import type { Importing, UploadFrom } from '../../import/apply/import.ts'
 import type { SourceFile } from '../../import/importer.ts'
 import type { ApiError } from '../../requests/errors.ts'
-import type { UploadChunk } from '../../requests/uploads.ts'
-import { Uploads } from '../../requests/uploads.ts'
+import { type UploadChunk, Uploads } from '../../requests/uploads.ts'
 import type { Access } from './access.ts'
 
-/** A piece of a zip or of an attachment. */
+/** A chunk of a zip or of an attachment. */
 export interface ImportChunk extends ImportRun, UploadChunk {
   readonly confirmed?: boolean | undefined
 }
@@ -25,20 +24,22 @@ type AttachedChunk = ImportChunk & { readonly path: string }
 export class TransferApi {
   readonly #access: Access
   readonly #disk: Disk
-  readonly #uploads: Uploads<ImportChunk, ImportReport>
-  readonly #attaching: Uploads<AttachedChunk, ImportReport>
+  /** Zips that windows send in chunks. */
+  readonly zipUploads: Uploads<ImportChunk, ImportReport>
+  /** Attachments of an import that windows send in chunks. */
+  readonly attachmentUploads: Uploads<AttachedChunk, ImportReport>
   #importing: Promise<Importing> | null = null
 
   constructor(access: Access, disk: Disk) {
     this.#access = access
     this.#disk = disk
-    this.#uploads = new Uploads({
+    this.zipUploads = new Uploads({
       consume: async (zip, { source, confirmed = false }, by) =>
         (await this.importing()).upload(zip, { source, isConfirmed: confirmed }, by),
       atOnceMax: 1,
       givenUp,
     })
-    this.#attaching = new Uploads({
+    this.attachmentUploads = new Uploads({
       consume: async (bytes, first, by) => (await this.importing()).attachment(first, bytes, by),
       atOnceMax: 1,
       givenUp,
@@ -99,25 +100,9 @@ export class TransferApi {
     return (await this.importing()).files(run, files, by)
   }
 
-  /** Takes a piece of a zip. Null: more pieces are expected. */
-  importChunk(
-    chunk: ImportChunk,
-    window: WindowId,
-  ): Promise<Outcome<ImportReport | null, ApiError>> {
-    return this.#uploads.add(chunk, window)
-  }
-
-  /** Takes a piece of an attachment. Null: more pieces are expected. */
-  attachChunk(
-    chunk: AttachedChunk,
-    window: WindowId,
-  ): Promise<Outcome<ImportReport | null, ApiError>> {
-    return this.#attaching.add(chunk, window)
-  }
-
   windowClosed(window: WindowId): void {
-    this.#uploads.windowClosed(window)
-    this.#attaching.windowClosed(window)
+    this.zipUploads.windowClosed(window)
+    this.attachmentUploads.windowClosed(window)
     void this.#importing?.then(({ staged }) => staged.windowClosed(window))
   }
 }

@@ -6,8 +6,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { OpenedNote, Presence, StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { WindowPresence } from '../../notes/editing/presence.ts'
 import { tooLarge } from '../../notes/writes/based-edit.ts'
-import type { ApiError } from '../../requests/errors.ts'
-import { noSuchNote } from '../../requests/errors.ts'
+import { type ApiError, failWith, noSuchNote } from '../../requests/errors.ts'
 import type { Membership } from '../membership/membership.ts'
 import { type Access, awakened } from './access.ts'
 
@@ -89,7 +88,7 @@ export class WindowsApi {
       case 'too-large':
         return fail(tooLarge)
       case 'refused':
-        return fail(userError('does-not-fit', validationMessage(pushed.error.reason)))
+        return failWith('does-not-fit', validationMessage(pushed.error.reason))
     }
   }
 

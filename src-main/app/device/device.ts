@@ -1,58 +1,50 @@
-/** Wires the parts of a device together. Over 300 lines, all of it wiring: each part has a file of its own. */
+/** Wires the parts of a device together. Over 300 lines, all of it wiring, starting and stopping: each part has a file of its own. */
 
-import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type DeviceId, newEpoch } from '../../../src-shared/base/ids.ts'
-import type { Offload } from '../../../src-shared/base/offload.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
-import { englishOf, listOf, quoted, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
-import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import type { FirstRow, Status, WindowId } from '../../../src-shared/ipc/contract.ts'
 import { FileApi } from '../../attachments/file-api.ts'
 import { Contents } from '../../attachments/storage/contents.ts'
 import { BackupApi } from '../../backup/backup-api.ts'
 import { DiscoveryState } from '../../cluster/discovery/discovery-state.ts'
 import { DailyApi } from '../../daily/daily-api.ts'
-import { type DeviceSettings, writeSettings } from '../../data-dir/device-settings.ts'
+import type { DeviceSettings } from '../../data-dir/device-settings.ts'
 import type { RecoverError } from '../../data-dir/recover.ts'
 import type { HostDisk } from '../../disk/disk.ts'
-import { RewrittenFile } from '../../disk/rewritten-file.ts'
 import { VersionsApi } from '../../history/versions-api.ts'
 import type { Identity } from '../../identity/identity.ts'
-import type { Vault } from '../../identity/vault.ts'
 import { LinksApi } from '../../links/links-api.ts'
 import { MirrorApi } from '../../mirror/mirror-api.ts'
-import type { ChannelOf } from '../../net/channel.ts'
 import type { PeerListener } from '../../net/listener.ts'
 import { FirstTexts } from '../../notes/reading/first-text.ts'
 import { mayJoin } from '../../pairing/inviting.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { Access } from '../api/access.ts'
-import type { DeviceEvent } from '../api/device-events.ts'
-import { DeviceEvents } from '../api/device-events.ts'
+import { type DeviceEvent, DeviceEvents } from '../api/device-events.ts'
 import { GroupApi } from '../api/group-api.ts'
 import { NotesApi } from '../api/notes-api.ts'
 import { PairingApi } from '../api/pairing-api.ts'
 import { statusOf } from '../api/status.ts'
 import { TransferApi } from '../api/transfer-api.ts'
 import { WindowsApi } from '../api/windows-api.ts'
-import { CurrentMembership } from '../membership/current-membership.ts'
+import { CurrentMembership, type MembershipsPorts } from '../membership/current-membership.ts'
 import type { Membership } from '../membership/membership.ts'
 import { openStored, openWithoutKey } from '../membership/open-current.ts'
 import { appVersion } from '../version.ts'
+import { type NoticeName, Notices } from './notices.ts'
+import { StoredSettings } from './stored-settings.ts'
 
-export interface DevicePorts {
+export interface DevicePorts
+  extends Pick<
+    MembershipsPorts,
+    'disk' | 'clock' | 'random' | 'log' | 'offload' | 'channel' | 'vault'
+  > {
   readonly dataDir: string
-  readonly disk: HostDisk
-  readonly clock: Clock
-  readonly random: Random
-  readonly log: Log
-  readonly offload: Offload
   /** Has a port, but is not listening yet. */
   readonly listener: PeerListener
   /** The user has named no peer port. */
   readonly isPortAutomatic: boolean
-  readonly channel: ChannelOf
   readonly settings: DeviceSettings
   /** Whether others are looked for, and found, by multicast. */
   readonly discovery: boolean
@@ -62,7 +54,6 @@ export interface DevicePorts {
   readonly firstRows: readonly FirstRow[] | null
   /** A name that the person chose just now. */
   readonly requestedName: string | null
-  readonly vault: Vault
   /** The shell's warning about this machine, if any. */
   readonly caution: Text | null
   /** Unlocks the data directory. Called last. */
@@ -71,11 +62,11 @@ export interface DevicePorts {
 
 const nameWaitMs = 60_000
 /** Reading the log is delayed by at most this long, to leave the CPU to a window that is opening. */
-const aloneMsMax = 1_000
+const startDelayMsMax = 1_000
 
 /**
  * The device as every shell sees it, on top of its current membership. Its API is the classes of `api/`. Callers (window-handlers.ts,
- * serve) validate the shape of a request; the API checks its meaning and returns refusals as values.
+ * serve) validate the shape of a request; the API checks its meaning and returns errors as values.
  */
 export class Device {
   readonly #ports: DevicePorts
@@ -94,23 +85,17 @@ export class Device {
   readonly windows: WindowsApi
   readonly pairing: PairingApi
   readonly group: GroupApi
-  #settings: DeviceSettings
-  readonly #settingsFile: RewrittenFile
-  #cutOff: Message | null = null
-  /** Not stored: after another crash, the same words report a new loss. */
-  #dismissedLoss: string | null = null
+  readonly #settings: StoredSettings
+  readonly #notices: Notices
   /** Ends the delay in `show`. */
   #endDelay: () => void = () => undefined
   #isClosed = false
 
   constructor(ports: DevicePorts) {
     this.#ports = ports
-    this.#settings = ports.settings
-    const { clock, random, log, listener, channel, disk, dataDir } = ports
-    this.#settingsFile = new RewrittenFile(
-      () => writeSettings(disk, this.#settings),
-      (error) => log.error(`app: settings: ${String(error)}`),
-    )
+    const { clock, random, log, listener, disk, dataDir, caution } = ports
+    const settings = new StoredSettings(ports.settings, disk, log)
+    this.#settings = settings
     this.#events = new DeviceEvents({
       clock,
       status: () => this.#status(),
@@ -121,9 +106,10 @@ export class Device {
     const firstTexts = new FirstTexts(disk, ports.id)
     this.#memberships = this.#makeMemberships(firstTexts.yieldingDisk)
     const memberships = this.#memberships
+    this.#notices = new Notices({ memberships, settings, caution })
     const current = () => memberships.current
     const access: Access = { clock, member: () => memberships.settled() }
-    const name = () => this.#settings.name
+    const name = () => settings.current.name
     this.files = new FileApi(access.member)
     this.notes = new NotesApi({
       ...access,
@@ -135,16 +121,7 @@ export class Device {
     this.daily = new DailyApi(access.member)
     const { install } = ports.settings
     const changed = () => this.#events.status()
-    this.backup = new BackupApi(access.member, {
-      dataDir,
-      disk,
-      clock,
-      random,
-      log,
-      install,
-      name,
-      changed,
-    })
+    this.backup = new BackupApi(access.member, { ...ports, install, name, changed })
     this.mirror = new MirrorApi({
       ...{ clock, dataDir, disk, install, changed },
       parts: access.member,
@@ -165,39 +142,31 @@ export class Device {
       ...access,
       current,
       epoch: newEpoch(random),
-      isPresenceOn: () => this.#settings.presence,
-      turnPresence: (presence) => this.#saveSettings({ presence }),
+      isPresenceOn: () => settings.current.presence,
+      turnPresence: (presence) => settings.save({ presence }),
     })
     this.#discovery = new DiscoveryState({
-      clock,
-      random,
-      log,
-      listener,
+      ...ports,
       isDiscovering: ports.discovery,
       member: current,
       mayJoin: () => mayJoin(current()),
       expectsPeers: () => this.pairing.expectsPeers,
       announced: () => this.pairing.announced(),
-      changed: () => this.#events.status(),
+      changed,
     })
     const discovery = this.#discovery
     this.pairing = new PairingApi({
-      clock,
-      random,
-      log,
-      listener,
-      channel,
+      ...ports,
       memberships,
       discovery,
       name,
-      isPortAutomatic: ports.isPortAutomatic,
       portChanged: () => {
-        this.#saveSettings({ peerPort: listener.port })
+        settings.save({ peerPort: listener.port })
         this.#events.emit({ name: 'device', event: { id: this.id } })
       },
-      isGuessedAt: () => this.#settings.isGuessedAt,
+      isGuessedAt: () => settings.current.isGuessedAt,
       guessedAt: (isGuessedAt) => {
-        if (this.#settings.isGuessedAt !== isGuessedAt) this.#saveSettings({ isGuessedAt })
+        if (settings.current.isGuessedAt !== isGuessedAt) settings.save({ isGuessedAt })
       },
       emit: (event) => this.#events.emit({ name: 'pairing', event }),
     })
@@ -205,20 +174,20 @@ export class Device {
     this.group = new GroupApi({ ...access, dataDir, memberships, discovery, name, port })
   }
 
-  /** Lets the window open before the log is read. Resolves at the first request for data, or after `aloneMsMax`. */
+  /** Lets the window open before the log is read. Resolves at the first request for data, or after `startDelayMsMax`. */
   async show(early: (device: Device) => void): Promise<void> {
-    const asked = new Promise<void>((resolve) => {
+    const requested = new Promise<void>((resolve) => {
       this.#endDelay = resolve
     })
-    const stopClock = this.#ports.clock.after(aloneMsMax, this.#endDelay)
+    const stopClock = this.#ports.clock.after(startDelayMsMax, this.#endDelay)
     early(this)
-    await asked
+    await requested
     stopClock()
   }
 
   /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
   async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverError>> {
-    this.#cutOff = interruptedMessage(await this.#contents.cutOff())
+    this.#notices.reportInterrupted(await this.#contents.cutOff())
     const opened = isKeyLost
       ? await openWithoutKey(this.#memberships, identity)
       : await openStored(this.#memberships, identity)
@@ -226,7 +195,7 @@ export class Device {
     this.#memberships.begin()
     this.#events.begin()
     this.#startLinks(this.#memberships.current)
-    this.#saveSettings({})
+    this.#settings.save({})
     await this.pairing.start()
     this.#discovery.start()
     if (this.#ports.requestedName !== null) void this.#applyName(this.#ports.requestedName)
@@ -258,19 +227,19 @@ export class Device {
 
   /** The id of this install, which stays the same when it changes groups. */
   get install(): string {
-    return this.#settings.install
+    return this.#settings.current.install
   }
 
   /** Where the local API listened last; 0: nowhere yet. */
   get apiPort(): number {
-    return this.#settings.apiPort
+    return this.#settings.current.apiPort
   }
 
   /** Resolves when the port is saved for the next start. */
   async apiListens(port: number): Promise<void> {
-    if (port === this.#settings.apiPort) return
-    this.#saveSettings({ apiPort: port })
-    await this.#settingsFile.settled()
+    if (port === this.#settings.current.apiPort) return
+    this.#settings.save({ apiPort: port })
+    await this.#settings.settled()
   }
 
   /** Transfers leadership, flushes everything and unlocks the directory. */
@@ -283,7 +252,7 @@ export class Device {
     await this.#memberships.close()
     await this.pairing.closePort()
     this.#events.close()
-    await this.#settingsFile.settled()
+    await this.#settings.settled()
     await this.#ports.release()
   }
 
@@ -318,11 +287,8 @@ export class Device {
     return this.#status()
   }
 
-  dismiss(notice: 'caution' | 'loss' | 'upgrade' | 'keptNotes'): void {
-    if (notice === 'caution') this.#saveSettings({ isCautionRead: true })
-    else if (notice === 'upgrade') this.#memberships.dismissUpgrade()
-    else if (notice === 'keptNotes') this.#memberships.current.keptNotes.dismiss()
-    else this.#dismissedLoss = this.#loss()?.text ?? null
+  dismiss(notice: NoticeName): void {
+    this.#notices.dismiss(notice)
     this.#events.status()
   }
 
@@ -334,68 +300,49 @@ export class Device {
   }
 
   #makeMemberships(disk: HostDisk): CurrentMembership {
-    const { clock, random, log, offload, listener, channel, vault, caution } = this.#ports
+    const { caution } = this.#ports
     return new CurrentMembership({
+      ...this.#ports,
       disk,
       contents: this.#contents,
-      clock,
-      random,
-      log,
-      offload,
-      listener,
-      channel,
-      name: () => this.#settings.name,
-      isPresenceOn: () => this.#settings.presence,
-      vault,
+      name: () => this.#settings.current.name,
+      isPresenceOn: () => this.#settings.current.presence,
       notices: caution === null ? [] : [englishOf(caution)],
-      removals: () => this.#settings.removals,
+      removals: () => this.#settings.current.removals,
       events: {
         notes: (ids) => this.#events.notes(ids),
-        status: () => this.#statusMoved(),
+        status: () => this.#onStatusChanged(),
         stepped: (event, windows) => this.#events.emit({ name: 'note', event, windows }),
         applied: (id, rev) => this.#events.emit({ name: 'applied', event: { id, rev } }),
         presence: () => this.#events.presence(),
         files: () => this.#events.files(),
         removed: (removal) =>
-          this.#saveSettings({ removals: [...this.#settings.removals, removal] }),
+          this.#settings.save({ removals: [...this.#settings.current.removals, removal] }),
         replaced: (before, now) => this.#replaced(before, now),
       },
     })
   }
 
-  #loss(): Message | null {
-    const { loss } = this.#memberships.current.files
-    return loss === null ? this.#cutOff : sentences(loss, this.#cutOff)
-  }
-
   #status(): Status {
-    const loss = this.#loss()
     const status = statusOf({
       member: this.#memberships.current,
-      name: this.#settings.name,
+      name: this.#settings.current.name,
       version: appVersion,
       peerAddress: this.peerAddress,
       dataDir: this.#ports.dataDir,
       parent: this.#memberships.parent,
-      caution: this.#settings.isCautionRead ? null : this.#ports.caution,
-      loss: loss?.text === this.#dismissedLoss ? null : loss,
-      upgrade: this.#memberships.upgrade,
+      ...this.#notices.visible(),
       isUnreachable: this.#discovery.isUnreachable,
     })
     return { ...status, backup: this.backup.backups.status, mirror: this.mirror.status }
   }
 
-  #statusMoved(): void {
+  #onStatusChanged(): void {
     this.#events.status()
     this.pairing.refresh()
     if (this.#memberships.current.roster.memberIds().length > 1) this.#memberships.dismissUpgrade()
     const own = this.#memberships.current.machine.state.members.get(this.id)?.name
-    if (own !== undefined && own !== this.#settings.name) this.#saveSettings({ name: own })
-  }
-
-  #saveSettings(change: Partial<DeviceSettings>): void {
-    this.#settings = { ...this.#settings, ...change }
-    this.#settingsFile.changed()
+    if (own !== undefined && own !== this.#settings.current.name) this.#settings.save({ name: own })
   }
 
   #startLinks({ links }: Membership): void {
@@ -421,15 +368,3 @@ export class Device {
     if (!renamed.ok) this.#ports.log.warn(`app: the new name waits: ${renamed.error.kind}`)
   }
 }
-
-function interruptedMessage(names: readonly string[]): Message | null {
-  if (names.length === 0) return null
-  return message(
-    'loss.attachments',
-    'Quire stopped while adding {files}. Add {count, plural, one {it} other {them}} again.',
-    { files: listOf(names.map(quoted), cutOffNamesMax), count: names.length },
-  )
-}
-
-/** Keeps the sentence readable. */
-const cutOffNamesMax = 5

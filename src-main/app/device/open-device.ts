@@ -14,11 +14,9 @@ import { type DeviceSettings, readSettings, writeSettings } from '../../data-dir
 import { archiveMembership, settleLayout } from '../../data-dir/layout.ts'
 import { newerFile, notesDir } from '../../data-dir/recover.ts'
 import { removeStaleFiles } from '../../data-dir/stale-files.ts'
-import type { HostDisk } from '../../disk/disk.ts'
-import { DiskFailed } from '../../disk/disk.ts'
+import { DiskFailed, type HostDisk } from '../../disk/disk.ts'
 import { lockDirectory } from '../../host/directory-lock.ts'
 import { openFileLog } from '../../host/file-log.ts'
-import { localHosts, localInterfaces } from '../../host/local-hosts.ts'
 import { NodeDisk, slowSyncMs } from '../../host/node-disk.ts'
 import type { DirectoryLock } from '../../host/ownership.ts'
 import { systemClock } from '../../host/system-clock.ts'
@@ -38,7 +36,6 @@ import { cleanName } from '../../identity/name.ts'
 import { fileVault, type Vault } from '../../identity/vault.ts'
 import { withRoom } from '../../journal/reserve.ts'
 import type { ChannelOf } from '../../net/channel.ts'
-import { PeerListener } from '../../net/listener.ts'
 import { offlineChannel } from '../../net/offline-channel.ts'
 import { tlsChannel } from '../../net/tls-channel.ts'
 import type { Log } from '../../replica/ports.ts'
@@ -52,8 +49,7 @@ import {
   partMissing,
   unusable,
 } from './open-errors.ts'
-import type { ListenAddress } from './peer-port.ts'
-import { withPort } from './peer-port.ts'
+import { createListener, type ListenAddress } from './peer-port.ts'
 
 export type { Device }
 
@@ -96,8 +92,8 @@ export async function openDevice(
   options: DeviceOptions,
 ): Promise<Outcome<Device, DeviceOpenError>> {
   const { dataDir } = options
-  const locked = await lockDirectory(dataDir).catch((error: unknown) => error)
-  if (!isLock(locked)) return fail(unusable(dataDir, locked))
+  const locked = await lockDirectory(dataDir).catch((thrown: unknown) => ({ thrown }))
+  if ('thrown' in locked) return fail(unusable(dataDir, locked.thrown))
   if (!locked.ok) return fail(inUse(dataDir, locked.error.pid))
   const log = await openFileLog(join(dataDir, 'logs'))
   const lock = locked.value
@@ -127,12 +123,6 @@ export async function openDevice(
   }
 }
 
-type Locked = Awaited<ReturnType<typeof lockDirectory>>
-
-function isLock(value: unknown): value is Locked {
-  return typeof value === 'object' && value !== null && 'ok' in value
-}
-
 /** The rest of `openDevice`. The caller must have exclusive access to the directory. */
 export async function openLocked(own: {
   readonly options: DeviceOptions
@@ -150,37 +140,30 @@ export async function openLocked(own: {
   if (!settings.ok) return settings
   const vault = options.vault ?? fileVault
   const { isKeyLost = false, isOffline = false } = options
+  const ports = { clock, random, vault, name: settings.value.name }
   if (typeof options.restoreFrom === 'string') {
-    const ports = { clock, random, vault, name: settings.value.name }
     const restored = await restoreInto(disk, options.restoreFrom, ports)
     if (!restored.ok) return fail({ kind: 'damaged', message: restored.error })
   }
   if (await isFirstRelease(disk)) {
-    const ports = { clock, random, vault, name: settings.value.name }
     const converted = await convertDirectory(disk, ports)
     if (!converted.ok) return converted
     log.info('app: converted the directory of an earlier release; this device is a group of one')
   }
-  const named = await identityOf({ disk, vault, random, isKeyLost, isOffline }, settings.value.name)
-  if (!named.ok) return named
+  const identity = await identityOf(
+    { disk, vault, random, isKeyLost, isOffline },
+    settings.value.name,
+  )
+  if (!identity.ok) return identity
   const channel: ChannelOf = isOffline
     ? offlineChannel
     : (options.channel ?? ((credential) => tlsChannel(clock, credential)))
-  const listener = await withPort(options.listen, settings.value, {
-    channel: channel(named.value.credential),
-    create: (listen) =>
-      new PeerListener({
-        listen,
-        hosts: () => localHosts(),
-        zones: () => localInterfaces().flatMap(({ zone }) => (zone === '' ? [] : [zone])),
-        clock,
-        log,
-      }),
-  })
+  const probing = { channel: channel(identity.value.credential), clock, log }
+  const listener = await createListener(options.listen, settings.value.peerPort, probing)
   if (!listener.ok) return listener
   const firstRows = isKeyLost ? null : await readListFile<FirstRow>(disk, notesDir)
   const device = new Device({
-    id: named.value.nodeId,
+    id: identity.value.nodeId,
     firstRows,
     dataDir,
     disk,
@@ -199,7 +182,7 @@ export async function openLocked(own: {
     release,
   })
   if (firstRows !== null && options.early !== undefined) await device.show(options.early)
-  const opened = await device.open(named.value, isKeyLost)
+  const opened = await device.open(identity.value, isKeyLost)
   return opened.ok ? ok(device) : opened
 }
 

@@ -1,10 +1,9 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { DeviceSettings } from '../../data-dir/device-settings.ts'
-import { isOwnAddress } from '../../host/local-hosts.ts'
+import { isOwnAddress, localHosts, localInterfaces } from '../../host/local-hosts.ts'
 import type { SecureChannel } from '../../net/channel.ts'
-import type { PeerListener } from '../../net/listener.ts'
+import { type ListenerOptions, PeerListener } from '../../net/listener.ts'
 import type { DeviceOpenError } from './open-errors.ts'
 
 /** Host null: all addresses. Port 0: the previous port if it is free, else any. */
@@ -13,22 +12,22 @@ export interface ListenAddress {
   readonly port: number
 }
 
-/** A listener that is closed, and what it needs to open. */
-export interface ListenerFactory {
-  create(listen: ListenAddress): PeerListener
-  readonly channel: SecureChannel
-}
-
 /**
  * Chooses the peer port, and prefers the previous one, because the other members look for this device there. This only tests
  * that the port is free: the listener opens later, when peers need it.
  */
-export async function withPort(
+export async function createListener(
   { host, port }: ListenAddress,
-  settings: DeviceSettings,
-  { create, channel }: ListenerFactory,
+  lastPort: number,
+  {
+    channel,
+    ...options
+  }: Pick<ListenerOptions, 'clock' | 'log'> & { readonly channel: SecureChannel },
 ): Promise<Outcome<PeerListener, DeviceOpenError>> {
-  const ports = port === 0 && settings.peerPort !== 0 ? [settings.peerPort, 0] : [port]
+  const hosts = () => localHosts()
+  const zones = () => localInterfaces().flatMap(({ zone }) => (zone === '' ? [] : [zone]))
+  const create = (listen: ListenAddress) => new PeerListener({ ...options, listen, hosts, zones })
+  const ports = port === 0 && lastPort !== 0 ? [lastPort, 0] : [port]
   let reason = ''
   for (const each of ports) {
     const probe = create({ host: probeHost(host), port: each })

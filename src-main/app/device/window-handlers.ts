@@ -1,15 +1,14 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { type CallName, type Calls, calls } from '../../../src-shared/ipc/calls.ts'
 import { bulkConfirmMin, type WindowId } from '../../../src-shared/ipc/contract.ts'
 import { describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import { historyPageVersions } from '../../history/history-view.ts'
-import type { Written } from '../../notes/writes/write-requests.ts'
-import type { ApiError } from '../../requests/errors.ts'
+import { type ApiError, failWith } from '../../requests/errors.ts'
 import type { Device } from './open-device.ts'
 
-/** Thrown for a malformed request whose response type has no refusal. It means a bug in the window, or an attack. */
+/** Thrown for a malformed request whose response type has no error. It means a bug in the window, or an attack. */
 export class MalformedRequest extends Error {
   override readonly name = 'MalformedRequest'
 }
@@ -26,11 +25,10 @@ type CallHandlers = {
 
 /** What the device does for each call. */
 function createCallHandlers(device: Device): CallHandlers {
+  const staged = async () => (await device.transfer.importing()).staged
   return {
     'status/get': () => device.status(),
-    'status/alive': async (_request, window) => {
-      return { install: device.install, window }
-    },
+    'status/alive': async (_request, window) => ({ install: device.install, window }),
     'status/dismiss': async (notice) => {
       device.dismiss(notice)
       return null
@@ -50,28 +48,19 @@ function createCallHandlers(device: Device): CallHandlers {
       const written = await device.notes.create(request, saved)
       return written.ok ? ok({ id: written.value.id }) : written
     },
-    'notes/edit': ({ id, ...edit }) => quietly(device.notes.edit(id, edit, saved)),
+    'notes/edit': ({ id, ...edit }) => withoutValue(device.notes.edit(id, edit, saved)),
     'notes/edit-all': ({ edits }) => device.notes.editAll(edits),
-    'notes/trash': ({ ids, confirmed }) =>
-      needsConfirmation(ids, confirmed)
-        ? Promise.resolve(fail(confirmationRequired(ids.length)))
-        : each(ids, (id) => device.notes.trash(id, saved)),
+    'notes/trash': (request) => deleteEach(request, (id) => device.notes.trash(id, saved)),
     'notes/restore': ({ ids }) => each(ids, (id) => device.notes.restore(id, saved)),
-    'notes/purge': ({ ids, confirmed }) =>
-      needsConfirmation(ids, confirmed)
-        ? Promise.resolve(fail(confirmationRequired(ids.length)))
-        : each(ids, (id) => device.notes.purge(id, saved)),
-    'names/rename': async (change) => {
-      const renamed = await device.notes.renameAll(change, saved)
-      return renamed.ok ? ok(null) : renamed
-    },
+    'notes/purge': (request) => deleteEach(request, (id) => device.notes.purge(id, saved)),
+    'names/rename': (change) => withoutValue(device.notes.renameAll(change, saved)),
     'notes/history': ({ id, cursor }) =>
       device.versions.list(id, { limit: historyPageVersions, cursor }),
     'notes/version': ({ id, rev }) => device.versions.read(id, rev),
-    'notes/forget': ({ id, before }) => quietly(device.versions.forget(id, before, saved)),
+    'notes/forget': ({ id, before }) => withoutValue(device.versions.forget(id, before, saved)),
     'notes/reviews': ({ id }) => device.versions.reviews(id),
     'notes/resolve': ({ id, ...request }, window) =>
-      quietly(device.versions.resolve(id, request, saved, window)),
+      withoutValue(device.versions.resolve(id, request, saved, window)),
     'notes/search': (request) => device.notes.search(request),
     'mirror/choose': ({ folder }) => device.mirror.choose(folder),
     'backups/list': ({ folder }) => device.backup.list(folder),
@@ -101,38 +90,24 @@ function createCallHandlers(device: Device): CallHandlers {
       return ok(note)
     },
     'tasks/list': (request) => device.daily.tasks(request),
-    'tasks/tick': (tick) => quietly(device.daily.tick(tick, saved)),
-    'imports/add': async ({ run, isFirst, parts }, window) => {
-      const decoded = parts.map((part) => ({ ...part, bytes: Buffer.from(part.bytes, 'base64') }))
-      return (await device.transfer.importing()).staged.add(window, run, isFirst, decoded)
-    },
+    'tasks/tick': (tick) => withoutValue(device.daily.tick(tick, saved)),
+    'imports/add': async ({ run, isFirst, parts }, window) =>
+      (await staged()).add(window, run, isFirst, parts.map(withBytes)),
     'imports/preview': async ({ run, language, codePage = null, confirmed = false }, window) =>
-      (await device.transfer.importing()).staged.preview(window, run, {
-        language,
-        codePage,
-        isConfirmed: confirmed,
-      }),
-    'imports/start': async ({ run }, window) =>
-      (await device.transfer.importing()).staged.start(window, run),
-    'imports/progress': async (_request, window) =>
-      (await device.transfer.importing()).staged.progress(window),
+      (await staged()).preview(window, run, { language, codePage, isConfirmed: confirmed }),
+    'imports/start': async ({ run }, window) => (await staged()).start(window, run),
+    'imports/progress': async (_request, window) => (await staged()).progress(window),
     'imports/cancel': async (_request, window) => {
-      ;(await device.transfer.importing()).staged.cancel(window)
+      ;(await staged()).cancel(window)
       return null
     },
     'imports/undo': async ({ id }) => (await device.transfer.importing()).undo(id),
     'files/import': ({ files, ...run }, window) =>
-      device.transfer.importFiles(
-        run,
-        files.map(({ bytes, ...file }) => ({ ...file, bytes: Buffer.from(bytes, 'base64') })),
-        window,
-      ),
-    'files/zip': ({ bytes, ...chunk }, window) =>
-      device.transfer.importChunk({ ...chunk, bytes: Buffer.from(bytes, 'base64') }, window),
-    'files/attach': ({ bytes, ...chunk }, window) =>
-      device.transfer.attachChunk({ ...chunk, bytes: Buffer.from(bytes, 'base64') }, window),
-    'files/add': ({ bytes, ...chunk }, window) =>
-      device.files.addChunk({ ...chunk, bytes: Buffer.from(bytes, 'base64') }, window),
+      device.transfer.importFiles(run, files.map(withBytes), window),
+    'files/zip': (chunk, window) => device.transfer.zipUploads.add(withBytes(chunk), window),
+    'files/attach': (chunk, window) =>
+      device.transfer.attachmentUploads.add(withBytes(chunk), window),
+    'files/add': (chunk, window) => device.files.addChunk(withBytes(chunk), window),
     'files/look': ({ note, links }) => device.files.resolveLinks(note, links),
     'files/want': async ({ address }) => {
       device.files.requested.add(address)
@@ -145,10 +120,7 @@ function createCallHandlers(device: Device): CallHandlers {
       return files.toSorted((a, b) => b.size - a.size)
     },
     'files/past': () => device.files.inOlderVersions(),
-    'files/mark': async ({ path, as }) => {
-      const marked = await device.files.mark(path, as)
-      return marked.ok ? ok(null) : marked
-    },
+    'files/mark': ({ path, as }) => withoutValue(device.files.mark(path, as)),
     'presence/get': async () => device.windows.presence(),
     'presence/tell': async (request, window) => {
       device.windows.reportPresence(request, window)
@@ -216,33 +188,39 @@ export function handlers(device: Device): Handlers {
   return Object.fromEntries(gated) as Handlers
 }
 
-function needsConfirmation(ids: readonly string[], confirmed: boolean | undefined): boolean {
-  return ids.length > bulkConfirmMin && confirmed !== true
+/** Bytes travel as base64. */
+function withBytes<T extends { readonly bytes: string }>({
+  bytes,
+  ...rest
+}: T): Omit<T, 'bytes'> & { bytes: Buffer } {
+  return { ...rest, bytes: Buffer.from(bytes, 'base64') }
 }
 
-function confirmationRequired(notes: number): ApiError {
-  return userError(
+type Result<T = unknown> = Promise<Outcome<T, ApiError>>
+
+async function withoutValue(running: Result): Result<null> {
+  const result = await running
+  return result.ok ? ok(null) : result
+}
+
+/** Tries all writes, and returns the first error. */
+async function each(ids: readonly NoteId[], write: (id: NoteId) => Result): Result<null> {
+  const results = await Promise.all(ids.map(write))
+  return results.find((result) => !result.ok) ?? ok(null)
+}
+
+/** Like `each`, but many notes need a confirmation. */
+async function deleteEach(
+  { ids, confirmed }: Calls['notes/trash']['params'],
+  write: (id: NoteId) => Result,
+): Result<null> {
+  if (ids.length <= bulkConfirmMin || confirmed === true) return each(ids, write)
+  return failWith(
     'not-now',
     message(
       'note.confirm-many',
       'Confirm that you want to delete {notes, plural, one {# note} other {# notes}}.',
-      { notes },
+      { notes: ids.length },
     ),
   )
-}
-
-async function quietly(
-  writing: Promise<Outcome<Written, ApiError>>,
-): Promise<Outcome<null, ApiError>> {
-  const written = await writing
-  return written.ok ? ok(null) : written
-}
-
-/** Tries all writes, and returns the first refusal. */
-async function each<T>(
-  ids: readonly T[],
-  write: (id: T) => Promise<Outcome<Written, ApiError>>,
-): Promise<Outcome<null, ApiError>> {
-  const results = await Promise.all(ids.map(write))
-  return results.find((result) => !result.ok) ?? ok(null)
 }

@@ -1,11 +1,7 @@
 import { assert } from '../../../src-shared/base/assert.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
 import { TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { Contents } from '../../attachments/storage/contents.ts'
 import type { StoredRemoval } from '../../data-dir/device-settings.ts'
 import { forgetJoining, joiningDir, takeOver } from '../../data-dir/layout.ts'
 import { type Parent, readParent } from '../../data-dir/parent-file.ts'
@@ -20,30 +16,25 @@ import type { PeerListener } from '../../net/listener.ts'
 import { PeerNetwork } from '../../net/peer-network.ts'
 import type { Entering } from '../../pairing/pairing-member.ts'
 import { SharedListener } from '../../pairing/shared-listener.ts'
-import type { Log } from '../../replica/ports.ts'
 import {
   readUpgradeNotice,
   removeUpgradeNotice,
   type UpgradeNotice,
 } from '../../upgrade/upgrade-notice.ts'
 import { appVersion } from '../version.ts'
-import type { Membership } from './membership.ts'
-import { openMembership } from './membership.ts'
+import { type Membership, openMembership } from './membership.ts'
 import type { MemberEvents, MemberOptions } from './membership-options.ts'
 
-export interface MembershipsPorts {
+export interface MembershipsPorts
+  extends Pick<
+    MemberOptions,
+    'contents' | 'clock' | 'random' | 'log' | 'offload' | 'notices' | 'isPresenceOn'
+  > {
   readonly disk: HostDisk
-  readonly contents: Contents
-  readonly clock: Clock
-  readonly random: Random
-  readonly log: Log
-  readonly offload: Offload
   readonly listener: PeerListener
   readonly channel: ChannelOf
   readonly vault: Vault
-  readonly notices: readonly string[]
   name(): string
-  isPresenceOn(): boolean
   /** The ids under which this device was removed from a group. */
   removals(): readonly StoredRemoval[]
   readonly events: Omit<MemberEvents, 'removed'> & {
@@ -180,8 +171,8 @@ export class CurrentMembership {
   async takeOver(
     joining: Membership,
     how: {
-      readonly migrate: (before: Membership) => Promise<void>
-      readonly aside: string
+      readonly migrate?: (before: Membership) => Promise<void>
+      readonly archiveName: string
       readonly isErasing?: boolean
     },
   ): Promise<string> {
@@ -189,7 +180,7 @@ export class CurrentMembership {
     const before = this.current
     before.self.isLeaving = true
     try {
-      await how.migrate(before)
+      await how.migrate?.(before)
       // Or the notes would stay behind in the old membership.
       if (joining.proposer.isStopped)
         throw new TextError(message('joining.stopped', 'Syncing notes to the new group stopped.'))
@@ -201,7 +192,7 @@ export class CurrentMembership {
     const versionFloor = before.documents.versionFloor
     await before.lifecycle.close()
     await joining.lifecycle.close()
-    const backup = await takeOver(disk, how.aside, how.isErasing)
+    const backup = await takeOver(disk, how.archiveName, how.isErasing)
     if (how.isErasing) this.ports.contents.erased()
     const identity = await openIdentity(disk, this.ports.vault)
     assert(identity.ok && identity.value !== null, 'the new membership brought its identity')
@@ -225,18 +216,14 @@ export class CurrentMembership {
     beginning: MemberOptions['beginning'],
     versionFloor = 0,
   ): Promise<Outcome<Membership, RecoverError>> {
-    const { clock, random, log, offload, listener, events, contents } = this.ports
+    const { clock, random, log, listener, events } = this.ports
     const isCurrent = () => this.#member?.selfId === identity.nodeId
     const self = { ...identity, version: appVersion, isJoining: beginning.kind === 'join' }
     const channel = this.ports.channel(identity.credential)
     const ownListener = this.#sharedListener.forMember()
     return openMembership({
+      ...this.ports,
       disk,
-      contents,
-      clock,
-      random,
-      log,
-      offload,
       version: appVersion,
       identity,
       addresses: () => listener.addresses,
@@ -244,9 +231,9 @@ export class CurrentMembership {
       isBeside: disk !== this.ports.disk,
       network: (wiring) =>
         new PeerNetwork({ ...wiring, self, listener: ownListener, channel, clock, random, log }),
-      isPresenceOn: () => this.ports.isPresenceOn(),
+
       versionFloor,
-      notices: this.ports.notices,
+
       events: {
         notes: (ids) => isCurrent() && events.notes(ids),
         status: () => isCurrent() && events.status(),

@@ -1,9 +1,7 @@
 /** Joining another group: a new membership catches up beside the current one, and then replaces it [E7]. */
 
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import type { Text } from '../../../src-shared/i18n/fields.ts'
-import { causeOf } from '../../../src-shared/i18n/fields.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { hasSpoken } from '../../../src-shared/members/table.ts'
 import { forgetJoining, joiningDir } from '../../data-dir/layout.ts'
@@ -11,8 +9,11 @@ import { readParent, writeParent } from '../../data-dir/parent-file.ts'
 import { diskUnder } from '../../disk/disk-under.ts'
 import { isTransient } from '../../disk/durable.ts'
 import { createIdentity, openIdentity } from '../../identity/identity.ts'
-import type { StoredInvitation } from '../../pairing/invitation-file.ts'
-import { readInvitation, saveInvitation } from '../../pairing/invitation-file.ts'
+import {
+  readInvitation,
+  type StoredInvitation,
+  saveInvitation,
+} from '../../pairing/invitation-file.ts'
 import { noResponseMessage, revokedMessage } from '../../pairing/join-messages.ts'
 import { joinProgressOf, reportJoinProgress } from '../../pairing/join-progress.ts'
 import { migrateNotes } from '../../pairing/migration/migrate-notes.ts'
@@ -30,7 +31,7 @@ const joinPollMs = 60_000
  */
 export async function joinGroup(
   memberships: CurrentMembership,
-  { idleMs, progressed, ...joining }: Joining,
+  { idleMs, progressed: emit, ...joining }: Joining,
 ): Promise<Outcome<null, Text>> {
   const { disk, clock } = memberships.ports
   // A new join empties the directory from which the takeover is just moving its files.
@@ -39,13 +40,7 @@ export async function joinGroup(
   try {
     const { member, host, ended } = await begin(memberships, joining)
     const progress = () => joinProgressOf(member)
-    const isOver = await reportJoinProgress({
-      clock,
-      over: ended,
-      idleMs,
-      progress,
-      emit: progressed,
-    })
+    const isOver = await reportJoinProgress({ clock, over: ended, idleMs, progress, emit })
     return isOver ? ended : fail(noResponseMessage(host))
   } catch (error) {
     await forgetJoining(disk).catch(() => undefined) // the next start cleans up
@@ -169,7 +164,7 @@ async function moveIn(
   const migrate = (before: Membership) =>
     migrateNotes(before, joining, { from: memberships.parent, to: parent })
   try {
-    await memberships.takeOver(joining, { migrate, aside: memberships.current.selfId })
+    await memberships.takeOver(joining, { migrate, archiveName: memberships.current.selfId })
   } catch (error) {
     if (isRevoked(joining) && !memberships.current.self.isClosed)
       return stay(memberships, joining, stored.host)

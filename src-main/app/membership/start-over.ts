@@ -1,17 +1,13 @@
 /** Recovering and erasing: each founds a group of one beside the current membership, and then replaces it [E10]. */
 
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import type { Text } from '../../../src-shared/i18n/fields.ts'
-import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
-import type { Message } from '../../../src-shared/i18n/message.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { foundFrom } from '../../data-dir/founding.ts'
 import { copyFiles, forgetJoining, joiningDir } from '../../data-dir/layout.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { HistoryFiles } from '../../history/storage/history-files.ts'
-import type { Identity } from '../../identity/identity.ts'
-import { createIdentity, soloIdentity } from '../../identity/identity.ts'
+import { createIdentity, type Identity, soloIdentity } from '../../identity/identity.ts'
 import { isStillLast, lastStateOf } from '../../pairing/migration/last-state.ts'
 import { migratePending } from '../../pairing/migration/migrate-notes.ts'
 import type { CurrentMembership } from './current-membership.ts'
@@ -21,76 +17,67 @@ import type { Membership } from './membership.ts'
  * Founds a new group of one with all of this device's data, pending edits included. The old membership is moved aside
  * unchanged, as a backup. Returns the backup's path within the data directory.
  */
-export async function recoverGroup(
+export function recoverGroup(
   memberships: CurrentMembership,
 ): Promise<Outcome<{ readonly backup: string }, Text>> {
-  const { clock, random, listener, name } = memberships.ports
-  const before = memberships.current
-  before.self.isLeaving = true
-  const archiveName = `before-recovery-${before.selfId}`
-  const recovering = async (): Promise<string> => {
+  const { clock, random, offload, listener, name } = memberships.ports
+  return startOver(memberships, async (before) => {
     await before.documents.flush()
     const at = clock.wall()
     const from = await lastStateOf(before, true)
     if (!from.isWhole) throw new TextError(olderThanLog)
-    const founding = await beside(
-      memberships,
-      soloIdentity(random, name()),
-      async (disk, identity) => {
-        const { addresses } = listener
-        await foundFrom(disk, { clock, random }, { from, identity, name: name(), addresses, at })
-        await before.history.flush()
-        await copyFiles(memberships.ports.disk, 'history', `${joiningDir}/history`)
-        const histories = new HistoryFiles(disk, 'history', memberships.ports.offload)
-        await from.tail.appendTo(histories)
-        await histories.sync()
-      },
-    )
+    const founding = await foundBeside(memberships, async (disk, identity) => {
+      const { addresses } = listener
+      await foundFrom(disk, { clock, random }, { from, identity, name: name(), addresses, at })
+      await before.history.flush()
+      await copyFiles(memberships.ports.disk, 'history', `${joiningDir}/history`)
+      const histories = new HistoryFiles(disk, 'history', offload)
+      await from.tail.appendTo(histories)
+      await histories.sync()
+    })
     const migrate = async (): Promise<void> => {
       await migratePending(from, founding)
       // An entry committed meanwhile would be missing from both the copy and the pending commands.
       if (!isStillLast(from, before)) throw new TextError(stillMoving)
     }
-    return memberships.takeOver(founding, { migrate, aside: archiveName })
-  }
-  try {
-    return ok({ backup: await memberships.switch(recovering()) })
-  } catch (error) {
-    return fail(await goOnWith(memberships, before, error))
-  }
+    const archiveName = `before-recovery-${before.selfId}`
+    return { backup: await memberships.takeOver(founding, { migrate, archiveName }) }
+  })
 }
 
 /** Deletes the data of this membership and of all earlier ones, and founds an empty group of one. */
-export async function eraseDevice(memberships: CurrentMembership): Promise<Outcome<null, Text>> {
-  const { random, name } = memberships.ports
+export function eraseDevice(memberships: CurrentMembership): Promise<Outcome<null, Text>> {
+  return startOver(memberships, async (before) => {
+    const founding = await foundBeside(memberships)
+    await memberships.takeOver(founding, { archiveName: before.selfId, isErasing: true })
+    return null
+  })
+}
+
+/** Blocks reads and writes while `replace` runs. */
+async function startOver<T>(
+  memberships: CurrentMembership,
+  replace: (before: Membership) => Promise<T>,
+): Promise<Outcome<T, Text>> {
   const before = memberships.current
   before.self.isLeaving = true
-  const erasing = async (): Promise<void> => {
-    const founding = await beside(memberships, soloIdentity(random, name()), async () => undefined)
-    const archiveName = before.selfId
-    await memberships.takeOver(founding, {
-      migrate: async () => undefined,
-      aside: archiveName,
-      isErasing: true,
-    })
-  }
   try {
-    await memberships.switch(erasing())
+    return ok(await memberships.switch(replace(before)))
   } catch (error) {
     return fail(await goOnWith(memberships, before, error))
   }
-  return ok(null)
 }
 
 /** Founds a group of one beside the current membership; `prepare` writes its initial files. */
-async function beside(
+async function foundBeside(
   memberships: CurrentMembership,
-  solo: Omit<Identity, 'bootCounter'>,
-  prepare: (disk: Disk, identity: Identity) => Promise<void>,
+  prepare?: (disk: Disk, identity: Identity) => Promise<void>,
 ): Promise<Membership> {
+  const { random, name, vault } = memberships.ports
+  const solo = soloIdentity(random, name())
   const joiningDisk = await memberships.emptyJoiningDisk()
-  const identity = await createIdentity(joiningDisk, memberships.ports.vault, solo)
-  await prepare(joiningDisk, identity)
+  const identity = await createIdentity(joiningDisk, vault, solo)
+  await prepare?.(joiningDisk, identity)
   const opened = await memberships.openOn(joiningDisk, identity, { kind: 'found' })
   if (!opened.ok) throw new Error(opened.error.message)
   await opened.value.lifecycle.start()

@@ -49,8 +49,8 @@ export class AddressHints {
   }
 
   static async open(ports: AddressHintsPorts): Promise<AddressHints> {
-    const bytes = await readSmallFile(ports.disk, hintsFile)
-    return new AddressHints(ports, new Map(Object.entries(parsed(bytes))))
+    const stored = parseJson(await readSmallFile(ports.disk, hintsFile), schema)?.addresses ?? {}
+    return new AddressHints(ports, new Map(Object.entries(stored)))
   }
 
   of(id: DeviceId): readonly string[] {
@@ -68,10 +68,13 @@ export class AddressHints {
   recordReported(members: readonly MemberRecord[]): boolean {
     let isNews = false
     for (const { id, addresses, removedAt } of members) {
+      if (removedAt !== null) {
+        if (this.#known.delete(id)) this.#saveLater()
+        continue
+      }
       const known = this.of(id)
-      const fresh = removedAt === null ? addresses.filter((text) => !known.includes(text)) : []
-      if (removedAt !== null) this.#forget(id)
-      else if (fresh.length > 0) isNews = this.#put(id, [...fresh, ...known]) || isNews
+      const fresh = addresses.filter((text) => !known.includes(text))
+      if (fresh.length > 0 && this.#put(id, [...fresh, ...known])) isNews = true
     }
     return isNews
   }
@@ -86,15 +89,11 @@ export class AddressHints {
     if (next.join('\n') === this.of(id).join('\n')) return false
     if (!this.#known.has(id) && this.#known.size >= membersHintedMax) return false
     this.#known.set(id, next)
-    this.#later()
+    this.#saveLater()
     return true
   }
 
-  #forget(id: DeviceId): void {
-    if (this.#known.delete(id)) this.#later()
-  }
-
-  #later(): void {
+  #saveLater(): void {
     this.#stopTimer ??= this.#ports.clock.after(hintsSaveMs, () => this.#save())
   }
 
@@ -103,8 +102,4 @@ export class AddressHints {
     this.#stopTimer = null
     this.#file.changed()
   }
-}
-
-function parsed(bytes: Uint8Array | null): Record<string, readonly string[]> {
-  return parseJson(bytes, schema)?.addresses ?? {}
 }

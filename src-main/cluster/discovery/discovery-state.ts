@@ -1,8 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
-import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
@@ -15,20 +14,19 @@ import { type Announcement, Discovery, isJoinable } from '../../net/discovery.ts
 import type { PeerListener } from '../../net/listener.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Log } from '../../replica/ports.ts'
-import type { ApiError } from '../../requests/errors.ts'
+import { type ApiError, failWith } from '../../requests/errors.ts'
 import type { Roster } from '../roster.ts'
 import { DiscoverySwitch } from './discovery-switch.ts'
 import type { FirewallInfo } from './doctor.ts'
-import { firewallName, openingCommand } from './firewall-messages.ts'
-import type { Examining } from './network-diagnosis.ts'
+import { firewallNames, openingCommand } from './firewall-messages.ts'
+import type { DiagnosisInput } from './network-diagnosis.ts'
 import { NetworkWatcher } from './network-watcher.ts'
 import { UnreachedMembers } from './unreached-members.ts'
 
 /** What discovery needs of the current membership. */
 export interface DiscoveringMember {
-  readonly selfId: DeviceId
   readonly identity: Pick<Identity, 'clusterId'>
-  readonly roster: Pick<Roster, 'addressBook'>
+  readonly roster: Pick<Roster, 'otherRecords'>
   readonly network: Pick<PeerNetwork, 'isOnline' | 'moved' | 'hint'>
 }
 
@@ -122,8 +120,8 @@ export class DiscoveryState {
     return this.#discovered()
       .filter((found) => isJoinable(found, clusterId, this.#ports.mayJoin()))
       .map(({ ref, name, addresses, state }) => {
-        const shown = state === 'other' ? 'other' : 'waiting'
-        return { ref, name, state: shown, address: addresses[0] ?? '' }
+        const listedState = state === 'other' ? 'other' : 'waiting'
+        return { ref, name, state: listedState, address: addresses[0] ?? '' }
       })
   }
 
@@ -134,26 +132,18 @@ export class DiscoveryState {
   }
 
   /** The addresses of the device that the user selected or typed. */
-  addressesOf({
-    ref,
-    address,
-  }: {
-    readonly ref: string | null
-    readonly address: string | null
-  }): Outcome<readonly string[], ApiError> {
+  addressesOf(ref: string | null, address: string | null): Outcome<readonly string[], ApiError> {
     if (ref !== null) {
       const found = this.#discovered().find((each) => each.ref === ref)
       if (found !== undefined) return ok(found.addresses)
-      return fail(
-        userError(
-          'unknown-device',
-          message('pairing.not-nearby', 'That device is no longer nearby.'),
-        ),
+      return failWith(
+        'unknown-device',
+        message('pairing.not-nearby', 'That device is no longer nearby.'),
       )
     }
     const typed = address ?? ''
     const parsed = parseAddress(typed)
-    if (!parsed.ok) return fail(userError('malformed', parsed.error))
+    if (!parsed.ok) return failWith('malformed', parsed.error)
     const found = this.#discovered().find(({ addresses }) => addresses.includes(typed))
     if (found !== undefined) return ok([...new Set([typed, ...found.addresses])])
     return ok(onOurLinks(typed, this.#ports.listener.zones))
@@ -176,11 +166,11 @@ export class DiscoveryState {
     const own = localFirewall()
     if (own === null) return null
     const { port } = this.#ports.listener
-    return { name: firewallName(own), command: openingCommand(own, port, process.execPath) }
+    return { name: firewallNames[own], command: openingCommand(own, port, process.execPath) }
   }
 
   /** For the doctor. */
-  findings(): Pick<Examining, 'firewall' | 'isDiscovered' | 'multicast'> {
+  findings(): Pick<DiagnosisInput, 'firewall' | 'isDiscovered' | 'multicast'> {
     return {
       firewall: this.firewall(),
       isDiscovered: (record) => this.#isDiscovered(record),
@@ -208,10 +198,9 @@ export class DiscoveryState {
   }
 
   #unlinked(): readonly DeviceId[] {
-    const { roster, network, selfId } = this.#ports.member()
+    const { roster, network } = this.#ports.member()
     return roster
-      .addressBook()
-      .filter(({ id, removedAt }) => removedAt === null && id !== selfId)
+      .otherRecords()
       .filter((record) => !network.isOnline(record.id) && this.#isDiscovered(record))
       .map(({ id }) => id)
   }

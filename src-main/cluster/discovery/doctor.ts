@@ -60,30 +60,43 @@ export interface MemberInfo {
 
 export function doctorReport(info: DoctorInput): DoctorReport {
   const findings = [
-    addresses(info),
-    port(info),
-    multicast(info),
-    ...info.members.map((member) => connectionFinding(member, info)),
+    finding(message('doctor.addresses', 'Addresses of this device'), addresses(info)),
+    finding(message('doctor.port', 'Incoming connections'), port(info)),
+    finding(message('doctor.discovery', 'Device discovery'), multicast(info)),
+    ...info.members.map((member) =>
+      finding(
+        message('doctor.connection', 'Connection to {name}', { name: member.name }),
+        connection(member, info),
+      ),
+    ),
     ...permission(info),
-    ...info.members.flatMap(clock),
-    disk(info),
+    ...info.members.flatMap(({ name, clockAheadMs }) =>
+      clockAheadMs === null
+        ? []
+        : finding(message('doctor.clock', 'Clock on {name}', { name }), clock(clockAheadMs)),
+    ),
+    finding(message('doctor.storage', 'Storage on this device'), disk(info)),
   ]
   return { at: info.at, findings }
 }
 
-function finding(what: Message, state: Finding['state'], detail: Text): Finding {
+/** The result of one check. */
+type Result = { readonly state: Finding['state']; readonly detail: Text }
+
+const good = (detail: Text): Result => ({ state: 'good', detail })
+const warn = (detail: Text): Result => ({ state: 'warn', detail })
+const bad = (detail: Text): Result => ({ state: 'bad', detail })
+
+function finding(what: Message, { state, detail }: Result): Finding {
   return { ...textField('what', what), state, ...textField('detail', detail) }
 }
 
-function addresses({ networks }: DoctorInput): Finding {
-  const what = message('doctor.addresses', 'Addresses of this device')
+function addresses({ networks }: DoctorInput): Result {
   const formatted = networks
     .map(({ address, name, kind }) => `${address} (${name}${kind === 'tunnel' ? ', VPN' : ''})`)
     .join(', ')
-  if (formatted !== '') return finding(what, 'good', `${formatted}.`)
-  return finding(
-    what,
-    'bad',
+  if (formatted !== '') return good(`${formatted}.`)
+  return bad(
     message(
       'doctor.no-network',
       'This device isn’t connected to a network. Connect it by cable or Wi-Fi.',
@@ -91,18 +104,15 @@ function addresses({ networks }: DoctorInput): Finding {
   )
 }
 
-function port({ port, members, firewall }: DoctorInput): Finding {
-  const what = message('doctor.port', 'Incoming connections')
+function port({ port, members, firewall }: DoctorInput): Result {
   if (port !== null) {
     const open = message('doctor.port-open', 'Listening on port {port}.', { port })
     const how = firewall === null ? null : firewallAdvice(firewall)
-    return finding(what, 'good', sentences(open, how))
+    return good(sentences(open, how))
   }
   return members.length === 0
-    ? finding(what, 'good', message('doctor.port-unneeded', 'Not needed until you add a device.'))
-    : finding(
-        what,
-        'bad',
+    ? good(message('doctor.port-unneeded', 'Not needed until you add a device.'))
+    : bad(
         message(
           'doctor.port-closed',
           'Another program may be using Quire’s port. Quire tries again every few seconds.',
@@ -110,13 +120,10 @@ function port({ port, members, firewall }: DoctorInput): Finding {
       )
 }
 
-function multicast({ multicast, networks }: DoctorInput): Finding {
-  const what = message('doctor.discovery', 'Device discovery')
+function multicast({ multicast, networks }: DoctorInput): Result {
   const { isOn, receivesOwnPackets, others, failures } = multicast
   if (!isOn) {
-    return finding(
-      what,
-      'warn',
+    return warn(
       message(
         'doctor.discovery-off',
         'Turned off on this device. Quire still tries saved addresses and those you enter.',
@@ -124,16 +131,14 @@ function multicast({ multicast, networks }: DoctorInput): Finding {
     )
   }
   if (failures.some(({ code }) => code === 'EADDRINUSE')) {
-    return finding(
-      what,
-      'bad',
+    return bad(
       message(
         'doctor.discovery-port',
         'Another program is using UDP port 5353, which discovery needs. Quit it, or enter the address instead.',
       ),
     )
   }
-  const reason = failures.map(({ on, code }) =>
+  const sendErrors = failures.map(({ on, code }) =>
     message('doctor.discovery-send', 'Couldn’t send on {on} ({code}).', { on, code }),
   )
   if (others > 0) {
@@ -142,34 +147,22 @@ function multicast({ multicast, networks }: DoctorInput): Finding {
       '{others, plural, one {# other device} other {# other devices}} found.',
       { others },
     )
-    return finding(what, reason.length === 0 ? 'good' : 'warn', sentences(found, ...reason))
+    return sendErrors.length === 0 ? good(found) : warn(sentences(found, ...sendErrors))
   }
   if (receivesOwnPackets) {
     const isolated = message(
       'doctor.discovery-isolated',
       'No other devices found. Guest networks and some routers block discovery; enter the address instead.',
     )
-    return finding(what, 'warn', sentences(isolated, ...reason))
+    return warn(sentences(isolated, ...sendErrors))
   }
   if (networks.length === 0) {
-    return finding(
-      what,
-      'bad',
-      sentences(
-        message('doctor.discovery-no-network', 'Connect to a network to find devices.'),
-        ...reason,
-      ),
-    )
+    const advice = message('doctor.discovery-no-network', 'Connect to a network to find devices.')
+    return bad(sentences(advice, ...sendErrors))
   }
-  if (reason.length > 0)
-    return finding(
-      what,
-      'bad',
-      sentences(message('doctor.discovery-none', 'No devices found.'), ...reason),
-    )
-  return finding(
-    what,
-    'warn',
+  if (sendErrors.length > 0)
+    return bad(sentences(message('doctor.discovery-none', 'No devices found.'), ...sendErrors))
+  return warn(
     message(
       'doctor.discovery-blocked',
       'A firewall on this device may be blocking multicast (UDP port 5353). Enter the address instead.',
@@ -177,12 +170,11 @@ function multicast({ multicast, networks }: DoctorInput): Finding {
   )
 }
 
-function connectionFinding(
+function connection(
   { name, isOnline, isDiscovered, tried }: MemberInfo,
   { networks, firewall }: DoctorInput,
-): Finding {
-  const what = message('doctor.connection', 'Connection to {name}', { name })
-  if (isOnline) return finding(what, 'good', message('doctor.connected', 'Connected.'))
+): Result {
+  if (isOnline) return good(message('doctor.connected', 'Connected.'))
   const [first, ...others] = tried.map(({ address, result }) =>
     sentences(
       message('doctor.address-result', '{address}: {result}', { address, result: results[result] }),
@@ -190,19 +182,15 @@ function connectionFinding(
     ),
   )
   if (first === undefined)
-    return finding(
-      what,
-      'bad',
-      message('doctor.no-address', 'Its address is unknown. Open Quire on that device.'),
-    )
-  if (isDiscovered && tried.every(({ result }) => walls.has(result))) {
-    return finding(what, 'bad', walled(name, firewall))
+    return bad(message('doctor.no-address', 'Its address is unknown. Open Quire on that device.'))
+  if (isDiscovered && tried.every(({ result }) => blockedResults.has(result))) {
+    return bad(blockedAdvice(name, firewall))
   }
   const isNear = tried.some(({ result }) => result === 'answers')
-  return finding(what, isNear ? 'warn' : 'bad', sentences(first, ...others))
+  return { state: isNear ? 'warn' : 'bad', detail: sentences(first, ...others) }
 }
 
-const walls: ReadonlySet<Probed> = new Set(['silent', 'refused', 'no-way'])
+const blockedResults: ReadonlySet<Probed> = new Set(['silent', 'refused', 'no-way'])
 
 function firewallAdvice({ name, command }: FirewallInfo): Message {
   return needsAdministrator(command)
@@ -219,7 +207,7 @@ function firewallAdvice({ name, command }: FirewallInfo): Message {
 }
 
 /** Both devices dial each other, so both directions are blocked: by a firewall on each device, or by one between them. */
-function walled(name: string, firewall: FirewallInfo | null): Message {
+function blockedAdvice(name: string, firewall: FirewallInfo | null): Message {
   if (firewall === null) {
     return message(
       'doctor.blocked-there',
@@ -263,11 +251,11 @@ function elsewhere(
   const address = parseAddress(text)
   if (!address.ok || !isIPv4(address.value.host) || networks.length === 0) return null
   const { host } = address.value
-  const isNear = networks.some((network) => holds(network, host))
+  const isNear = networks.some((network) => contains(network, host))
   return isNear ? null : message('doctor.other-network', 'This address is on a different network.')
 }
 
-function holds({ address, prefix }: LocalNetwork, host: string): boolean {
+function contains({ address, prefix }: LocalNetwork, host: string): boolean {
   if (!isIPv4(address)) return false
   const list = new BlockList()
   list.addSubnet(address, prefix, 'ipv4')
@@ -279,47 +267,33 @@ function permission({ platform, members, multicast }: DoctorInput): readonly Fin
   const isCutOff = members.length > 0 && members.every(({ isOnline }) => !isOnline)
   if (platform !== 'darwin' || multicast.others > 0 || !(isCutOff || members.length === 0))
     return []
-  return [
-    finding(
-      message('doctor.permission', 'Local network permission'),
-      'warn',
-      message(
-        'doctor.permission-macos',
-        'Quire needs permission to find other devices. Turn it on in System Settings, Privacy & Security, Local Network.',
-      ),
-    ),
-  ]
+  const advice = message(
+    'doctor.permission-macos',
+    'Quire needs permission to find other devices. Turn it on in System Settings, Privacy & Security, Local Network.',
+  )
+  return [finding(message('doctor.permission', 'Local network permission'), warn(advice))]
 }
 
-function clock({ name, clockAheadMs }: MemberInfo): readonly Finding[] {
-  if (clockAheadMs === null) return []
-  const what = message('doctor.clock', 'Clock on {name}', { name })
-  const seconds = Math.round(Math.abs(clockAheadMs) / 1_000)
-  if (seconds === 0)
-    return [finding(what, 'good', message('doctor.clock-same', 'Matches this device.'))]
+function clock(aheadMs: number): Result {
+  const seconds = Math.round(Math.abs(aheadMs) / 1_000)
+  if (seconds === 0) return good(message('doctor.clock-same', 'Matches this device.'))
   const time = duration(seconds)
   const detail =
-    clockAheadMs > 0
+    aheadMs > 0
       ? message('doctor.clock-ahead', '{time} ahead of this device.', { time })
       : message('doctor.clock-behind', '{time} behind this device.', { time })
-  if (seconds * 1_000 <= clockSkewMsMax) return [finding(what, 'good', detail)]
-  return [
-    finding(
-      what,
-      'warn',
-      sentences(
-        detail,
-        message('doctor.clock-effect', 'Note times may look wrong, but syncing isn’t affected.'),
-      ),
-    ),
-  ]
+  if (seconds * 1_000 <= clockSkewMsMax) return good(detail)
+  const effect = message(
+    'doctor.clock-effect',
+    'Note times may look wrong, but syncing isn’t affected.',
+  )
+  return warn(sentences(detail, effect))
 }
 
-function disk({ failure, notices }: DoctorInput): Finding {
-  const what = message('doctor.storage', 'Storage on this device')
-  if (failure !== null) return finding(what, 'bad', failure)
-  if (notices.length > 0) return finding(what, 'warn', notices.join(' '))
-  return finding(what, 'good', message('doctor.storage-good', 'No problems found.'))
+function disk({ failure, notices }: DoctorInput): Result {
+  if (failure !== null) return bad(failure)
+  if (notices.length > 0) return warn(notices.join(' '))
+  return good(message('doctor.storage-good', 'No problems found.'))
 }
 
 function duration(seconds: number): Message {

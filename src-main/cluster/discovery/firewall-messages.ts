@@ -2,16 +2,12 @@ import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { LocalFirewall } from '../../host/local-firewall.ts'
 
-const names: Readonly<Record<LocalFirewall, Text>> = {
+/** The names as used inside a sentence. */
+export const firewallNames: Readonly<Record<LocalFirewall, Text>> = {
   ufw: 'ufw',
   firewalld: 'firewalld',
   windows: message('firewall.windows', 'Windows Firewall'),
   macos: message('firewall.macos', 'the macOS firewall'),
-}
-
-/** The name as used inside a sentence. */
-export function firewallName(firewall: LocalFirewall): Text {
-  return names[firewall]
 }
 
 /** The shell command that admits peers. `program` is this app's executable, for firewalls that filter by program. */

@@ -1,26 +1,27 @@
 import { z } from 'zod'
 import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
-import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { textField, userError } from '../../../src-shared/i18n/fields.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { textField } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { Reached } from '../../../src-shared/ipc/contract.ts'
 import { areAddresses } from '../../../src-shared/members/context.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
+import { deviceIdSchema } from '../../identity/schemas.ts'
 import { parseAddress } from '../../net/address.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Peers } from '../../net/peer-requests.ts'
-import type { ApiError } from '../../requests/errors.ts'
+import { type ApiError, failWith } from '../../requests/errors.ts'
 import type { AddressHints } from './address-hints.ts'
 
 /** Request by which a member tells a peer the addresses of a third member. */
 export const addressesRequest = 'group/where'
-const whereMs = 5_000
+const addressesTimeoutMs = 5_000
 /** How long to wait for a link after learning an address. */
 export const linkedMs = 5_000
 
 const addressesSchema = z.strictObject({
-  id: z.string().refine(isDeviceId),
+  id: deviceIdSchema,
   addresses: z.array(z.string()).refine(areAddresses),
 })
 
@@ -61,50 +62,41 @@ export class MemberAddresses {
     const { network } = this.#ports
     const record = this.#other(id)
     if (record === null) {
-      return fail(
-        userError('unknown-device', message('reach.unknown', 'That device isn’t in this group.')),
+      return failWith(
+        'unknown-device',
+        message('reach.unknown', 'That device isn’t in this group.'),
       )
     }
     const parsed = parseAddress(address)
-    if (!parsed.ok) return fail(userError('malformed', parsed.error))
+    if (!parsed.ok) return failWith('malformed', parsed.error)
     const { name } = record
+    const reached = (detail: Message) => ok(textField('detail', detail))
     if (network.isOnline(id))
-      return ok(
-        textField('detail', message('reach.already', '{name} is already connected.', { name })),
-      )
+      return reached(message('reach.already', '{name} is already connected.', { name }))
     const found = await network.probe(address, record.pin)
+    const params = { address, name }
     if (found === 'somebody-else') {
-      return fail(
-        userError(
-          'unreachable',
-          message('reach.other-device', 'Another device is at {address}, not {name}.', {
-            address,
-            name,
-          }),
-        ),
+      return failWith(
+        'unreachable',
+        message('reach.other-device', 'Another device is at {address}, not {name}.', params),
       )
     }
     if (found === 'not-ours') {
-      return fail(
-        userError(
-          'unreachable',
-          message('reach.not-quire', 'A program other than Quire answered at {address}.', {
-            address,
-          }),
-        ),
+      return failWith(
+        'unreachable',
+        message('reach.not-quire', 'A program other than Quire answered at {address}.', {
+          address,
+        }),
       )
     }
     const linking = this.link(id, [address])
     if (found === 'answers' && (await linking))
-      return ok(textField('detail', message('reach.connected', '{name} is connected.', { name })))
-    return ok(
-      textField(
-        'detail',
-        message(
-          'reach.silent',
-          '{name} isn’t responding at {address}. Quire will keep trying this address.',
-          { name, address },
-        ),
+      return reached(message('reach.connected', '{name} is connected.', { name }))
+    return reached(
+      message(
+        'reach.silent',
+        '{name} isn’t responding at {address}. Quire will keep trying this address.',
+        params,
       ),
     )
   }
@@ -118,17 +110,17 @@ export class MemberAddresses {
   }
 
   #other(id: DeviceId): MemberRecord | null {
-    const record = this.#ports.addressBook().find((each) => each.id === id)
-    return record === undefined || record.removedAt !== null || id === this.#ports.selfId
-      ? null
-      : record
+    const { addressBook, selfId } = this.#ports
+    const record = addressBook().find((each) => each.id === id)
+    return record?.removedAt === null && id !== selfId ? record : null
   }
 
   #notify(id: DeviceId, addresses: readonly string[]): void {
     const { peers } = this.#ports
     for (const other of peers.online()) {
       // A peer that misses this gets the addresses in the next hello.
-      if (other !== id) void peers.request(other, addressesRequest, { id, addresses }, whereMs)
+      if (other !== id)
+        void peers.request(other, addressesRequest, { id, addresses }, addressesTimeoutMs)
     }
   }
 }

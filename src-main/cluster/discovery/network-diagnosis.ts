@@ -1,73 +1,60 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import type { Message } from '../../../src-shared/i18n/message.ts'
 import type { DoctorReport } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { localNetworks } from '../../host/local-hosts.ts'
 import type { ClocksRead } from '../../net/network.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
+import { failureText } from '../failure.ts'
 import type { LocalMember } from '../local-member.ts'
 import type { Roster } from '../roster.ts'
-import { doctorReport, type FirewallInfo, type MemberInfo, type MulticastInfo } from './doctor.ts'
+import { type DoctorInput, doctorReport, type MemberInfo } from './doctor.ts'
 
 /** What the diagnosis needs of the membership. */
-export interface ExaminedMember {
-  readonly selfId: DeviceId
+export interface DiagnosedMember {
   readonly self: Pick<LocalMember, 'failure'>
-  readonly roster: Pick<Roster, 'addressBook'>
+  readonly roster: Pick<Roster, 'otherRecords'>
   readonly network: Pick<PeerNetwork, 'isOnline' | 'addressesOf' | 'clocksRead' | 'probe'>
 }
 
 /** Most addresses probed per member. The probes run in parallel; each takes up to a few seconds. */
 export const triedMax = 8
 
-export interface Examining {
+export interface DiagnosisInput
+  extends Pick<DoctorInput, 'port' | 'firewall' | 'multicast' | 'notices'> {
   readonly clock: Clock
-  readonly port: number | null
-  readonly firewall: FirewallInfo | null
-  readonly multicast: MulticastInfo
   /** About pending edits that were unreadable at this start. */
   readonly loss: Message | null
-  readonly notices: readonly string[]
+
   isDiscovered(record: MemberRecord): boolean
 }
 
 /** Probes the offline members and gathers the facts for the connection report. */
-export async function examined(member: ExaminedMember, of: Examining): Promise<DoctorReport> {
-  const others = member.roster
-    .addressBook()
-    .filter(({ id, removedAt }) => removedAt === null && id !== member.selfId)
-  const members = await Promise.all(
-    others.map(async (record) => {
-      return { ...(await memberInfoOf(member, record)), isDiscovered: of.isDiscovered(record) }
-    }),
-  )
+export async function diagnose(
+  { self, roster, network }: DiagnosedMember,
+  { clock, loss, isDiscovered, ...device }: DiagnosisInput,
+): Promise<DoctorReport> {
+  const probing = roster.otherRecords().map(async (record): Promise<MemberInfo> => {
+    const { id, name, pin } = record
+    const clockAheadMs = ahead(network.clocksRead(id))
+    const isOnline = network.isOnline(id)
+    const known = [...new Set([...network.addressesOf(id), ...record.addresses])].slice(0, triedMax)
+    const probe = async (address: string) => ({
+      address,
+      result: await network.probe(address, pin),
+    })
+    const tried = isOnline ? [] : await Promise.all(known.map(probe))
+    return { name, isOnline, tried, clockAheadMs, isDiscovered: isDiscovered(record) }
+  })
+  const members = await Promise.all(probing)
   return doctorReport({
-    at: of.clock.wall(),
+    ...device,
+    at: clock.wall(),
     platform: process.platform,
     networks: localNetworks(),
-    port: of.port,
-    firewall: of.firewall,
-    multicast: of.multicast,
     members,
-    failure: member.self.failure === null ? of.loss : causeOf(member.self.failure),
-    notices: of.notices,
+    failure: failureText(self.failure) ?? loss,
   })
-}
-
-async function memberInfoOf(
-  { network }: ExaminedMember,
-  record: MemberRecord,
-): Promise<Omit<MemberInfo, 'isDiscovered'>> {
-  const { id, name, pin } = record
-  const clockAheadMs = ahead(network.clocksRead(id))
-  if (network.isOnline(id)) return { name, isOnline: true, tried: [], clockAheadMs }
-  const known = [...new Set([...network.addressesOf(id), ...record.addresses])].slice(0, triedMax)
-  const tried = await Promise.all(
-    known.map(async (address) => ({ address, result: await network.probe(address, pin) })),
-  )
-  return { name, isOnline: false, tried, clockAheadMs }
 }
 
 function ahead(clocks: ClocksRead | null): number | null {

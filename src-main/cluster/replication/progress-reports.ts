@@ -48,29 +48,25 @@ export class ProgressReports {
     const table = this.#table()
     if (table === null) return
     this.receive(table)
-    const text = JSON.stringify(table)
-    this.#ticks++
-    if (text === this.#reported && this.#ticks < statusTicks) return
-    this.#ticks = 0
-    this.#reported = text
-    this.#ports.broadcast(table)
+    if (this.#isDue(table, statusTicks)) this.#ports.broadcast(table)
   }
 
   /** Called on other members at each tick. Broadcasts, because any member may lead next. */
   reportUptime(term: number): void {
-    const hours = this.#ports.hours.local
-    const text = JSON.stringify(hours)
+    const { hours: uptime, heartbeatMs, broadcast } = this.#ports
+    const hours = uptime.local
+    if (!this.#isDue(hours, hoursTicks)) return
+    broadcast({ term, commit: 0, heartbeatMs: heartbeatMs(), hours, rows: [] })
+  }
+
+  /** Counts a tick. A report is due if its content has changed, or after `everyTicks`. */
+  #isDue(content: unknown, everyTicks: number): boolean {
+    const text = JSON.stringify(content)
     this.#ticks++
-    if (text === this.#reported && this.#ticks < hoursTicks) return
+    if (text === this.#reported && this.#ticks < everyTicks) return false
     this.#ticks = 0
     this.#reported = text
-    this.#ports.broadcast({
-      term,
-      commit: 0,
-      heartbeatMs: this.#ports.heartbeatMs(),
-      hours,
-      rows: [],
-    })
+    return true
   }
 
   /** Forces the next report, even if nothing changed. */

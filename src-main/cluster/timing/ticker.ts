@@ -2,13 +2,13 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import { LateTimers } from './late-timers.ts'
 import { electionTicks, heartbeatTicks } from './raft-settings.ts'
 
-/** At rest a tick is this many times longer, which gives a heartbeat every 2 s. */
+/** In an idle group a tick is this many times longer, which gives a heartbeat every 2 s. */
 export const restSlowdown = 10
-/** Ticks without work after which a leader lets its group rest. */
+/** Ticks without work after which a leader lets its group idle. */
 export const quietTicks = 30
 /** Lower than the leader's: a follower starts counting later, and its clock may be slower. */
 const followerQuietTicks = quietTicks / 2
-/** A resting follower wakes after this many missed heartbeats, and uses the normal election timeout again. */
+/** An idle follower wakes after this many missed heartbeats, and uses the normal election timeout again. */
 const heartbeatsMissedMax = 2
 
 export interface TickerPorts {
@@ -26,8 +26,8 @@ export interface TickerPorts {
 }
 
 /**
- * Ticks a member, ten times slower while the group rests [E19]. Raft only counts ticks, so heartbeats and election timeouts
- * stretch alike. If members disagree about resting, the cost is at most one pre-vote, which wakes them all.
+ * Ticks a member, ten times slower while the group is idle [E19]. Raft only counts ticks, so heartbeats and election timeouts
+ * stretch alike. If members disagree about idling, the cost is at most one pre-vote, which wakes them all.
  */
 export class Ticker {
   readonly #ports: TickerPorts
@@ -67,7 +67,7 @@ export class Ticker {
       this.#timers.record(now - this.#tickedAt - intervalMs)
       this.#tickedAt = now
       if (this.#timers.areLate) this.#tickLate(now)
-      else if (this.#isIdle) this.#tickAtRest()
+      else if (this.#isIdle) this.#tickIdle()
       else this.#tick()
     })
   }
@@ -80,20 +80,20 @@ export class Ticker {
   /** Called when there is work, or a link opens or closes. */
   wake(): void {
     this.#quiet = 0
-    if (this.#isIdle) this.#switchTo('awake')
+    if (this.#isIdle) this.#switchTo('active')
   }
 
   recordLeaderContact(): void {
     this.#leaderContactAt = this.#ports.clock.now()
   }
 
-  /** Takes another member's `heartbeatMs`. Any member can wake the group; only the leader can let it rest. */
+  /** Takes another member's `heartbeatMs`. Any member can wake the group; only the leader can let it idle. */
   setPeerHeartbeat(heartbeatMs: number, isByLeader: boolean): void {
     const { tickMs, isIdle, announce } = this.#ports
     if (heartbeatMs <= heartbeatTicks * tickMs) {
       if (this.#isIdle) this.wake()
     } else if (isByLeader && !this.#isIdle) {
-      if (this.#quiet >= followerQuietTicks && isIdle()) this.#switchTo('resting')
+      if (this.#quiet >= followerQuietTicks && isIdle()) this.#switchTo('idle')
       else announce()
     }
   }
@@ -101,10 +101,10 @@ export class Ticker {
   #tick(): void {
     const { tick, isLeader, isIdle } = this.#ports
     tick()
-    if (++this.#quiet >= quietTicks && isLeader() && isIdle()) this.#switchTo('resting')
+    if (++this.#quiet >= quietTicks && isLeader() && isIdle()) this.#switchTo('idle')
   }
 
-  #tickAtRest(): void {
+  #tickIdle(): void {
     const { clock, tick, isLeader, isIdle } = this.#ports
     const isMissed = clock.now() - this.#leaderContactAt > heartbeatsMissedMax * this.heartbeatMs
     if (!isIdle() || (isMissed && !isLeader())) return this.wake()
@@ -122,9 +122,9 @@ export class Ticker {
     if (!isLeader() && silentMs > silentMsMax) forgetLeader()
   }
 
-  #switchTo(pace: 'resting' | 'awake'): void {
+  #switchTo(pace: 'idle' | 'active'): void {
     if (this.#stopClock === null) return
-    this.#isIdle = pace === 'resting'
+    this.#isIdle = pace === 'idle'
     this.start()
     this.#ports.announce()
   }

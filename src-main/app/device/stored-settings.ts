@@ -1,0 +1,32 @@
+import { type DeviceSettings, writeSettings } from '../../data-dir/device-settings.ts'
+import type { Disk } from '../../disk/disk.ts'
+import { RewrittenFile } from '../../disk/rewritten-file.ts'
+import type { Log } from '../../replica/ports.ts'
+
+/** The settings of a running device. A change takes effect at once, and is written in the background. */
+export class StoredSettings {
+  #current: DeviceSettings
+  readonly #file: RewrittenFile
+
+  constructor(settings: DeviceSettings, disk: Disk, log: Log) {
+    this.#current = settings
+    this.#file = new RewrittenFile(
+      () => writeSettings(disk, this.#current),
+      (error) => log.error(`app: settings: ${String(error)}`),
+    )
+  }
+
+  get current(): DeviceSettings {
+    return this.#current
+  }
+
+  save(change: Partial<DeviceSettings>): void {
+    this.#current = { ...this.#current, ...change }
+    this.#file.changed()
+  }
+
+  /** Resolves when the last write has finished or failed. */
+  settled(): Promise<void> {
+    return this.#file.settled()
+  }
+}
