@@ -2,8 +2,7 @@
 import { stat } from 'node:fs/promises'
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
 import type { Readable } from 'node:stream'
-import { readApiFile } from './api-file.ts'
-import { type ChannelAddress, readChannelFile } from './channel-file.ts'
+import { type ChannelAddress, readApiFile, readChannelFile } from './api-file.ts'
 
 export type ApiAddress = ChannelAddress | { readonly api: string; readonly token: string }
 

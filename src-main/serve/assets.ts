@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { extname, join, normalize, sep } from 'node:path'
 import { problemResponse } from './problem.ts'
+import { decodedOrNull } from './request.ts'
 
 /** Replaced in the page by the nonce of the content security policy. */
 export const noncePlaceholder = '__CSP_NONCE__'
@@ -38,17 +39,13 @@ export function contentSecurityPolicy(nonce: string, connect: string, files: str
 
 /** Serves a file of the built window. The page itself gets a fresh nonce at each load. */
 export async function serveAsset(root: string, path: string): Promise<Response> {
-  const name = path === '/' ? 'index.html' : decodedPath(path)
-  const file = name === null ? null : normalize(join(root, name))
-  if (file === null || !file.startsWith(root + sep)) {
-    return problemResponse('no-such-call', 'there is nothing at this address')
-  }
+  const name = path === '/' ? 'index.html' : decodedOrNull(path)
+  const file = name === null || name.includes('\0') ? null : normalize(join(root, name))
+  if (file === null || !file.startsWith(root + sep)) return notFound()
   const type = types[extname(file)]
   const isPage = extname(file) === '.html'
   const bytes = type === undefined ? null : await readOnce(file, !isPage)
-  if (type === undefined || bytes === null) {
-    return problemResponse('no-such-call', 'there is nothing at this address')
-  }
+  if (type === undefined || bytes === null) return notFound()
   if (isPage) return page(bytes.toString('utf8'))
   return new Response(bytes, {
     headers: {
@@ -58,6 +55,10 @@ export async function serveAsset(root: string, path: string): Promise<Response> 
       'x-content-type-options': 'nosniff',
     },
   })
+}
+
+function notFound(): Response {
+  return problemResponse('no-such-call', 'there is nothing at this address')
 }
 
 function page(html: string): Response {
@@ -74,20 +75,11 @@ function page(html: string): Response {
   })
 }
 
-function decodedPath(path: string): string | null {
-  try {
-    const decoded = decodeURIComponent(path)
-    return decoded.includes('\0') ? null : decoded
-  } catch {
-    return null // a stray percent sign
-  }
-}
-
 /** Assets by name in lower case, because some file systems take any case. */
 const assets = new Map<string, ReturnType<typeof readOrNull>>()
 
 /**
- * All answers share one copy: no token is needed to ask for a file many times and never read it. An asset's name holds its hash,
+ * All responses share one copy: no token is needed to ask for a file many times and never read it. An asset's name holds its hash,
  * so its copy is kept; the page changes with a build.
  */
 async function readOnce(file: string, isCached: boolean): ReturnType<typeof readOrNull> {

@@ -5,7 +5,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { bodyBytesMax, describeIssues } from '../../src-shared/ipc/schemas.ts'
 import { offloadLengthMin } from '../threads/threads.ts'
 import { jsonLimitError } from './json-limits.ts'
-import { problemResponse } from './problem.ts'
+import { ProblemError } from './problem.ts'
 
 /**
  * Fits the largest single edit with every unit escaped as six bytes, plus some overhead. The largest note also fits if it is
@@ -14,27 +14,24 @@ import { problemResponse } from './problem.ts'
 export const jsonBytesMax = 6 * bodyBytesMax + 64 * 1024
 
 /**
- * Reads and validates a JSON body; the error is a ready response. Reads Node's stream directly, because constructing a web
+ * Reads and validates a JSON body; throws a `ProblemError`. Reads Node's stream directly, because constructing a web
  * Request costs more than most calls do.
  */
-export async function readJson<T>(
-  request: IncomingMessage,
-  schema: z.ZodType<T>,
-): Promise<Outcome<T, Response>> {
+export async function readJson<T>(request: IncomingMessage, schema: z.ZodType<T>): Promise<T> {
   const type = request.headers['content-type'] ?? ''
   if (!/^application\/json\s*(;|$)/i.test(type)) {
-    return fail(problemResponse('wrong-content-type', 'the body must be application/json'))
+    throw new ProblemError('wrong-content-type', 'the body must be application/json')
   }
   const bytes = await readBytes(request, jsonBytesMax)
   if (bytes === null) {
-    return fail(problemResponse('too-large', `a request body has at most ${jsonBytesMax} bytes`))
+    throw new ProblemError('too-large', `a request body has at most ${jsonBytesMax} bytes`)
   }
   await gathered()
   const value = await parsed(bytes)
-  if (!value.ok) return fail(problemResponse('malformed', value.error))
+  if (!value.ok) throw new ProblemError('malformed', value.error)
   const result = schema.safeParse(value.value)
-  if (!result.success) return fail(problemResponse('malformed', describeIssues(result.error)))
-  return ok(result.data)
+  if (!result.success) throw new ProblemError('malformed', describeIssues(result.error))
+  return result.data
 }
 
 /** The whole body; null, without reading further, if it exceeds `max`. */

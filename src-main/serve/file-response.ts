@@ -1,8 +1,7 @@
 import { mediaKindOf, unknownType } from '../../src-shared/files/media.ts'
 import type { FileApi, OpenedFile } from '../attachments/file-api.ts'
 import { problemResponse } from './problem.ts'
-import { errorResponse } from './responses.ts'
-import { streamed } from './streamed.ts'
+import { streamed } from './responses.ts'
 
 /** URL prefix of attachments for browser pages. The page's key follows, then the part that `serveInlineFile` parses. */
 export const inlineFilesPath = '/files/'
@@ -21,30 +20,30 @@ export async function serveInlineFile(
     if (!files.requested.has(address))
       return problemResponse('no-such-file', 'no window has requested this image')
     const picture = await files.fromWeb(address)
-    if (!picture.ok) return errorResponse(picture.error)
+    if (!picture.ok) return problemResponse(picture.error.kind, picture.error.message)
     const { type, bytes } = picture.value
     return new Response(streamed(bytes), { headers: inlineHeaders(type) })
   }
   const opened = await files.content(name)
   if (opened === null) return problemResponse('no-such-file', 'the file is not on this device yet')
-  return fileResponse(opened, headers, 'shown')
+  return fileResponse(opened, headers, 'inline')
 }
 
 /**
- * Serves a file or one range of it (RFC 9110 §14). The headers keep a browser from running the file as a page. `use`: 'shown'
- * for media embedded in a Quire page, 'saved' for a download.
+ * Serves a file or one range of it (RFC 9110 §14). The headers keep a browser from running the file as a page. `inline` is for
+ * media embedded in a Quire page.
  */
 export function fileResponse(
   { info, stream }: OpenedFile,
   requestHeaders: Headers,
-  use: 'saved' | 'shown',
+  use: 'download' | 'inline',
 ): Response {
   const { size, type, hash } = info
   const tag = `"${hash}"`
   const headers: Record<string, string> = {
     etag: tag,
     'accept-ranges': 'bytes',
-    ...(use === 'saved' ? savedHeaders(type) : inlineHeaders(type)),
+    ...(use === 'download' ? downloadHeaders(type) : inlineHeaders(type)),
   }
   const known = (requestHeaders.get('if-none-match') ?? '').split(',').map((each) => each.trim())
   if (known.includes(tag) || known.includes('*'))
@@ -66,7 +65,7 @@ export function fileResponse(
   })
 }
 
-function savedHeaders(type: string): Record<string, string> {
+function downloadHeaders(type: string): Record<string, string> {
   return {
     'cache-control': 'private, no-cache',
     'content-type': type,

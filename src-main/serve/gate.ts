@@ -1,9 +1,5 @@
 import { timingSafeEqual } from 'node:crypto'
 
-export interface Gate {
-  readonly token: string
-}
-
 /** Any port is allowed, because an ssh tunnel arrives with the port of its other end. */
 const loopbackHost = /^(127\.0\.0\.1|localhost):[1-9]\d{0,4}$/i
 const portMax = 65_535
@@ -20,13 +16,13 @@ export function checkOrigin(host: string | null, origin: string | null): GateVer
   return origin === null || origin === `http://${host}` ? 'pass' : 'foreign-origin'
 }
 
-export function checkBearer(gate: Gate, authorization: string | null): GateVerdict {
+export function checkBearer(token: string, authorization: string | null): GateVerdict {
   const match = /^Bearer ([^\s]+)$/i.exec(authorization ?? '')
-  return match?.[1] !== undefined && isToken(gate, match[1]) ? 'pass' : 'no-token'
+  return match?.[1] !== undefined && isToken(token, match[1]) ? 'pass' : 'no-token'
 }
 
 /** Constant-time comparison. The token's length is not secret. */
-export function isToken(gate: Gate, given: string): boolean {
-  const [own, other] = [Buffer.from(gate.token), Buffer.from(given)]
-  return own.length === other.length && timingSafeEqual(own, other)
+export function isToken(token: string, given: string): boolean {
+  const [expected, other] = [Buffer.from(token), Buffer.from(given)]
+  return expected.length === other.length && timingSafeEqual(expected, other)
 }

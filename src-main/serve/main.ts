@@ -1,19 +1,18 @@
 import { randomBytes } from 'node:crypto'
-import { hostname } from 'node:os'
 import { type Device, openDevice } from '../app/device/open-device.ts'
 import { leavingDetail, quitWarning } from '../cluster/status-sentence.ts'
 import { RewrittenFile } from '../disk/rewritten-file.ts'
 import { systemClock } from '../host/system-clock.ts'
 import { removeApiFile, writeApiFile } from './api-file.ts'
 import { importInbox } from './inbox.ts'
-import type { ServeOptions } from './options.ts'
+import { deviceOptionsOf, type ServeOptions } from './options.ts'
 import { keepMemorySmall } from './resident-memory.ts'
 import { startServer } from './server.ts'
 
 /** 256 bits, new at each start. */
 const tokenBytes = 32
 /** Retry delay after a failed write of api.json, in ms. */
-const retellMs = 1_000
+const retryMs = 1_000
 
 export interface ServeMain {
   readonly options: ServeOptions
@@ -25,7 +24,7 @@ export interface ServeMain {
 
 /** Runs a headless device. Exit codes: 0 clean shutdown, 1 failed to start or had to stop. */
 export async function serveMain(main: ServeMain): Promise<void> {
-  const { dataDir, name, peerPort, peerHost, discovery, restoreFrom, mirror } = main.options
+  const { dataDir } = main.options
   process.umask(0o077)
   // The parent process may close our output pipes. That must not end this process, especially during shutdown.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined)
@@ -34,23 +33,15 @@ export async function serveMain(main: ServeMain): Promise<void> {
     serving ??= serveDevice(device, main)
     return serving
   }
-  const opened = await openDevice({
-    dataDir,
-    name: name ?? undefined,
-    defaultName: hostname(),
-    listen: { host: peerHost, port: peerPort },
-    discovery,
-    restoreFrom,
-    mirror,
-    early: (device) => void serve(device),
-  })
+  const early = (device: Device): void => void serve(device)
+  const opened = await openDevice({ ...deviceOptionsOf(main.options), early })
   if (!opened.ok) {
     const { kind, message } = opened.error
     if (serving !== null) {
       await serving
       await removeApiFile(dataDir)
     }
-    return leave(1, kind === 'locked' ? keyLockedText(dataDir) : message)
+    return exitWith(kind === 'locked' ? keyLockedText(dataDir) : message)
   }
   await importInbox(dataDir, opened.value)
   await serve(opened.value)
@@ -69,7 +60,7 @@ async function serveDevice(device: Device, { options, assets, onReady }: ServeMa
     .catch((error: Error) => (apiPort === 0 && usual !== 0 ? listen(0) : Promise.reject(error)))
     .catch(async (error: Error) => {
       await device.close()
-      return leave(1, `The local API cannot listen on port ${usual}: ${error.message}.`)
+      return exitWith(`The local API cannot listen on port ${usual}: ${error.message}.`)
     })
   await device.apiListens(Number(new URL(server.url).port))
   const announce = (): Promise<void> =>
@@ -83,23 +74,27 @@ async function serveDevice(device: Device, { options, assets, onReady }: ServeMa
   // A full disk is not fatal: the write is retried, and the ready line below also gives the address.
   const apiFile = new RewrittenFile(announce, (error) => {
     device.log.error(`serve: api.json: ${String(error)}`)
-    setTimeout(() => apiFile.changed(), retellMs).unref()
+    setTimeout(() => apiFile.changed(), retryMs).unref()
   })
   apiFile.changed()
   await apiFile.settled()
   device.subscribe(() => apiFile.changed(), ['device'])
-  const end = once(async () => {
+  const shutDown = async (): Promise<void> => {
     await server.close()
     const { outbox, members } = await device.status()
-    const words = quitWarning(outbox.pending, members.filter(({ removed }) => !removed).length)
-    if (words !== null) process.stderr.write(`${words} ${leavingDetail}\n`)
+    const warning = quitWarning(outbox.pending, members.filter(({ removed }) => !removed).length)
+    if (warning !== null) process.stderr.write(`${warning} ${leavingDetail}\n`)
     await device.close()
     await removeApiFile(dataDir)
     process.exit(0)
-  })
-  process.on('SIGTERM', end)
-  process.on('SIGINT', end)
-  process.on('SIGHUP', end)
+  }
+  let isEnding = false
+  for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) {
+    process.on(signal, () => {
+      if (!isEnding) shutDown().catch((error: Error) => exitWith(error.message))
+      isEnding = true
+    })
+  }
   // Treat resuming like waking from sleep: this device may have missed changes.
   process.on('SIGCONT', () => device.woke())
   const ready = {
@@ -118,16 +113,7 @@ function keyLockedText(dataDir: string): string {
   return `This device’s key is in the system keychain, which only the desktop app can open. Start the desktop app, or get a new key with: quire device --data-dir ${JSON.stringify(dataDir)} recover`
 }
 
-function once(end: () => Promise<void>): () => void {
-  let begun = false
-  return () => {
-    if (begun) return
-    begun = true
-    end().catch((error: Error) => leave(1, error.message))
-  }
-}
-
-function leave(code: number, line: string): never {
+function exitWith(line: string): never {
   process.stderr.write(`${line}\n`)
-  process.exit(code)
+  process.exit(1)
 }

@@ -1,7 +1,8 @@
 import { isIP } from 'node:net'
-import { homedir } from 'node:os'
+import { homedir, hostname } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { DeviceOptions } from '../app/device/open-device.ts'
 
 /** Options of `quire serve` and the desktop app. Port 0 means any free port. */
 export interface ServeOptions {
@@ -58,6 +59,14 @@ export function serveOptionsOf(
     ...(values.restore === undefined ? {} : { restoreFrom: resolve(from, values.restore) }),
     ...(values.mirror === undefined ? {} : { mirror: resolve(from, values.mirror) }),
   })
+}
+
+/** The options as `openDevice` takes them. */
+export function deviceOptionsOf(options: ServeOptions): DeviceOptions {
+  const { dataDir, name, peerHost, peerPort, discovery, restoreFrom, mirror } = options
+  const listen = { host: peerHost, port: peerPort }
+  const names = { name: name ?? undefined, defaultName: hostname() }
+  return { dataDir, ...names, listen, discovery, restoreFrom, mirror }
 }
 
 /** Where this platform keeps an application's data. */

@@ -12,9 +12,9 @@ import type { Device } from '../app/device/open-device.ts'
 import {
   type ChannelAddress,
   readChannelFile,
-  removeChannelFile,
+  removeApiFile,
   writeChannelFile,
-} from './channel-file.ts'
+} from './api-file.ts'
 import { createChannelServer } from './server.ts'
 
 export interface PrivateChannel {
@@ -63,7 +63,7 @@ export function publishChannel(device: Device, dataDir: string): () => Promise<v
   const published = publish().catch(log)
   return async () => {
     const channel = await published
-    await removeChannelFile(dataDir)
+    await removeApiFile(dataDir, 'channel.json')
     await channel?.close()
   }
 }

@@ -8,8 +8,8 @@ export interface Problem {
   readonly detail: string
 }
 
-/** Refusals that only the HTTP layer makes. */
-export type GateKind =
+/** The errors that only the HTTP layer has. */
+type HttpErrorKind =
   | 'no-token'
   | 'foreign-origin'
   | 'foreign-host'
@@ -19,12 +19,9 @@ export type GateKind =
   | 'busy'
   | 'broken'
 
-interface Row {
-  readonly status: number
-  readonly title: string
-}
+export type ProblemKind = ApiErrorKind | HttpErrorKind
 
-const rows: Readonly<Record<ApiErrorKind | GateKind, Row>> = {
+const rows: Readonly<Record<ProblemKind, Pick<Problem, 'status' | 'title'>>> = {
   malformed: { status: 400, title: 'Invalid request' },
   'no-token': { status: 401, title: 'A valid token is required' },
   'wrong-code': { status: 403, title: 'Wrong code' },
@@ -54,15 +51,26 @@ const rows: Readonly<Record<ApiErrorKind | GateKind, Row>> = {
   stopped: { status: 503, title: 'This device can’t save changes' },
 }
 
-export function problem(kind: ApiErrorKind | GateKind, detail: string): Problem {
+export function problem(kind: ProblemKind, detail: string): Problem {
   const { status, title } = rows[kind]
   return { type: `urn:quire:problem:${kind}`, title, status, detail }
 }
 
-export function problemResponse(kind: ApiErrorKind | GateKind, detail: string): Response {
+export function problemResponse(kind: ProblemKind, detail: string): Response {
   const body = problem(kind, detail)
   return new Response(JSON.stringify(body), {
     status: body.status,
     headers: { 'content-type': 'application/problem+json' },
   })
+}
+
+/** Ends a route. The server responds with the problem, whose `detail` is the message. */
+export class ProblemError extends Error {
+  override readonly name = 'ProblemError'
+  readonly kind: ProblemKind
+
+  constructor(kind: ProblemKind, detail: string) {
+    super(detail)
+    this.kind = kind
+  }
 }

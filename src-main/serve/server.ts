@@ -5,14 +5,13 @@ import { Hono } from 'hono'
 import type { Device } from '../app/device/open-device.ts'
 import { handlers } from '../app/device/window-handlers.ts'
 import type { Log } from '../replica/ports.ts'
-import type { Api } from './api.ts'
 import { serveAsset } from './assets.ts'
 import { boundedConnections, type Connections, connectionsMax } from './connections.ts'
 import { inlineFilesPath, serveInlineFile } from './file-response.ts'
-import { checkBearer, checkOrigin, type Gate, type GateVerdict } from './gate.ts'
+import { checkBearer, checkOrigin, type GateVerdict } from './gate.ts'
 import { PageKeys } from './page-keys.ts'
-import { type GateKind, problemResponse } from './problem.ts'
-import { pathOf } from './responses.ts'
+import { ProblemError, problemResponse } from './problem.ts'
+import { type Api, pathOf } from './request.ts'
 import { attachmentRoutes } from './routes/attachments.ts'
 import { backupRoutes } from './routes/backups.ts'
 import { dailyRoutes } from './routes/daily.ts'
@@ -54,27 +53,19 @@ interface Options {
   readonly beforeResponse: () => void
 }
 
-type RouteOptions = Pick<Options, 'device' | 'log' | 'beforeResponse'> & {
+interface RouteOptions extends Omit<Options, 'port' | 'assets'> {
   readonly assets: string | null
+  readonly keys: PageKeys
+  readonly connections: Connections
 }
 
 /** The local API and the window's files, on loopback only. */
 export async function startServer(options: Options): Promise<ApiServer> {
-  const gate = { token: options.token }
   const connections = boundedConnections()
-  const keys = new PageKeys()
-  const app = routes(options, { gate, keys, connections })
-  const server = await listen(app, options, connections)
+  const shared = { ...options, connections, keys: new PageKeys() }
+  const server = await listen(routes(shared), options, connections)
   const { port } = server.address() as AddressInfo
-  const windows = windowSockets({
-    gate,
-    keys,
-    device: options.device,
-    handlers: handlers(options.device),
-    log: options.log,
-    connections,
-    beforeResponse: options.beforeResponse,
-  })
+  const windows = windowSockets({ ...shared, handlers: handlers(options.device) })
   server.on('upgrade', (request, socket, head) => windows.upgrade(request, socket, head))
   return {
     url: `http://127.0.0.1:${port}`,
@@ -89,24 +80,19 @@ export async function startServer(options: Options): Promise<ApiServer> {
 
 /** The same calls for the private channel, without the window. The server does not listen yet. */
 export function createChannelServer(device: Device, token: string): Server {
-  const connections = boundedConnections()
-  const options = {
+  const app = routes({
     device,
+    token,
     assets: null,
     log: device.log,
     beforeResponse: () => device.checkOwner(),
-  }
-  const app = routes(options, { gate: { token }, keys: new PageKeys(), connections })
+    keys: new PageKeys(),
+    connections: boundedConnections(),
+  })
   // Electron's protocol handlers need the real Request and Response.
   const handler = getRequestListener(app.fetch, { overrideGlobalObjects: false })
   // Only this user can connect, and an import from a slow disk may take hours.
   return createServer({ requestTimeout: 0 }, handler)
-}
-
-interface Guards {
-  readonly gate: Gate
-  readonly keys: PageKeys
-  readonly connections: Connections
 }
 
 function listen(app: Api, { port, log }: Options, connections: Connections): Promise<Server> {
@@ -133,7 +119,8 @@ function listen(app: Api, { port, log }: Options, connections: Connections): Pro
   })
 }
 
-function routes(options: RouteOptions, { gate, keys, connections }: Guards): Api {
+function routes(options: RouteOptions): Api {
+  const { device, token, assets, keys, connections } = options
   const app: Api = new Hono()
   app.use('*', async (c, next) => {
     options.beforeResponse()
@@ -141,34 +128,34 @@ function routes(options: RouteOptions, { gate, keys, connections }: Guards): Api
     return verdict === 'pass' ? next() : gateErrorResponse(verdict)
   })
   app.use('/v1/*', async (c, next) => {
-    const verdict = checkBearer(gate, c.req.header('authorization') ?? null)
+    const verdict = checkBearer(token, c.req.header('authorization') ?? null)
     if (verdict !== 'pass') return gateErrorResponse(verdict)
     connections.proven(c.env.incoming.socket)
-    await options.device.whenOpen()
+    await device.whenOpen()
     return next()
   })
-  noteRoutes(app, options.device)
-  linkRoutes(app, options.device)
-  dailyRoutes(app, options.device)
-  textRoutes(app, options.device)
-  nameRoutes(app, options.device)
-  historyRoutes(app, options.device)
-  deviceRoutes(app, options.device)
-  transferRoutes(app, options.device, connections)
-  attachmentRoutes(app, options.device)
-  backupRoutes(app, options.device)
-  eventRoutes(app, options.device)
+  noteRoutes(app, device)
+  linkRoutes(app, device)
+  dailyRoutes(app, device)
+  textRoutes(app, device)
+  nameRoutes(app, device)
+  historyRoutes(app, device)
+  deviceRoutes(app, device)
+  transferRoutes(app, device, connections)
+  attachmentRoutes(app, device)
+  backupRoutes(app, device)
+  eventRoutes(app, device)
   app.get(`${inlineFilesPath}:key/:name`, async (c) => {
     if (!keys.has(c.req.param('key'))) return problemResponse('no-such-call', 'unknown page key')
     connections.proven(c.env.incoming.socket)
-    return serveInlineFile(options.device.files, c.req.raw)
+    return serveInlineFile(device.files, c.req.raw)
   })
   rejectOtherMethods(app)
   app.all('/v1/*', () => problemResponse('no-such-call', 'see docs/api.md for the routes'))
-  const { assets } = options
   if (assets !== null) app.get('*', (c) => serveAsset(assets, pathOf(c.req.url) ?? ''))
   app.all('*', () => problemResponse('wrong-method', 'pages are read-only'))
   app.onError((error) => {
+    if (error instanceof ProblemError) return problemResponse(error.kind, error.message)
     options.log.error(`serve: a request broke: ${error.stack ?? error.message}`)
     return problemResponse('broken', 'Something went wrong. Your saved notes are safe.')
   })
@@ -199,7 +186,7 @@ const reasons: Readonly<Record<Exclude<GateVerdict, 'pass'>, string>> = {
 }
 
 function gateErrorResponse(verdict: Exclude<GateVerdict, 'pass'>): Response {
-  const response = problemResponse(verdict satisfies GateKind, reasons[verdict])
+  const response = problemResponse(verdict, reasons[verdict])
   response.headers.set('connection', 'close')
   if (verdict === 'no-token') response.headers.set('www-authenticate', 'Bearer')
   return response

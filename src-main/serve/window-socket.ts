@@ -1,21 +1,21 @@
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type RawData, type WebSocket, WebSocketServer } from 'ws'
+import { z } from 'zod'
 import { type UserError, userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import { type CallName, isCallName } from '../../src-shared/ipc/calls.ts'
 import { type EventName, eventNames } from '../../src-shared/ipc/contract.ts'
 import type { DeviceEvent } from '../app/api/device-events.ts'
 import type { Device } from '../app/device/open-device.ts'
-import type { Handlers } from '../app/device/window-handlers.ts'
-import { MalformedRequest } from '../app/device/window-handlers.ts'
+import { type Handlers, MalformedRequest } from '../app/device/window-handlers.ts'
 import type { Log } from '../replica/ports.ts'
 import { jsonBytesMax } from './body.ts'
 import type { Connections } from './connections.ts'
-import { checkOrigin, type Gate, isToken } from './gate.ts'
+import { checkOrigin, isToken } from './gate.ts'
 import { jsonLimitError } from './json-limits.ts'
 import { keyProtocolPrefix, type PageKeys } from './page-keys.ts'
-import { pathOf } from './responses.ts'
+import { pathOf } from './request.ts'
 
 export const windowPath = '/v1/window'
 export const windowProtocol = 'quire.window.v1'
@@ -29,6 +29,10 @@ export const windowBytesWaitingMax = 64 * 1024 * 1024
 export const windowRequestsMax = 256
 export const windowsMax = 64
 const pingMs = 20_000
+const tooManyRequests = userError(
+  'not-now',
+  message('socket.busy', 'Too many requests at once. Try again.'),
+)
 
 export interface WindowSockets {
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void
@@ -36,7 +40,7 @@ export interface WindowSockets {
 }
 
 interface Options {
-  readonly gate: Gate
+  readonly token: string
   readonly keys: PageKeys
   readonly device: Device
   readonly handlers: Handlers
@@ -56,7 +60,7 @@ export function windowSockets(options: Options): WindowSockets {
   let opened = 0
   return {
     upgrade(request, socket, head) {
-      const error = checkUpgrade(options.gate, request, server.clients.size)
+      const error = checkUpgrade(options.token, request, server.clients.size)
       if (error !== null) {
         // Destroy the socket after the reply, because the client could keep it half-open for ever.
         const response = `HTTP/1.1 ${error}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`
@@ -66,7 +70,7 @@ export function windowSockets(options: Options): WindowSockets {
       options.connections.proven(socket)
       server.handleUpgrade(request, socket, head, (page) => {
         opened++
-        options.keys.open(page, given(request, keyProtocolPrefix))
+        options.keys.open(page, offered(request, keyProtocolPrefix))
         page.on('close', () => options.keys.close(page))
         serveWindow(page, `page-${opened}`, options)
       })
@@ -78,19 +82,18 @@ export function windowSockets(options: Options): WindowSockets {
   }
 }
 
-function checkUpgrade(gate: Gate, request: IncomingMessage, open: number): string | null {
+function checkUpgrade(token: string, request: IncomingMessage, open: number): string | null {
   const { host, origin } = request.headers
   const verdict = checkOrigin(host ?? null, origin ?? null)
   if (verdict !== 'pass') return '403 Forbidden'
   if (pathOf(request.url ?? '') !== windowPath) return '404 Not Found'
-  const token = given(request, tokenProtocolPrefix)
-  if (token === undefined || !isToken(gate, token)) return '401 Unauthorized'
-  if (given(request, windowProtocol) === undefined) return '400 Bad Request'
+  if (!isToken(token, offered(request, tokenProtocolPrefix) ?? '')) return '401 Unauthorized'
+  if (offered(request, windowProtocol) === undefined) return '400 Bad Request'
   return open >= windowsMax ? '503 Service Unavailable' : null
 }
 
 /** The rest of the offered subprotocol that starts with `prefix`. */
-function given(request: IncomingMessage, prefix: string): string | undefined {
+function offered(request: IncomingMessage, prefix: string): string | undefined {
   const protocols = (request.headers['sec-websocket-protocol'] ?? '').split(',')
   const found = protocols.map((name) => name.trim()).find((name) => name.startsWith(prefix))
   return found?.slice(prefix.length)
@@ -120,15 +123,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
     options.beforeResponse()
     const frame = isBinary ? null : parseFrame(data.toString())
     if (frame === null) return page.close(1003, 'invalid request')
-    if (inFlight >= windowRequestsMax) {
-      return send({
-        id: frame.id,
-        problem: userError(
-          'not-now',
-          message('socket.busy', 'Too many requests at once. Try again.'),
-        ),
-      })
-    }
+    if (inFlight >= windowRequestsMax) return send({ id: frame.id, problem: tooManyRequests })
     inFlight++
     handlers[frame.call](frame.ask, window)
       .then((response) => send({ id: frame.id, answer: response }))
@@ -151,24 +146,18 @@ function isFor(event: DeviceEvent, window: string): boolean {
   return event.name !== ('note' satisfies EventName) || event.windows.includes(window)
 }
 
-interface Frame {
-  readonly id: number
-  readonly call: CallName
-  readonly ask: unknown
-}
+const frameSchema = z.object({
+  id: z.int(),
+  call: z.custom<CallName>(isCallName),
+  ask: z.unknown().optional(),
+})
 
-function parseFrame(text: string): Frame | null {
-  if (jsonLimitError(text) !== null) return null
-  let value: unknown
+function parseFrame(text: string): z.infer<typeof frameSchema> | null {
   try {
-    value = JSON.parse(text)
+    return jsonLimitError(text) === null ? frameSchema.parse(JSON.parse(text)) : null
   } catch {
-    return null // the caller closes the socket: a Quire page sends only JSON
+    return null // the caller closes the socket: a Quire page sends only valid frames
   }
-  if (typeof value !== 'object' || value === null) return null
-  const { id, call, ask } = value as Record<string, unknown>
-  if (typeof id !== 'number' || !Number.isSafeInteger(id)) return null
-  return isCallName(call) ? { id, call, ask } : null
 }
 
 function problemOf(error: unknown, log: Log): UserError {

@@ -1,8 +1,7 @@
-import { hostname } from 'node:os'
 import { app, clipboard, safeStorage } from 'electron'
 import { type Device, isKeyLocked, openDevice } from '../app/device/open-device.ts'
 import { appVersion } from '../app/version.ts'
-import type { ServeOptions } from '../serve/options.ts'
+import { deviceOptionsOf, type ServeOptions } from '../serve/options.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { keyRing } from './key-ring.ts'
 import { openPath } from './outside.ts'
@@ -18,11 +17,11 @@ export async function openWithRetry(
   settings: SettingsFile,
   early: (device: Device) => void,
 ): Promise<Device | 'again' | null> {
-  const { dataDir, name, peerHost, peerPort, discovery, restoreFrom, mirror } = options
+  const { dataDir } = options
   for (let isKeyLost = false; ; ) {
     const { vault, caution } = await keyRing(safeStorage, process.platform)
-    const liesOpen = caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault)))
-    if (liesOpen && !settings.get().isOpenKeyAgreed) {
+    const isUnprotected = caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault)))
+    if (isUnprotected && !settings.get().isOpenKeyAgreed) {
       const choice = await askChoice(openKeyQuestion(process.platform), {
         notes: dataDir,
         details: caution.text,
@@ -36,13 +35,7 @@ export async function openWithRetry(
       vault,
       caution,
       isKeyLost,
-      dataDir,
-      name: name ?? undefined,
-      defaultName: hostname(),
-      listen: { host: peerHost, port: peerPort },
-      discovery,
-      restoreFrom,
-      mirror,
+      ...deviceOptionsOf(options),
       early: (device) => {
         isShown = true
         early(device)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { checkBearer, checkOrigin, isToken } from '../../src-main/serve/gate.ts'
 
-const gate = { token: 'a'.repeat(64) }
+const token = 'a'.repeat(64)
 
 test('Host must be 127.0.0.1 or localhost, with any port', () => {
   for (const host of ['127.0.0.1:4810', '127.0.0.1:1', 'localhost:65535']) {
@@ -40,18 +40,18 @@ test('an Origin, where there is one, must be our own', () => {
 })
 
 test('only the complete, correct token is accepted', () => {
-  expect(checkBearer(gate, `Bearer ${gate.token}`)).toBe('pass')
-  expect(checkBearer(gate, `bearer ${gate.token}`)).toBe('pass')
+  expect(checkBearer(token, `Bearer ${token}`)).toBe('pass')
+  expect(checkBearer(token, `bearer ${token}`)).toBe('pass')
   for (const given of [
     null,
     '',
     'Bearer',
-    `Basic ${gate.token}`,
-    `Bearer ${gate.token}a`,
+    `Basic ${token}`,
+    `Bearer ${token}a`,
     'Bearer aa',
-    gate.token,
+    token,
   ]) {
-    expect(checkBearer(gate, given), String(given)).toBe('no-token')
+    expect(checkBearer(token, given), String(given)).toBe('no-token')
   }
-  expect(isToken(gate, '')).toBe(false)
+  expect(isToken(token, '')).toBe(false)
 })

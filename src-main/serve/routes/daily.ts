@@ -1,54 +1,28 @@
 import { z } from 'zod'
-import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { daySchema, tasksLimitMax } from '../../../src-shared/ipc/daily-calls.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import type { Api } from '../api.ts'
-import { readJson } from '../body.ts'
-import { problemResponse } from '../problem.ts'
-import {
-  badWait,
-  errorResponse,
-  json,
-  queryOf,
-  waitOf,
-  wholeNumber,
-  written,
-} from '../responses.ts'
-import { noNote } from './notes.ts'
+import { type Api, bodyOf, limitOf, malformed, noteIdOf, queryOf, waitOf } from '../request.ts'
+import { json, unwrap, written } from '../responses.ts'
 
 const tasksLimitDefault = 1_000
 const tickSchema = z.strictObject({ done: z.boolean() })
 
-export function dailyRoutes(app: Api, device: Device): void {
+export function dailyRoutes(app: Api, { daily }: Device): void {
   app.post('/v1/daily', async (c) => {
-    const wait = waitOf(queryOf(c.req.url))
-    if (wait === null) return badWait()
-    const day = await readJson(c.env.incoming, daySchema)
-    if (!day.ok) return day.error
-    const opened = await device.daily.open(day.value, wait)
-    if (!opened.ok) return errorResponse(opened.error)
-    const { written: write, ...note } = opened.value
+    const wait = waitOf(c)
+    const { written: write, ...note } = unwrap(await daily.open(await bodyOf(c, daySchema), wait))
     return json(note, write?.state === 'saved' ? 202 : note.state === 'created' ? 201 : 200)
   })
 
   app.get('/v1/tasks', async (c) => {
-    const query = queryOf(c.req.url)
-    const by = query.get('by') ?? 'note'
-    const limit = wholeNumber(query.get('limit') ?? String(tasksLimitDefault))
-    if (by !== 'note' && by !== 'due') return problemResponse('malformed', 'by: note or due')
-    if (limit === null || limit < 1 || limit > tasksLimitMax) {
-      return problemResponse('malformed', `limit: a number from 1 to ${tasksLimitMax}`)
-    }
-    return json(await device.daily.tasks({ by, limit }))
+    const by = queryOf(c, 'by') ?? 'note'
+    if (by !== 'note' && by !== 'due') throw malformed('by: note or due')
+    return json(await daily.tasks({ by, limit: limitOf(c, tasksLimitDefault, tasksLimitMax) }))
   })
 
   app.patch('/v1/notes/:id/tasks/:key', async (c) => {
-    const { id, key } = c.req.param()
-    if (!isNoteId(id)) return noNote(id)
-    const wait = waitOf(queryOf(c.req.url))
-    if (wait === null) return badWait()
-    const tick = await readJson(c.env.incoming, tickSchema)
-    if (!tick.ok) return tick.error
-    return written(await device.daily.tick({ id, key, done: tick.value.done }, wait), 200)
+    const [id, wait] = [noteIdOf(c), waitOf(c)]
+    const { done } = await bodyOf(c, tickSchema)
+    return written(await daily.tick({ id, key: c.req.param('key'), done }, wait))
   })
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { isDeviceId } from '../../../src-shared/base/ids.ts'
+import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/contract.ts'
 import { keptNotesMessage } from '../../../src-shared/ipc/kept-notes.ts'
 import {
@@ -10,13 +10,12 @@ import {
   votersSchema,
 } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import type { Api } from '../api.ts'
-import { readJson } from '../body.ts'
 import { metricsText, metricsType } from '../metrics.ts'
-import { problemResponse } from '../problem.ts'
-import { errorResponse, json, outcome } from '../responses.ts'
+import { ProblemError } from '../problem.ts'
+import { type Api, bodyOf, type RouteContext } from '../request.ts'
+import { json, unwrap } from '../responses.ts'
 
-/** Not strict: a script may pass on the joiner's whole answer to POST /v1/pairing. */
+/** Not strict: a script may pass on the joiner's whole response to POST /v1/pairing. */
 const addSchema = z
   .object({
     ref: z.string().min(1).max(addressInputLengthMax).optional(),
@@ -31,99 +30,76 @@ const renameSchema = z.strictObject({ name: deviceNameSchema })
 const reachSchema = z.strictObject({ address: z.string().trim().min(1).max(addressInputLengthMax) })
 const welcomeSchema = z.strictObject({ welcome: z.boolean() })
 const replaceSchema = z.strictObject({ by: z.string().refine(isDeviceId) })
-/** Also used by POST /v1/voters. */
-const leaderSchema = z.strictObject({ deviceId: z.string().refine(isDeviceId) })
+const oneDeviceSchema = z.strictObject({ deviceId: z.string().refine(isDeviceId) })
 
 const microsecondsPerSecond = 1_000_000
 
 export function deviceRoutes(app: Api, device: Device): void {
+  const { group, pairing } = device
   app.get('/v1/status', async () => json(statusOf(await device.status())))
   app.delete('/v1/status/notice', async () => {
-    await device.whenOpen()
     device.dismiss('keptNotes')
     return json(statusOf(await device.status()))
   })
-  app.get('/v1/doctor', async () => json(await device.group.doctor()))
-  app.get('/v1/discovery', async () => json({ devices: await device.pairing.nearby() }))
+  app.get('/v1/doctor', async () => json(await group.doctor()))
+  app.get('/v1/discovery', async () => json({ devices: await pairing.nearby() }))
 
-  app.get('/v1/pairing', async () => json(await device.pairing.state()))
+  app.get('/v1/pairing', async () => json(await pairing.state()))
   app.post('/v1/pairing', async () => {
-    const opened = await device.pairing.open()
-    if (!opened.ok) return errorResponse(opened.error)
-    const { code, expiresAt, address, otherAddresses, opening } = opened.value
+    const { code, expiresAt, address, otherAddresses, opening } = unwrap(await pairing.open())
     return json({ code, expiresAt, address, otherAddresses, opening }, 201)
   })
-  app.post('/v1/pairing/host', async () => outcome(await device.pairing.host(), 201))
+  app.post('/v1/pairing/host', async () => json(unwrap(await pairing.host()), 201))
   app.post('/v1/pairing/answer', async (c) => {
-    const request = await readJson(c.env.incoming, welcomeSchema)
-    return request.ok ? json(await device.pairing.respond(request.value.welcome)) : request.error
+    const { welcome } = await bodyOf(c, welcomeSchema)
+    return json(await pairing.respond(welcome))
   })
-  app.delete('/v1/pairing', async () => json(await device.pairing.close()))
+  app.delete('/v1/pairing', async () => json(await pairing.close()))
 
   app.post('/v1/devices', async (c) => {
-    const request = await readJson(c.env.incoming, addSchema)
-    if (!request.ok) return request.error
-    const { ref, address, code, notes } = request.value
-    const bring = notes === 'bring'
-    const added = await device.pairing.add({
-      ref: ref ?? null,
-      address: address ?? null,
-      code,
-      bring,
-    })
-    return outcome(added, 201)
+    const { ref = null, address = null, code, notes } = await bodyOf(c, addSchema)
+    return json(unwrap(await pairing.add({ ref, address, code, bring: notes === 'bring' })), 201)
   })
 
   app.post('/v1/devices/:id/address', async (c) => {
-    const id = c.req.param('id')
-    if (!isDeviceId(id)) return noDevice(id)
-    const request = await readJson(c.env.incoming, reachSchema)
-    if (!request.ok) return request.error
-    return outcome(await device.group.reach(id, request.value.address), 200)
+    const id = deviceIdOf(c)
+    const { address } = await bodyOf(c, reachSchema)
+    return json(unwrap(await group.reach(id, address)))
   })
 
   app.patch('/v1/devices/:id', async (c) => {
-    const id = c.req.param('id')
-    if (!isDeviceId(id)) return noDevice(id)
-    const request = await readJson(c.env.incoming, renameSchema)
-    if (!request.ok) return request.error
-    const renamed = await device.group.rename(id, request.value.name)
-    return renamed.ok ? json({ id, name: request.value.name }) : errorResponse(renamed.error)
+    const id = deviceIdOf(c)
+    const { name } = await bodyOf(c, renameSchema)
+    unwrap(await group.rename(id, name))
+    return json({ id, name })
   })
 
   app.delete('/v1/devices/:id', async (c) => {
-    const id = c.req.param('id')
-    if (!isDeviceId(id)) return noDevice(id)
-    const removed = await device.group.remove(id)
-    return removed.ok ? json({ id }) : errorResponse(removed.error)
+    const id = deviceIdOf(c)
+    unwrap(await group.remove(id))
+    return json({ id })
   })
 
   app.post('/v1/devices/:id/replace', async (c) => {
-    const id = c.req.param('id')
-    if (!isDeviceId(id)) return noDevice(id)
-    const request = await readJson(c.env.incoming, replaceSchema)
-    if (!request.ok) return request.error
-    const replaced = await device.group.remove(id, request.value.by)
-    return replaced.ok ? json({ id, by: request.value.by }) : errorResponse(replaced.error)
+    const id = deviceIdOf(c)
+    const { by } = await bodyOf(c, replaceSchema)
+    unwrap(await group.remove(id, by))
+    return json({ id, by })
   })
 
-  app.get('/v1/outbox', async () => json({ notes: await device.group.unsent() }))
+  app.get('/v1/outbox', async () => json({ notes: await group.unsent() }))
 
-  app.get('/v1/recover', async () => json(await device.group.recovering()))
+  app.get('/v1/recover', async () => json(await group.recovering()))
   app.post('/v1/recover', async (c) => {
-    const request = await readJson(c.env.incoming, confirmSchema)
-    if (!request.ok) return request.error
-    const recovered = await device.group.recover(request.value.confirm)
-    if (!recovered.ok) return errorResponse(recovered.error)
+    const { confirm } = await bodyOf(c, confirmSchema)
+    const { backup } = unwrap(await group.recover(confirm))
     const { device: self, cluster } = await device.status()
-    return json({ deviceId: self.id, clusterId: cluster.id, backup: recovered.value.backup })
+    return json({ deviceId: self.id, clusterId: cluster.id, backup })
   })
-  app.get('/v1/erase', async () => json(await device.group.erasing()))
+  app.get('/v1/erase', async () => json(await group.erasing()))
   app.post('/v1/erase', async (c) => {
-    const request = await readJson(c.env.incoming, confirmSchema)
-    if (!request.ok) return request.error
-    const erased = await device.group.erase(request.value.confirm)
-    if (!erased.ok) return errorResponse(erased.error)
+    const { confirm } = await bodyOf(c, confirmSchema)
+    unwrap(await group.erase(confirm))
     return json({ deviceId: (await device.status()).device.id })
   })
 
@@ -139,30 +115,27 @@ export function deviceRoutes(app: Api, device: Device): void {
   })
 
   app.post('/v1/leader', async (c) => {
-    const request = await readJson(c.env.incoming, leaderSchema)
-    if (!request.ok) return request.error
-    const { deviceId } = request.value
-    const led = await device.group.lead(deviceId)
-    return led.ok ? json({ deviceId }) : errorResponse(led.error)
+    const { deviceId } = await bodyOf(c, oneDeviceSchema)
+    unwrap(await group.lead(deviceId))
+    return json({ deviceId })
   })
 
   app.post('/v1/voters', async (c) => {
-    const request = await readJson(c.env.incoming, leaderSchema)
-    if (!request.ok) return request.error
-    const { deviceId } = request.value
-    const votes = await device.group.letVote(deviceId)
-    return votes.ok ? json({ deviceId }) : errorResponse(votes.error)
+    const { deviceId } = await bodyOf(c, oneDeviceSchema)
+    unwrap(await group.letVote(deviceId))
+    return json({ deviceId })
   })
   app.put('/v1/voters', async (c) => {
-    const request = await readJson(c.env.incoming, votersSchema)
-    if (!request.ok) return request.error
-    const result = await device.group.setVoterLimit(request.value.most)
-    return result.ok ? json(request.value) : errorResponse(result.error)
+    const { most } = await bodyOf(c, votersSchema)
+    unwrap(await group.setVoterLimit(most))
+    return json({ most })
   })
 }
 
-function noDevice(id: string): Response {
-  return problemResponse('unknown-device', `there is no device ${id.slice(0, 64)}`)
+function deviceIdOf(c: RouteContext): DeviceId {
+  const id = c.req.param('id') ?? ''
+  if (isDeviceId(id)) return id
+  throw new ProblemError('unknown-device', `there is no device ${id.slice(0, 64)}`)
 }
 
 /** The status without the fields that only the window needs. */
@@ -191,6 +164,6 @@ export function statusOf(status: Status) {
 export function memberOf(member: MemberStatus) {
   const { id, name, role, online, matchIndex, holds, isLeader, isSelf, removed } = member
   const { addresses, lastSeen, isApart } = member
-  const standing = { id, name, role, online, matchIndex, holds, isLeader, isSelf, removed }
-  return { ...standing, ...(isApart ? { isApart } : {}), addresses, lastSeen }
+  const fields = { id, name, role, online, matchIndex, holds, isLeader, isSelf, removed }
+  return { ...fields, ...(isApart ? { isApart } : {}), addresses, lastSeen }
 }

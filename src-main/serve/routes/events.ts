@@ -1,6 +1,5 @@
-import type { DeviceEvent } from '../../app/api/device-events.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import type { Api } from '../api.ts'
+import type { Api } from '../request.ts'
 import { memberOf, statusOf } from './devices.ts'
 
 /** Interval of the comment lines that keep an idle stream from being closed, in ms. */
@@ -23,10 +22,12 @@ export function eventRoutes(app: Api, device: Device): void {
             controller.close()
           }
           const timer = setInterval(() => send(': still here\n\n'), keepAliveMs)
-          const unsubscribe = device.subscribe((event) => {
-            const streamEvent = toStreamEvent(event)
-            if (streamEvent !== null)
-              send(`event: ${streamEvent.name}\ndata: ${JSON.stringify(streamEvent.data)}\n\n`)
+          const emit = (name: string, data: unknown): void =>
+            send(`event: ${name}\ndata: ${JSON.stringify(data)}\n\n`)
+          const unsubscribe = device.subscribe(({ name, event }) => {
+            if (name === 'applied') emit('note', event)
+            else if (name === 'status') emit('status', statusOf(event))
+            else if (name === 'member') emit('member', memberOf(event))
           }, streamedEvents)
           stop = () => {
             clearInterval(timer)
@@ -45,16 +46,3 @@ export function eventRoutes(app: Api, device: Device): void {
 }
 
 const streamedEvents = ['applied', 'status', 'member'] as const
-
-function toStreamEvent(event: DeviceEvent): { name: string; data: unknown } | null {
-  switch (event.name) {
-    case 'applied':
-      return { name: 'note', data: event.event }
-    case 'status':
-      return { name: 'status', data: statusOf(event.event) }
-    case 'member':
-      return { name: 'member', data: memberOf(event.event) }
-    default:
-      return null
-  }
-}

@@ -1,5 +1,4 @@
 import { z } from 'zod'
-import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteVersion, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
 import {
   choiceSchema,
@@ -8,20 +7,18 @@ import {
 } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { listLimitDefault, listLimitMax } from '../../notes/reading/note-list.ts'
-import type { Wait } from '../../requests/wait.ts'
-import type { Api } from '../api.ts'
-import { readJson } from '../body.ts'
-import { problemResponse } from '../problem.ts'
 import {
-  badWait,
-  errorResponse,
-  json,
+  type Api,
+  bodyOf,
+  limitOf,
+  malformed,
+  noteIdOf,
   queryOf,
+  type RouteContext,
   waitOf,
   wholeNumber,
-  written,
-} from '../responses.ts'
-import { noNote } from './notes.ts'
+} from '../request.ts'
+import { json, unwrap, written } from '../responses.ts'
 
 const resolveSchema = z.strictObject({ resolve: choiceSchema, places: conflictChoicesSchema })
 
@@ -36,88 +33,57 @@ function versionInfo({ rev, index, term, deviceId, deviceName, at }: NoteVersion
 }
 
 /** The versions of a note, and merges that wait for a review. */
-export function historyRoutes(app: Api, device: Device): void {
+export function historyRoutes(app: Api, { versions }: Device): void {
   app.get('/v1/notes/:id/history', async (c) => {
-    const id = c.req.param('id')
-    if (!isNoteId(id)) return noNote(id)
-    const query = queryOf(c.req.url)
-    const limit = wholeNumber(query.get('limit') ?? String(listLimitDefault))
-    if (limit === null || limit < 1 || limit > listLimitMax) {
-      return problemResponse('malformed', `limit: a number from 1 to ${listLimitMax}`)
-    }
-    const cursor = query.get('cursor') || null
-    if (cursor !== null && wholeNumber(cursor) === null) {
-      return problemResponse('malformed', 'cursor: invalid')
-    }
-    const page = await device.versions.list(id, { limit, cursor })
-    if (!page.ok) return errorResponse(page.error)
-    const { versions, cursor: next, isComplete: complete, kept } = page.value
-    const retention = retentionOf(kept)
-    return json({ versions: versions.map(versionInfo), cursor: next, complete, retention, kept })
+    const id = noteIdOf(c)
+    const limit = limitOf(c, listLimitDefault, listLimitMax)
+    const cursor = queryOf(c, 'cursor') || null
+    if (cursor !== null && wholeNumber(cursor) === null) throw malformed('cursor: invalid')
+    const page = unwrap(await versions.list(id, { limit, cursor }))
+    return json({
+      versions: page.versions.map(versionInfo),
+      cursor: page.cursor,
+      complete: page.isComplete,
+      retention: retentionOf(page.kept),
+      kept: page.kept,
+    })
   })
 
   app.delete('/v1/notes/:id/history', async (c) => {
-    const id = c.req.param('id')
-    if (!isNoteId(id)) return noNote(id)
-    const query = queryOf(c.req.url)
-    const before = wholeNumber(query.get('before') ?? '')
-    if (before === null) {
-      return problemResponse('malformed', 'before: expected the oldest revision to keep')
-    }
-    const wait = waitOf(query)
-    return wait === null ? badWait() : written(await device.versions.forget(id, before, wait), 200)
+    const id = noteIdOf(c)
+    const before = wholeNumber(queryOf(c, 'before') ?? '')
+    if (before === null) throw malformed('before: expected the oldest revision to keep')
+    return written(await versions.forget(id, before, waitOf(c)))
   })
 
-  app.get('/v1/notes/:id/history/:rev', (c) =>
-    named(c.req, async (id, rev) => {
-      const version = await device.versions.read(id, rev)
-      if (!version.ok) return errorResponse(version.error)
-      return json({ id, ...versionInfo(version.value), body: version.value.text })
-    }),
-  )
-
-  app.post('/v1/notes/:id/history/:rev/restore', (c) =>
-    named(c.req, async (id, rev, wait) =>
-      written(await device.versions.revert(id, rev, wait), 200),
-    ),
-  )
-
-  app.get('/v1/notes/:id/receipts', async (c) => {
-    const id = c.req.param('id')
-    if (!isNoteId(id)) return noNote(id)
-    const reviews = await device.versions.reviews(id)
-    return reviews.ok ? json({ receipts: reviews.value }) : errorResponse(reviews.error)
+  app.get('/v1/notes/:id/history/:rev', async (c) => {
+    const [id, rev] = [noteIdOf(c), revisionOf(c)]
+    waitOf(c) // a read does not wait, but has always rejected an invalid value
+    const version = unwrap(await versions.read(id, rev))
+    return json({ id, ...versionInfo(version), body: version.text })
   })
+
+  app.post('/v1/notes/:id/history/:rev/restore', async (c) =>
+    written(await versions.revert(noteIdOf(c), revisionOf(c), waitOf(c))),
+  )
+
+  app.get('/v1/notes/:id/receipts', async (c) =>
+    json({ receipts: unwrap(await versions.reviews(noteIdOf(c))) }),
+  )
 
   app.post('/v1/notes/:id/receipts/:review', async (c) => {
-    const id = c.req.param('id')
-    if (!isNoteId(id)) return noNote(id)
-    const review = reviewSchema.safeParse(c.req.param('review'))
-    if (!review.success)
-      return problemResponse('malformed', 'the review id: expected a revision number or "title"')
-    const wait = waitOf(queryOf(c.req.url))
-    if (wait === null) return badWait()
-    const request = await readJson(c.env.incoming, resolveSchema)
-    if (!request.ok) return request.error
-    const { resolve: as, places } = request.value
-    const resolving = { review: review.data, as, places }
-    return written(await device.versions.resolve(id, resolving, wait), 200)
+    const id = noteIdOf(c)
+    const review = reviewSchema.safeParse(c.req.param('review')).data
+    if (review === undefined)
+      throw malformed('the review id: expected a revision number or "title"')
+    const wait = waitOf(c)
+    const { resolve: as, places } = await bodyOf(c, resolveSchema)
+    return written(await versions.resolve(id, { review, as, places }, wait))
   })
 }
 
-interface Named {
-  readonly url: string
-  param(name: 'id' | 'rev'): string
-}
-
-async function named(
-  request: Named,
-  handler: (id: NoteId, rev: number, wait: Wait) => Promise<Response>,
-): Promise<Response> {
-  const id = request.param('id')
-  if (!isNoteId(id)) return noNote(id)
-  const rev = wholeNumber(request.param('rev'))
-  if (rev === null) return problemResponse('malformed', 'the revision: expected a number')
-  const wait = waitOf(queryOf(request.url))
-  return wait === null ? badWait() : handler(id, rev, wait)
+function revisionOf(c: RouteContext): number {
+  const rev = wholeNumber(c.req.param('rev') ?? '')
+  if (rev === null) throw malformed('the revision: expected a number')
+  return rev
 }

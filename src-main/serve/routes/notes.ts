@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { isNoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import {
   changesSchema,
@@ -11,40 +11,25 @@ import {
   titleInputLengthMax,
 } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import type { ListNotes, NoteDetail } from '../../notes/reading/note-list.ts'
-import { listLimitDefault, listLimitMax } from '../../notes/reading/note-list.ts'
+import { listLimitDefault, listLimitMax, type NoteDetail } from '../../notes/reading/note-list.ts'
 import type { EditNote } from '../../notes/writes/write-requests.ts'
-import type { Wait } from '../../requests/wait.ts'
-import type { Api } from '../api.ts'
-import { readJson } from '../body.ts'
-import { problemResponse } from '../problem.ts'
 import {
-  badWait,
-  errorResponse,
-  json,
+  type Api,
+  bodyOf,
+  flagOf,
+  limitOf,
+  malformed,
+  noteIdOf,
   queryOf,
   waitOf,
-  wholeNumber,
-  written,
-  yesOrNo,
-} from '../responses.ts'
-import { toJson as serveInlineFile } from './attachments.ts'
+} from '../request.ts'
+import { json, unwrap, written } from '../responses.ts'
+import { fileToJson } from './attachments.ts'
 
 const title = z.string().max(titleInputLengthMax)
 /** Only bounds parsing. The device checks the real limit in UTF-8 bytes, which results in 413. */
 const body = z.string().max(2 * mergedBodyBytesMax)
 
-const createSchema = z.strictObject({
-  id: z.string().refine(isNoteId, '32 hexadecimal digits').optional(),
-  title: title.nullable().optional(),
-  body: body.optional(),
-  tags: tagsSchema.optional(),
-  ...someFields,
-  createdAt: timeSchema.optional(),
-  updatedAt: timeSchema.optional(),
-})
-const putSchema = z.strictObject({ body, baseRev: z.int().min(0).optional(), ...someFields })
-const changeSchema = z.strictObject({ baseRev: z.int().min(0), changes: changesSchema })
 const edits = {
   title: title.nullable().optional(),
   tags: tagsSchema.optional(),
@@ -52,6 +37,13 @@ const edits = {
   createdAt: timeSchema.optional(),
   updatedAt: timeSchema.optional(),
 }
+const createSchema = z.strictObject({
+  id: z.string().refine(isNoteId, '32 hexadecimal digits').optional(),
+  body: body.optional(),
+  ...edits,
+})
+const putSchema = z.strictObject({ body, baseRev: z.int().min(0).optional(), ...someFields })
+const changeSchema = z.strictObject({ baseRev: z.int().min(0), changes: changesSchema })
 const editSchema = z
   .strictObject(edits)
   .refine(
@@ -69,110 +61,70 @@ const patchSchema = z.looseObject({}).transform((fields, context) => {
   return z.NEVER
 })
 
-type Write = (id: NoteId, wait: Wait) => Promise<Response>
-
-export function noteRoutes(app: Api, device: Device): void {
+export function noteRoutes(app: Api, { notes, files }: Device): void {
   app.get('/v1/notes', async (c) => {
-    const request = parseListParams(queryOf(c.req.url))
-    if (typeof request === 'string') return problemResponse('malformed', request)
-    const page = await device.notes.list(request)
-    if (!page.ok) return errorResponse(page.error)
-    const notes = page.value.notes.map(async (note) => ({
+    const request = {
+      query: queryOf(c, 'query') || null,
+      tag: queryOf(c, 'tag') || null,
+      notebook: queryOf(c, 'notebook') || null,
+      trashed: flagOf(c, 'trashed'),
+      limit: limitOf(c, listLimitDefault, listLimitMax),
+      cursor: queryOf(c, 'cursor') || null,
+    }
+    const page = unwrap(await notes.list(request))
+    const rows = page.notes.map(async (note) => ({
       ...listed(note),
-      files: (await device.files.linkedFrom(note.id)).map(serveInlineFile),
+      files: (await files.linkedFrom(note.id)).map(fileToJson),
     }))
-    return json({ notes: await Promise.all(notes), cursor: page.value.cursor })
+    return json({ notes: await Promise.all(rows), cursor: page.cursor })
   })
 
   app.post('/v1/notes', async (c) => {
-    const wait = waitOf(queryOf(c.req.url))
-    if (wait === null) return badWait()
-    const request = await readJson(c.env.incoming, createSchema)
-    if (!request.ok) return request.error
+    const wait = waitOf(c)
     // Null means the same as an absent field.
-    const given = Object.entries(request.value).filter(([, value]) => value !== null)
-    return written(await device.notes.create(Object.fromEntries(given), wait), 201)
+    const given = Object.entries(await bodyOf(c, createSchema)).filter(([, each]) => each !== null)
+    return written(await notes.create(Object.fromEntries(given), wait), 201)
   })
 
   app.get('/v1/notes/:id', async (c) => {
-    const id = c.req.param('id')
-    if (!isNoteId(id)) return noNote(id)
-    const read = c.req.query('read')
-    if (read !== undefined && read !== 'linearizable' && read !== 'local') {
-      return problemResponse('malformed', 'read: linearizable, or local (the default)')
+    const id = noteIdOf(c)
+    const read = queryOf(c, 'read') ?? 'local'
+    if (read !== 'linearizable' && read !== 'local') {
+      throw malformed('read: linearizable, or local (the default)')
     }
-    const note = await device.notes.read(id, { linearizable: read === 'linearizable' })
-    return note.ok ? json(detailed(note.value)) : errorResponse(note.error)
+    return json(detailed(unwrap(await notes.read(id, { linearizable: read === 'linearizable' }))))
   })
 
-  const writing = (c: { req: { param(name: 'id'): string; url: string } }, write: Write) => {
-    const id = c.req.param('id')
-    if (!isNoteId(id)) return noNote(id)
-    const wait = waitOf(queryOf(c.req.url))
-    return wait === null ? badWait() : write(id, wait)
-  }
+  app.put('/v1/notes/:id', async (c) => {
+    const [id, wait] = [noteIdOf(c), waitOf(c)]
+    const { baseRev = null, ...note } = await bodyOf(c, putSchema)
+    return written(await notes.putText(id, { ...note, baseRev }, wait))
+  })
 
-  app.put('/v1/notes/:id', (c) =>
-    writing(c, async (id, wait) => {
-      const request = await readJson(c.env.incoming, putSchema)
-      if (!request.ok) return request.error
-      const { baseRev = null } = request.value
-      return written(await device.notes.putText(id, { ...request.value, baseRev }, wait), 200)
-    }),
+  app.patch('/v1/notes/:id', async (c) => {
+    const [id, wait] = [noteIdOf(c), waitOf(c)]
+    const request = await bodyOf(c, patchSchema)
+    if ('changes' in request) return written(await notes.changeText(id, request, wait))
+    return written(await notes.edit(id, request as EditNote, wait))
+  })
+
+  app.delete('/v1/notes/:id', async (c) => {
+    const [id, wait] = [noteIdOf(c), waitOf(c)]
+    return written(await (flagOf(c, 'purge') ? notes.purge(id, wait) : notes.trash(id, wait)))
+  })
+
+  app.post('/v1/notes/:id/restore', async (c) =>
+    written(await notes.restore(noteIdOf(c), waitOf(c))),
   )
-
-  app.patch('/v1/notes/:id', (c) =>
-    writing(c, async (id, wait) => {
-      const request = await readJson(c.env.incoming, patchSchema)
-      if (!request.ok) return request.error
-      if ('changes' in request.value)
-        return written(await device.notes.changeText(id, request.value, wait), 200)
-      return written(await device.notes.edit(id, request.value as EditNote, wait), 200)
-    }),
-  )
-
-  app.delete('/v1/notes/:id', (c) =>
-    writing(c, async (id, wait) => {
-      const purge = yesOrNo(c.req.query('purge') ?? 'false')
-      if (purge === null) return problemResponse('malformed', 'purge: true or false')
-      const done = purge ? device.notes.purge(id, wait) : device.notes.trash(id, wait)
-      return written(await done, 200)
-    }),
-  )
-
-  app.post('/v1/notes/:id/restore', (c) =>
-    writing(c, async (id, wait) => written(await device.notes.restore(id, wait), 200)),
-  )
-}
-
-export function noNote(id: string): Response {
-  return problemResponse('not-found', `there is no note ${id.slice(0, 64)}`)
-}
-
-function parseListParams(query: URLSearchParams): ListNotes | string {
-  const trashed = query.get('trashed')
-  const limit = wholeNumber(query.get('limit') ?? String(listLimitDefault))
-  if (trashed !== null && yesOrNo(trashed) === null) return 'trashed: true or false'
-  if (limit === null || limit < 1 || limit > listLimitMax) {
-    return `limit: a number from 1 to ${listLimitMax}`
-  }
-  return {
-    query: query.get('query') || null,
-    tag: query.get('tag') || null,
-    notebook: query.get('notebook') || null,
-    trashed: trashed === null ? null : yesOrNo(trashed),
-    limit,
-    cursor: query.get('cursor') || null,
-  }
 }
 
 function listed(note: NoteSummary) {
   const { id, title, titleDerived, rev, tags, trashed, createdAt, updatedAt, durability } = note
-  const places = { tags, inlineTags: note.inlineTags ?? [], trashed, ...fieldsIn(note) }
-  return { id, title, titleDerived, rev, ...places, createdAt, updatedAt, durability }
+  const metadata = { tags, inlineTags: note.inlineTags ?? [], trashed, ...fieldsIn(note) }
+  return { id, title, titleDerived, rev, ...metadata, createdAt, updatedAt, durability }
 }
 
 function detailed({ summary, body: text, draft, pending, files }: NoteDetail) {
-  const note = { ...listed(summary), body: text, files: files.map(serveInlineFile) }
+  const note = { ...listed(summary), body: text, files: files.map(fileToJson) }
   return pending === 0 ? note : { ...note, draft: draft ?? text, pending }
 }

@@ -4,12 +4,9 @@ import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { type NoteSummary, searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { queryLengthMax } from '../../../src-shared/notes/query.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import type { Api } from '../api.ts'
-import { readJson } from '../body.ts'
 import { matchNotes, similarNotes } from '../note-lookup.ts'
-import { problemResponse } from '../problem.ts'
-import { badWait, json, queryOf, waitOf, wholeNumber, written } from '../responses.ts'
-import { noNote } from './notes.ts'
+import { type Api, bodyOf, limitOf, malformed, noteIdOf, queryOf, waitOf } from '../request.ts'
+import { json, written } from '../responses.ts'
 
 const searchLimitDefault = 100
 const appendSchema = z.strictObject({ text: z.string().min(1) })
@@ -17,24 +14,20 @@ const mergeSchema = z.strictObject({ base: z.string(), body: z.string() })
 
 export function textRoutes(app: Api, { notes }: Pick<Device, 'notes'>): void {
   app.get('/v1/search', async (c) => {
-    const params = queryOf(c.req.url)
-    const query = params.get('query') ?? ''
-    const limit = wholeNumber(params.get('limit') ?? String(searchLimitDefault))
+    const query = queryOf(c, 'query') ?? ''
     if (query.length > queryLengthMax) {
-      return problemResponse('malformed', `A search can have at most ${queryLengthMax} characters.`)
+      throw malformed(`A search can have at most ${queryLengthMax} characters.`)
     }
-    if (limit === null || limit < 1 || limit > searchLimitMax) {
-      return problemResponse('malformed', `limit: a number from 1 to ${searchLimitMax}`)
-    }
+    const limit = limitOf(c, searchLimitDefault, searchLimitMax)
     const request = {
       query,
       within: { kind: 'all' },
       limit: Math.min(limit + 1, searchLimitMax),
     } as const
     const { hits, isComplete } = await notes.search(request)
-    const shown = hits.slice(0, limit)
-    const summaries = await notes.summaries(shown.map(({ id }) => id))
-    const found = shown.flatMap(({ excerpt }, at) => {
+    const page = hits.slice(0, limit)
+    const summaries = await notes.summaries(page.map(({ id }) => id))
+    const found = page.flatMap(({ excerpt }, at) => {
       const note = summaries[at]
       return note ? [{ ...brief(note), excerpt }] : []
     })
@@ -42,8 +35,8 @@ export function textRoutes(app: Api, { notes }: Pick<Device, 'notes'>): void {
   })
 
   app.get('/v1/lookup', async (c) => {
-    const name = queryOf(c.req.url).get('name') ?? ''
-    if (name.trim() === '') return problemResponse('malformed', 'name: a title or an id')
+    const name = queryOf(c, 'name') ?? ''
+    if (name.trim() === '') throw malformed('name: a title or an id')
     const [byId] = isNoteId(name) ? await notes.summaries([name]) : []
     const all = byId ? [byId] : await notes.all()
     const found = matchNotes(all, name)
@@ -52,22 +45,14 @@ export function textRoutes(app: Api, { notes }: Pick<Device, 'notes'>): void {
   })
 
   app.post('/v1/notes/:id/append', async (c) => {
-    const id = c.req.param('id')
-    if (!isNoteId(id)) return noNote(id)
-    const wait = waitOf(queryOf(c.req.url))
-    if (wait === null) return badWait()
-    const request = await readJson(c.env.incoming, appendSchema)
-    if (!request.ok) return request.error
-    return written(await notes.appendText(id, request.value.text, wait), 200)
+    const [id, wait] = [noteIdOf(c), waitOf(c)]
+    const { text } = await bodyOf(c, appendSchema)
+    return written(await notes.appendText(id, text, wait))
   })
 
   app.post('/v1/notes/:id/merge', async (c) => {
-    const id = c.req.param('id')
-    if (!isNoteId(id)) return noNote(id)
-    const wait = waitOf(queryOf(c.req.url))
-    if (wait === null) return badWait()
-    const request = await readJson(c.env.incoming, mergeSchema)
-    return request.ok ? written(await notes.mergeText(id, request.value, wait), 200) : request.error
+    const [id, wait] = [noteIdOf(c), waitOf(c)]
+    return written(await notes.mergeText(id, await bodyOf(c, mergeSchema), wait))
   })
 }
 

@@ -3,12 +3,10 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { chosenNotesSchema, sourceSchema } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { uploadBytesMax, uploadTooLarge } from '../../import/limits.ts'
-import type { Api } from '../api.ts'
-import { readJson } from '../body.ts'
 import type { Connections } from '../connections.ts'
-import { problemResponse } from '../problem.ts'
-import { json, outcome, yesOrNo } from '../responses.ts'
-import { streamed } from '../streamed.ts'
+import { ProblemError } from '../problem.ts'
+import { type Api, bodyOf, flagOf, malformed } from '../request.ts'
+import { json, streamed, unwrap } from '../responses.ts'
 
 const archiveTypes = /^application\/(zip|x-zip-compressed|octet-stream|x-tar|gzip)\s*(;|$)/i
 /** How long the address of a download waits for its one use, in ms. */
@@ -18,21 +16,17 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
   app.get('/v1/export', () => zipOf(device.transfer.exportZip()))
 
   app.post('/v1/export', async (c) => {
-    const request = await readJson(c.env.incoming, chosenNotesSchema)
-    if (!request.ok) return request.error
-    const { ids } = request.value
-    return (await unknownNote(device, ids)) ?? zipOf(device.transfer.exportZip(ids))
+    const { ids } = await bodyOf(c, chosenNotesSchema)
+    await requireNotes(device, ids)
+    return zipOf(device.transfer.exportZip(ids))
   })
 
   // A browser streams to its disk only from a plain address, which must not carry the token.
   const downloads = new Map<string, readonly NoteId[] | null>()
 
   app.post('/v1/downloads', async (c) => {
-    const request = await readJson(c.env.incoming, chosenNotesSchema.partial())
-    if (!request.ok) return request.error
-    const { ids = null } = request.value
-    const error = await unknownNote(device, ids ?? [])
-    if (error !== null) return error
+    const { ids = null } = await bodyOf(c, chosenNotesSchema.partial())
+    await requireNotes(device, ids ?? [])
     const key = randomUUID()
     downloads.set(key, ids)
     setTimeout(() => downloads.delete(key), downloadMs).unref()
@@ -41,7 +35,7 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
 
   app.get('/downloads/:key', (c) => {
     const ids = downloads.get(c.req.param('key'))
-    if (ids === undefined) return problemResponse('no-such-call', 'unknown download key')
+    if (ids === undefined) throw new ProblemError('no-such-call', 'unknown download key')
     downloads.delete(c.req.param('key'))
     connections.proven(c.env.incoming.socket)
     return zipOf(device.transfer.exportZip(ids))
@@ -51,40 +45,34 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
     const name = c.req.query('name') ?? ''
     // Programs label an export as they like, so with a name any type is accepted.
     if (name === '' && !archiveTypes.test(c.req.header('content-type') ?? '')) {
-      return problemResponse(
+      throw new ProblemError(
         'wrong-content-type',
         'the body must be application/zip, or have a name',
       )
     }
-    const source = sourceSchema.safeParse(c.req.query('source') ?? '')
-    if (!source.success) return problemResponse('malformed', 'source: the name of a folder')
-    if (!sourceSchema.safeParse(name).success)
-      return problemResponse('malformed', 'name: the name of a file')
-    const isConfirmed = yesOrNo(c.req.query('confirmed') ?? 'false')
-    if (isConfirmed === null) return problemResponse('malformed', 'confirmed: true or false')
+    const source = c.req.query('source') ?? ''
+    if (!sourceSchema.safeParse(source).success) throw malformed('source: the name of a folder')
+    if (!sourceSchema.safeParse(name).success) throw malformed('name: the name of a file')
+    const isConfirmed = flagOf(c, 'confirmed') ?? false
     if (Number(c.req.header('content-length')) > uploadBytesMax)
-      return problemResponse('too-large', uploadTooLarge.text)
+      throw new ProblemError('too-large', uploadTooLarge.text)
     const language = /^[a-z]{2,3}(-\w{2,8}){0,3}/i.exec(c.req.header('accept-language') ?? '')?.[0]
-    const from = {
-      source: source.data,
-      name,
-      isConfirmed,
-      language,
-      codePage: c.req.query('codePage')?.toLowerCase() || null,
-    }
+    const codePage = c.req.query('codePage')?.toLowerCase() || null
+    const from = { source, name, isConfirmed, language, codePage }
     const bytes = c.env.incoming.iterator({ destroyOnReturn: false })
-    return outcome(await device.transfer.importZip(bytes, from))
+    return json(unwrap(await device.transfer.importZip(bytes, from)))
   })
 
   app.post('/v1/imports/:id/undo', async (c) => {
-    return outcome(await (await device.transfer.importing()).undo(c.req.param('id')))
+    const importing = await device.transfer.importing()
+    return json(unwrap(await importing.undo(c.req.param('id'))))
   })
 }
 
-async function unknownNote(device: Device, ids: readonly NoteId[]): Promise<Response | null> {
+async function requireNotes(device: Device, ids: readonly NoteId[]): Promise<void> {
   const known = new Set((await device.notes.all()).map(({ id }) => id))
   const missing = ids.find((id) => !known.has(id))
-  return missing === undefined ? null : problemResponse('not-found', `there is no note ${missing}`)
+  if (missing !== undefined) throw new ProblemError('not-found', `there is no note ${missing}`)
 }
 
 function zipName(): string {
