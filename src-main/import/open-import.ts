@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { causeOf, sentences, type Translatable, userError } from '../../src-shared/i18n/fields.ts'
+import { causeOf, sentences, type UserError, userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { CodePageGuess, ImportFormat } from '../../src-shared/ipc/imports.ts'
 import { exportName, nameOf } from '../../src-shared/notes/file-path.ts'
@@ -9,6 +9,7 @@ import { isCodePage } from './containers/code-pages.ts'
 import { containerKind, ImportRejectedError, storedEntry } from './containers/listing.ts'
 import type { ByteRange, Scratch } from './containers/scratch.ts'
 import { exportPart, Unpacking, type UnpackOptions } from './containers/unpacking.ts'
+import { unrecognisedExport } from './formats/markdown.ts'
 import type { ImportItem, SourceEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
 import { uploadBytesMax, uploadTooLarge } from './limits.ts'
@@ -34,11 +35,7 @@ export interface OpenedImport {
 }
 
 /** Nothing was imported. */
-export interface NotOpened extends Translatable<'message'> {
-  readonly kind: ImportRejectedError['kind']
-  /** One or two sentences for the user. */
-  readonly message: string
-}
+export type NotOpened = UserError<ImportRejectedError['kind']>
 
 /** Copies an upload to the scratch file, because a zip is read from its end and several formats are read twice. */
 export async function spool(
@@ -82,7 +79,7 @@ export function uploadsOf(files: readonly ChosenFile[]): Upload[] {
   return [...folders.values(), ...archives]
 }
 
-/** Checks the limits and tells the formats. Changes nothing but the scratch file. */
+/** Checks the limits and detects the formats. Changes nothing but the scratch file. */
 export async function openImport(
   scratch: Scratch,
   upload: Upload,
@@ -128,27 +125,37 @@ async function open(
     if (detected.length === 0) detected = await find(entries, false)
   } else {
     const { range, source } = upload
-    const isArchive = isArchiveName(name) || containerKind(await range.read(0, 512)) !== null
-    if (containerKind(await range.read(0, 512)) === null)
-      detected = await find([storedEntry(name, range)], true)
+    const isContainer = containerKind(await range.read(0, 512)) !== null
+    const isArchive = isContainer || isArchiveName(name)
+    if (!isContainer) detected = await find([storedEntry(name, range)], true)
     // What is left may be a zip with something in front of it.
     if (detected.length === 0) {
       const entries = await unpacking.archive(name, range, source).catch((cause: unknown) => {
         const isUnknown =
-          !isArchive && cause instanceof ImportRejectedError && cause.kind === 'malformed'
-        throw isUnknown ? new ImportRejectedError('malformed', unknownFormat) : cause
+          (!isArchive || range.size === 0) &&
+          cause instanceof ImportRejectedError &&
+          cause.kind === 'malformed'
+        throw isUnknown
+          ? new ImportRejectedError('malformed', unknownReason(name, range.size))
+          : cause
       })
       detected = await find(entries, false)
     }
   }
-  const { codePage, refused } = unpacking
+  const { codePage, rejected } = unpacking
   const notices = codePage === null ? [] : [warning(name || 'The zip', aboutCodePage(codePage))]
   return {
     source: upload.source,
     formats: detected.map(({ importer: { format, label } }) => ({ format, label })),
     codePage,
-    items: () => itemsOf([...notices, ...refused], detected),
+    items: () => itemsOf([...notices, ...rejected], detected),
   }
+}
+
+/** Why a single file that no importer recognises is rejected. */
+function unknownReason(name: string, size: number): Message {
+  if (size === 0) return message('import.empty-file', 'The file is empty. Export it again.')
+  return unrecognisedExport(name) ?? unknownFormat
 }
 
 const unknownFormat = message(

@@ -374,6 +374,10 @@ test('HTML: follows the declared encoding, extracts embedded pictures and names 
   ])
 })
 
-test('a file of no known format is refused with the formats that are read', async () => {
-  await expect(read('x.json', '{"a": 1}')).rejects.toThrow('can’t import this kind of file')
+test('a file of no known format is rejected with the cause', async () => {
+  await expect(read('x.pdf', '%PDF-1.7')).rejects.toThrow('can’t import this kind of file')
+  await expect(read('x.json', '{"a": 1}')).rejects.toThrow('This JSON file isn’t an export')
+  await expect(read('x.enex', '<notes/>')).rejects.toThrow('doesn’t look like an Evernote export')
+  for (const name of ['x.enex', 'x.json', 'x.zip'])
+    await expect(read(name, '')).rejects.toThrow('The file is empty.')
 })

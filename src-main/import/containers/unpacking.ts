@@ -43,7 +43,7 @@ const holdsNotes = /\.(md|markdown|mdown|mkd|txt|html?|json|enex|csv|org)$/i
 
 /** Opens one upload or folder and the archives inside it, within the limits. Declared sizes are enforced while reading. */
 export class Unpacking {
-  readonly refused: RejectedFile[] = []
+  readonly rejected: RejectedFile[] = []
   isVault = false
   codePage: CodePageGuess | null = null
   readonly #scratch: Scratch
@@ -68,12 +68,12 @@ export class Unpacking {
     const folder = `${source}/`
     const isInFolder =
       source !== '' && listed.every(({ path }) => path.startsWith(folder) || isLeftOut(path))
-    const inside = isInFolder
+    const stripped = isInFolder
       ? listed
           .filter(({ path }) => path.startsWith(folder))
           .map((entry) => ({ ...entry, path: entry.path.slice(folder.length) }))
       : listed
-    const entries = await this.#expand(this.#accept(inside), 1)
+    const entries = await this.#expand(this.#accept(stripped), 1)
     this.#checkSizes(entries)
     return entries
   }
@@ -82,8 +82,8 @@ export class Unpacking {
   async folder(files: readonly SourceEntry[]): Promise<SourceEntry[]> {
     const chosen = this.#accept(files)
     const entries = await this.#expand(chosen, 0)
-    const own = new Set(chosen)
-    this.#checkSizes(entries.filter((entry) => !own.has(entry)))
+    const given = new Set(chosen)
+    this.#checkSizes(entries.filter((entry) => !given.has(entry)))
     return entries
   }
 
@@ -94,8 +94,8 @@ export class Unpacking {
       this.isVault ||= /(^|\/)\.obsidian\//.test(path)
       if (path === '' || path.endsWith('/') || isLeftOut(path)) continue
       const checked = checkedName(path)
-      if (!checked.ok) this.refused.push(rejectedFile(path, checked.error))
-      else if (error !== undefined) this.refused.push(rejectedFile(path, error))
+      if (!checked.ok) this.rejected.push(rejectedFile(path, checked.error))
+      else if (error !== undefined) this.rejected.push(rejectedFile(path, error))
       else entries.push(checked.value === path ? entry : { ...entry, path: checked.value })
     }
     return entries
@@ -117,7 +117,7 @@ export class Unpacking {
           'It is nested more than {max} archives deep. Extract it and import its contents.',
           { max: nestingMax },
         )
-        this.refused.push(rejectedFile(path, reason))
+        this.rejected.push(rejectedFile(path, reason))
       } else {
         // The parts of one export are laid over each other.
         const folder = joinPath(folderOf(path), isPart ? '' : exportName(path)).replace(/\/$/, '')
@@ -134,7 +134,7 @@ export class Unpacking {
       return entries.map((inner) => ({ ...inner, path: joinPath(folder, inner.path) }))
     } catch (cause) {
       if (!(cause instanceof Unreadable)) throw cause
-      this.refused.push(rejectedFile(entry.path, causeOf(cause)))
+      this.rejected.push(rejectedFile(entry.path, causeOf(cause)))
       return []
     }
   }
@@ -158,7 +158,7 @@ export class Unpacking {
       }
     } catch (cause) {
       if (kind !== 'tar' || !(cause instanceof Unreadable)) throw cause
-      this.refused.push(rejectedFile(name || 'The export', causeOf(cause)))
+      this.rejected.push(rejectedFile(name || 'The export', causeOf(cause)))
     }
     return kind === 'tar' ? listed : this.#withNames(listed as ZipEntry[])
   }
@@ -192,7 +192,7 @@ export class Unpacking {
     let [texts, files] = [0, 0]
     for (const { path, size } of entries) {
       if (!isNoteFile(path)) files += size
-      else if (size <= mergedBodyBytesMax + 3) texts += size // a longer one is refused unread
+      else if (size <= mergedBodyBytesMax + 3) texts += size // a longer one is rejected unread
     }
     if (texts > archiveTextBytesMax) throw tooMuch(archiveTextBytesMax)
     if (files > archiveFilesBytesMax) throw tooMuch(archiveFilesBytesMax)

@@ -1,5 +1,5 @@
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { isNoteFile, manifestName } from '../../../src-shared/notes/file-names.ts'
 import { tooLong } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -22,17 +22,8 @@ export const markdown: Importer = {
   async *read({ entries }) {
     for (const entry of entries) {
       const { path } = entry
-      if (/\.json$/i.test(path))
-        yield rejectedFile(
-          path,
-          message('import.unknown-json', 'This JSON file isn’t an export that Quire can read.'),
-        )
-      else if (/\.enex$/i.test(path))
-        yield rejectedFile(
-          path,
-          message('import.not-enex', 'It doesn’t look like an Evernote export.'),
-        )
-      else yield await asItIs(entry)
+      const reason = unrecognisedExport(path)
+      yield reason === null ? await asItIs(entry) : rejectedFile(path, reason)
       if (isArchiveName(path))
         yield warning(
           path,
@@ -43,6 +34,15 @@ export const markdown: Importer = {
         )
     }
   },
+}
+
+/** The reason to reject a file that is named like an export, but that no importer has recognised. Null for other names. */
+export function unrecognisedExport(path: string): Message | null {
+  if (/\.json$/i.test(path))
+    return message('import.unknown-json', 'This JSON file isn’t an export that Quire can read.')
+  return /\.enex$/i.test(path)
+    ? message('import.not-enex', 'It doesn’t look like an Evernote export.')
+    : null
 }
 
 /** Quire's own export. The manifest goes first, because it describes the other files. */
