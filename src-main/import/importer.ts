@@ -1,4 +1,6 @@
-import { TextError } from '../../src-shared/i18n/fields.ts'
+import { causeOf, TextError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
+import { DiskFailed } from '../disk/disk.ts'
 import type { Scratch } from './containers/scratch.ts'
 import type { ImportWarning, RejectedFile } from './rejected-file.ts'
 
@@ -86,4 +88,12 @@ export interface Importer {
 /** A file cannot be read. The message is a sentence for the report. */
 export class Unreadable extends TextError {
   override readonly name = 'Unreadable'
+}
+
+/** Rethrows an error of unpacking as `Unreadable`, unless it is the disk's. */
+export function asDamage(cause: unknown): never {
+  if (cause instanceof DiskFailed || !(cause instanceof Error)) throw cause
+  throw new Unreadable(
+    message('import.damaged', 'It is damaged: {cause}.', { cause: causeOf(cause) }),
+  )
 }

@@ -35,7 +35,7 @@ export interface Detected {
   readonly source: ImportSource
 }
 
-/** The one place where the format is told. A zip or folder may hold exports of several apps. */
+/** The one place where the format is detected. A zip or folder may hold exports of several apps. */
 export async function detect(source: ImportSource): Promise<Detected[]> {
   const detected: Detected[] = []
   let rest = source.entries
@@ -44,8 +44,8 @@ export async function detect(source: ImportSource): Promise<Detected[]> {
     const entries = await importer.detect({ ...source, entries: rest })
     if (entries.length === 0) continue
     detected.push({ importer, source: { ...source, entries } })
-    const taken = new Set(entries)
-    rest = rest.filter((entry) => !taken.has(entry))
+    const claimed = new Set(entries)
+    rest = rest.filter((entry) => !claimed.has(entry))
   }
   return detected
 }

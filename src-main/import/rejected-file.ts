@@ -1,21 +1,18 @@
-import { type Text, type Translatable, textField } from '../../src-shared/i18n/fields.ts'
+import { type Text, textField } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
+import type { ReportLine } from '../../src-shared/ipc/imports.ts'
 
 /** Something was imported, but not quite as it was. */
-export interface ImportWarning extends Translatable<'reason'> {
+export interface ImportWarning extends ReportLine {
   readonly kind: 'warning'
-  readonly path: string
-  readonly reason: string
 }
 
 /** One sentence for the user, without the path. */
 export type Reason = Text
 
 /** `path` is the original path, truncated for display. */
-export interface RejectedFile extends Translatable<'reason'> {
+export interface RejectedFile extends ReportLine {
   readonly kind: 'refused'
-  readonly path: string
-  readonly reason: string
 }
 
 /** Limit for a path in a report, in UTF-16 units: a zip may hold 100,000 paths of maximum length. */

@@ -3,6 +3,7 @@
 import iconv from 'iconv-lite'
 import { msg } from '../../../src-shared/i18n/translate.ts'
 import type { CodePageGuess } from '../../../src-shared/ipc/imports.ts'
+import { percentDecoded } from '../text/rewriting.ts'
 
 interface CodePage {
   readonly name: string
@@ -114,7 +115,7 @@ export function guessCodePage(
   chosen: string | null,
 ): CodePageGuess {
   const evidence = texts
-    .replace(/(%[89a-f]\w)+/gi, percentDecoded)
+    .replace(/(%[89a-f][0-9a-f])+/gi, percentDecoded)
     .normalize()
     .toLowerCase()
   const letters = new Set(evidence)
@@ -149,10 +150,6 @@ export function guessCodePage(
       .filter((reading) => reading === best || !reading.names.includes('\ufffd'))
       .map(({ page: { name, label }, sample }) => ({ name, label, sample })),
   }
-}
-
-function percentDecoded(encoded: string): string {
-  return Buffer.from(encoded.replaceAll('%', ''), 'hex').toString()
 }
 
 /** From 0 to 1: how much the word looks like one of the code page's languages. */

@@ -1,10 +1,8 @@
 import { pipeline, Readable } from 'node:stream'
 import { constants, createGunzip } from 'node:zlib'
 import { extract } from 'tar-stream'
-import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { DiskFailed } from '../../disk/disk.ts'
-import { Unreadable } from '../importer.ts'
+import { asDamage, Unreadable } from '../importer.ts'
 import { type ListedEntry, notAFile, storedEntry } from './listing.ts'
 import { type ByteRange, chunksOf } from './scratch.ts'
 
@@ -63,9 +61,6 @@ export async function* gunzipped(range: ByteRange): AsyncGenerator<Uint8Array> {
   try {
     yield* pipeline(Readable.from(chunksOf(range), { objectMode: false }), gunzip, () => {})
   } catch (cause) {
-    if (cause instanceof DiskFailed || !(cause instanceof Error)) throw cause
-    throw new Unreadable(
-      message('import.damaged', 'It is damaged: {cause}.', { cause: causeOf(cause) }),
-    )
+    asDamage(cause)
   }
 }

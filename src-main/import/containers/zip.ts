@@ -9,8 +9,7 @@ import {
 import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
 import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { DiskFailed } from '../../disk/disk.ts'
-import { Unreadable } from '../importer.ts'
+import { asDamage, Unreadable } from '../importer.ts'
 import type { Reason } from '../rejected-file.ts'
 import { type ListedEntry, notAFile } from './listing.ts'
 import { type ByteRange, chunksOf } from './scratch.ts'
@@ -186,11 +185,4 @@ const wrongSize = message('zip.size', 'its size is wrong')
 function verify(packed: Packed, size: number, sum: number): void {
   if (size !== packed.size) throw new TextError(wrongSize)
   if (sum !== packed.checksum) throw new TextError(message('zip.checksum', 'its checksum is wrong'))
-}
-
-function asDamage(cause: unknown): never {
-  if (cause instanceof DiskFailed || !(cause instanceof Error)) throw cause
-  throw new Unreadable(
-    message('import.damaged', 'It is damaged: {cause}.', { cause: causeOf(cause) }),
-  )
 }

@@ -109,7 +109,7 @@ function* convert(note: EnexNote, path: string, titles: Titles): Generator<Impor
     links.set(hash, attachmentLink(path, file.path, type.startsWith('image/') || undefined))
     yield { kind: 'attachment', file }
   }
-  const unshown = new Map(links)
+  const unplaced = new Map(links)
   const tasks = new Set(
     note.tasks.toSorted((a, b) =>
       (a.get('sortWeight') ?? '') < (b.get('sortWeight') ?? '') ? -1 : 1,
@@ -122,7 +122,7 @@ function* convert(note: EnexNote, path: string, titles: Titles): Generator<Impor
         const hash = media.getAttribute('hash')?.toLowerCase() ?? ''
         if (!links.has(hash)) missing.files.add(`${media.getAttribute('type') ?? 'file'} ${hash}`)
         replaceByMarkdown(media, sized(links.get(hash) ?? '(missing attachment)', media))
-        unshown.delete(hash)
+        unplaced.delete(hash)
       }
       for (const secret of selectAll(root, 'en-crypt')) {
         hasSecrets = true
@@ -142,7 +142,7 @@ function* convert(note: EnexNote, path: string, titles: Titles): Generator<Impor
       return target ? relativeLink(path, target) : null
     },
   })
-  const text = [body, [...tasks].map(taskLine).join('\n'), ...unshown.values()]
+  const text = [body, [...tasks].map(taskLine).join('\n'), ...unplaced.values()]
     .filter((part) => part !== '')
     .join('\n\n')
   const { fields, tags } = note
@@ -204,10 +204,8 @@ function convertStyles(root: HtmlElement, tasks: Set<EnexFields>): void {
     const style = (name: string) =>
       styleOf(element, `--en-${name}`) || styleOf(element, `-en-${name}`)
     if (style('codeblock') === 'true') {
-      const [code, language] = [
-        textWithLines(element),
-        style('codeblocklanguage') || style('syntaxlanguage'),
-      ]
+      const code = textWithLines(element)
+      const language = style('codeblocklanguage') || style('syntaxlanguage')
       const block = rename(element, 'pre')
       block.textContent = code
       block.setAttribute('data-language', language)

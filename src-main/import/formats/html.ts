@@ -24,12 +24,8 @@ export const html: Importer = {
     const pages = source.entries.filter(
       ({ path }) => htmlName.test(path) && !/_files\/[^/]*$/.test(path),
     )
-    if (
-      pages.length > 0 ||
-      !source.isSingleFile ||
-      source.entries.some(({ path }) => isNoteFile(path))
-    )
-      return pages
+    const isNote = source.entries.some(({ path }) => isNoteFile(path))
+    if (pages.length > 0 || !source.isSingleFile || isNote) return pages
     return sniff(source, htmlName, (head) =>
       /^\s*(<\?xml[^>]*>\s*|<!--.*?-->\s*)*<(!doctype html|html)\b/is.test(head),
     )
@@ -96,15 +92,11 @@ function* convert(
     createdAt: metadata.createdAt ?? timeFrom(meta.get('created')) ?? null,
     updatedAt: metadata.updatedAt ?? timeFrom(meta.get('updated')) ?? null,
   }
-  yield {
-    kind: 'note',
-    note: {
-      path,
-      title: metadata.title ?? (title || stemOf(entry.path) || null),
-      text: `${page.slice(0, end)}${body}\n`,
-      tags: metadata.tags,
-      ...datesOf(times, entry, new Date().toISOString()),
-    },
-  }
-  yield* missing.report(path)
+  yield* missing.itemsOf({
+    path,
+    title: metadata.title ?? (title || stemOf(entry.path) || null),
+    text: `${page.slice(0, end)}${body}\n`,
+    tags: metadata.tags,
+    ...datesOf(times, entry),
+  })
 }

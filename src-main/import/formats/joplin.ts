@@ -46,9 +46,8 @@ export const joplin: Importer = {
   async *read(source) {
     const items = new Map<string, Item>()
     const encrypted = new Set<string>()
-    for (const entry of source.entries.filter(
-      ({ path }) => itemName.test(path) && !resourceName.test(path),
-    )) {
+    for (const entry of source.entries) {
+      if (!itemName.test(entry.path) || resourceName.test(entry.path)) continue
       const item = yield* readItem(entry, source)
       const id = item?.properties.id ?? nameOf(entry.path).slice(0, 32)
       if (item?.properties.encryption_applied === '1') {
@@ -76,22 +75,16 @@ export const joplin: Importer = {
       if (id === undefined || encrypted.has(id)) continue
       const { title = '', properties = {} } = items.get(id) ?? {}
       const name = properties.filename || title || nameOf(entry.path)
-      const path = entryPath(
-        entry,
-        id,
-        withExtension(name, properties.file_extension || (properties.mime ?? '')),
-      )
+      const type = properties.file_extension || (properties.mime ?? '')
+      const path = entryPath(entry, id, withExtension(name, type))
       targets.set(id, path)
       yield { kind: 'attachment', file: { path, bytes: entry.stream() } }
     }
     const tags = new Map<string, string[]>()
-    for (const [
-      ,
-      {
-        properties: { note_id = '', tag_id = '' },
-      },
-    ] of ofType(types.tagging))
+    for (const [, { properties }] of ofType(types.tagging)) {
+      const { note_id = '', tag_id = '' } = properties
       tags.set(note_id, [...(tags.get(note_id) ?? []), items.get(tag_id)?.title ?? ''])
+    }
     const paths = new NotePaths()
     // The oldest of like titles gets the plain name, in every export.
     const order = ([id, { properties }]: [string, Item]) => `${properties.created_time}${id}`
@@ -182,18 +175,14 @@ function* convert(
       due: timeFromMs(properties.todo_due),
     },
   )
-  yield {
-    kind: 'note',
-    note: {
-      path,
-      key: properties.id ?? `${folderOf(path)}\n${title}`,
-      title: title || 'Untitled',
-      text,
-      tags,
-      createdAt: timeFrom(properties.user_created_time) ?? timeFrom(properties.created_time),
-      updatedAt: timeFrom(properties.user_updated_time) ?? timeFrom(properties.updated_time),
-      trashed: Number(properties.deleted_time) > 0,
-    },
-  }
-  yield* missing.report(path)
+  yield* missing.itemsOf({
+    path,
+    key: properties.id ?? `${folderOf(path)}\n${title}`,
+    title: title || 'Untitled',
+    text,
+    tags,
+    createdAt: timeFrom(properties.user_created_time) ?? timeFrom(properties.created_time),
+    updatedAt: timeFrom(properties.user_updated_time) ?? timeFrom(properties.updated_time),
+    trashed: Number(properties.deleted_time) > 0,
+  })
 }

@@ -66,12 +66,10 @@ export const keep: Importer = {
       }
       if ((note.color ?? 'DEFAULT') !== 'DEFAULT' || asObjects(note.sharees).length > 0)
         decorated.push(stemOf(entry.path))
-      if (note.isTrashed === undefined)
-        yield { kind: 'attachment', file: { path: entryPath(entry, ''), bytes: entry.stream() } }
+      if (note.isTrashed === undefined) yield attachment(entry)
       else yield* isolated(entry.path, () => convert(note, stemOf(entry.path), paths, find))
     }
-    for (const entry of unused)
-      yield { kind: 'attachment', file: { path: entryPath(entry, ''), bytes: entry.stream() } }
+    for (const entry of unused) yield attachment(entry)
     if (decorated.length > 0)
       yield warning(
         'Google Keep',
@@ -82,6 +80,10 @@ export const keep: Importer = {
         ),
       )
   },
+}
+
+function attachment(entry: SourceEntry): ImportItem {
+  return { kind: 'attachment', file: { path: entryPath(entry, ''), bytes: entry.stream() } }
 }
 
 function* convert(
@@ -111,7 +113,7 @@ function* convert(
     const entry = find(asText(filePath))
     if (entry === undefined) missing.files.add(nameOf(asText(filePath)))
     else {
-      yield { kind: 'attachment', file: { path: entryPath(entry, ''), bytes: entry.stream() } }
+      yield attachment(entry)
       parts.push(attachmentLink(path, entryPath(entry, '')))
     }
   }
@@ -121,24 +123,18 @@ function* convert(
       parts.push(`[${linkLabel(asText(title) || address)}](${linkDestination(address)})`)
   }
   const time = (microseconds: unknown) => timeFromMs(Math.floor(Number(microseconds) / 1000))
-  const [createdAt, updatedAt] = [
-    time(note.createdTimestampUsec),
-    time(note.userEditedTimestampUsec),
-  ]
-  yield {
-    kind: 'note',
-    note: {
-      path,
-      // Keep exports no ids.
-      key: createdAt === undefined ? `${name}\n${updatedAt}` : asText(note.createdTimestampUsec),
-      title,
-      text: parts.filter((part) => part !== '').join('\n\n'),
-      tags: asObjects(note.labels).map((label) => asText(label.name)),
-      createdAt,
-      updatedAt,
-      pinned: note.isPinned === true,
-      trashed: note.isTrashed === true,
-    },
-  }
-  yield* missing.report(path)
+  const createdAt = time(note.createdTimestampUsec)
+  const updatedAt = time(note.userEditedTimestampUsec)
+  yield* missing.itemsOf({
+    path,
+    // Keep exports no ids.
+    key: createdAt === undefined ? `${name}\n${updatedAt}` : asText(note.createdTimestampUsec),
+    title,
+    text: parts.filter((part) => part !== '').join('\n\n'),
+    tags: asObjects(note.labels).map((label) => asText(label.name)),
+    createdAt,
+    updatedAt,
+    pinned: note.isPinned === true,
+    trashed: note.isTrashed === true,
+  })
 }

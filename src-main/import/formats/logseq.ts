@@ -77,16 +77,11 @@ export const logseq: Importer = {
     }
     for (const note of notes) {
       const page = yield* readPage(note.entry, source)
-      if (page !== null)
-        yield* isolated(note.entry.path, () =>
-          convert(
-            { ...note, ...page },
-            graph,
-            (address) =>
-              files.find(note.entry.path, address) ??
-              files.find(joinPath(`${root}pages`, 'page'), address),
-          ),
-        )
+      if (page === null) continue
+      const findFile = (address: string) =>
+        files.find(note.entry.path, address) ??
+        files.find(joinPath(`${root}pages`, 'page'), address)
+      yield* isolated(note.entry.path, () => convert({ ...note, ...page }, graph, findFile))
     }
   },
 }
@@ -214,11 +209,7 @@ function* convert(
   const tags = [...listOf(properties.get('tags')), ...metadata.tags, ...bracketedTags(body)]
   const createdAt =
     timeFrom(properties.get('created-at')) ?? metadata.createdAt ?? timeFrom(dayOf(title)) ?? null
-  const dates = datesOf(
-    { createdAt, updatedAt: timeFrom(properties.get('updated-at')) ?? metadata.updatedAt },
-    entry,
-    new Date().toISOString(),
-  )
-  yield { kind: 'note', note: { path, title, text, tags, ...dates } }
-  yield* missing.report(path)
+  const updatedAt = timeFrom(properties.get('updated-at')) ?? metadata.updatedAt
+  const dates = datesOf({ createdAt, updatedAt }, entry)
+  yield* missing.itemsOf({ path, title, text, tags, ...dates })
 }

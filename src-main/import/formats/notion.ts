@@ -79,15 +79,9 @@ export const notion: Importer = {
     const titles = new Map<string, string>()
     for (const entry of chosen.values()) titles.set(entry.path, await titleOf(entry))
     // A folder has the name of its page, shortened, and in newer exports without the id.
-    const folders = new Map(
-      [...titles].flatMap(
-        ([path, title]) =>
-          [
-            [bareName(path), title],
-            [withoutIds(bareName(path)), title],
-          ] as const,
-      ),
-    )
+    const folders = new Map<string, string>()
+    for (const [path, title] of titles)
+      folders.set(bareName(path), title).set(withoutIds(bareName(path)), title)
     const paths = new NotePaths()
     const pages = new Map<string, Page>()
     const children = new Map<string, Page[]>()
@@ -150,11 +144,8 @@ function* convert(
   const missing = new Missing()
   const resolve = (address: string): string | null => {
     const isWeb = isWebAddress(address)
-    if (
-      address.startsWith('#') ||
-      (isWeb && !/^https:\/\/([\w-]+\.)?notion\.(so|site|com)\//.test(address))
-    )
-      return null
+    const isNotion = /^https:\/\/([\w-]+\.)?notion\.(so|site|com)\//.test(address)
+    if (address.startsWith('#') || (isWeb && !isNotion)) return null
     const id = /([0-9a-f]{32})(_all)?(\.(md|html|csv))?([?#].*)?$/.exec(address)?.[1]
     const target =
       (isWeb ? undefined : files.find(entry.path, address)) ?? pages.get(id ?? '')?.path
@@ -180,19 +171,11 @@ function* convert(
   const tags = [named(/^tags?$/i) ?? []].flatMap((value) =>
     typeof value === 'string' ? value.split(',') : value,
   )
-  const text = withProperties(
-    [body.trimEnd(), table]
-      .filter((part) => part !== '')
-      .map((part) => `${part}\n`)
-      .join('\n'),
-    Object.fromEntries(properties),
-  )
-  const [createdAt, updatedAt] = [
-    timeFrom(named(/^(date )?created( time| at| on)?$/i)),
-    timeFrom(named(/^(last edited|updated)( time| at| on)?$/i)),
-  ]
-  yield { kind: 'note', note: { path, key: page.id, title, text, tags, createdAt, updatedAt } }
-  yield* missing.report(path)
+  const parts = [body.trimEnd(), table].filter((part) => part !== '').map((part) => `${part}\n`)
+  const text = withProperties(parts.join('\n'), Object.fromEntries(properties))
+  const createdAt = timeFrom(named(/^(date )?created( time| at| on)?$/i))
+  const updatedAt = timeFrom(named(/^(last edited|updated)( time| at| on)?$/i))
+  yield* missing.itemsOf({ path, key: page.id, title, text, tags, createdAt, updatedAt })
 }
 
 /** Removes the title, and for a database row the lines of properties under it. Lines with links stay, where they work. */

@@ -35,11 +35,8 @@ export const roam: Importer = {
         .filter((page) => !isEmpty(page))
         .map((page) => {
           const day = dayOf(asText(page.title))
-          return {
-            page,
-            title: day ?? asText(page.title),
-            path: paths.add(day === null ? '' : 'Daily notes', day ?? asText(page.title)),
-          }
+          const title = day ?? asText(page.title)
+          return { page, title, path: paths.add(day === null ? '' : 'Daily notes', title) }
         })
       const blocks = pages.flatMap(({ page, path }) =>
         blocksIn(page).map(
@@ -133,11 +130,14 @@ function* convert(
   const createdAt =
     timeFromMs(page['create-time']) ?? times('create-time')[0] ?? times('edit-time')[0]
   const tags = blocks.flatMap((block) => bracketedTags(asText(block.string)))
-  yield {
-    kind: 'note',
-    note: { path, title, text, tags, createdAt, updatedAt: times('edit-time').at(-1) },
-  }
-  yield* missing.report(path)
+  yield* missing.itemsOf({
+    path,
+    title,
+    text,
+    tags,
+    createdAt,
+    updatedAt: times('edit-time').at(-1),
+  })
   if (text.includes('https://firebasestorage.googleapis.com/'))
     yield warning(
       path,

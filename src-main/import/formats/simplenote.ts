@@ -30,9 +30,8 @@ export const simplenote: Importer = {
 
   async *read(source) {
     const paths = new NotePaths()
-    for (const entry of source.entries.filter(
-      ({ path }) => source.isSingleFile || !path.endsWith('.txt'),
-    )) {
+    for (const entry of source.entries) {
+      if (!source.isSingleFile && entry.path.endsWith('.txt')) continue
       const { activeNotes, trashedNotes } = asObject(yield* readJson(entry, source, 2))
       const active = asObjects(activeNotes)
       const notes = [...active, ...asObjects(trashedNotes)].map((note, at) => {
@@ -49,23 +48,19 @@ export const simplenote: Importer = {
           return target === undefined ? written : relativeLink(path, target)
         }
         const link = /(?<=\]\()simplenote:\/\/note\/([\w-]+)/g
-        yield {
-          kind: 'note',
-          note: {
-            path,
-            key: asText(note.id) || `${note.creationDate}\n${title}`,
-            title,
-            text: text.includes('simplenote:')
-              ? outsideCode(text, (part) => part.replace(link, resolve))
-              : text,
-            tags: Array.isArray(note.tags) ? note.tags.map(asText) : [],
-            createdAt: timeFrom(note.creationDate),
-            updatedAt: timeFrom(note.lastModified),
-            pinned: note.pinned === true,
-            trashed,
-          },
-        }
-        yield* missing.report(path)
+        yield* missing.itemsOf({
+          path,
+          key: asText(note.id) || `${note.creationDate}\n${title}`,
+          title,
+          text: text.includes('simplenote:')
+            ? outsideCode(text, (part) => part.replace(link, resolve))
+            : text,
+          tags: Array.isArray(note.tags) ? note.tags.map(asText) : [],
+          createdAt: timeFrom(note.creationDate),
+          updatedAt: timeFrom(note.lastModified),
+          pinned: note.pinned === true,
+          trashed,
+        })
       }
     }
   },

@@ -125,11 +125,10 @@ function tagsByNote(items: Backup['items']): Backup['tags'] {
     const chain = new Set<JsonObject>()
     for (let at: JsonObject | undefined = tag; at !== undefined && !chain.has(at); ) {
       chain.add(at)
-      at = items.get(
-        asText(
-          referencesOf(at).find(({ reference_type }) => reference_type === 'TagToParentTag')?.uuid,
-        ),
+      const parent: JsonObject | undefined = referencesOf(at).find(
+        (each) => each.reference_type === 'TagToParentTag',
       )
+      at = items.get(asText(parent?.uuid))
     }
     const name = [...chain]
       .map((each) => asText(contentOf(each).title))
@@ -150,7 +149,7 @@ function tagsByNote(items: Backup['items']): Backup['tags'] {
 function* convert(id: string, path: string, { items, notes, tags }: Backup): Generator<ImportItem> {
   const note = items.get(id) ?? {}
   const missing = new Missing()
-  const unshown = new Set(
+  const unmentioned = new Set(
     referencesOf(note)
       .map(({ uuid }) => asText(uuid))
       .filter((other) => notes.has(other)),
@@ -158,31 +157,27 @@ function* convert(id: string, path: string, { items, notes, tags }: Backup): Gen
   const references: References = (kind, other) => {
     const [target, content] = [notes.get(other), contentOf(items.get(other))]
     const name = asText(content.title ?? content.name) || other
-    unshown.delete(other)
+    unmentioned.delete(other)
     if (target !== undefined)
       return `<a href="${escapeHtml(relativeLink(path, target))}">${escapeHtml(name)}</a>`
     if (!items.has(other)) missing[kind === 'file' ? 'files' : 'notes'].add(name)
     return escapeHtml(kind === 'file' ? `(missing attachment: ${name})` : name)
   }
   let text = yield* markdownOf(contentOf(note), path, references)
-  const linked = [...unshown].map((other) => `<li>${references('note', other)}</li>`).join('')
+  const linked = [...unmentioned].map((other) => `<li>${references('note', other)}</li>`).join('')
   if (linked !== '')
     text += `\n\n${yield* convertHtml(`<p>Linked notes:</p><ul>${linked}</ul>`, path)}`
-  yield {
-    kind: 'note',
-    note: {
-      path,
-      key: id,
-      title: titleOf(note),
-      text,
-      tags: tags.get(id),
-      createdAt: timeFrom(note.created_at),
-      updatedAt: timeFrom(settingsOf(note).client_updated_at) ?? timeFrom(note.updated_at),
-      pinned: flag(note, 'pinned') || flag(note, 'starred'),
-      trashed: flag(note, 'trashed'),
-    },
-  }
-  yield* missing.report(path)
+  yield* missing.itemsOf({
+    path,
+    key: id,
+    title: titleOf(note),
+    text,
+    tags: tags.get(id),
+    createdAt: timeFrom(note.created_at),
+    updatedAt: timeFrom(settingsOf(note).client_updated_at) ?? timeFrom(note.updated_at),
+    pinned: flag(note, 'pinned') || flag(note, 'starred'),
+    trashed: flag(note, 'trashed'),
+  })
 }
 
 /** Each editor stores its own format in `text`, and old backups do not name the editor. */
@@ -210,14 +205,14 @@ function* markdownOf(
 
 /** Rows and columns without a value are left out. */
 function sheetOf(sheet: JsonObject): string {
-  const shown = ({ value, formula }: JsonObject) =>
+  const cellText = ({ value, formula }: JsonObject) =>
     String(value ?? (formula === undefined ? '' : `=${formula}`))
   const rows = asObjects(sheet.rows)
     .map(
       (row) =>
         new Map(
           asObjects(row.cells)
-            .map((cell, at) => [Number(cell.index ?? at), shown(cell)] as const)
+            .map((cell, at) => [Number(cell.index ?? at), cellText(cell)] as const)
             .filter(([, value]) => value !== ''),
         ),
     )

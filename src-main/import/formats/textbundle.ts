@@ -111,15 +111,9 @@ async function* readBundles(source: ImportSource, isBear: boolean): AsyncGenerat
       bear === null ? notebookPath([folderOf(bundle.folder)]) : bear.archived ? 'Archive' : ''
     notes.push({ bundle, bear, title, path: paths.add(notebook, title) })
   }
-  const targets = new Map(
-    notes.flatMap(
-      ({ title, path, bear }) =>
-        [
-          [title, path],
-          [asText(bear?.uniqueIdentifier) || title, path],
-        ] as const,
-    ),
-  )
+  const targets = new Map<string, string>()
+  for (const { title, path, bear } of notes)
+    targets.set(title, path).set(asText(bear?.uniqueIdentifier) || title, path)
   for (const note of notes) {
     const { text: entry, folder } = note.bundle
     if (note.bear?.encrypted || note.bear?.locked) {
@@ -159,41 +153,25 @@ function* convert(
   const text = relink(converted.text, ({ kind, destination }) => {
     const [, name] =
       /^bear:\/\/x-callback-url\/open-note\?(?:id|title)=([^&]+)/.exec(destination) ?? []
-    if (
-      kind === 'wiki' ||
-      (name === undefined && (isWebAddress(destination) || destination.startsWith('#')))
-    )
-      return null
+    const isExternal =
+      name === undefined && (isWebAddress(destination) || destination.startsWith('#'))
+    if (kind === 'wiki' || isExternal) return null
     const find = (address: string) => assets.find(bundle.text.path, address)
     const target =
       name === undefined
         ? (find(destination) ?? find(`assets/${destination}`))
         : targets.get(percentDecoded(name))
-    if (target === undefined)
-      missing[destination.startsWith('assets/') ? 'files' : 'notes'].add(
-        percentDecoded(destination),
-      )
-    return target === undefined ? null : relativeLink(path, target)
+    if (target !== undefined) return relativeLink(path, target)
+    missing[destination.startsWith('assets/') ? 'files' : 'notes'].add(percentDecoded(destination))
+    return null
   })
   const metadata = frontMatterMetadataOf(text)
   const times = {
     createdAt: timeFrom(bear?.creationDate) ?? metadata.createdAt,
     updatedAt: timeFrom(bear?.modificationDate) ?? metadata.updatedAt,
   }
-  const dates = datesOf(times, bundle.text, new Date().toISOString())
+  const dates = datesOf(times, bundle.text)
   const tags = [...metadata.tags, ...converted.tags]
-  yield {
-    kind: 'note',
-    note: {
-      path,
-      key,
-      title,
-      text,
-      tags,
-      ...dates,
-      pinned: Boolean(bear?.pinned),
-      trashed: Boolean(bear?.trashed),
-    },
-  }
-  yield* missing.report(path)
+  const [pinned, trashed] = [Boolean(bear?.pinned), Boolean(bear?.trashed)]
+  yield* missing.itemsOf({ path, key, title, text, tags, ...dates, pinned, trashed })
 }

@@ -108,10 +108,8 @@ function readDay(written: string): Day | ReadDate {
   // `mar.` is Tuesday in French, so the last word that is a month counts.
   const month = (text.match(/\p{L}{3,}/gu) ?? []).map(monthOf).findLast((each) => each > 0)
   const digits = text.match(/\d+/g) ?? []
-  const [years, days] = [
-    digits.filter((each) => each.length === 4),
-    digits.filter((each) => each.length < 3),
-  ]
+  const years = digits.filter((each) => each.length === 4)
+  const days = digits.filter((each) => each.length < 3)
   if (month === undefined || digits.length !== 2) return unreadable
   return years.length === 1
     ? checked([Number(years[0]), month, Number(days[0])])

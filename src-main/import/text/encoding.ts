@@ -9,7 +9,7 @@ export interface DecodedText {
   readonly encoding: string | null
 }
 
-/** Told by a byte order mark, or by the zeros of ASCII characters. Needs the first few hundred bytes. */
+/** Detected by a byte order mark, or by the zeros of ASCII characters. Needs the first few hundred bytes. */
 export function wideEncodingOf(bytes: Uint8Array): string | null {
   const [a, b, c, d] = bytes
   if (a === 0xff && b === 0xfe) return c === 0 && d === 0 ? 'UTF-32LE' : 'UTF-16LE'
@@ -80,13 +80,13 @@ const guessedBytesMax = 64 * 1024
 const confidenceMin = 30
 
 function guessEncoding(buffer: Buffer, latin1: string, language: string): string {
-  const own = windowsEncodings.find(([users]) => users.test(language.toLowerCase()))?.[1]
+  const local = windowsEncodings.find(([users]) => users.test(language.toLowerCase()))?.[1]
   const sample = latin1.slice(0, guessedBytesMax)
   const high = sample.replace(/[^\x80-\xff]/g, '').length
   // In Latin scripts, accented letters stand among plain ones. In the others, whole words are made of high bytes.
   const inRuns = sample.match(/[\x80-\xff]{3,}|(?:[\x81-\x9f][@-\xfc]){3,}/g)?.join('').length ?? 0
   const isLatin = inRuns < high / 2
-  if (own !== undefined && latinEncodings.test(own) === isLatin) return own
+  if (local !== undefined && latinEncodings.test(local) === isLatin) return local
   const guesses = analyse(buffer.subarray(0, guessedBytesMax))
   const guess = guesses.find(({ name }) => {
     if (/^UTF|2022|ASCII/.test(name) || latinEncodings.test(name) !== isLatin) return false

@@ -170,7 +170,7 @@ const earliestTime = '1980-01-02'
 export function datesOf(
   { createdAt, updatedAt }: Pick<FrontMatterMetadata, 'createdAt' | 'updatedAt'>,
   { modifiedAt = '' }: { readonly modifiedAt?: string | undefined },
-  now: string,
+  now = new Date().toISOString(),
 ): { readonly createdAt?: string; readonly updatedAt?: string } {
   const fileTime = modifiedAt > earliestTime && modifiedAt <= now ? modifiedAt : null
   // Take the later time: a file's time may precede the creation date in its front matter, but an edit cannot.

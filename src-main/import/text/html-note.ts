@@ -48,10 +48,8 @@ export function* convertHtml(
 /** Turns a `data:` address into an attachment, and returns the link to it. */
 export function* extractData(address: string, from: string): Generator<ImportItem, string> {
   const comma = address.indexOf(',')
-  const [type, data] = [
-    address.slice('data:'.length, comma),
-    percentDecoded(address.slice(comma + 1)),
-  ]
+  const type = address.slice('data:'.length, comma)
+  const data = percentDecoded(address.slice(comma + 1))
   const bytes = Buffer.from(data, /;base64$/i.test(type) ? 'base64' : 'utf8')
   const name = withExtension(type.startsWith('image/') ? 'image' : 'attachment', type)
   const path = attachmentPath(createHash('md5').update(bytes).digest('hex'), name)

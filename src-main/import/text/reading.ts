@@ -11,7 +11,7 @@ import { convertedFrom, decodeText, wideEncodingOf } from './encoding.ts'
 /** Below this size, unpacking a whole file is faster than starting a stream. */
 const smallBytesMax = 256 * 1024
 
-/** The start of a file, to tell its format; "" if it is damaged. */
+/** The start of a file, to detect its format; "" if it is damaged. */
 export async function headOf(entry: SourceEntry, size = 4096): Promise<string> {
   try {
     let bytes: Uint8Array = new Uint8Array(0)
@@ -73,7 +73,7 @@ export async function* readText(
   }
 }
 
-/** For a first pass, whose faults the second pass reports. */
+/** For a first pass, whose errors the second pass reports. */
 export async function quietly<T>(reading: Reporting<T>): Promise<T> {
   for (;;) {
     const next = await reading.next()

@@ -7,7 +7,7 @@ import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.t
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import { joinedPath } from '../../../src-shared/markdown/paths.ts'
 import { folderOf } from '../../../src-shared/notes/file-path.ts'
-import type { ImportItem } from '../importer.ts'
+import type { ImportedNote, ImportItem } from '../importer.ts'
 import { listed, rejectedFile, warning } from '../rejected-file.ts'
 
 /** Replaces the destinations of links and pictures. `change` returns null to keep one. */
@@ -94,6 +94,11 @@ export function isWebAddress(address: string): boolean {
 export class Missing {
   readonly files = new Set<string>()
   readonly notes = new Set<string>()
+
+  /** The note, followed by the report's lines about it. */
+  itemsOf(note: ImportedNote): ImportItem[] {
+    return [{ kind: 'note', note }, ...this.report(note.path)]
+  }
 
   report(path: string): ImportItem[] {
     const files = [...this.files].map((name) =>
