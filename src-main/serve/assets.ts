@@ -7,8 +7,9 @@ import { decodedOrNull } from './request.ts'
 /** Replaced in the page by the nonce of the content security policy. */
 export const noncePlaceholder = '__CSP_NONCE__'
 
+const htmlType = 'text/html; charset=utf-8'
 const types: Readonly<Record<string, string>> = {
-  '.html': 'text/html; charset=utf-8',
+  '.html': htmlType,
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
   '.svg': 'image/svg+xml',
@@ -18,12 +19,25 @@ const types: Readonly<Record<string, string>> = {
   '.json': 'application/json',
 }
 
+const sameOrigin = {
+  'cross-origin-resource-policy': 'same-origin',
+  'x-content-type-options': 'nosniff',
+}
+const pageHeaders = { ...sameOrigin, 'cache-control': 'no-store', 'referrer-policy': 'no-referrer' }
+const assetHeaders = { ...sameOrigin, 'cache-control': 'public, max-age=31536000, immutable' }
+
 /**
- * Allows no foreign resources, and nothing inline except the editor's style sheet, which carries the nonce. `connect` is the
- * source list for API calls; `files` is the source list for the pictures, audio and video of notes.
+ * The window's page, with a fresh nonce. Its policy allows no foreign resources, and nothing inline except the editor's style
+ * sheet, which carries the nonce. `connect` is the source list for API calls; `files` is that for the media of notes.
  */
-export function contentSecurityPolicy(nonce: string, connect: string, files: string): string {
-  return [
+export function pageResponse(
+  html: string,
+  connect: string,
+  files: string,
+  headers: Record<string, string> = {},
+): Response {
+  const nonce = randomBytes(16).toString('base64')
+  const policy = [
     "default-src 'none'",
     "script-src 'self'",
     `style-src 'self' 'nonce-${nonce}'`,
@@ -35,9 +49,12 @@ export function contentSecurityPolicy(nonce: string, connect: string, files: str
     "form-action 'none'",
     "frame-ancestors 'none'",
   ].join('; ')
+  return new Response(html.replaceAll(noncePlaceholder, nonce), {
+    headers: { 'content-type': htmlType, 'content-security-policy': policy, ...headers },
+  })
 }
 
-/** Serves a file of the built window. The page itself gets a fresh nonce at each load. */
+/** Serves a file of the built window. */
 export async function serveAsset(root: string, path: string): Promise<Response> {
   const name = path === '/' ? 'index.html' : decodedOrNull(path)
   const file = name === null || name.includes('\0') ? null : normalize(join(root, name))
@@ -46,33 +63,12 @@ export async function serveAsset(root: string, path: string): Promise<Response> 
   const isPage = extname(file) === '.html'
   const bytes = type === undefined ? null : await readOnce(file, !isPage)
   if (type === undefined || bytes === null) return notFound()
-  if (isPage) return page(bytes.toString('utf8'))
-  return new Response(bytes, {
-    headers: {
-      'content-type': type,
-      'cache-control': 'public, max-age=31536000, immutable',
-      'cross-origin-resource-policy': 'same-origin',
-      'x-content-type-options': 'nosniff',
-    },
-  })
+  if (isPage) return pageResponse(bytes.toString('utf8'), "'self'", "'self'", pageHeaders)
+  return new Response(bytes, { headers: { 'content-type': type, ...assetHeaders } })
 }
 
 function notFound(): Response {
   return problemResponse('no-such-call', 'there is nothing at this address')
-}
-
-function page(html: string): Response {
-  const nonce = randomBytes(16).toString('base64')
-  return new Response(html.replaceAll(noncePlaceholder, nonce), {
-    headers: {
-      'content-type': 'text/html; charset=utf-8',
-      'content-security-policy': contentSecurityPolicy(nonce, "'self'", "'self'"),
-      'cache-control': 'no-store',
-      'cross-origin-resource-policy': 'same-origin',
-      'referrer-policy': 'no-referrer',
-      'x-content-type-options': 'nosniff',
-    },
-  })
 }
 
 /** Assets by name in lower case, because some file systems take any case. */

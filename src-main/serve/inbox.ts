@@ -22,7 +22,7 @@ const pollMs = 50
  * Durably writes a text into the inbox and returns its path; throws on a disk error. The file is named after the future note's
  * id, so that a retry after a crash creates no duplicate.
  */
-async function leaveText(notes: string, id: NoteId, text: string): Promise<string> {
+async function writeToInbox(notes: string, id: NoteId, text: string): Promise<string> {
   const name = `${inboxDir}/${id}.md`
   await withDisk(notes, async (disk) => {
     await makeDurableDir(disk, inboxDir)
@@ -43,7 +43,7 @@ export async function addFromTerminal(
   const id = newNoteId(systemRandom)
   let file: string
   try {
-    file = await leaveText(notes, id, text)
+    file = await writeToInbox(notes, id, text)
   } catch (error) {
     return fail(`Couldn’t save the text: ${error instanceof Error ? error.message : error}`)
   }
@@ -81,12 +81,12 @@ export async function importInbox(
 ): Promise<boolean> {
   const dir = join(dataDir, inboxDir)
   const names = await readdir(dir).catch(() => [])
-  const left = names.filter((name) => name.endsWith('.md') && isNoteId(name.slice(0, -3)))
-  for (const name of left) {
+  const waiting = names.filter((name) => name.endsWith('.md') && isNoteId(name.slice(0, -3)))
+  for (const name of waiting) {
     const text = await readFile(join(dir, name), 'utf8').catch(() => null)
     if (text === null) continue // a concurrent call took the file, or it is unreadable now
-    const taken = await notes.importText(name.slice(0, -3), text)
-    if (taken.ok) await retryWhileBusy(() => rm(join(dir, name), { force: true }))
+    const imported = await notes.importText(name.slice(0, -3), text)
+    if (imported.ok) await retryWhileBusy(() => rm(join(dir, name), { force: true }))
   }
-  return left.length > 0
+  return waiting.length > 0
 }

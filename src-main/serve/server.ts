@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { getRequestListener } from '@hono/node-server'
@@ -95,7 +96,7 @@ export function createChannelServer(device: Device, token: string): Server {
   return createServer({ requestTimeout: 0 }, handler)
 }
 
-function listen(app: Api, { port, log }: Options, connections: Connections): Promise<Server> {
+async function listen(app: Api, { port, log }: Options, connections: Connections): Promise<Server> {
   const serverOptions = {
     headersTimeout: headersTimeoutMs,
     requestTimeout: requestTimeoutMs,
@@ -107,16 +108,10 @@ function listen(app: Api, { port, log }: Options, connections: Connections): Pro
   const server = createServer(serverOptions, (request, response) => {
     if (connections.admitRequest(request.socket, response)) void handler(request, response)
   })
-  return new Promise((resolve, reject) => {
-    server.listen({ port, host: hostname, backlog: 4 * connectionsMax }, () => {
-      server.off('error', reject)
-      // For example, no file descriptor is left for a new connection. Open connections keep working.
-      server.on('error', (error) => log.warn(`serve: the listener: ${error.message}`))
-      resolve(server)
-    })
-    server.on('connection', connections.opened)
-    server.once('error', reject)
-  })
+  server.on('connection', connections.opened)
+  await once(server.listen({ port, host: hostname, backlog: 4 * connectionsMax }), 'listening')
+  // For example, no file descriptor is left for a new connection. Open connections keep working.
+  return server.on('error', (error) => log.warn(`serve: the listener: ${error.message}`))
 }
 
 function routes(options: RouteOptions): Api {

@@ -1,44 +1,37 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { z } from 'zod'
 import { isLanguage, type LanguageSetting } from '../../src-shared/i18n/languages.ts'
 import { isCommandId } from '../../src-shared/ipc/commands.ts'
 import type { ChangedShortcuts } from '../../src-shared/ipc/desktop.ts'
 import { type Placement, parsePlacement } from './window-options.ts'
 
-/** Stored in Chromium's profile folder. Losing these settings does not affect any note. */
-export interface DesktopSettings {
+export const coloursSchema = z.enum(['system', 'light', 'dark'])
+const off = z.boolean().catch(false)
+
+/** Stored in Chromium's profile folder. Losing these settings does not affect any note. An invalid field gets its default. */
+const schema = z.object({
   /** Whether Quire keeps running after the last window closes. `ask`: the user has not been asked yet. */
-  readonly keepsRunning: 'ask' | 'yes' | 'no'
+  keepsRunning: z.enum(['ask', 'yes', 'no']).catch('ask'),
   /** The user allows Chromium to download dictionaries from Google. macOS has its own. */
-  readonly spelling: boolean
+  spelling: off,
   /** A key combination opens a quick note from anywhere. */
-  readonly quickNoteKeys: boolean
-  readonly colours: Colours
+  quickNoteKeys: off,
+  colours: coloursSchema.catch('system'),
   /** Copies of the window's settings, for menus and dialogs that appear before any window. */
-  readonly language: LanguageSetting
-  readonly shortcuts: ChangedShortcuts
+  language: z.unknown().transform(parseLanguage).catch('system'),
+  shortcuts: z.unknown().transform(parseShortcuts).catch({}),
   /** The user agreed to store the device key in a plain file if the system has no key ring. */
-  readonly isOpenKeyAgreed: boolean
+  isOpenKeyAgreed: off,
   /** The windows that were last open. The last entry is restored in front. */
-  readonly windows: readonly Placement[]
-}
+  windows: z
+    .array(z.unknown())
+    .transform((all): readonly Placement[] => all.flatMap((each) => parsePlacement(each) ?? []))
+    .catch([]),
+})
 
-export type Colours = 'system' | 'light' | 'dark'
-
-export const usualSettings: DesktopSettings = {
-  keepsRunning: 'ask',
-  spelling: false,
-  quickNoteKeys: false,
-  colours: 'system',
-  language: 'system',
-  shortcuts: {},
-  isOpenKeyAgreed: false,
-  windows: [],
-}
-
-export function isColours(value: unknown): value is Colours {
-  return value === 'system' || value === 'light' || value === 'dark'
-}
+export type DesktopSettings = Readonly<z.infer<typeof schema>>
+export type Colours = z.infer<typeof coloursSchema>
 
 export function parseLanguage(value: unknown): LanguageSetting {
   return isLanguage(value) ? value : 'system'
@@ -57,23 +50,10 @@ export function parseShortcuts(value: unknown): ChangedShortcuts {
   )
 }
 
-/** Ignores unknown fields, and uses the default for invalid ones. */
+export const defaultSettings: DesktopSettings = schema.parse({})
+
 export function parseSettings(value: unknown): DesktopSettings {
-  if (typeof value !== 'object' || value === null) return usualSettings
-  const given = value as Record<string, unknown>
-  const { keepsRunning, spelling, quickNoteKeys, colours, isOpenKeyAgreed, windows } = given
-  return {
-    keepsRunning: keepsRunning === 'yes' || keepsRunning === 'no' ? keepsRunning : 'ask',
-    spelling: spelling === true,
-    quickNoteKeys: quickNoteKeys === true,
-    colours: isColours(colours) ? colours : 'system',
-    language: parseLanguage(given.language),
-    shortcuts: parseShortcuts(given.shortcuts),
-    isOpenKeyAgreed: isOpenKeyAgreed === true,
-    windows: Array.isArray(windows)
-      ? windows.map(parsePlacement).filter((placement) => placement !== null)
-      : [],
-  }
+  return schema.safeParse(value).data ?? defaultSettings
 }
 
 export class SettingsFile {

@@ -5,26 +5,34 @@ import { chmod, mkdtemp, rename, rm } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { app, dialog, shell } from 'electron'
+import { app, dialog, type SaveDialogOptions, shell } from 'electron'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { mayBeOpened } from '../../src-shared/files/media.ts'
+import { errorText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CallError } from '../../src-shared/ipc/contract.ts'
 import { outsideFileSchema } from '../../src-shared/ipc/schemas.ts'
 import type { FileApi, OpenedFile } from '../attachments/file-api.ts'
 import { retryWhileBusy } from '../host/busy-retry.ts'
 
-export async function saveFile(
-  files: FileApi,
-  request: unknown,
-): Promise<Outcome<string | null, CallError>> {
+export type Saved = Outcome<string | null, CallError>
+
+export async function saveFile(files: FileApi, request: unknown): Promise<Saved> {
   const { hash, name } = outsideFileSchema.parse(request)
   const opened = await files.content(hash)
   if (opened === null) return notHere()
   const defaultPath = join(app.getPath('downloads'), portableFileName(name))
-  const { canceled, filePath } = await dialog.showSaveDialog({ defaultPath })
-  return canceled || filePath === '' ? ok(null) : writeWhole(filePath, bytesOf(opened))
+  return saveAs({ defaultPath }, bytesOf(opened))
+}
+
+/** Asks where to save, and only then reads the bytes. Returns the file name, or null if the user cancels. */
+export async function saveAs(
+  options: SaveDialogOptions,
+  bytes: AsyncIterable<Uint8Array>,
+): Promise<Saved> {
+  const { canceled, filePath } = await dialog.showSaveDialog(options)
+  return canceled || filePath === '' ? ok(null) : writeWhole(filePath, bytes)
 }
 
 /** Temporary folders of the copies opened in this run; removed on quit. */
@@ -60,10 +68,7 @@ export async function openFile(
 }
 
 /** Writes through a temporary file, so `path` is never partly written. Returns the file name. */
-export async function writeWhole(
-  path: string,
-  bytes: AsyncIterable<Uint8Array>,
-): Promise<Outcome<string, CallError>> {
+async function writeWhole(path: string, bytes: AsyncIterable<Uint8Array>): Promise<Saved> {
   const part = `${path}.part`
   try {
     await pipeline(Readable.from(bytes), createWriteStream(part))
@@ -71,11 +76,8 @@ export async function writeWhole(
     return ok(basename(path))
   } catch (error) {
     await rm(part, { force: true }).catch(() => undefined)
-    const reason = error instanceof Error ? error.message : String(error)
-    return fail({
-      kind: 'not-written',
-      message: t('Couldn’t save the file: {reason}', { reason }),
-    })
+    const message = t('Couldn’t save the file: {reason}', { reason: errorText(error) })
+    return fail({ kind: 'not-written', message })
   }
 }
 

@@ -1,10 +1,9 @@
 import { join } from 'node:path'
 import { app, dialog, type IpcMainInvokeEvent, ipcMain, type WebContents } from 'electron'
 import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { fail } from '../../src-shared/base/outcome.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { isCallName } from '../../src-shared/ipc/calls.ts'
-import type { CallError } from '../../src-shared/ipc/contract.ts'
 import { desktopOptionNames, type Unconfirmed } from '../../src-shared/ipc/desktop.ts'
 import { chosenNotesSchema, describeIssues } from '../../src-shared/ipc/schemas.ts'
 import type { DeviceEvent } from '../app/api/device-events.ts'
@@ -31,8 +30,8 @@ import {
   setOptionChannel,
   shortcutsChannel,
 } from './channels.ts'
-import { isColours, parseLanguage, parseShortcuts } from './desktop-settings.ts'
-import { openFile, saveFile, writeWhole } from './files-out.ts'
+import { coloursSchema, parseLanguage, parseShortcuts } from './desktop-settings.ts'
+import { openFile, type Saved, saveAs, saveFile } from './files-out.ts'
 import { parseUnconfirmed } from './handing-over.ts'
 import { isAppFrame } from './navigation.ts'
 import { readFile, saveHtml, savePdf } from './note-out.ts'
@@ -61,7 +60,7 @@ export function serveIpc(device: Device, actions: ShellActions): void {
   const callHandlers = { ...table, 'devices/erase': erase }
   guarded(callChannel, async (event, name, request) => {
     if (!isCallName(name)) throw new Error('no such call')
-    return callHandlers[name](request, windowOf(event.sender))
+    return callHandlers[name](request, windowName(event.sender.id))
   })
   guarded(exportChannel, (_event, ids) => exportTo(device, ids))
   guarded(saveFileChannel, (_event, file) => saveFile(device.files, file))
@@ -86,8 +85,9 @@ export function serveIpc(device: Device, actions: ShellActions): void {
 
 /** Serves `DesktopPreferences` and the theme. */
 export function servePreferences(preferences: Preferences): void {
-  guarded(coloursChannel, async (_event, colours) => {
-    if (isColours(colours)) preferences.choose(colours)
+  guarded(coloursChannel, async (_event, given) => {
+    const colours = coloursSchema.safeParse(given)
+    if (colours.success) preferences.choose(colours.data)
   })
   guarded(getOptionsChannel, async () => preferences.options)
   guarded(setOptionChannel, async (_event, given, on) => {
@@ -107,7 +107,7 @@ export function servePreferences(preferences: Preferences): void {
 
 function guarded(channel: string, handler: IpcHandler): void {
   ipcMain.handle(channel, (event, ...args: unknown[]) => {
-    if (!isAppFrame(event.senderFrame)) throw new Error('this frame may not ask')
+    if (!isAppFrame(event.senderFrame)) throw new Error('this frame may not make calls')
     return handler(event, ...args)
   })
 }
@@ -117,27 +117,20 @@ export function windowName(contentsId: number): string {
   return `window-${contentsId}`
 }
 
-function windowOf(contents: WebContents): string {
-  return windowName(contents.id)
-}
-
 /** Events of the contract go to every window; the steps of a note only to those that have it open. */
 export function sendEvent(contents: WebContents, event: DeviceEvent): void {
   if (contents.isDestroyed() || !isEventName(event.name)) return
-  if (event.name === 'note' && !event.windows.includes(windowOf(contents))) return
+  if (event.name === 'note' && !event.windows.includes(windowName(contents.id))) return
   contents.send(eventChannel(event.name), event.event)
 }
 
-async function exportTo(device: Device, ids: unknown): Promise<Outcome<string | null, CallError>> {
+async function exportTo(device: Device, ids: unknown): Promise<Saved> {
   const chosen = ids === null ? null : chosenNotesSchema.safeParse({ ids })
   if (chosen?.success === false) {
     return fail({ kind: 'malformed', message: describeIssues(chosen.error) })
   }
   const day = new Date().toISOString().slice(0, 10)
-  const { canceled, filePath } = await dialog.showSaveDialog({
-    defaultPath: join(app.getPath('documents'), `Quire ${day}.zip`),
-    filters: [{ name: t('Zip archive'), extensions: ['zip'] }],
-  })
-  if (canceled || filePath === '') return ok(null)
-  return writeWhole(filePath, device.transfer.exportZip(chosen?.data.ids))
+  const defaultPath = join(app.getPath('documents'), `Quire ${day}.zip`)
+  const filters = [{ name: t('Zip archive'), extensions: ['zip'] }]
+  return saveAs({ defaultPath, filters }, device.transfer.exportZip(chosen?.data.ids))
 }

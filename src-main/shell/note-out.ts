@@ -1,14 +1,12 @@
 /** Saves one note as PDF or HTML. The window renders it; this process asks where, and writes. */
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
-import { app, dialog, type WebContents } from 'electron'
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { app, type WebContents } from 'electron'
+import { fail } from '../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
-import type { CallError } from '../../src-shared/ipc/contract.ts'
+import { isHash } from '../../src-shared/files/file.ts'
 import type { FileApi } from '../attachments/file-api.ts'
-import { writeWhole } from './files-out.ts'
-
-type Saved = Outcome<string | null, CallError>
+import { type Saved, saveAs } from './files-out.ts'
 
 /** Elsewhere paper is A4. */
 const letterCountries = ['US', 'CA', 'MX', 'PH', 'CL', 'CO']
@@ -20,14 +18,12 @@ async function save(
 ): Promise<Saved> {
   if (typeof title !== 'string')
     return fail({ kind: 'malformed', message: 'title: expected a string' })
-  const { canceled, filePath } = await dialog.showSaveDialog({
-    defaultPath: join(app.getPath('documents'), portableFileName(`${title}.${ending}`)),
-    filters: [{ name: ending.toUpperCase(), extensions: [ending] }],
-  })
   async function* bytes(): AsyncIterable<Uint8Array> {
     yield await make()
   }
-  return canceled || filePath === '' ? ok(null) : writeWhole(filePath, bytes())
+  const defaultPath = join(app.getPath('documents'), portableFileName(`${title}.${ending}`))
+  const filters = [{ name: ending.toUpperCase(), extensions: [ending] }]
+  return saveAs({ defaultPath, filters }, bytes())
 }
 
 export async function saveHtml(title: unknown, html: unknown): Promise<Saved> {
@@ -50,7 +46,6 @@ export function savePdf(contents: WebContents, title: unknown): Promise<Saved> {
 
 /** The page may show a file but not fetch it, and needs its bytes to put a picture into an HTML file. */
 export async function readFile(files: FileApi, hash: unknown): Promise<Uint8Array | null> {
-  const opened =
-    typeof hash === 'string' && /^[0-9a-f]{64}$/.test(hash) ? await files.content(hash) : null
+  const opened = typeof hash === 'string' && isHash(hash) ? await files.content(hash) : null
   return opened === null ? null : new Uint8Array(await buffer(opened.stream(0, opened.info.size)))
 }

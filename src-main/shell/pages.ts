@@ -1,11 +1,10 @@
-import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { net, protocol, type Session, session } from 'electron'
 import type { FileApi } from '../attachments/file-api.ts'
 import { parseProxyList } from '../attachments/web/proxy.ts'
-import { contentSecurityPolicy, noncePlaceholder } from '../serve/assets.ts'
+import { pageResponse } from '../serve/assets.ts'
 import { serveInlineFile } from '../serve/file-response.ts'
 import { fileScheme, windowOrigin, windowScheme } from './channels.ts'
 import { assetName } from './navigation.ts'
@@ -33,7 +32,8 @@ export function prepareSession(assets: string, files: FileApi): void {
   protocol.handle(windowScheme, async (request) => {
     const name = assetName(request.url)
     if (name === null) return new Response('nothing here', { status: 404 })
-    if (name === 'index.html') return page(join(assets, name))
+    if (name === 'index.html')
+      return pageResponse(readFileSync(join(assets, name), 'utf8'), "'none'", `${fileScheme}:`)
     return net.fetch(pathToFileURL(join(assets, name)).href)
   })
   const pages = session.defaultSession
@@ -50,16 +50,6 @@ export function prepareSession(assets: string, files: FileApi): void {
 
 /** For `navigator.clipboard.writeText`, and for a video's full-screen button. */
 const permitted: readonly string[] = ['clipboard-sanitized-write', 'fullscreen']
-
-function page(file: string): Response {
-  const nonce = randomBytes(16).toString('base64')
-  return new Response(readFileSync(file, 'utf8').replaceAll(noncePlaceholder, nonce), {
-    headers: {
-      'content-type': 'text/html; charset=utf-8',
-      'content-security-policy': contentSecurityPolicy(nonce, "'none'", `${fileScheme}:`),
-    },
-  })
-}
 
 /** Where Chromium fetches its dictionaries from, one file for each language. */
 const dictionaries = 'https://redirector.gvt1.com/edgedl/chrome/dict/'

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { app, clipboard, globalShortcut, Menu, nativeTheme, type WebContents } from 'electron'
+import { errorText } from '../../src-shared/i18n/fields.ts'
 import type { LanguageSetting } from '../../src-shared/i18n/languages.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type {
@@ -126,11 +127,8 @@ export class Preferences {
     try {
       openAtLogin(platform, on)
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error)
-      await showQuestion(
-        notice(t('Couldn’t change “Start at login”'), reason),
-        this.#ports.windows.front,
-      )
+      const failure = notice(t('Couldn’t change “Start at login”'), errorText(error))
+      await showQuestion(failure, this.#ports.windows.front)
     }
   }
 

@@ -8,16 +8,16 @@ import {
 import { t } from '../../src-shared/i18n/translate.ts'
 
 /** A message box whose answers are names instead of button indices. */
-export interface Question<IpcHandler extends string> {
+export interface Question<Choice extends string> {
   readonly type?: MessageBoxOptions['type']
   readonly message: string
   readonly detail: string
   /** The buttons, in order. */
-  readonly choices: readonly (readonly [label: string, answer: IpcHandler])[]
+  readonly choices: readonly (readonly [label: string, answer: Choice])[]
   /** For the Enter key. */
-  readonly usual: IpcHandler
+  readonly usual: Choice
   /** For the Escape key and a dialog that is closed. */
-  readonly cancel: IpcHandler
+  readonly cancel: Choice
 }
 
 /** A message with only an OK button. */
@@ -25,14 +25,14 @@ export function notice(message: string, detail: string): Question<'ok'> {
   return { type: 'info', message, detail, choices: [[t('OK'), 'ok']], usual: 'ok', cancel: 'ok' }
 }
 
-export async function showQuestion<IpcHandler extends string>(
-  question: Question<IpcHandler>,
+export async function showQuestion<Choice extends string>(
+  question: Question<Choice>,
   window?: BrowserWindow | null,
   /** Aborting closes the dialog with the `cancel` answer. */
   signal?: AbortSignal,
-): Promise<IpcHandler> {
+): Promise<Choice> {
   const { type = 'question', message, detail, choices, usual, cancel } = question
-  const at = (choice: IpcHandler) => choices.findIndex(([, meant]) => meant === choice)
+  const at = (choice: Choice) => choices.findIndex(([, meant]) => meant === choice)
   const options: MessageBoxOptions = {
     type,
     message,

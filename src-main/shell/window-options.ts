@@ -1,20 +1,33 @@
 import type { BrowserWindowConstructorOptions, Rectangle } from 'electron'
-import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
-
-/** The saved state of a window. */
-export interface Placement {
-  readonly bounds: Rectangle
-  readonly maximised: boolean
-  readonly fullScreen: boolean
-  /** The note that was open; null: none. */
-  readonly note: NoteId | null
-}
+import { z } from 'zod'
+import { isNoteId } from '../../src-shared/base/ids.ts'
 
 export const smallest = { width: 400, height: 420 } as const
 const usual = { width: 1240, height: 820 } as const
 /** For a window with a single note: below 620 pixels the page shows one pane at a time. */
 export const noteSize = { width: 600, height: 760 } as const
 export const quickSize = { width: 480, height: smallest.height } as const
+
+/** The saved state of a window. */
+const placementSchema = z.object({
+  bounds: z.object({
+    x: z.int(),
+    y: z.int(),
+    width: z.int().min(smallest.width),
+    height: z.int().min(smallest.height),
+  }),
+  maximised: z.boolean().catch(false),
+  fullScreen: z.boolean().catch(false),
+  /** The note that was open; null: none. */
+  note: z.string().refine(isNoteId).nullable().catch(null),
+})
+
+export type Placement = z.infer<typeof placementSchema>
+
+/** Null if the stored value is invalid. */
+export function parsePlacement(value: unknown): Placement | null {
+  return placementSchema.safeParse(value).data ?? null
+}
 
 /** The page's background colours, so that a window does not flash while loading. */
 const paper = { light: '#fffefb', dark: '#1c1b19' } as const
@@ -66,21 +79,4 @@ export function boundsOn(
       y + gripSize.height <= screen.y + screen.height,
   )
   return isInReach ? { x, y, width, height } : { width, height }
-}
-
-/** Null if the stored value is invalid. */
-export function parsePlacement(value: unknown): Placement | null {
-  if (typeof value !== 'object' || value === null) return null
-  const { bounds, maximised, fullScreen, note } = value as Record<string, unknown>
-  if (typeof bounds !== 'object' || bounds === null) return null
-  const { x, y, width, height } = bounds as Record<string, unknown>
-  if (![x, y, width, height].every((side) => Number.isInteger(side))) return null
-  const rectangle = { x, y, width, height } as Rectangle
-  if (rectangle.width < smallest.width || rectangle.height < smallest.height) return null
-  return {
-    bounds: rectangle,
-    maximised: maximised === true,
-    fullScreen: fullScreen === true,
-    note: typeof note === 'string' && isNoteId(note) ? note : null,
-  }
 }

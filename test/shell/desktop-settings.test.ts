@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { autostartEntry } from '../../src-main/shell/autostart-entry.ts'
 import {
+  defaultSettings,
   parseSettings,
   SettingsFile,
-  usualSettings,
 } from '../../src-main/shell/desktop-settings.ts'
 
 const folders: string[] = []
@@ -26,14 +26,18 @@ test('settings survive a restart', () => {
   const bounds = { x: 1, y: 2, width: 800, height: 600 }
   const windows = [{ bounds, maximised: false, fullScreen: true, note }]
   new SettingsFile(folder).change({ keepsRunning: 'no', windows })
-  expect(new SettingsFile(folder).get()).toEqual({ ...usualSettings, keepsRunning: 'no', windows })
+  expect(new SettingsFile(folder).get()).toEqual({
+    ...defaultSettings,
+    keepsRunning: 'no',
+    windows,
+  })
 })
 
 test('unreadable or unwritable settings do not stop the app', () => {
   const folder = newFolder()
   writeFileSync(join(folder, 'desktop.json'), '{"spelling": tr')
-  expect(new SettingsFile(folder).get()).toEqual(usualSettings)
-  expect(parseSettings({ spelling: 'yes', colours: 'pink', windows: [7] })).toEqual(usualSettings)
+  expect(new SettingsFile(folder).get()).toEqual(defaultSettings)
+  expect(parseSettings({ spelling: 'yes', colours: 'pink', windows: [7] })).toEqual(defaultSettings)
   const nowhere = new SettingsFile(join(folder, 'missing'))
   nowhere.change({ spelling: true })
   expect(nowhere.get().spelling).toBe(true)
