@@ -11,13 +11,14 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { BuildEnvironmentOptions } from 'vite'
 import { retryWhileBusy } from '../host/busy-retry.ts'
 import { loadCached, writeCaches } from './cached-code.ts'
+import { readText } from './read-text.ts'
 
 const root = resolve(import.meta.dirname, '../..')
 const dist = join(root, 'dist')
 const lock = join(root, '.build.lock')
 const waitMsMax = 180_000
-const refusalsMax = 20
-let errors = 0
+const denialsMax = 20
+let denials = 0
 const modulesFile = 'modules.json'
 const sources = ['src-shared', 'src-main', 'src-renderer', 'package-lock.json', 'LICENSE']
 
@@ -34,11 +35,7 @@ function fingerprint(): string {
 }
 
 function isFresh(stamp: string): boolean {
-  try {
-    return readFileSync(join(dist, 'stamp'), 'utf8') === stamp
-  } catch {
-    return false // never built
-  }
+  return readText(join(dist, 'stamp')) === stamp
 }
 
 /** True if the lock was acquired. Removes a dead owner's lock, so that the next attempt can succeed. */
@@ -49,15 +46,13 @@ function acquireLock(): boolean {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     // Windows refuses to create a file that is still being deleted.
-    if (
-      code !== 'EEXIST' &&
-      !(code === 'EPERM' && process.platform === 'win32' && ++errors < refusalsMax)
-    ) {
+    const mayBeDeleting = code === 'EPERM' && process.platform === 'win32' && ++denials < denialsMax
+    if (code !== 'EEXIST' && !mayBeDeleting) {
       exitWith(
         `Couldn’t build Quire, because ${root} can’t be written to (${code}). Build it in a writable folder, or install the package.`,
       )
     }
-    const owner = Number(readOwner())
+    const owner = Number(readText(lock)) // 0 if it was just released
     if (owner > 0 && !isAlive(owner)) rmSync(lock, { force: true })
     return false
   }
@@ -66,14 +61,6 @@ function acquireLock(): boolean {
 function exitWith(message: string): never {
   process.stderr.write(`${message}\n`)
   process.exit(1)
-}
-
-function readOwner(): string {
-  try {
-    return readFileSync(lock, 'utf8')
-  } catch {
-    return '' // just released
-  }
 }
 
 function isAlive(pid: number): boolean {
@@ -149,20 +136,14 @@ async function build(into: string): Promise<void> {
   })
   await cached('cli', { main: join(root, 'src-main/cli/process-main.ts') })
   writeCaches()
-  await forNode({
-    rolldownOptions: {
-      input: { quire: launch('quire') },
-      output: { format: 'cjs', entryFileNames: '[name].cjs', codeSplitting: false },
-    },
-  })
+  const singleFile = (input: Record<string, string>) => {
+    const output = { format: 'cjs', entryFileNames: '[name].cjs', codeSplitting: false } as const
+    return forNode({ rolldownOptions: { input, output } })
+  }
+  await singleFile({ quire: launch('quire') })
   await chmod(join(into, 'quire.cjs'), 0o755)
-  await forNode({
-    rolldownOptions: {
-      input: { preload: join(root, 'src-main/shell/preload.ts') },
-      // A sandboxed preload script must be one file of CommonJS.
-      output: { format: 'cjs', entryFileNames: '[name].cjs', codeSplitting: false },
-    },
-  })
+  // A sandboxed preload script must be one file of CommonJS.
+  await singleFile({ preload: join(root, 'src-main/shell/preload.ts') })
 }
 
 interface BuiltIn {

@@ -30,13 +30,6 @@ export function writeCaches(): void {
   for (const [file, { script }] of loaded) writeFileSync(cacheOf(file), script.createCachedData())
 }
 
-/** The files whose cache was missing or was not accepted. */
-export function compiledAnew(): readonly string[] {
-  return [...loaded].flatMap(([file, { script }]) =>
-    script.cachedDataRejected === false ? [] : file,
-  )
-}
-
 function cacheOf(file: string): string {
   return `${file}.cache`
 }

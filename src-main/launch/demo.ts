@@ -1,26 +1,20 @@
 /** Three devices on this machine, paired with one another; three addresses to open. Ctrl-C ends them all. */
+
+import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { readApiFile } from '../serve/api-file.ts'
+import { findRunningDevice } from '../serve/api-client.ts'
 import { type Headless, headlessProgram, startHeadless } from './headless.ts'
 import { createPrinter } from './print.ts'
 
 const program = join(import.meta.dirname, headlessProgram)
 const names = ['Laptop', 'Desktop', 'NAS']
 
-async function call(dir: string, method: string, path: string, body?: unknown): Promise<unknown> {
-  const file = await readApiFile(dir)
-  if (file === null) throw new Error(`no device runs in ${dir}`)
-  const { api, token } = file
-  const response = await fetch(api + path, {
-    method,
-    headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
-    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-  })
-  const reply = (await response.json()) as Record<string, unknown>
-  if (!response.ok) throw new Error(`${method} ${path}: ${reply.detail}`)
-  return reply
+async function post(name: string, path: string, body?: unknown): Promise<unknown> {
+  const api = await findRunningDevice(join(folder, name))
+  if (api === null) throw new Error(`the device ${name} is not running`)
+  return api.call('POST', path, body)
 }
 
 const folder = await mkdtemp(join(tmpdir(), 'quire-demo-'))
@@ -30,15 +24,13 @@ let ending = false
 async function end(code: number): Promise<void> {
   if (ending) return
   ending = true
-  for (const { process: child } of devices) child.kill('SIGTERM')
-  await Promise.all(devices.map(({ process: child }) => exited(child)))
+  const running = devices
+    .map((device) => device.process)
+    .filter((child) => child.exitCode === null && child.signalCode === null)
+  for (const child of running) child.kill('SIGTERM')
+  await Promise.all(running.map((child) => once(child, 'exit')))
   await rm(folder, { recursive: true, force: true })
   process.exit(code)
-}
-
-function exited(child: Headless['process']): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve()
-  return new Promise((resolve) => child.once('exit', () => resolve()))
 }
 
 process.on('SIGINT', () => void end(0))
@@ -47,15 +39,12 @@ process.on('SIGTERM', () => void end(0))
 /** The first device founds the group; the others join with their pairing codes. */
 async function startAll(): Promise<void> {
   for (const name of names) {
-    const own = ['--data-dir', join(folder, name), '--name', name]
-    const args = [...own, '--peer-host', '127.0.0.1', '--no-discovery']
+    const named = ['--data-dir', join(folder, name), '--name', name]
+    const args = [...named, '--peer-host', '127.0.0.1', '--no-discovery']
     devices.push(await startHeadless(program, args))
   }
   const [first = '', ...joiners] = names
-  for (const name of joiners) {
-    const shown = await call(join(folder, name), 'POST', '/v1/pairing')
-    await call(join(folder, first), 'POST', '/v1/devices', shown)
-  }
+  for (const name of joiners) await post(first, '/v1/devices', await post(name, '/v1/pairing'))
 }
 
 await startAll().catch((error: Error) => {

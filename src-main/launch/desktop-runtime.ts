@@ -13,11 +13,8 @@ export function findElectron({ env, packageDir, exists, read }: RuntimeLookup): 
   if (packageDir === null) return null
   const name = read(join(packageDir, 'path.txt'))?.trim()
   const override = env.ELECTRON_OVERRIDE_DIST_PATH
-  if (override !== undefined && override !== '') {
-    const executable = join(override, name ?? 'electron')
-    return exists(executable) ? executable : null
-  }
-  if (name === undefined || name === '') return null
-  const executable = join(packageDir, 'dist', name)
-  return exists(executable) ? executable : null
+  const executable = override
+    ? join(override, name ?? 'electron')
+    : name && join(packageDir, 'dist', name)
+  return executable && exists(executable) ? executable : null
 }

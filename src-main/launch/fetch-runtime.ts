@@ -33,7 +33,15 @@ export async function fetchRuntime({
     env.electron_use_remote_checksums ?? env.npm_config_electron_use_remote_checksums
   const platform = env.ELECTRON_INSTALL_PLATFORM || env.npm_config_platform || process.platform
   const arch = env.ELECTRON_INSTALL_ARCH || env.npm_config_arch || process.arch
-  const watch = watched(print, silentMs)
+  const stalled = new AbortController()
+  const timer = setTimeout(() => stalled.abort(), silentMs)
+  let reportedAt = performance.now()
+  const getProgressCallback = async (progress: Progress): Promise<void> => {
+    timer.refresh()
+    if (performance.now() - reportedAt < progressIntervalMs) return
+    reportedAt = performance.now()
+    print(progressLine(progress))
+  }
   try {
     await downloadArtifact({
       version: read('package.json').version,
@@ -42,20 +50,13 @@ export async function fetchRuntime({
       arch,
       ...(env.electron_config_cache === undefined ? {} : { cacheRoot: env.electron_config_cache }),
       ...(hasRemoteSums ? {} : { checksums: read('checksums.json') }),
-      downloadOptions: {
-        quiet: true,
-        signal: watch.signal,
-        getProgressCallback: async (progress: Progress) => watch.moved(progress),
-      },
+      downloadOptions: { quiet: true, signal: stalled.signal, getProgressCallback },
     })
   } catch (error) {
-    return fail(
-      watch.signal.aborted
-        ? `the network was silent for ${silentMs / 1_000} seconds`
-        : reasonOf(error),
-    )
+    const silence = `the network was silent for ${silentMs / 1_000} seconds`
+    return fail(stalled.signal.aborted ? silence : reasonOf(error))
   } finally {
-    watch.end()
+    clearTimeout(timer)
   }
   print('Unpacking it…')
   const installed = spawnSync(process.execPath, [join(packageDir, 'install.js')], {
@@ -71,24 +72,6 @@ interface Progress {
   /** Bytes. */
   readonly transferred: number
   readonly total: number | null
-}
-
-/** Prints progress, and aborts the download when it stalls. */
-function watched(print: (line: string) => void, silentMs: number) {
-  const control = new AbortController()
-  let timer = setTimeout(() => control.abort(), silentMs)
-  let reportedAt = performance.now()
-  return {
-    signal: control.signal,
-    moved: (progress: Progress): void => {
-      clearTimeout(timer)
-      timer = setTimeout(() => control.abort(), silentMs)
-      if (performance.now() - reportedAt < progressIntervalMs) return
-      reportedAt = performance.now()
-      print(progressLine(progress))
-    },
-    end: (): void => clearTimeout(timer),
-  }
 }
 
 export function progressLine({ transferred, total }: Progress): string {

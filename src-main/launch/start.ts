@@ -1,7 +1,7 @@
 /** `npm start`: opens the desktop app, or the same app in the browser if Electron's runtime is unavailable. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, resolve } from 'node:path'
 import { openBrowser } from '../cli/open-browser.ts'
@@ -10,6 +10,7 @@ import { fetchRuntime } from './fetch-runtime.ts'
 import { forwardSignals } from './forward-signals.ts'
 import { headlessProgram, startHeadless } from './headless.ts'
 import { createPrinter } from './print.ts'
+import { readText } from './read-text.ts'
 
 const require = createRequire(import.meta.url)
 const { env } = process
@@ -90,14 +91,6 @@ function endWith(child: ChildProcess, as: NodeJS.Signals): () => boolean {
 function electronDir(): string | null {
   try {
     return dirname(require.resolve('electron/package.json'))
-  } catch {
-    return null
-  }
-}
-
-function readText(path: string): string | null {
-  try {
-    return readFileSync(path, 'utf8')
   } catch {
     return null
   }

@@ -10,10 +10,20 @@ const loader = new URL('../../src-main/launch/cached-code.ts', import.meta.url).
 /** Each load needs a new process: V8 remembers what it has compiled, and then never looks at a cache. */
 function loaded(file: string, isWritten = false): { value: unknown; anew: string[] } {
   const program = `
-    const { compiledAnew, loadCached, writeCaches } = await import(${JSON.stringify(loader)})
+    import { syncBuiltinESMExports } from 'node:module'
+    import vm from 'node:vm'
+    const anew = []
+    vm.Script = class extends vm.Script {
+      constructor(source, options) {
+        super(source, options)
+        if (this.cachedDataRejected !== false) anew.push(options.filename)
+      }
+    }
+    syncBuiltinESMExports()
+    const { loadCached, writeCaches } = await import(${JSON.stringify(loader)})
     const { value } = loadCached(${JSON.stringify(file)})
     if (${isWritten}) writeCaches()
-    console.log(JSON.stringify({ value, anew: compiledAnew() }))`
+    console.log(JSON.stringify({ value, anew }))`
   const args = ['--import', 'tsx', '--input-type=module', '--eval', program]
   return JSON.parse(execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' }))
 }
