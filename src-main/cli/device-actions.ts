@@ -76,10 +76,13 @@ export async function addDevice({ api, context, options }: Request): Promise<voi
   context.out.result(added, [`Added the device as ${added.deviceId}.`])
 }
 
-export async function response(api: ApiClient, welcome: boolean): Promise<unknown> {
-  const { state } = await api.call<PairingState>('GET', '/v1/pairing')
-  if (state !== 'asking') throw new CommandError('No device is waiting to join.')
-  return api.call('POST', '/v1/pairing/answer', { welcome })
+/** Accepts or declines the device that waits to join. */
+export function decide(welcome: boolean) {
+  return async ({ api }: Request): Promise<unknown> => {
+    const { state } = await api.call<PairingState>('GET', '/v1/pairing')
+    if (state !== 'asking') throw new CommandError('No device is waiting to join.')
+    return api.call('POST', '/v1/pairing/answer', { welcome })
+  }
 }
 
 export async function setAddress({ api, context, args: [named, address] }: Request): Promise<void> {
@@ -103,10 +106,8 @@ export function setVoters({ api, args: [max = ''] }: Request): Promise<unknown> 
 export async function importFile({ api, context, args, options }: Request): Promise<void> {
   const from = await openSource(context, args[0] ?? '')
   const isFolder = from.notes !== null
-  printReport(
-    context,
-    await upload(context, api, isFolder ? from : { ...from, source: '' }, options),
-  )
+  const sent = isFolder ? from : { ...from, source: '' }
+  printReport(context, await upload(context, api, sent, options))
 }
 
 /** Without `confirm`, only explains the consequences. */

@@ -101,9 +101,8 @@ export function confirmationText({
   confirm,
 }: Pick<DestructiveAction, 'lines' | 'confirm'>): string {
   const word = shellWord(confirm)
-  return [...lines, `To continue, add: --confirm ${word === confirm ? `"${word}"` : word}`].join(
-    '\n',
-  )
+  const advice = `To continue, add: --confirm ${word === confirm ? `"${word}"` : word}`
+  return [...lines, advice].join('\n')
 }
 
 export function recoveredLines({ backup }: { readonly backup?: string }): readonly string[] {

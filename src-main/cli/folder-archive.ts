@@ -3,9 +3,8 @@ import { createReadStream, createWriteStream, type Stats } from 'node:fs'
 import { access, constants, mkdir, readdir, stat, utimes } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
-import { promisify } from 'node:util'
 import { pack } from 'tar-stream'
-import { type Entry, type Options, open as openZip, type ZipFile } from 'yauzl'
+import { openPromise } from 'yauzl'
 import type { ImportReport } from '../../src-shared/ipc/contract.ts'
 import { isLeftOut, isNoteFile } from '../../src-shared/notes/file-names.ts'
 import { CommandError } from './command.ts'
@@ -82,21 +81,17 @@ export async function unpackZip(
   folder: string,
   onProgress: (fraction: number) => void,
 ): Promise<void> {
-  const zip = await promisify<string, Options, ZipFile>(openZip)(file, { lazyEntries: true })
-  const write = async (entry: Entry): Promise<void> => {
-    if (entry.fileName.endsWith('/')) return
+  const zip = await openPromise(file)
+  // Leaving the loop closes the zip; Windows can delete it only after that.
+  const closed = new Promise((resolve) => zip.once('close', resolve))
+  for await (const entry of zip.eachEntry()) {
+    if (entry.fileName.endsWith('/')) continue
     const path = join(folder, entry.fileName)
     await mkdir(dirname(path), { recursive: true })
-    const content = await promisify<Entry, NodeJS.ReadableStream>(zip.openReadStream).call(
-      zip,
-      entry,
-    )
+    const content = await zip.openReadStreamPromise(entry)
     await pipeline(content, createWriteStream(path, { flags: 'wx', mode: 0o600 }))
     await utimes(path, new Date(), entry.getLastModDate())
     onProgress(zip.entriesRead / zip.entryCount)
   }
-  await new Promise((resolve, reject) => {
-    zip.on('entry', (entry: Entry) => write(entry).then(() => zip.readEntry(), reject))
-    zip.on('close', resolve).on('error', reject).readEntry()
-  }).finally(() => zip.close())
+  await closed
 }

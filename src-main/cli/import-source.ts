@@ -2,7 +2,6 @@
 import { createReadStream } from 'node:fs'
 import { access, constants, stat } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
-import type { Readable } from 'node:stream'
 import { exportName } from '../../src-shared/notes/file-path.ts'
 import { isArchiveName } from '../import/archive-names.ts'
 import { uploadBytesMax, uploadTooLarge } from '../import/limits.ts'
@@ -10,12 +9,6 @@ import { CommandError, usageError } from './command.ts'
 import { type ImportSource, packFolder } from './folder-archive.ts'
 
 export async function openSource(cwd: string, given: string): Promise<ImportSource> {
-  const source = await describe(cwd, given)
-  if (source.size > uploadBytesMax) throw new CommandError(uploadTooLarge.text)
-  return source
-}
-
-async function describe(cwd: string, given: string): Promise<ImportSource> {
   if (given === '') throw usageError('Name the file or folder to import.')
   const path = resolve(cwd, given)
   const found = await stat(path).catch(() => null)
@@ -23,11 +16,16 @@ async function describe(cwd: string, given: string): Promise<ImportSource> {
   await access(path, constants.R_OK).catch(() => {
     throw new CommandError(`You don’t have permission to read ${path}.`)
   })
-  if (found.isDirectory()) return packFolder(path)
-  if (!found.isFile()) throw new CommandError(`${path} isn’t a file or a folder.`)
+  if (!found.isDirectory() && !found.isFile())
+    throw new CommandError(`${path} isn’t a file or a folder.`)
+  const source = found.isFile() ? fileSource(path, found.size) : await packFolder(path)
+  if (source.size > uploadBytesMax) throw new CommandError(uploadTooLarge.text)
+  return source
+}
+
+function fileSource(path: string, size: number): ImportSource {
   const name = basename(path)
   // The same name as in the window, so that either recognizes what the other has imported.
   const source = isArchiveName(name) ? exportName(name) : ''
-  const read = (): Readable => createReadStream(path)
-  return { name, source, size: found.size, notes: null, refused: [], read }
+  return { name, source, size, notes: null, refused: [], read: () => createReadStream(path) }
 }

@@ -1,17 +1,9 @@
 import { existsSync } from 'node:fs'
 import { mkdir, open } from 'node:fs/promises'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
+import { fromUtf8 } from '../../src-shared/base/utf8.ts'
 import { bodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
 import { CommandError, type Context } from './command.ts'
-
-/** Null if the bytes are not UTF-8. Keeps a byte order mark. */
-export function decodeUtf8(bytes: Uint8Array): string | null {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
-  } catch {
-    return null
-  }
-}
 
 /** The words joined by spaces; standard input if there are none, or only `-`. */
 export async function readText(context: Context, words: readonly string[]): Promise<string> {
@@ -30,7 +22,7 @@ export async function readText(context: Context, words: readonly string[]): Prom
     }
     chunks.push(chunk)
   }
-  const text = decodeUtf8(Buffer.concat(chunks))
+  const text = fromUtf8(Buffer.concat(chunks))
   if (text !== null) return text
   throw new CommandError('The input isn’t UTF-8 text. quire import converts other encodings.')
 }
@@ -46,7 +38,7 @@ export async function saveRecoveryCopy(
   const time = new Date().toISOString().replace(/[:.]/g, '-')
   const path = join(dataDir, 'inbox', `unsaved-${time}-${process.pid}.md`)
   try {
-    if (!existsSync(join(dataDir, 'inbox'))) await mkdir(join(dataDir, 'inbox'), { mode: 0o700 })
+    if (!existsSync(dirname(path))) await mkdir(dirname(path), { mode: 0o700 })
     const file = await open(path, 'wx', 0o600)
     await file
       .writeFile(content)

@@ -5,12 +5,12 @@ import { connectIfRunning, connectToRunning } from '../connection.ts'
 import {
   addDevice,
   confirmed,
+  decide,
   idOf,
   importFile,
   type Options,
   type Request,
   removeDevice,
-  response,
   setAddress,
   setVoters,
   showCode,
@@ -29,11 +29,13 @@ const confirmOption = {
   '--confirm <name>': 'go ahead; without it, only explains what would happen',
 }
 
+type Action = (request: Request) => Promise<void>
+
 /** A verb that needs a running device. `example` is what follows the verb. */
 function verb(
   usage: string,
   summary: string,
-  run: (request: Request) => Promise<void>,
+  run: Action,
   { example = '', options }: { example?: string; options?: Command['options'] } = {},
 ): Command<Options> {
   return {
@@ -57,6 +59,13 @@ function report<T>(method: string, path: string, lines: (data: T) => readonly st
 function change(send: (request: Request) => Promise<unknown>) {
   return async (request: Request): Promise<void> =>
     request.context.out.result(await send(request), ['Done.'])
+}
+
+/** Posts the id of the device that the first argument names. */
+function postDevice(path: string): Action {
+  return change(async ({ api, args: [named] }) =>
+    api.call('POST', path, { deviceId: await idOf(api, named) }),
+  )
 }
 
 export const status: Command<Options> = {
@@ -109,16 +118,8 @@ export const device: Command = {
       'show a code here, for a new device behind a firewall to enter with "add"',
       report('POST', '/v1/pairing/host', codeLines),
     ),
-    verb(
-      'welcome',
-      'accept the device that entered the invitation code',
-      change(({ api }) => response(api, true)),
-    ),
-    verb(
-      'turn-away',
-      'decline the device that entered the invitation code',
-      change(({ api }) => response(api, false)),
-    ),
+    verb('welcome', 'accept the device that entered the invitation code', change(decide(true))),
+    verb('turn-away', 'decline the device that entered the invitation code', change(decide(false))),
     verb(
       'reach <device> <address>',
       'set the address of a device that can’t be found',
@@ -145,20 +146,11 @@ export const device: Command = {
         return api.call('DELETE', `/v1/devices/${device.id}`)
       }),
     ),
-    verb(
-      'lead <device>',
-      'make a device the leader',
-      change(async ({ api, args: [named] }) =>
-        api.call('POST', '/v1/leader', { deviceId: await idOf(api, named) }),
-      ),
-      { example: 'NAS' },
-    ),
+    verb('lead <device>', 'make a device the leader', postDevice('/v1/leader'), { example: 'NAS' }),
     verb(
       'vote <device>',
       'make a device a voter, in place of the one that is online least',
-      change(async ({ api, args: [named] }) =>
-        api.call('POST', '/v1/voters', { deviceId: await idOf(api, named) }),
-      ),
+      postDevice('/v1/voters'),
       { example: 'NAS' },
     ),
     verb('voters <count>', 'set how many devices vote: 3, 5 or all', change(setVoters), {
@@ -183,10 +175,7 @@ export const device: Command = {
       'erase',
       'delete all notes from this device after it was removed',
       ({ api, context, options }) => confirmed('erase', api, context, options.confirm),
-      {
-        example: '--confirm Laptop',
-        options: confirmOption,
-      },
+      { example: '--confirm Laptop', options: confirmOption },
     ),
   ],
 }

@@ -1,13 +1,14 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
 import { ApiError } from '../../serve/api-client.ts'
 import { type Command, CommandError, type Context } from '../command.ts'
 import { type Connection, withDevice } from '../connection.ts'
 import { findEditor, runEditor } from '../editor.ts'
 import { findWritableNote, type Note, readNote, syncNotice, type Written } from '../notes.ts'
 import { quoted } from '../printable.ts'
-import { decodeUtf8, saveRecoveryCopy } from '../text-input.ts'
+import { saveRecoveryCopy } from '../text-input.ts'
 
 /** An editor that ends sooner has probably handed the file to a window that is still open. */
 const detachedMsMax = 1_500
@@ -51,7 +52,7 @@ export async function editNote(context: Context, note: Note, editor: string): Pr
   }
   try {
     if (exitCode !== 0) throw new CommandError(editorFailure(editor, exitCode))
-    const body = decodeUtf8(bytes)
+    const body = fromUtf8(bytes)
     if (body === null) throw new CommandError('The editor didn’t save the note as UTF-8.')
     const saved = await withDevice(context, (connection) => save(connection, note, body))
     context.out.result(saved.result, [saved.message])
