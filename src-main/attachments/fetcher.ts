@@ -25,7 +25,7 @@ export interface FetcherPorts {
 }
 
 export const chunkRequest = 'files/read'
-/** Piece requests in flight: enough to hide the round trip, and a bound on memory. */
+/** Chunk requests in flight: enough to hide the round trip, and a bound on memory. */
 export const chunksAhead = 8
 const chunkTimeoutMs = 30_000
 
@@ -37,7 +37,7 @@ const rangeBytesStart = 64 * 1024
 const rangeBytesMin = 16 * 1024
 export const rangeBytesMax = 4 * 1024 * 1024
 
-/** For this long after an edit, the fetcher requests one piece at a time, pauses `restMs` before each and syncs each. */
+/** For this long after an edit, the fetcher requests one chunk at a time, pauses `restMs` before each and syncs each. */
 export const throttleMs = 1_000
 export const restMs = 160
 /** Debounce delay, so that a snapshot or a burst of new names causes only one scan for missing contents. */
@@ -63,7 +63,7 @@ export class Fetcher {
   #requested: readonly string[] = []
   /** The large content that is being fetched, and whether it has to make way for one that a window wants. */
   #large: { readonly hash: string; isOvertaken: boolean } | null = null
-  #writtenAt = Number.NEGATIVE_INFINITY
+  #editedAt = Number.NEGATIVE_INFINITY
 
   constructor(ports: FetcherPorts) {
     this.#ports = ports
@@ -105,7 +105,7 @@ export class Fetcher {
 
   /** Throttles fetching for a moment, so that file transfers do not delay edits. */
   throttle(): void {
-    this.#writtenAt = this.#ports.clock.now()
+    this.#editedAt = this.#ports.clock.now()
   }
 
   close(): void {
@@ -166,7 +166,7 @@ export class Fetcher {
       if (arriving === null) return false
       for (const from of peers.online()) {
         if (size - arriving.at >= pipedBytesMin) await this.#readPiped(from, hash, arriving, size)
-        await this.#read(from, hash, { size, arriving })
+        await this.#read(from, hash, arriving, size)
         if (!arriving.isWhole) continue
         if (await arriving.finish()) {
           arrived(hash)
@@ -186,18 +186,10 @@ export class Fetcher {
   }
 
   /** Reads as much as the peer provides, with pipelined requests over the regular link. */
-  async #read(
-    from: DeviceId,
-    hash: string,
-    { size, arriving }: { readonly size: number; readonly arriving: Arriving },
-  ): Promise<void> {
+  async #read(from: DeviceId, hash: string, arriving: Arriving, size: number): Promise<void> {
+    const { peers } = this.#ports
     const requestChunk = async (at: number): Promise<Uint8Array | null> => {
-      const response = await this.#ports.peers.request(
-        from,
-        chunkRequest,
-        { hash, from: at },
-        chunkTimeoutMs,
-      )
+      const response = await peers.request(from, chunkRequest, { hash, from: at }, chunkTimeoutMs)
       return response.ok && response.value instanceof Uint8Array ? response.value : null
     }
     const inFlight: Promise<Uint8Array | null>[] = []
@@ -256,7 +248,7 @@ export class Fetcher {
   }
 
   get #isThrottled(): boolean {
-    return this.#ports.clock.now() - this.#writtenAt < throttleMs
+    return this.#ports.clock.now() - this.#editedAt < throttleMs
   }
 
   /** If a note was edited recently, pauses and returns true. */

@@ -8,7 +8,6 @@ import { listOf, userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { AddedFile, FileInfo, ListedFile, WindowId } from '../../src-shared/ipc/contract.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
-import type { NoteDraft } from '../../src-shared/notes/editing/draft.ts'
 import { isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../src-shared/notes/file-names.ts'
 import type { LocalMember } from '../cluster/local-member.ts'
@@ -82,7 +81,7 @@ export class FileApi {
     })
   }
 
-  /** Returns null while more pieces are expected. */
+  /** Returns null while more chunks are expected. */
   addChunk(chunk: AttachmentChunk, window: WindowId): Promise<Outcome<AddedFile | null, ApiError>> {
     return this.#uploads.add(chunk, window)
   }
@@ -103,11 +102,8 @@ export class FileApi {
   /** The distinct files that the text links to. */
   async of(note: NoteId, text: string): Promise<readonly FileInfo[]> {
     const { attachments } = await this.#parts()
-    const found = await this.resolveLinks(
-      note,
-      attachments.names.mayBeLinkedFrom(text) ? linksIn(text) : [],
-    )
-    const files = found.filter((each) => each !== null)
+    const links = attachments.names.mayBeLinkedFrom(text) ? linksIn(text) : []
+    const files = (await this.resolveLinks(note, links)).filter((each) => each !== null)
     return [...new Map(files.map((each) => [each.path, each])).values()]
   }
 
@@ -119,16 +115,11 @@ export class FileApi {
 
   async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {
     const member = await this.#parts()
-    const { attachments } = member
-    const notesOf = await mentions(member)
-    const listed: ListedFile[] = []
-    for (const [record, notes] of notesOf) {
-      const matches = note === null || notes.includes(note)
-      if (!matches) continue
-      if (unused !== null && unused !== (notes.length === 0)) continue
-      listed.push({ ...attachments.info(record), notes })
-    }
-    return listed.sort((a, b) => (a.path < b.path ? -1 : 1))
+    return [...(await mentions(member))]
+      .filter(([, notes]) => note === null || notes.includes(note))
+      .filter(([, notes]) => unused === null || unused === (notes.length === 0))
+      .map(([record, notes]) => ({ ...member.attachments.info(record), notes }))
+      .sort((a, b) => (a.path < b.path ? -1 : 1))
   }
 
   /** For the path of each unused file: how many older note versions link to it. */
@@ -156,10 +147,8 @@ export class FileApi {
     const { attachments } = await this.#parts()
     const record = attachments.at(address)
     if (record === null) return fail(noSuchFile)
-    const info = attachments.info(record)
-    // The empty read verifies the hash before any byte is sent.
-    if ((await attachments.read(record.hash, 0, 0)) === null) return fail(notHere(info))
-    return ok({ info, stream: (from, to) => attachments.stream(record.hash, from, to) })
+    const opened = await openRecord(attachments, record)
+    return opened === null ? fail(notHere(attachments.info(record))) : ok(opened)
   }
 
   /** For a shell that knows the system's proxy settings. */
@@ -182,9 +171,7 @@ export class FileApi {
   async content(hash: string): Promise<OpenedFile | null> {
     const { attachments } = await this.#parts()
     const record = attachments.withHash(hash)
-    if (record === null || (await attachments.read(hash, 0, 0)) === null) return null
-    const info = attachments.info(record)
-    return { info, stream: (from, to) => attachments.stream(hash, from, to) }
+    return record && openRecord(attachments, record)
   }
 
   /** Stores under this name, or under a similar one if different content already has it. */
@@ -235,17 +222,23 @@ export class FileApi {
   }
 }
 
-function homeIn(member: FileParts, note: NoteId): LinkHome {
-  return homeOfNote(visibleNote(member, note)?.origin ?? null)
+async function openRecord(
+  attachments: Attachments,
+  record: FileRecord,
+): Promise<OpenedFile | null> {
+  const { hash } = record
+  // The empty read verifies the hash before any byte is sent.
+  if ((await attachments.read(hash, 0, 0)) === null) return null
+  return {
+    info: attachments.info(record),
+    stream: (from, to) => attachments.stream(hash, from, to),
+  }
 }
 
-function visibleNote(
-  { documents, machine }: FileParts,
-  id: NoteId,
-): Pick<NoteDraft, 'origin'> | null {
+function homeIn({ documents, machine }: FileParts, id: NoteId): LinkHome {
   const document = documents.get(id)
   const draft = document === undefined ? null : draftOfDocument(document)
-  return draft ?? machine.state.notes.get(id) ?? null
+  return homeOfNote((draft ?? machine.state.notes.get(id))?.origin ?? null)
 }
 
 /** Maps each file to the notes that link to it. Expensive: loads every text. */

@@ -105,16 +105,20 @@ export class Holders {
   /** Every member is known to hold every content. False in doubt. Takes no time for each file. */
   get isAllHeld(): boolean {
     const { here, memberIds, selfId } = this.#ports
-    const holdsAll = (id: DeviceId): boolean => {
-      const report = this.#reported.get(id)
-      return report?.isAll === true && report.index >= this.#newest && report.lacks.size === 0
-    }
     const held = here()
     if (held === null || !this.#isWhole(held)) return false
-    return memberIds().every((id) => id === selfId || holdsAll(id))
+    return memberIds().every(
+      (id) => id === selfId || (this.#holdsAll(id) && this.#reported.get(id)?.isAll),
+    )
   }
 
-  /** There are files, and a member has said nothing of them since this device started. */
+  /** The peer's report is up to date, and names nothing that it lacks. */
+  #holdsAll(id: DeviceId): boolean {
+    const report = this.#reported.get(id)
+    return report !== undefined && report.index >= this.#newest && report.lacks.size === 0
+  }
+
+  /** There are files, and a member has not reported on them since this device started. */
   get isAnyUnreported(): boolean {
     const { memberIds, selfId } = this.#ports
     return this.#newest > 0 && memberIds().some((id) => id !== selfId && !this.#reported.has(id))
@@ -140,11 +144,9 @@ export class Holders {
     if (this.#newest === 0) return
     const { clock, peers } = this.#ports
     for (const id of peers.online()) {
-      const report = this.#reported.get(id)
-      const isKnown =
-        report !== undefined && report.index >= this.#newest && report.lacks.size === 0
+      const isKnown = this.#holdsAll(id) && !this.#doubted.has(id)
       const requestedAt = this.#requestedAt.get(id) ?? Number.NEGATIVE_INFINITY
-      if ((isKnown && !this.#doubted.has(id)) || clock.now() - requestedAt < repollMs) continue
+      if (isKnown || clock.now() - requestedAt < repollMs) continue
       this.#requestedAt.set(id, clock.now())
       void this.#request(id)
     }

@@ -25,8 +25,7 @@ import type { Written } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import { migrateFiles } from '../pairing/migration/migrate-attachments.ts'
 import type { Replica } from '../replica/replica.ts'
-import type { ApiError } from '../requests/errors.ts'
-import { notNow } from '../requests/errors.ts'
+import { type ApiError, notNow } from '../requests/errors.ts'
 import type { StateMachine } from '../state/machine.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
 import { BackupError, explained } from './errors.ts'
@@ -120,14 +119,8 @@ export class BackupApi {
 }
 
 /** All in one turn, so that the state and the pending edits belong together. */
-function sourceOf({
-  machine,
-  documents,
-  attachments,
-  history,
-  identity,
-  replica,
-}: BackupParts): BackupSource {
+function sourceOf(member: BackupParts): BackupSource {
+  const { machine, documents, attachments, history, identity, replica } = member
   const pendingFiles = attachments.naming.pending
   const named = [...machine.state.files.values()].filter(({ state }) => state !== 'purged')
   const isTrashed = new Map(
@@ -159,12 +152,8 @@ function notesIn({ state, pending }: OpenedBackup): readonly BackedUpNote[] {
   const notes = new Map<NoteId, BackedUpNote>()
   for (const note of state.notes.values()) {
     const { id, updatedAt, trashed } = note
-    notes.set(id, {
-      id,
-      title: (isLoaded(note) ? headOf(note) : note.body.head).title,
-      updatedAt,
-      trashed,
-    })
+    const { title } = isLoaded(note) ? headOf(note) : note.body.head
+    notes.set(id, { id, title, updatedAt, trashed })
   }
   for (const each of pending) {
     const { noteId: id } = each

@@ -39,10 +39,10 @@ export const intervalMs = 24 * hourMs
 export const overdueMs = 2 * intervalMs
 /** How often the schedule is checked, and so how soon a failed backup is tried again. */
 export const checkMs = hourMs / 4
-/** A start has better things to do. */
+/** The first check waits, so that it does not slow the start. */
 export const afterStartMs = 60_000
 const rememberedMax = 20
-export const scratchDir = 'backup-trial'
+const scratchDir = 'backup-trial'
 
 export interface BackupsPorts {
   readonly dataDir: string
@@ -61,6 +61,8 @@ export interface BackupsPorts {
 export class Backups {
   readonly #ports: BackupsPorts
   readonly #closing = new AbortController()
+  /** Where a trial restore goes. */
+  readonly #scratch: string
   #settings = noSettings
   #turn: Promise<unknown> = Promise.resolve()
   #loading: Promise<void> | null = null
@@ -71,6 +73,7 @@ export class Backups {
 
   constructor(ports: BackupsPorts) {
     this.#ports = ports
+    this.#scratch = join(ports.dataDir, scratchDir)
   }
 
   async start(): Promise<void> {
@@ -241,7 +244,7 @@ export class Backups {
   async #verify(path: string): Promise<void> {
     await this.#clearScratch()
     try {
-      await withDisk(join(this.#ports.dataDir, scratchDir), (scratch) =>
+      await withDisk(this.#scratch, (scratch) =>
         verifyBackup(path, scratch, this.#ports, this.#closing.signal),
       )
     } finally {
@@ -250,11 +253,7 @@ export class Backups {
   }
 
   #clearScratch(): Promise<void> {
-    return rm(join(this.#ports.dataDir, scratchDir), {
-      recursive: true,
-      force: true,
-      maxRetries: 3,
-    })
+    return rm(this.#scratch, { recursive: true, force: true, maxRetries: 3 })
   }
 
   async #infoAt(path: string): Promise<BackupInfo> {

@@ -92,12 +92,10 @@ function encode(record: DataRecord): Uint8Array {
       return Buffer.from(JSON.stringify(record.file))
     case 'state':
       return record.bytes
-    case 'history':
-      return Buffer.concat([
-        Buffer.from(record.id),
-        Buffer.of(Number(record.isComplete)),
-        record.bytes,
-      ])
+    case 'history': {
+      const { id, isComplete, bytes } = record
+      return Buffer.concat([Buffer.from(id), Buffer.of(Number(isComplete)), bytes])
+    }
   }
 }
 
@@ -138,12 +136,6 @@ export async function* chunksOf(disk: Disk, name: string): AsyncGenerator<Uint8A
     yield bytes
     at += bytes.length
   }
-}
-
-export async function hashOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
-  const hash = createHash('sha256')
-  for await (const chunk of chunks) hash.update(chunk)
-  return hash.digest('hex')
 }
 
 /** Writes the chunks under a temporary name, syncs and renames. The caller syncs the directory. */

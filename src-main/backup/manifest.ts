@@ -3,8 +3,9 @@ import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
+import { readJson } from '../../src-shared/base/json.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
-import { BackupError, damaged } from './errors.ts'
+import { BackupError, damaged, newerBackup } from './errors.ts'
 
 export const manifestFile = 'manifest.json'
 export const backupVersion = 1
@@ -43,40 +44,20 @@ export function incompleteBackup(path: string): Message {
 }
 
 export async function readManifest(path: string): Promise<Manifest> {
-  const bytes = await readFile(join(path, manifestFile)).catch(
-    ({ code }: NodeJS.ErrnoException) => {
-      const isAbsent = code === 'ENOENT' || code === 'ENOTDIR'
-      throw new BackupError(
-        isAbsent
-          ? incompleteBackup(path)
-          : message('backup.unreadable', '{path} can’t be read ({code}).', {
-              path,
-              code: String(code),
-            }),
-      )
-    },
-  )
-  const { checksum: _, ...content } = parsed(bytes)
-  if (!encodeManifest(content).equals(bytes)) throw damaged(manifestFile)
-  if (typeof content.version === 'number' && content.version > backupVersion) {
+  const bytes = await readFile(join(path, manifestFile)).catch((error: NodeJS.ErrnoException) => {
+    const code = String(error.code)
+    if (code === 'ENOENT' || code === 'ENOTDIR') throw new BackupError(incompleteBackup(path))
     throw new BackupError(
-      message(
-        'backup.newer',
-        'This backup was made by a newer version of Quire. Update Quire to open it.',
-      ),
+      message('backup.unreadable', '{path} can’t be read ({code}).', { path, code }),
     )
-  }
+  })
+  const { checksum: _, ...content }: Record<string, unknown> = Object(readJson(bytes))
+  if (!encodeManifest(content).equals(bytes)) throw damaged(manifestFile)
+  if (typeof content.version === 'number' && content.version > backupVersion)
+    throw new BackupError(newerBackup)
   const manifest = schema.safeParse(content)
   if (!manifest.success) throw damaged(manifestFile)
   return manifest.data
-}
-
-function parsed(bytes: Buffer): Record<string, unknown> {
-  try {
-    return { ...JSON.parse(bytes.toString()) }
-  } catch {
-    throw damaged(manifestFile)
-  }
 }
 
 /** A hash of a set of items, whatever their order. */

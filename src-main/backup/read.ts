@@ -15,10 +15,11 @@ import {
   snapshotReader,
 } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import { exchangeNote, type NotesState } from '../../src-shared/notes/replicated/state.ts'
+import { hashOf } from '../attachments/storage/content-file.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { NodeDisk } from '../host/node-disk.ts'
-import { chunksOf, type DataRecord, dataFile, hashOf, readData } from './data-file.ts'
-import { BackupError, damaged } from './errors.ts'
+import { chunksOf, type DataRecord, dataFile, readData } from './data-file.ts'
+import { BackupError, damaged, newerBackup } from './errors.ts'
 import { type Manifest, readManifest } from './manifest.ts'
 import { poolDir } from './write.ts'
 
@@ -102,10 +103,7 @@ async function readState(disk: NodeDisk) {
 function unreadable(error: SnapshotError): BackupError {
   return new BackupError(
     error.kind === 'newer'
-      ? message(
-          'backup.newer',
-          'This backup was made by a newer version of Quire. Update Quire to open it.',
-        )
+      ? newerBackup
       : message('backup.damaged', 'The backup is damaged: {cause}.', { cause: error.reason }),
   )
 }

@@ -10,7 +10,7 @@ import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { textOf } from '../../src-shared/notes/editing/queue.ts'
 import { putFile, putSeries } from '../../src-shared/notes/replicated/state.ts'
-import { contentsDir, fileOf } from '../attachments/storage/content-file.ts'
+import { contentsDir, fileOf, hashOf } from '../attachments/storage/content-file.ts'
 import { writeOutbox } from '../data-dir/convert.ts'
 import { foundFrom } from '../data-dir/founding.ts'
 import { forgetJoining, joiningDir, takeOver } from '../data-dir/layout.ts'
@@ -24,7 +24,7 @@ import { openJournal } from '../journal/open.ts'
 import { openOutbox } from '../outbox/outbox.ts'
 import { allLoaded } from '../state/frozen-records.ts'
 import { pendingUnder } from '../upgrade/pending-edits.ts'
-import { chunksOf, hashOf, writeChunksAtomically } from './data-file.ts'
+import { chunksOf, writeChunksAtomically } from './data-file.ts'
 import { BackupError, explained } from './errors.ts'
 import { backupsIn, partialSuffix } from './folder.ts'
 import { incompleteBackup, SetHash } from './manifest.ts'
@@ -37,6 +37,8 @@ export interface RestorePorts {
   /** The new device's name. */
   readonly name: string
 }
+
+type TrialPorts = Pick<RestorePorts, 'clock' | 'random'>
 
 /** `path` is a backup, or a folder whose newest backup is meant. The error is a message for the user. */
 export async function restoreInto(
@@ -81,7 +83,7 @@ async function restoreDirectory(disk: HostDisk, path: string, ports: RestorePort
 export function verifyBackup(
   path: string,
   scratch: Disk,
-  ports: Pick<RestorePorts, 'clock' | 'random'>,
+  ports: TrialPorts,
   signal: AbortSignal,
 ): Promise<void> {
   const disk = disposable(scratch, signal)
@@ -90,29 +92,17 @@ export function verifyBackup(
     await disk.makeDir(contentsDir)
     for (const { hash } of files) {
       await writeChunksAtomically(disk, fileOf(hash), backup.content(hash))
-      expectSame(
-        message('backup.part-attachment', 'an attachment'),
-        await hashOf(chunksOf(disk, fileOf(hash))),
-        hash,
-      )
+      const restored = await hashOf(chunksOf(disk, fileOf(hash)))
+      expectSame(message('backup.part-attachment', 'an attachment'), restored, hash)
       await disk.remove(fileOf(hash)) // so that a trial never needs space for all of them
     }
     const pending = await writeGroup(disk, backup, { ...ports, vault: fileVault, name: 'Trial' })
-    expectSame(
-      message('backup.part-notes', 'the notes'),
-      await hashOfNotes(disk, ports),
-      hashes.notes,
-    )
-    expectSame(
-      message('backup.part-history', 'the history'),
-      await hashOfHistories(disk),
-      hashes.history,
-    )
-    expectSame(
-      message('backup.part-edits', 'the unsynced edits'),
-      textsOf(await pendingIn(disk)),
-      textsOf(pending),
-    )
+    const notes = await hashOfNotes(disk, ports)
+    expectSame(message('backup.part-notes', 'the notes'), notes, hashes.notes)
+    const history = await hashOfHistories(disk)
+    expectSame(message('backup.part-history', 'the history'), history, hashes.history)
+    const edits = textsOf(await pendingIn(disk))
+    expectSame(message('backup.part-edits', 'the unsynced edits'), edits, textsOf(pending))
   })
 }
 
@@ -142,14 +132,8 @@ async function writeGroup(
     return note
   }
   const from = { state, clusterId, committedIndex: index, logEnd: { index, term } }
-  await foundFrom(disk, ports, {
-    from,
-    identity,
-    name,
-    addresses: [],
-    at,
-    freezing: { ...allLoaded, whole },
-  })
+  const freezing = { ...allLoaded, whole }
+  await foundFrom(disk, ports, { from, identity, name, addresses: [], at, freezing })
   return pending
 }
 
@@ -164,10 +148,7 @@ async function writeHistories(disk: Disk, backup: OpenedBackup): Promise<void> {
   await syncDirOrFail(disk, 'history')
 }
 
-async function hashOfNotes(
-  disk: Disk,
-  ports: Pick<RestorePorts, 'clock' | 'random'>,
-): Promise<string> {
+async function hashOfNotes(disk: Disk, ports: TrialPorts): Promise<string> {
   const opened = await openJournal(disk, ports)
   if (!opened.ok)
     throw new BackupError(

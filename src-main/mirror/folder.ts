@@ -1,11 +1,11 @@
 /** The mirror's folder, which other programs use too. A file is replaced or removed only if it is still what Quire expects. */
-import { createHash } from 'node:crypto'
 import { createReadStream, lstatSync, renameSync, type Stats, unlinkSync } from 'node:fs'
 import { lstat, mkdir, open, readdir, readFile, rm, rmdir, stat, writeFile } from 'node:fs/promises'
 import { dirname, join, posix } from 'node:path'
 import { TextError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import { isLeftOut, manifestName } from '../../src-shared/notes/file-names.ts'
+import { hashOf } from '../attachments/storage/content-file.ts'
 import { retryWhileBusy } from '../host/busy-retry.ts'
 import { sha256 } from './records.ts'
 
@@ -35,18 +35,20 @@ export interface Staged {
 
 export class MirrorFolder {
   readonly root: string
+  readonly #metaDir: string
   readonly #mark: string
 
   constructor(root: string, install: string) {
     this.root = root
+    this.#metaDir = join(root, mirrorMetaDir)
     this.#mark = ownerPrefix + install
   }
 
   /** Creates the folder and marks it as this device's. Returns the id of its file system. */
   async claim(): Promise<number> {
-    const own = join(this.root, mirrorMetaDir)
-    await mkdir(own, { recursive: true })
-    if ((await readdir(own)).some((name) => name.startsWith(ownerPrefix) && name !== this.#mark)) {
+    await mkdir(this.#metaDir, { recursive: true })
+    const names = await readdir(this.#metaDir)
+    if (names.some((name) => name.startsWith(ownerPrefix) && name !== this.#mark)) {
       throw new MirrorError(
         message(
           'mirror.other-device',
@@ -55,15 +57,14 @@ export class MirrorFolder {
         ),
       )
     }
-    await writeFile(join(own, '.gitignore'), '*\n')
-    await writeFile(join(own, this.#mark), '')
+    await writeFile(join(this.#metaDir, '.gitignore'), '*\n')
+    await writeFile(join(this.#metaDir, this.#mark), '')
     return (await stat(this.root)).dev
   }
 
   /** An emptied folder is marked again. The mount point of an unplugged disk is on another file system, and stays empty. */
   async ensureAvailable(fileSystem: number): Promise<void> {
-    if ((await lstat(join(this.root, mirrorMetaDir, this.#mark)).catch(nullIfMissing)) !== null)
-      return
+    if ((await lstatOrNull(join(this.#metaDir, this.#mark))) !== null) return
     if ((await stat(this.root).catch(nullIfMissing))?.dev !== fileSystem) {
       throw new MirrorError(
         message('mirror.unavailable', '{folder} isn’t available. Is its disk connected?', {
@@ -82,20 +83,15 @@ export class MirrorFolder {
     for (const entry of entries ?? []) {
       const path = posix.join(dir, entry.name)
       if (entry.name.startsWith('.') || entry.name.startsWith('quire-backups-')) continue
+      const isIgnored = isLeftOut(path) || path === manifestName || temporaryName.test(entry.name)
       if (entry.isDirectory()) yield* this.paths(path)
-      else if (
-        entry.isFile() &&
-        !isLeftOut(path) &&
-        path !== manifestName &&
-        !temporaryName.test(entry.name)
-      )
-        yield path
+      else if (entry.isFile() && !isIgnored) yield path
     }
   }
 
   /** Null: no ordinary file is there. */
   async find(path: string): Promise<FoundFile | null> {
-    const found = await lstat(join(this.root, path)).catch(nullIfMissing)
+    const found = await lstatOrNull(join(this.root, path))
     if (found === null || !found.isFile()) return null
     const inode = found.ino === 0 ? null : `${found.ino} ${found.birthtimeMs}`
     return { stamp: stampOf(found), size: found.size, modifiedAt: found.mtime.toISOString(), inode }
@@ -109,10 +105,8 @@ export class MirrorFolder {
     return createReadStream(join(this.root, path))
   }
 
-  async hash(path: string): Promise<string> {
-    const hash = createHash('sha256')
-    for await (const chunk of this.stream(path)) hash.update(chunk)
-    return hash.digest('hex')
+  hash(path: string): Promise<string> {
+    return hashOf(this.stream(path))
   }
 
   /** Writes the next content of `path` durably, out of sight. */
@@ -138,13 +132,12 @@ export class MirrorFolder {
   }
 
   async isStaged(path: string, hash: string): Promise<boolean> {
-    return (await lstat(this.#stagedFile(path, hash)).catch(nullIfMissing)) !== null
+    return (await lstatOrNull(this.#stagedFile(path, hash))) !== null
   }
 
   async clearStaged(): Promise<void> {
-    const own = join(this.root, mirrorMetaDir)
-    for (const name of await readdir(own))
-      if (name.endsWith('.tmp')) await rm(join(own, name), { force: true })
+    for (const name of await readdir(this.#metaDir))
+      if (name.endsWith('.tmp')) await rm(join(this.#metaDir, name), { force: true })
   }
 
   /** Puts the staged file in place. False if the file there no longer has the stamp `expected` (null: there is none). */
@@ -166,7 +159,7 @@ export class MirrorFolder {
     return true
   }
 
-  /** Looks and acts in one turn, which leaves another program only microseconds to come between. */
+  /** Checks and acts synchronously, which leaves another program only microseconds to come between. */
   #ifStill(target: string, expected: string | null, action: () => void): Promise<boolean> {
     return retryWhileBusy(async () => {
       const found = lstatSync(target, { throwIfNoEntry: false })
@@ -180,7 +173,7 @@ export class MirrorFolder {
   async #makeFolders(dir: string): Promise<void> {
     if (dir === '.') return
     await this.#makeFolders(posix.dirname(dir))
-    const found = await lstat(join(this.root, dir)).catch(nullIfMissing)
+    const found = await lstatOrNull(join(this.root, dir))
     if (found === null) await mkdir(join(this.root, dir))
     else if (!found.isDirectory())
       throw new MirrorError(
@@ -189,12 +182,16 @@ export class MirrorFolder {
   }
 
   #stagedFile(path: string, hash: string): string {
-    return join(this.root, mirrorMetaDir, `${sha256(`${path}\n${hash}`)}.tmp`)
+    return join(this.#metaDir, `${sha256(`${path}\n${hash}`)}.tmp`)
   }
 }
 
 function stampOf({ size, mtimeMs }: Stats): string {
   return `${size} ${mtimeMs}`
+}
+
+function lstatOrNull(path: string): Promise<Stats | null> {
+  return lstat(path).catch(nullIfMissing)
 }
 
 function nullIfMissing(error: NodeJS.ErrnoException): null {

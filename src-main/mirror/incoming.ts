@@ -1,4 +1,4 @@
-/** Finds what other programs did to the mirror, and takes it into the notes. */
+/** Finds what other programs did to the mirror, and applies it to the notes. */
 
 import { posix } from 'node:path'
 import type { Clock } from '../../src-shared/base/clock.ts'
@@ -37,7 +37,7 @@ export class Incoming {
     return [...this.#seen.keys()].some((path) => !this.#session.skipped.has(path))
   }
 
-  /** Acts only on what two scans in a row found alike, because a file may be half written or half moved. Returns how long looking took, in ms. */
+  /** Acts only on what two scans in a row found alike, because a file may be half written or half moved. Returns how long the scan took, in ms. */
   async scan(): Promise<number> {
     const { records, skipped } = this.#session
     const began = this.#clock.now()
@@ -100,14 +100,10 @@ export class Incoming {
     if ((await folder.find(path))?.stamp !== stamp) return false
     const known = await records.entry(path)
     if (known?.hash === hash) await records.put(path, { ...known, stamp })
-    else if (bytes !== null)
-      await this.#importNote(
-        path,
-        file,
-        bytes,
-        known ?? (await this.#moved(path, file, hash, missing)),
-      )
-    else {
+    else if (bytes !== null) {
+      const entry = known ?? (await this.#moved(path, file, hash, missing))
+      await this.#importNote(path, file, bytes, entry)
+    } else {
       if (layout.files.get(path)?.hash !== hash) await notes.addFile(path, folder.stream(path))
       await records.put(path, { hash, stamp, noteId: null, base: null })
       layout.filesChanged()

@@ -2,6 +2,7 @@ import { isAbsolute, resolve } from 'node:path'
 import { z } from 'zod'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { readJson, writeJson } from '../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, type Text, textField } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
@@ -15,8 +16,7 @@ import { isWithin } from '../host/paths.ts'
 import type { Links } from '../links/links.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
 import type { Writes } from '../notes/writes/writes.ts'
-import type { ApiError } from '../requests/errors.ts'
-import { notNow } from '../requests/errors.ts'
+import { type ApiError, notNow } from '../requests/errors.ts'
 import { MirrorError, MirrorFolder } from './folder.ts'
 import { Mirror, messageOf } from './mirror.ts'
 import type { MirroredNotes } from './ports.ts'
@@ -110,7 +110,7 @@ export class MirrorApi {
     const bytes = await readSmallFile(this.#ports.disk, settingsFile)
     // A request may have chosen a folder while the device still read its log.
     if (bytes === null || this.#mirror !== null) return
-    const stored = settingsSchema.parse(JSON.parse(Buffer.from(bytes).toString()))
+    const stored = settingsSchema.parse(readJson(bytes))
     if ((requested ?? stored.folder) === stored.folder) this.#run(stored)
   }
 
@@ -138,29 +138,17 @@ export class MirrorApi {
     await forgetRecords(disk)
     if (settings !== null) {
       await makeDurableDir(disk, mirrorDir)
-      await replaceFile(
-        disk,
-        settingsFile,
-        Buffer.from(JSON.stringify({ version: mirrorVersion, ...settings })),
-      )
+      await replaceFile(disk, settingsFile, writeJson({ version: mirrorVersion, ...settings }))
       this.#run(settings)
     }
     changed()
   }
 
   #run({ folder, fileSystem }: { readonly folder: string; readonly fileSystem: number }): void {
-    const { disk, clock, install, changed, subscribe } = this.#ports
-    const notes = () => this.#notes()
-    const mirror = new Mirror({
-      folder: new MirrorFolder(folder, install),
-      fileSystem,
-      disk,
-      clock,
-      notes,
-      changed,
-    })
-    this.#mirror = mirror
-    this.#unsubscribe = subscribe(mirror)
+    const { install, subscribe } = this.#ports
+    const opened = { folder: new MirrorFolder(folder, install), fileSystem }
+    this.#mirror = new Mirror({ ...this.#ports, ...opened, notes: () => this.#notes() })
+    this.#unsubscribe = subscribe(this.#mirror)
   }
 
   async #stop(): Promise<void> {

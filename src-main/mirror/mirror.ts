@@ -12,7 +12,7 @@ import type { MirroredNotes } from './ports.ts'
 import { Records } from './records.ts'
 import { Session } from './session.ts'
 
-/** From an edit to its file, and between two looks at a file that is changing. */
+/** From an edit to its file, and between two checks of a file that is changing. */
 export const settleMs = 500
 /** The folder is scanned this often, or more seldom if that would take over a fiftieth of the time. */
 export const scanMs = 1_500
@@ -125,11 +125,8 @@ export class Mirror {
       const lastScanMs = await incoming.scan()
       // If the disk went away during the scan, its files only seemed deleted.
       await folder.ensureAvailable(fileSystem)
-      this.#scanAt =
-        clock.now() +
-        (incoming.hasDoubts
-          ? settleMs
-          : Math.min(scanMsMax, Math.max(scanMs, scanShare * lastScanMs)))
+      const idleMs = Math.min(scanMsMax, Math.max(scanMs, scanShare * lastScanMs))
+      this.#scanAt = clock.now() + (incoming.hasDoubts ? settleMs : idleMs)
       await session.layout.update(pause)
     }
     const hasMore = await writeChanges(session, (path) => incoming.isInDoubt(path))
@@ -145,20 +142,12 @@ export class Mirror {
       signal.throwIfAborted()
       if (await folder.isStaged(path, now.hash)) return false
       // A power cut may have undone the rename together with the staging.
-      return (
-        before === null ||
-        before.hash === now.hash ||
-        (await folder.find(path))?.stamp !== before.stamp
-      )
+      if (before === null || before.hash === now.hash) return true
+      return (await folder.find(path))?.stamp !== before.stamp
     })
     await folder.clearStaged()
-    const session = new Session({
-      folder,
-      records,
-      notes: await this.#ports.notes(),
-      clock,
-      signal,
-    })
+    const notes = await this.#ports.notes()
+    const session = new Session({ folder, records, notes, clock, signal })
     this.#open = { session, incoming: new Incoming(session, clock) }
     this.#scanAt = 0
     return this.#open

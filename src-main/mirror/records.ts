@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { isNoteId } from '../../src-shared/base/ids.ts'
+import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { mirrorDir } from '../data-dir/layout.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
@@ -59,9 +60,8 @@ export class Records {
   async load(wasPlaced: (record: MirrorRecord) => Promise<boolean>): Promise<void> {
     await makeDurableDir(this.#disk, mirrorDir)
     for (const { name, size } of await this.#disk.list(mirrorDir)) {
-      const record = name.endsWith('.record')
-        ? await this.#read(`${mirrorDir}/${name}`, size)
-        : null
+      if (!name.endsWith('.record')) continue
+      const record = parseJson(await this.#disk.read(`${mirrorDir}/${name}`, 0, size), recordSchema)
       if (record === null) continue
       const { path, now, before } = record
       if (await wasPlaced(record)) this.#remember(path, now)
@@ -76,13 +76,13 @@ export class Records {
     for (let size = 64 * 1024; ; size *= 16) {
       const bytes = await readIfThere(this.#disk, fileOf(path), 0, size)
       if (bytes?.length === size) continue
-      return { ...content, base: (bytes && parsed(bytes))?.now.base ?? null }
+      return { ...content, base: parseJson(bytes, recordSchema)?.now.base ?? null }
     }
   }
 
   async put(path: string, now: Entry, before: Entry | null = null): Promise<void> {
     const record: MirrorRecord = { version: mirrorVersion, path, now, before }
-    await writeAtomically(this.#disk, fileOf(path), Buffer.from(JSON.stringify(record)))
+    await writeAtomically(this.#disk, fileOf(path), writeJson(record))
     await syncDirOrFail(this.#disk, mirrorDir)
     this.#remember(path, now)
   }
@@ -96,10 +96,6 @@ export class Records {
   #remember(path: string, { hash, stamp, noteId }: Content): void {
     this.contents.set(path, { hash, stamp, noteId })
   }
-
-  async #read(name: string, size: number): Promise<MirrorRecord | null> {
-    return parsed(await this.#disk.read(name, 0, size))
-  }
 }
 
 /** For a mirror that is turned off or moves to another folder. */
@@ -111,12 +107,4 @@ export async function forgetRecords(disk: Disk): Promise<void> {
 
 function fileOf(path: string): string {
   return `${mirrorDir}/${sha256(path)}.record`
-}
-
-function parsed(bytes: Uint8Array): MirrorRecord | null {
-  try {
-    return recordSchema.parse(JSON.parse(Buffer.from(bytes).toString()))
-  } catch {
-    return null
-  }
 }

@@ -1,14 +1,13 @@
-/** The errors that every call of a device may answer with. */
+/** The errors that every call of a device may return. */
 
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
-import type { Text } from '../../src-shared/i18n/fields.ts'
-import { userError } from '../../src-shared/i18n/fields.ts'
+import { type Text, userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { CallError } from '../../src-shared/ipc/call.ts'
 
 /** Each kind is one row of the local API's table of problems; the window shows the message. */
 export type ApiErrorKind =
-  | 'malformed' //            400 not of the right shape or over a limit other than size
+  | 'malformed' //            400 invalid, or over a limit other than size
   | 'wrong-code' //           403
   | 'not-found' //            404 no such note, or purged
   | 'no-such-file' //         404
@@ -16,9 +15,9 @@ export type ApiErrorKind =
   | 'not-now' //              409 the reason is in the message; nothing was changed
   | 'name-taken' //           409 another note in that notebook has the name
   | 'changed-meanwhile' //    409 the note was not deleted: another device had changed it
-  | 'to-confirm' //           409 more than one may expect: ask again, and say that it is wanted
+  | 'to-confirm' //           409 more than one may expect: repeat the request, confirmed
   | 'rev-too-old' //          409 the base is no longer known: read again
-  | 'newcomer-has-notes' //   409 the code is unspent: ask again with notes
+  | 'newcomer-has-notes' //   409 the code is unspent: repeat the request with `notes`
   | 'code-burnt' //           410 three wrong tries
   | 'code-expired' //         410 two minutes are over, or it was closed
   | 'removed' //              410 this device was removed from its group

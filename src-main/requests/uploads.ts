@@ -20,15 +20,15 @@ interface Upload<T> {
 }
 
 interface UploadsPorts<P extends UploadChunk, T> {
-  /** `first`: the first piece, which carries the metadata. */
+  /** `first`: the first chunk, which carries the metadata. */
   consume(bytes: AsyncIterable<Uint8Array>, first: P, by: WindowId): Promise<Outcome<T, ApiError>>
   /** At this limit, a new upload aborts the oldest one. */
   readonly atOnceMax: number
-  /** The error for a piece of an aborted or unknown upload. */
+  /** The error for a chunk of an aborted or unknown upload. */
   readonly givenUp: ApiError
 }
 
-/** Joins the pieces that windows send into one stream per upload. */
+/** Joins the chunks that windows send into one stream per upload. */
 export class Uploads<P extends UploadChunk, T> {
   readonly #ports: UploadsPorts<P, T>
   readonly #uploads = new Map<string, Upload<T>>()
@@ -37,7 +37,7 @@ export class Uploads<P extends UploadChunk, T> {
     this.#ports = ports
   }
 
-  /** Returns null until the last piece has arrived or the upload has failed. */
+  /** Returns null until the last chunk has arrived or the upload has failed. */
   async add(chunk: P, window: WindowId): Promise<Outcome<T | null, ApiError>> {
     const { run, from, bytes } = chunk
     const before = this.#uploads.get(run)
@@ -56,17 +56,17 @@ export class Uploads<P extends UploadChunk, T> {
   }
 
   windowClosed(window: WindowId): void {
-    for (const [run, upload] of this.#uploads) if (upload.window === window) this.#giveUp(run)
+    for (const [run, upload] of this.#uploads) if (upload.window === window) this.#abort(run)
   }
 
   #begin(first: P, window: WindowId): Upload<T> {
     const { consume, atOnceMax, givenUp } = this.#ports
     const [oldest] = this.#uploads.keys()
-    if (oldest !== undefined && this.#uploads.size >= atOnceMax) this.#giveUp(oldest)
+    if (oldest !== undefined && this.#uploads.size >= atOnceMax) this.#abort(oldest)
     const stream = new PassThrough()
     stream.on('error', () => undefined) // The stream's reader reports the error.
     const result = consume(stream, first, window).catch((cause: unknown) => {
-      if (cause instanceof GivenUp) return fail(givenUp)
+      if (cause instanceof UploadAborted) return fail(givenUp)
       throw cause
     })
     const upload = { window, stream, result, received: 0 }
@@ -74,12 +74,12 @@ export class Uploads<P extends UploadChunk, T> {
     return upload
   }
 
-  #giveUp(run: string): void {
-    this.#uploads.get(run)?.stream.destroy(new GivenUp())
+  #abort(run: string): void {
+    this.#uploads.get(run)?.stream.destroy(new UploadAborted())
     this.#uploads.delete(run)
   }
 }
 
-class GivenUp extends Error {
-  override readonly name = 'GivenUp'
+class UploadAborted extends Error {
+  override readonly name = 'UploadAborted'
 }

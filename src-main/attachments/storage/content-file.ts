@@ -44,6 +44,13 @@ export async function* chunksOf(
   }
 }
 
+/** SHA-256, hex. */
+export async function hashOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
+  const hash = createHash('sha256')
+  for await (const chunk of chunks) hash.update(chunk)
+  return hash.digest('hex')
+}
+
 export function fileOf(hash: string): string {
   return `${contentsDir}/${hash}`
 }

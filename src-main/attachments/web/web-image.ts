@@ -61,7 +61,7 @@ export async function webPicture(
       ? message('web-image.private-address', 'a public server redirects to a private address')
       : null
   }
-  let url = parsed(address)
+  let url = URL.parse(address)
   for (let left = redirectsMax; ; left--) {
     if (url === null || !/^https?:$/.test(url.protocol) || url.username !== '') {
       return fetchFailure(message('web-image.not-web', 'This link isn’t a web address.'))
@@ -81,7 +81,7 @@ export async function webPicture(
         }),
       )
     const { statusCode = 0, headers } = response
-    if (statusCode === 200) return judged(url, response)
+    if (statusCode === 200) return imageIn(url, response)
     const server = proxied === null ? response.socket.remoteAddress : proxied.addresses[0]
     wasPublic ||= server === undefined || options.scopeOf(server) === 'public'
     response.destroy()
@@ -93,16 +93,12 @@ export async function webPicture(
           status: statusCode,
         }),
       )
-    url = parsed(headers.location ?? '', url.href)
+    url = URL.parse(headers.location ?? '', url.href)
   }
 }
 
-function parsed(address: string, base?: string): URL | null {
-  return URL.canParse(address, base) ? new URL(address, base) : null
-}
-
 /** Gives the reason why an IP address must not be contacted. */
-type ErrorMessage = (ip: string) => Message | null
+type AddressCheck = (ip: string) => Message | null
 
 const requestHeaders = { accept: 'image/*', 'user-agent': 'Mozilla/5.0 (compatible; Quire)' }
 
@@ -126,7 +122,7 @@ function hostOf(url: URL): string {
 async function sendByProxy(
   url: URL,
   { proxy, addresses }: ProxyRoute,
-  checkAddress: ErrorMessage,
+  checkAddress: AddressCheck,
   limits: RequestLimits,
 ): Promise<ClientRequest> {
   const reason = addresses.map(checkAddress).find((each) => each !== null)
@@ -136,7 +132,7 @@ async function sendByProxy(
 
 async function sendDirectly(
   url: URL,
-  checkAddress: ErrorMessage,
+  checkAddress: AddressCheck,
   limits: RequestLimits,
 ): Promise<ClientRequest> {
   const reason = isIP(hostOf(url)) === 0 ? null : checkAddress(hostOf(url))
@@ -166,7 +162,7 @@ async function responseTo(
 ): Promise<IncomingMessage> {
   try {
     const sent = await sending
-    // A request also emits errors after its response has begun; unheard, they would end the process. The body's reader gets them too.
+    // A request also emits errors after its response has begun; without a listener they would end the process. The body's reader gets them too.
     sent.on('error', () => undefined)
     sent.on('timeout', () =>
       sent.destroy(new TextError(message('web-image.silent', 'it didn’t respond'))),
@@ -179,7 +175,7 @@ async function responseTo(
 }
 
 /** Detects the type from the first bytes, as for every other file, and accepts only pictures. */
-async function judged(url: URL, response: IncomingMessage): Promise<Outcome<WebImage, ApiError>> {
+async function imageIn(url: URL, response: IncomingMessage): Promise<Outcome<WebImage, ApiError>> {
   const chunks: AsyncIterator<Buffer> = response[Symbol.asyncIterator]()
   let head = Buffer.alloc(0)
   try {
@@ -202,11 +198,8 @@ async function judged(url: URL, response: IncomingMessage): Promise<Outcome<WebI
     return fetchFailure(message('web-image.not-image', 'This link isn’t an image.'))
   }
   const name = decoded(url.pathname.slice(url.pathname.lastIndexOf('/') + 1)) || url.hostname
-  return ok({
-    type,
-    name,
-    bytes: bounded(head, { [Symbol.asyncIterator]: () => chunks }, response),
-  })
+  const bytes = bounded(head, { [Symbol.asyncIterator]: () => chunks }, response)
+  return ok({ type, name, bytes })
 }
 
 async function* bounded(
