@@ -255,7 +255,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/serve/options.ts',
       'src-main/serve/private-channel.ts',
     ],
-    packages: ['electron', 'node:*'],
+    packages: ['electron', 'zod', 'node:*'],
   },
   // Every command loads these files, so they reach a device only through the API or `loadEngine`.
   'src-main/cli': {
