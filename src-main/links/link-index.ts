@@ -5,6 +5,7 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
+import { QuietTimer } from '../../src-shared/base/quiet-timer.ts'
 import type { LinksChanged } from '../../src-shared/ipc/links.ts'
 import { searchForm } from '../../src-shared/links/name-ranking.ts'
 import { keysOf, linkKey, NameTable } from '../../src-shared/links/name-table.ts'
@@ -67,30 +68,29 @@ export class LinkIndex implements NoteObserver {
   #resets = 0
   #emit: ((event: LinksChanged) => void) | null = null
   #event = { names: false, notes: new Set<NoteId>() }
-  #changedAt = 0
-  #stopTimer: (() => void) | null = null
+  readonly #timer: QuietTimer
   #isClosed = false
 
   constructor(ports: LinkIndexPorts) {
     this.#ports = ports
+    this.#timer = new QuietTimer(ports.clock, { quietMs, waitMsMax: busyMsMax }, () => this.#work())
   }
 
   /** Starts the background work. Without it, the index works only when it is asked. */
   start(emit: (event: LinksChanged) => void): void {
     this.#emit = emit
-    this.#schedule(startDelayMs)
+    this.#timer.start(startDelayMs)
   }
 
   close(): void {
     this.#isClosed = true
-    this.#stopTimer?.()
+    this.#timer.stop()
   }
 
   changed(id: NoteId): void {
     if (this.#emit !== null) this.#event.notes.add(id)
-    this.#changedAt = this.#ports.clock.now()
     if (this.#isFilled) this.#mark(id)
-    this.#schedule(quietMs)
+    this.#timer.changed()
   }
 
   purged(id: NoteId): void {
@@ -105,7 +105,7 @@ export class LinkIndex implements NoteObserver {
       note.aliasStamp = note.textStamp = null
       this.#event.notes.add(id)
     }
-    this.#schedule(quietMs)
+    this.#timer.changed()
   }
 
   /** Resolves when names and aliases are current. */
@@ -174,17 +174,6 @@ export class LinkIndex implements NoteObserver {
     }
   }
 
-  #schedule(ms: number, since = this.#ports.clock.now()): void {
-    if (this.#emit === null || this.#stopTimer !== null || this.#isClosed) return
-    const { clock } = this.#ports
-    this.#stopTimer = clock.after(ms, () => {
-      const isBusy = clock.now() - this.#changedAt < quietMs && clock.now() - since < busyMsMax
-      if (!isBusy) return void this.#work()
-      this.#stopTimer = null
-      this.#schedule(quietMs, since)
-    })
-  }
-
   /** Takes at most half of the processor's time. */
   async #work(): Promise<void> {
     const pause = () => new Promise<void>((resume) => this.#ports.clock.after(sliceMs, resume))
@@ -193,9 +182,7 @@ export class LinkIndex implements NoteObserver {
     await this.#drain([this.#unnamed, this.#unread], pause).catch(this.#ports.failed)
     const { names } = this.#event
     this.#event.names = false
-    this.#stopTimer = null
     if (names || notes.size > 0) this.#emit?.({ names, notes: [...notes] })
-    if (this.#event.notes.size > 0) this.#schedule(quietMs)
   }
 
   #name(id: NoteId): Promise<void> | null {

@@ -1,5 +1,6 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { QuietTimer } from '../../src-shared/base/quiet-timer.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { copyString } from '../../src-shared/notes/evicted-text.ts'
 import { type Age, byAge } from '../../src-shared/notes/list-order.ts'
@@ -42,29 +43,29 @@ export class SearchIndex {
   #unsigned: Row[] = []
   readonly #signer = new Signer()
   #stopSigning: () => void = () => undefined
-  #isStarted = false
-  #changedAt = 0
-  #stopWaiting: (() => void) | null = null
+  readonly #timer: QuietTimer
+  #isClosed = false
 
   constructor(ports: SearchIndexPorts) {
     this.#ports = ports
+    const times = { quietMs: indexQuietMs, waitMsMax: indexWaitMsMax }
+    this.#timer = new QuietTimer(ports.clock, times, () => this.#update())
   }
 
   /** Without this, the index is built at the first search. */
   start(): void {
-    this.#isStarted = true
-    this.#updateWhenIdle()
+    this.#timer.start()
   }
 
   close(): void {
-    this.#isStarted = false
-    this.#stopWaiting?.()
+    this.#isClosed = true
+    this.#timer.stop()
     this.#stopSigning()
   }
 
   changed(id: NoteId): void {
     if (this.#rows !== null) this.#changed.add(id)
-    this.#updateWhenIdle()
+    this.#timer.changed()
   }
 
   /** The whole state was replaced. */
@@ -72,7 +73,7 @@ export class SearchIndex {
     this.#rows = null
     this.#candidates = null
     this.#stopSigning()
-    this.#updateWhenIdle()
+    this.#timer.changed()
   }
 
   /** Every note as it is now, newest first. */
@@ -96,21 +97,9 @@ export class SearchIndex {
     }
   }
 
-  #updateWhenIdle(): void {
-    if (!this.#isStarted) return
-    this.#changedAt = this.#ports.clock.now()
-    if (this.#stopWaiting === null) this.#wait(indexQuietMs, this.#changedAt + indexWaitMsMax)
-  }
-
-  #wait(ms: number, deadline: number): void {
-    const { clock, prepare } = this.#ports
-    this.#stopWaiting = clock.after(ms, async () => {
-      const left = Math.min(this.#changedAt + indexQuietMs, deadline) - clock.now()
-      if (left > 0) return this.#wait(left, deadline)
-      this.#stopWaiting = null
-      if (this.#rows === null || this.#changed.size > 1) await prepare()
-      if (this.#isStarted) this.#currentRows()
-    })
+  async #update(): Promise<void> {
+    if (this.#rows === null || this.#changed.size > 1) await this.#ports.prepare()
+    if (!this.#isClosed) this.#currentRows()
   }
 
   #currentRows(): readonly Row[] {
