@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
-import { defineConfig, type Plugin } from 'vite'
+import { defineConfig, type HtmlTagDescriptor, type Plugin } from 'vite'
 
 const here = fileURLToPath(new URL('.', import.meta.url))
 
@@ -8,7 +8,7 @@ export default defineConfig({
   root: here,
   // Relative, because the same files are served from an ephemeral port and from Electron's own scheme.
   base: './',
-  plugins: [react(), markdownChunk(), katexWoff2Only()],
+  plugins: [react(), markdownChunk(), preloadStart(), katexWoff2Only()],
   // The server replaces this with a fresh nonce for every page, as the content security policy requires.
   html: { cspNonce: '__CSP_NONCE__' },
   build: {
@@ -36,6 +36,30 @@ function markdownChunk(): Plugin {
       if (name !== '@codemirror/lang-markdown' || !importer?.includes('language-data')) return null
       const found = await this.resolve(name, importer)
       return found && { ...found, id: `${found.id}?whole` }
+    },
+  }
+}
+
+/** main.tsx imports the window only once it has the language. The page fetches and compiles the window's files meanwhile. */
+function preloadStart(): Plugin {
+  return {
+    name: 'preload-start',
+    transformIndexHtml(_html, { bundle = {} }) {
+      const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
+      const needed = new Set(chunks.filter((chunk) => chunk.facadeModuleId?.endsWith('/start.tsx')))
+      for (const { imports } of needed)
+        for (const chunk of chunks) if (imports.includes(chunk.fileName)) needed.add(chunk)
+      const link = (file: string, attrs: Record<string, string>): HtmlTagDescriptor => ({
+        tag: 'link',
+        attrs: { ...attrs, crossorigin: true, href: `./${file}` },
+        injectTo: 'head',
+      })
+      return [...needed].flatMap(({ fileName, viteMetadata }) => [
+        link(fileName, { rel: 'modulepreload' }),
+        ...[...(viteMetadata?.importedCss ?? [])].map((file) =>
+          link(file, { rel: 'preload', as: 'style' }),
+        ),
+      ])
     },
   }
 }

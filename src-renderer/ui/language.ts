@@ -5,7 +5,7 @@ import {
   type LanguageSetting,
   loadCatalogue,
 } from '../../src-shared/i18n/languages.ts'
-import { setLanguage } from '../../src-shared/i18n/translate.ts'
+import { currentLocale, setLanguage } from '../../src-shared/i18n/translate.ts'
 import { tryToStore } from './storage.ts'
 
 const key = 'quire.language'
@@ -30,4 +30,6 @@ export async function applyLanguage(): Promise<void> {
   const language = chooseLanguage(languageSetting(), navigator.languages)
   setLanguage(language, await loadCatalogue(language))
   document.documentElement.lang = language
+  // The first use of Intl loads its table of locales, which is best done while the window's scripts still compile.
+  Intl.NumberFormat.supportedLocalesOf(currentLocale())
 }
