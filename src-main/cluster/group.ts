@@ -167,17 +167,17 @@ export class Group {
 
   /** Sends the request to the leader, and again after each change of leader, up to `leadersTried` times. */
   async #requestFromLeader(name: string, body: unknown): Promise<Outcome<unknown, ApiError>> {
-    const { conditions, selfId } = this.#ports
+    const { conditions, selfId, leaderId, peers } = this.#ports
     let last: DeviceId | null = null
     for (let tries = 0; tries < leadersTried; tries++) {
-      const isNew = () => this.#ports.leaderId() !== null && this.#ports.leaderId() !== last
+      const isNew = () => leaderId() !== null && leaderId() !== last
       if (!(await conditions.until(isNew, transferMs))) break
-      const leader = this.#ports.leaderId()
+      const leader = leaderId()
       if (leader === null) continue
       last = leader
       const response =
         leader === selfId
-          ? await this.#ports.peers.handle(selfId, name, body)
+          ? await peers.handle(selfId, name, body)
           : await this.#requestFromPeer(leader, name, body)
       if (response.ok) return response
       if (response.error.kind !== notLeader.kind) return fail(toApiError(response.error))
@@ -211,7 +211,7 @@ const notSyncedYet: ApiError = userError(
   message('group.not-synced-yet', 'The change was made, but hasn’t synced to this device yet.'),
 )
 
-/** Another version of the app may send refusal kinds that this version does not know. */
+/** Another version of the app may send error kinds that this version does not know. */
 function toApiError(error: PeerError): ApiError {
   const { kind } = error
   return userError(kind === 'removed' || kind === 'unavailable' ? kind : 'not-now', causeOf(error))

@@ -1,28 +1,20 @@
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
-import type { Clock } from '../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile, syncDirOrFail } from '../disk/durable.ts'
 import { RewrittenFile } from '../disk/rewritten-file.ts'
 import { countSchema, deviceIdSchema } from '../identity/schemas.ts'
 import type { KnownIncarnation } from '../net/hello-verdict.ts'
 import type { StatusTable } from '../net/member-messages.ts'
-import type { Log } from '../replica/ports.ts'
+import type { FilePorts } from './file-ports.ts'
 
 /** Stored with the identity, so that both move together. */
 const file = 'identity/met.json'
 const version = 1
 /** Interval for saving acknowledged indices. A peer's restart is saved at once. */
 export const acknowledgedEveryMs = 10_000
-
-export interface PeerRecordsPorts {
-  readonly disk: Disk
-  readonly clock: Clock
-  readonly log: Log
-}
 
 /**
  * Persists each peer's boot count and the highest committed index that it acknowledged. A peer that returns with less (restored
@@ -31,13 +23,13 @@ export interface PeerRecordsPorts {
  * {"version": 1, "met": {ID: [boot, session, acknowledged, true if it is fenced]}, "crc32": of the JSON of `met`}
  */
 export class PeerRecords {
-  readonly #ports: PeerRecordsPorts
+  readonly #ports: FilePorts
   readonly #incarnations: Map<DeviceId, KnownIncarnation>
   readonly #file: RewrittenFile
   #isChanged = false
   #stopClock: (() => void) | null = null
 
-  private constructor(ports: PeerRecordsPorts, incarnations: Map<DeviceId, KnownIncarnation>) {
+  private constructor(ports: FilePorts, incarnations: Map<DeviceId, KnownIncarnation>) {
     this.#ports = ports
     this.#incarnations = incarnations
     this.#file = new RewrittenFile(
@@ -46,8 +38,8 @@ export class PeerRecords {
     )
   }
 
-  /** Fails if a newer version wrote the file. A damaged file is set aside, and its facts are learned again from the peers. */
-  static async open(ports: PeerRecordsPorts): Promise<Outcome<PeerRecords, 'newer'>> {
+  /** Fails if a newer version wrote the file. A damaged file is quarantined, and its content is learned again from the peers. */
+  static async open(ports: FilePorts): Promise<Outcome<PeerRecords, 'newer'>> {
     const { disk, log } = ports
     const bytes = await readSmallFile(disk, file)
     if (bytes === null) return ok(new PeerRecords(ports, new Map()))
@@ -70,7 +62,7 @@ export class PeerRecords {
     if (before?.boot !== incarnation.boot || before.session !== incarnation.session) this.#write()
   }
 
-  /** An older copy of the member was refused, and the member has not been here since. Its next welcome hello ends that. */
+  /** An older copy of the member was refused, and the member has not connected since. Its next accepted hello ends that. */
   fence(id: DeviceId): void {
     const incarnation = this.#incarnations.get(id)
     if (incarnation === undefined || incarnation.isFenced) return

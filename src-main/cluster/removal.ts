@@ -36,7 +36,7 @@ export function consequences(allowed: boolean, lines: readonly (Text | null)[]):
   return { allowed, lines: linesI18n.map(englishOf), linesI18n }
 }
 
-/** What removing a device would mean. Refused where it would leave too few to agree on anything. */
+/** What removing a device would mean. Not allowed if too few voters would remain to commit. */
 export function removalConsequences(view: RemovalView): Consequences {
   const target = view.members.find((member) => member.id === view.targetId)
   if (target === undefined) {

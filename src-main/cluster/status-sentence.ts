@@ -56,7 +56,7 @@ export function sentence(group: GroupView): Text {
       : message(
           'status.will-sync',
           '{names} {count, plural, one {is} other {are}} offline and will sync later.',
-          { ...named(offline) },
+          named(offline),
         ),
     firewallSentence(away),
   )
@@ -107,7 +107,7 @@ function safetySentence(group: GroupView): Message {
   return message(
     'status.catching-up',
     'All notes are saved here. {names} {count, plural, one {is} other {are}} catching up.',
-    { ...named(behind) },
+    named(behind),
   )
 }
 
@@ -204,9 +204,11 @@ export function majority(voters: number): number {
 }
 
 export function offlineSentence(members: readonly { readonly name: string }[]): Message {
-  return message('status.offline', '{names} {count, plural, one {is} other {are}} offline.', {
-    ...named(members),
-  })
+  return message(
+    'status.offline',
+    '{names} {count, plural, one {is} other {are}} offline.',
+    named(members),
+  )
 }
 
 /** The parameters of a sentence whose subject is these members. */

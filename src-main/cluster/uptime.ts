@@ -1,12 +1,10 @@
 import { z } from 'zod'
-import type { Clock } from '../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { parseJson, writeJson } from '../../src-shared/base/json.ts'
-import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../disk/durable.ts'
 import { RewrittenFile } from '../disk/rewritten-file.ts'
 import type { HoursOn } from '../net/member-messages.ts'
-import type { Log } from '../replica/ports.ts'
+import type { FilePorts } from './file-ports.ts'
 import { dayHours } from './roles.ts'
 
 /** Stored with the identity, so that both move together. */
@@ -28,14 +26,11 @@ const schema = z.object({
 })
 
 /** The file's fields, without its version. `lastContact` is stored as `heard`. */
-type Counted = Omit<z.infer<typeof schema>, 'version' | 'heard'> & {
+type UptimeRecord = Omit<z.infer<typeof schema>, 'version' | 'heard'> & {
   readonly lastContact: Record<DeviceId, number>
 }
 
-export interface UptimePorts {
-  readonly disk: Disk
-  readonly clock: Clock
-  readonly log: Log
+export interface UptimePorts extends FilePorts {
   /** Shorter only in tests. */
   readonly hourMs: number
 }
@@ -48,7 +43,7 @@ export interface UptimeView {
 }
 
 /**
- * Uptime record: the hours in which this device ran, when it last heard of each peer, and since when the voters are unchanged.
+ * Uptime record: the hours in which this device ran, its last contact with each peer, and since when the voters are unchanged.
  * Uses only the local clock; peers report durations. It only selects voters, so a wrong clock at worst swaps a voter too early
  * or too late, and a lost file costs a day of counting.
  *
@@ -59,10 +54,10 @@ export class Uptime {
   readonly #ports: UptimePorts
   /** Each peer's uptime, as last reported by that peer or by the leader. */
   readonly #reported = new Map<DeviceId, HoursOn>()
-  #counted: Counted
+  #counted: UptimeRecord
   readonly #file: RewrittenFile
 
-  private constructor(ports: UptimePorts, counted: Counted | null) {
+  private constructor(ports: UptimePorts, counted: UptimeRecord | null) {
     this.#ports = ports
     this.#file = new RewrittenFile(
       () => replaceFile(ports.disk, hoursFile, encode(this.#counted)),
@@ -83,7 +78,7 @@ export class Uptime {
     // Times in the future were recorded before the clock was set back.
     const past = (at: number): number => Math.min(at, now)
     const sorted = [...voters].sort()
-    const next: Counted = {
+    const next: UptimeRecord = {
       began: past(began),
       on: [...on.filter((at) => at < now && at > now - hoursRetained), now],
       lastContact: Object.fromEntries(
@@ -156,11 +151,11 @@ export function isAlwaysOn({ on, of }: HoursOn): boolean {
   return of >= dayHours && on >= 0.95 * of
 }
 
-function encode({ began, on, lastContact, voters, since }: Counted): Uint8Array {
+function encode({ began, on, lastContact, voters, since }: UptimeRecord): Uint8Array {
   return writeJson({ version: 1, began, on, heard: lastContact, voters, since })
 }
 
-function decode(bytes: Uint8Array | null): Counted | null {
+function decode(bytes: Uint8Array | null): UptimeRecord | null {
   const file = parseJson(bytes, schema)
   if (file === null) return null
   const { began, on, heard, voters, since } = file

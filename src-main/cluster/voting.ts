@@ -35,17 +35,15 @@ function votingSentence(members: readonly Voter[]): Message {
     ? message(
         'voting.online-most',
         '{names} {count, plural, one {votes because it is} other {vote because they are}} online most often.',
-        { ...named(others) },
+        named(others),
       )
-    : message('voting.voters', '{names} {count, plural, one {votes} other {vote}}.', {
-        ...named(others),
-      })
+    : message('voting.voters', '{names} {count, plural, one {votes} other {vote}}.', named(others))
   if (always.length === 0) return rest
   return sentences(
     message(
       'voting.always-online',
       '{names} {count, plural, one {votes because it is} other {vote because they are}} always online.',
-      { ...named(always) },
+      named(always),
     ),
     others.length === 0 ? null : rest,
   )

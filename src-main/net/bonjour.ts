@@ -192,19 +192,14 @@ function publish(bonjour: Bonjour, { instance, port, txt }: Advertised): Service
 function readService(service: Service): Seen {
   const raw = 'rawTxt' in service ? service.rawTxt : []
   const chunks: readonly unknown[] = Array.isArray(raw) ? raw : []
-  const fields = Object.entries((service.txt ?? {}) as Record<string, unknown>)
   return {
     instance: service.name,
     addresses: service.addresses ?? [],
     port: service.port,
     source: service.referer?.address ?? '',
-    txt: Object.fromEntries(fields.map(([name, value]) => [name, textOf(value)])),
+    txt: service.txt ?? {},
     txtBytes: chunks.reduce<number>((sum, chunk) => sum + lengthOf(chunk), 0),
   }
-}
-
-function textOf(value: unknown): string | undefined {
-  return typeof value === 'string' ? value : undefined
 }
 
 /** With its length byte. */

@@ -58,8 +58,10 @@ export class Dialler {
       this.#hints.delete(oldest)
     }
     const attempts = this.#attempts.get(key)
-    if (attempts !== undefined) attempts.failures = 0
-    if (attempts !== undefined) attempts.nextAt = Math.min(attempts.nextAt, this.#soon())
+    if (attempts !== undefined) {
+      attempts.failures = 0
+      attempts.nextAt = Math.min(attempts.nextAt, this.#options.clock.now() + this.#wait(0))
+    }
     this.refresh()
   }
 
@@ -122,10 +124,6 @@ export class Dialler {
     attempts.failures = connected ? 0 : attempts.failures + 1
     attempts.nextAt = this.#options.clock.now() + this.#wait(attempts.failures)
     this.refresh()
-  }
-
-  #soon(): number {
-    return this.#options.clock.now() + this.#wait(0)
   }
 
   /** Exponential back-off: half fixed, half random. */

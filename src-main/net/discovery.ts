@@ -2,7 +2,6 @@
  * Finds other devices on the local network. Multicast responses can be forged, so they are only hints: a name to show and an
  * address to dial; the handshake identifies the peer. The table of found devices is bounded, and its entries expire.
  */
-import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { assert } from '../../src-shared/base/assert.ts'
 import { toHex } from '../../src-shared/base/bytes.ts'
@@ -10,7 +9,7 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import type { ClusterId } from '../../src-shared/base/ids.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { cleanName } from '../identity/name.ts'
-import { clusterIdSchema } from '../identity/schemas.ts'
+import { clusterIdSchema, lenient } from '../identity/schemas.ts'
 import type { Log } from '../replica/ports.ts'
 import { formatAddress, isLinkLocal, isLoopback, parseAddress } from './address.ts'
 import type { Multicast, MulticastFailure, MulticastSession, Seen } from './multicast.ts'
@@ -25,7 +24,7 @@ export const forgetMs = 35_000
 export const goodbyeMs = 3_000
 /** Sockets are reopened at this interval, to join the multicast group on new interfaces and announce new addresses. */
 export const sessionMs = 60_000
-/** Seconds after which a new session asks again: a network that was just joined loses the first packets (RFC 6762 §5.2). */
+/** Seconds after which a new session queries again: a network that was just joined loses the first packets (RFC 6762 §5.2). */
 const requeryAfterSeconds: readonly number[] = [1, 3]
 
 /** An announcement's TXT record: version, cluster id, state, name, and the host if that is a loopback address. */
@@ -34,7 +33,7 @@ const txtSchema = z.object({
   c: clusterIdSchema,
   s: z.enum(['waiting', 'host', 'other']),
   n: z.string().transform(cleanName).pipe(z.string().min(1)),
-  a: z.string().optional(),
+  a: lenient(z.string()),
 })
 
 type AnnouncedState = z.infer<typeof txtSchema>['s']
@@ -81,7 +80,7 @@ export function isJoinable(found: FoundDevice, local: ClusterId, mayJoin: boolea
   return clusterId !== local || state === 'waiting' || (state === 'host' && mayJoin)
 }
 
-/** One device as it was heard from one address. */
+/** One device as it was seen from one address. */
 interface Entry {
   readonly found: FoundDevice
   readonly instance: string
@@ -124,7 +123,7 @@ export class Discovery {
 
   /** Null stops the announcement. */
   announce(announcement: Announcement | null): void {
-    if (isDeepStrictEqual(this.#announcement, announcement)) return
+    if (same(this.#announcement, announcement)) return
     this.#announcement = announcement
     this.#advertise()
   }
@@ -211,7 +210,7 @@ export class Discovery {
     const ref = before?.found.ref ?? this.#refOf(seen.instance, read) ?? `found-${this.#nextRef++}`
     const found: FoundDevice = { ref, ...read }
     this.#entries.set(key, { found, instance: seen.instance, source: seen.source, forgetAt })
-    if (before !== undefined && isDeepStrictEqual(before.found, found)) return
+    if (before !== undefined && same(before.found, found)) return
     this.#options.found(found)
     this.#options.changed()
   }
@@ -232,7 +231,7 @@ export class Discovery {
     const isLate = ({ forgetAt }: Entry) => Number(forgetAt - now < forgetMs - 1.5 * questionMs)
     const sorted = [...entries].sort((a, b) => isLate(a) - isLate(b)).map(({ found }) => found)
     const [first, ...others] = sorted
-    assert(first !== undefined, 'a device that is listed was heard from somewhere')
+    assert(first !== undefined, 'a device that is listed has an entry')
     if (others.length === 0) return first
     const nearby = sorted.flatMap(({ addresses }) => addresses.slice(0, 1))
     const announced = sorted.flatMap(({ addresses }) => addresses.slice(1))
@@ -320,3 +319,7 @@ function shortName(name: string): string {
 }
 
 const nameBytesMax = 96
+
+function same(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) === JSON.stringify(b)
+}

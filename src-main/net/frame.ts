@@ -15,15 +15,8 @@ import { crc32 } from 'node:zlib'
 import { z } from 'zod'
 import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import {
-  countSchema,
-  deviceIdSchema,
-  lenient,
-  membersMax,
-  textSchema,
-  withoutAbsent,
-} from '../identity/schemas.ts'
-import { type Bye, decodeBye, decodeHello, encodeBye, encodeHello, type Hello } from './hello.ts'
+import { textSchema } from '../identity/schemas.ts'
+import { type Bye, decodeBye, decodeHello, encodeHello, type Hello } from './hello.ts'
 import {
   frameBytesMax,
   requestNameLengthMax,
@@ -31,7 +24,7 @@ import {
   snapshotChunkBytes,
   statusBytesMax,
 } from './limits.ts'
-import type { PeerError, StatusTable } from './member-messages.ts'
+import { type PeerError, type StatusTable, statusTableSchema } from './member-messages.ts'
 
 export type PeerResponse = Outcome<unknown, PeerError>
 
@@ -45,7 +38,7 @@ export type PeerFrame =
   | { readonly kind: 'bye'; readonly bye: Bye }
   | FramePart
 
-/** A piece of a frame that is too long to send at once. */
+/** A slice of a frame that is too long to send at once. */
 export interface FramePart {
   readonly kind: 'part'
   readonly bytes: Uint8Array
@@ -97,9 +90,6 @@ const kinds = {
   bytes: 12,
 } as const
 
-/** A longer heartbeat interval in a status table is ignored. */
-const heartbeatMsMax = 2_000
-const hoursMax = 7 * 24
 const doneReasonBytesMax = 256
 const errorLengthMax = 4_096
 
@@ -121,7 +111,7 @@ export function encodeFrame(frame: PeerFrame): Uint8Array {
       return numbered(kinds.response, id, writeJson(response))
     }
     case 'bye':
-      return joined(kinds.bye, encodeBye(frame.bye))
+      return joined(kinds.bye, writeJson(frame.bye))
     case 'part':
       return joined(kinds.part, joined(frame.isLast ? 1 : 0, frame.bytes))
     default:
@@ -176,7 +166,7 @@ function decodeBody(kind: number, body: Uint8Array): PeerFrame | null {
     case kinds.raft:
       return { kind: 'raft', message: body }
     case kinds.status: {
-      const table = decodeStatus(body)
+      const table = body.length > statusBytesMax ? null : parseJson(body, statusTableSchema)
       return table && { kind: 'status', table }
     }
     case kinds.request:
@@ -229,28 +219,6 @@ function decodeSnapshotFrame(kind: number, body: Uint8Array): SnapshotFrame | nu
   }
 }
 
-const hoursSchema = lenient(
-  z.object({ on: countSchema, of: countSchema.max(hoursMax) }).refine(({ on, of }) => on <= of),
-)
-const rowSchema = z.object({
-  id: deviceIdSchema,
-  match: countSchema,
-  online: z.boolean(),
-  boot: countSchema.nullable().default(null),
-  hours: hoursSchema,
-  silence: lenient(countSchema),
-  isJoining: lenient(z.literal(true)),
-})
-const statusSchema = z
-  .object({
-    term: countSchema,
-    commit: countSchema,
-    heartbeatMs: lenient(z.int().min(1).max(heartbeatMsMax)),
-    hours: hoursSchema,
-    rows: z.array(rowSchema.transform(withoutAbsent)).max(membersMax),
-  })
-  .transform(withoutAbsent)
-
 const requestSchema = z.object({
   name: textSchema(requestNameLengthMax),
   body: z.unknown().nonoptional(),
@@ -266,10 +234,6 @@ const responseSchema = z.discriminatedUnion('ok', [
     }),
   }),
 ])
-
-function decodeStatus(body: Uint8Array): StatusTable | null {
-  return body.length > statusBytesMax ? null : parseJson(body, statusSchema)
-}
 
 function decodeRequest(body: Uint8Array): PeerFrame | null {
   const request = parseJson(body.subarray(4), requestSchema)

@@ -28,7 +28,7 @@ export interface Judging {
 
 export type HelloVerdict =
   | { readonly kind: 'welcome'; readonly record: MemberRecord }
-  | { readonly kind: 'refuse'; readonly bye: Bye }
+  | { readonly kind: 'reject'; readonly bye: Bye }
 
 /** Decides whether to accept a peer. A device that is not in the member table does not even learn our id. */
 export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging): HelloVerdict {
@@ -38,7 +38,7 @@ export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging):
   const record = members.find((member) => member.id === hello.id)
   if (record === undefined) return reject('unknown-member')
   if (record.pin !== proof.pin) return reject('wrong-key')
-  if (record.removedAt !== null) return { kind: 'refuse', bye: removedBye(self.nodeId, record) }
+  if (record.removedAt !== null) return { kind: 'reject', bye: removedBye(self.nodeId, record) }
   const before = incarnations.get(hello.id)
   if (before !== undefined && isClone(hello, before)) return reject('clone', self.nodeId)
   if (before !== undefined && isLogTruncated(hello, before)) return reject('forgetful', self.nodeId)
@@ -69,7 +69,7 @@ function isLogTruncated({ lastIndex, session }: Hello, before: KnownIncarnation)
 }
 
 function reject(reason: ByeReason, from: DeviceId | null = null): HelloVerdict {
-  return { kind: 'refuse', bye: plainBye(reason, from) }
+  return { kind: 'reject', bye: plainBye(reason, from) }
 }
 
 /** A message's receiver and sender, and the receiver's term. */

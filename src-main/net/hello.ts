@@ -92,10 +92,6 @@ export function decodeHello(bytes: Uint8Array): Hello | null {
   return bytes.length > helloBytesMax ? null : parseJson(bytes, helloSchema)
 }
 
-export function encodeBye(bye: Bye): Uint8Array {
-  return writeJson(bye)
-}
-
 export function decodeBye(bytes: Uint8Array): Bye | null {
   return bytes.length > byeBytesMax ? null : parseJson(bytes, byeSchema)
 }

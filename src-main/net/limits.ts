@@ -7,7 +7,7 @@ const mib = 1024 * kib
 export const frameBytesMax = mib
 /** WebSocket fragments of one message; ours are never fragmented. */
 export const fragmentsMax = 64
-/** Pieces in which the network may deliver one frame before the receiver gives up. */
+/** Chunks in which the network may deliver one frame before the receiver gives up. */
 export const bufferedChunksMax = 16 * kib
 export const helloBytesMax = 64 * kib
 export const statusBytesMax = 64 * kib

@@ -34,6 +34,6 @@ export interface Seen {
   readonly port: number
   /** Where the packet came from; a link-local IPv6 address with our interface behind a percent sign. */
   readonly source: string
-  readonly txt: Readonly<Record<string, string | undefined>>
+  readonly txt: Readonly<Record<string, unknown>>
   readonly txtBytes: number
 }

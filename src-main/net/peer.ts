@@ -89,7 +89,7 @@ export class PeerMember {
     return this.#trip.ms
   }
 
-  /** Wall time when it was last heard; null: never since the start. */
+  /** Wall time of the last contact; null: never since the start. */
   get lastSeen(): string | null {
     return this.#isOnline ? this.#clock.wall() : this.#lastSeen
   }

@@ -1,9 +1,9 @@
-/** Numbers that one life of a device gives out before it reaches those of its next life. */
+/** How many numbers one run of a device has before it reaches those of its next run. */
 export const numbersPerIncarnation = 2 ** 20
 
 /**
- * Numbers for requests and transfers, by which a response finds what it belongs to: 32 bits, counting up. Each life of a device
- * begins elsewhere, because a peer may still respond to the life before, and that response must match nothing.
+ * Numbers for requests and transfers, by which a response finds what it belongs to: 32 bits, counting up. Each run of a device
+ * begins elsewhere, because a peer may still respond to the previous run, and that response must match nothing.
  *
  * @param boot How often the device has started.
  */

@@ -45,8 +45,8 @@ export class SendWindow {
   sent(bytes: number): number | null {
     this.#forget()
     this.#sent += bytes
-    const asked = this.#marks.at(-1)?.sent ?? this.#arrived
-    if (this.#sent - asked < this.#window / 2) return null
+    const marked = this.#marks.at(-1)?.sent ?? this.#arrived
+    if (this.#sent - marked < this.#window / 2) return null
     this.#marks.push({ sent: this.#sent, at: this.#clock.now() })
     return this.#sent
   }

@@ -159,7 +159,7 @@ export class Hosting {
     this.#show('failed', causeOf(admitted.error))
   }
 
-  /** Asks the user. A timeout counts as a refusal. */
+  /** Asks the user. A timeout counts as a no. */
   #isWelcome(joiner: JoinerInfo): Promise<boolean> {
     return new Promise((settle) => {
       const stopClock = this.#ports.clock.after(windowMs, () => this.#resolveDecision(false))

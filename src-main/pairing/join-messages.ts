@@ -58,3 +58,8 @@ export const alsoAdding = message(
   'joining.busy-adding',
   'This device is adding another device right now. Try again when that is done.',
 )
+
+export const hasLocalNotes = message(
+  'joining.has-notes',
+  'This device already has notes. To join, include its notes; the code is still valid.',
+)

@@ -1,11 +1,8 @@
-/**
- * The joining side of pairing, with a code shown either by this device or by a member. Over 300 lines, because both flows share
- * the state that the user sees.
- */
+/** The joining side of pairing, with a code shown either by this device or by a member. */
 
 import { type DeviceId, newDeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { causeOf, englishOf, type Text, userError } from '../../src-shared/i18n/fields.ts'
+import { causeOf, englishOf, type Text } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { JoiningProgress, PairingState } from '../../src-shared/ipc/contract.ts'
 import { commandVersion } from '../../src-shared/notes/replicated/command-codec.ts'
@@ -45,14 +42,6 @@ export interface JoinerPorts extends CodePorts {
   /** The join that continues in the background, if any. */
   entering(): Entering | null
 }
-
-const hasLocalNotes: ApiError = userError(
-  'newcomer-has-notes',
-  message(
-    'joining.has-notes',
-    'This device already has notes. To join, include its notes; the code is still valid.',
-  ),
-)
 
 /** Shows a pairing code. Any device that knows the code may add this device to its group. */
 export class Joiner {
@@ -126,7 +115,8 @@ export class Joiner {
     const isRelinking = info.present?.others.includes(hostId) ?? false
     if (error !== null || (info.hasNotes && !bring && !isRelinking)) {
       paired.abandon()
-      return fail(error === null ? hasLocalNotes : userError('not-now', error))
+      if (error !== null) return failWith('not-now', error)
+      return failWith('newcomer-has-notes', messages.hasLocalNotes)
     }
     this.close() // A code of its own would keep the port on that code's key.
     const waiting = message('joining.waiting', 'Waiting for you to confirm on {host}.', { host })

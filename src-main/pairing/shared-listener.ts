@@ -5,20 +5,13 @@ export type MemberListener = Pick<PeerListener, 'addresses' | 'admitMembers' | '
 
 /**
  * Shares the install's listener between the current membership and a joining one. Incoming connections go to the membership that
- * registered last; when it unregisters, they go to the previous one again.
+ * registered last; when it unregisters, they go to the previous one again. Returns the function that makes a membership's share.
  */
-export class SharedListener {
-  readonly #listener: PeerListener
-  readonly #open: { readonly owner: object; readonly gate: MemberGate }[] = []
-
-  constructor(listener: PeerListener) {
-    this.#listener = listener
-  }
-
-  forMember(): MemberListener {
-    const listener = this.#listener
-    const owner = {}
-    return {
+export function shareListener(listener: PeerListener): () => MemberListener {
+  /** In the order of registration. */
+  const gates = new Map<MemberListener, MemberGate>()
+  return () => {
+    const share: MemberListener = {
       get addresses() {
         return listener.addresses
       },
@@ -26,11 +19,11 @@ export class SharedListener {
         return listener.zones
       },
       admitMembers: (gate) => {
-        const at = this.#open.findIndex((each) => each.owner === owner)
-        if (at >= 0) this.#open.splice(at, 1)
-        if (gate !== null) this.#open.push({ owner, gate })
-        listener.admitMembers(this.#open.at(-1)?.gate ?? null)
+        gates.delete(share)
+        if (gate !== null) gates.set(share, gate)
+        listener.admitMembers([...gates.values()].at(-1) ?? null)
       },
     }
+    return share
   }
 }

@@ -290,7 +290,7 @@ export class Links implements MemberNetwork {
       incarnations,
     }
     const verdict = judgeHello(hello, proof, judging)
-    if (verdict.kind === 'refuse') return verdict.bye
+    if (verdict.kind === 'reject') return verdict.bye
     const before = incarnations.get(hello.id)
     const acknowledged = before?.acknowledged ?? 0
     incarnations.set(hello.id, { boot: hello.boot, session: hello.session, acknowledged })

@@ -12,7 +12,7 @@ export interface Access {
 }
 
 /** Loads a note's text. Returns null synchronously if it is already in memory. */
-export function awakened(member: Membership, id: NoteId): Promise<ApiError | null> | null {
+export function loadText(member: Membership, id: NoteId): Promise<ApiError | null> | null {
   const wake = (requested: NoteId) => member.texts.wake(requested)
   return woken({ wake, writeBlocker: () => member.self.writeBlocker() }, id)
 }

@@ -26,7 +26,7 @@ import type { ChangeText, EditNote, PutText, Written } from '../../notes/writes/
 import type { Writes } from '../../notes/writes/writes.ts'
 import { type ApiError, noSuchNote } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
-import { type Access, awakened } from './access.ts'
+import { type Access, loadText } from './access.ts'
 
 export interface ReadNote {
   /** True confirms the read with a majority, so that it includes every write committed before. */
@@ -38,7 +38,7 @@ export const readTicks = 30
 
 export interface NotesPorts extends Access {
   readonly files: FileApi
-  /** The cached first rows while the log is being read; null: ask the membership. */
+  /** The cached first rows while the log is being read; null: the membership has them. */
   firstRows(): readonly FirstRow[] | null
   firstText(id: NoteId): Promise<string | null>
 }
@@ -98,7 +98,7 @@ export class NotesApi {
       const read = await member.replica.read(readTicks)
       if (!read.ok) return fail(noMajority)
     }
-    const unread = await awakened(member, id)
+    const unread = await loadText(member, id)
     if (unread !== null) return fail(unread)
     const detail = member.view.detail(id)
     if (detail === null) return fail(noSuchNote)
@@ -165,7 +165,7 @@ export class NotesApi {
     return this.#moving(id, request, wait, (writes, ms) => writes.edit(id, request, ms))
   }
 
-  /** Tries every edit, and returns the first refusal. Resolves when all are saved here. */
+  /** Tries every edit, and returns the first error. Resolves when all are saved here. */
   async editAll(edits: readonly NoteEdit[]): Promise<Outcome<null, ApiError>> {
     const member = await this.#ports.member()
     const writes = member.writes()

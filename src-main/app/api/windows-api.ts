@@ -8,7 +8,7 @@ import type { WindowPresence } from '../../notes/editing/presence.ts'
 import { tooLarge } from '../../notes/writes/based-edit.ts'
 import { type ApiError, failWith, noSuchNote } from '../../requests/errors.ts'
 import type { Membership } from '../membership/membership.ts'
-import { type Access, awakened } from './access.ts'
+import { type Access, loadText } from './access.ts'
 
 /** The window's steps are based on an older version: it must first apply the steps that it missed. */
 export interface Behind {
@@ -35,7 +35,7 @@ export class WindowsApi {
 
   async open(id: NoteId, window: WindowId): Promise<Outcome<OpenedNote, ApiError>> {
     const member = await this.#ports.member()
-    const unread = await awakened(member, id)
+    const unread = await loadText(member, id)
     if (unread !== null) return fail(unread)
     const { documents, view } = member
     const document = documents.openFor(id, window)
@@ -59,8 +59,8 @@ export class WindowsApi {
     const member = await this.#ports.member()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
-    const waking = awakened(member, request.id)
-    // The refusal needs a second check only after an `await`.
+    const waking = loadText(member, request.id)
+    // Writes can have become blocked only during an `await`.
     const unread = waking === null ? null : ((await waking) ?? member.self.writeBlocker())
     if (unread !== null) return fail(unread)
     const before = member.documents.get(request.id)
@@ -75,11 +75,8 @@ export class WindowsApi {
     }
     switch (pushed.error.kind) {
       case 'behind': {
-        const { missed } = pushed.error
-        return fail({
-          kind: 'behind',
-          missed: { id: request.id, version: request.version, steps: missed },
-        })
+        const { id, version } = request
+        return fail({ kind: 'behind', missed: { id, version, steps: pushed.error.missed } })
       }
       case 'no-note':
         return fail(noSuchNote)

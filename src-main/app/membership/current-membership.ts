@@ -15,7 +15,7 @@ import type { ChannelOf } from '../../net/channel.ts'
 import type { PeerListener } from '../../net/listener.ts'
 import { PeerNetwork } from '../../net/peer-network.ts'
 import type { Entering } from '../../pairing/pairing-member.ts'
-import { SharedListener } from '../../pairing/shared-listener.ts'
+import { type MemberListener, shareListener } from '../../pairing/shared-listener.ts'
 import {
   readUpgradeNotice,
   removeUpgradeNotice,
@@ -51,7 +51,7 @@ export interface EnteringMembership extends Entering {
 /** Holds the current membership, and replaces it atomically with one that join.ts or start-over.ts has prepared beside it. */
 export class CurrentMembership {
   readonly ports: MembershipsPorts
-  readonly #sharedListener: SharedListener
+  readonly #listenerShare: () => MemberListener
   #member: Membership | null = null
   /** The membership that is being joined; null: none is. */
   entering: EnteringMembership | null = null
@@ -66,7 +66,7 @@ export class CurrentMembership {
 
   constructor(ports: MembershipsPorts) {
     this.ports = ports
-    this.#sharedListener = new SharedListener(ports.listener)
+    this.#listenerShare = shareListener(ports.listener)
     this.#opening = new Promise((resolve) => {
       this.#hasOpened = resolve
     })
@@ -220,7 +220,7 @@ export class CurrentMembership {
     const isCurrent = () => this.#member?.selfId === identity.nodeId
     const self = { ...identity, version: appVersion, isJoining: beginning.kind === 'join' }
     const channel = this.ports.channel(identity.credential)
-    const ownListener = this.#sharedListener.forMember()
+    const ownListener = this.#listenerShare()
     return openMembership({
       ...this.ports,
       disk,
@@ -231,9 +231,7 @@ export class CurrentMembership {
       isBeside: disk !== this.ports.disk,
       network: (wiring) =>
         new PeerNetwork({ ...wiring, self, listener: ownListener, channel, clock, random, log }),
-
       versionFloor,
-
       events: {
         notes: (ids) => isCurrent() && events.notes(ids),
         status: () => isCurrent() && events.status(),

@@ -38,7 +38,7 @@ export class Lifecycle {
     const { options, files, self, machine, replica, attachments } = parts
     self.removal = removal ?? self.removal
     self.isSilent = removal !== null
-    if (files.isLogTruncated) return this.#standStill()
+    if (files.isLogTruncated) return this.#startReadOnly()
     // The outbox may have dropped commands beyond the commit index that the log stored. Show them from the start [R2].
     replica.learnCommitted(files.committed)
     const committed = replica.basicStatus()?.hardState.commit ?? 0
@@ -89,7 +89,7 @@ export class Lifecycle {
     await parts.documents.flush().catch(() => undefined) // the proposer has reported the error
     await this.#leadership.handOver()
     parts.self.isClosed = true
-    this.#fallSilent()
+    this.#goOffline()
     parts.outdatedMembers.close()
     parts.conditions.close()
     parts.presence.close()
@@ -110,7 +110,7 @@ export class Lifecycle {
     const failure = haltedBy(error)
     self.health.stop(failure)
     options.log.error(`app: ${failure.message}`)
-    this.#fallSilent()
+    this.#goOffline()
     options.events.status()
   }
 
@@ -143,7 +143,7 @@ export class Lifecycle {
     if (self.isSilent) return
     self.isSilent = true
     this.#markRemoved(removal)
-    this.#fallSilent()
+    this.#goOffline()
     options.events.removed(self.removal ?? removal)
   }
 
@@ -152,7 +152,7 @@ export class Lifecycle {
     const { self, options } = this.#parts
     self.health.stop(as === 'clone' ? clone : logTruncated)
     self.leaderId = null
-    this.#fallSilent()
+    this.#goOffline()
     options.events.status()
   }
 
@@ -164,7 +164,7 @@ export class Lifecycle {
   }
 
   /** The log lost entries that this member had acknowledged: stay read-only and offline. */
-  async #standStill(): Promise<void> {
+  async #startReadOnly(): Promise<void> {
     const { self, options, files, proposer, documents, attachments } = this.#parts
     self.health.stop(logTruncated)
     self.isSilent = true
@@ -196,7 +196,7 @@ export class Lifecycle {
     return removalIn(machine.state.members.get(selfId), confState)
   }
 
-  #fallSilent(): void {
+  #goOffline(): void {
     const { self, options, ticker, recount, texts, proposer, conditions } = this.#parts
     ticker.stop()
     recount.close()

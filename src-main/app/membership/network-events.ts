@@ -22,7 +22,7 @@ type Parts = FeatureParts & GroupParts
 /** Passes what arrives from the other members on to the parts. */
 export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvents {
   member.peers.on(forkedRequest, z.null(), (_, from) => {
-    standStill(member, lifecycle, from)
+    fenceForLoss(member, lifecycle, from)
     return ok(null)
   })
   return {
@@ -90,15 +90,15 @@ function stopsForkedLog(member: Parts, lifecycle: Lifecycle, message: Message): 
   const from = String(message.from)
   if (provesLocalLoss(message, status)) {
     void member.peers.request(from, outdatedRequest, null, forkedMs)
-    standStill(member, lifecycle, from, { isProven: true })
-  } else if (provesLocalFork(message, status)) standStill(member, lifecycle, from)
+    fenceForLoss(member, lifecycle, from, { isProven: true })
+  } else if (provesLocalFork(message, status)) fenceForLoss(member, lifecycle, from)
   else if (provesLeadersFork(message, status, termAt)) {
     void member.peers.request(from, forkedRequest, null, forkedMs)
   } else return false
   return true
 }
 
-function standStill(
+function fenceForLoss(
   member: Parts,
   lifecycle: Lifecycle,
   from: DeviceId,

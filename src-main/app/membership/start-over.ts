@@ -14,7 +14,7 @@ import type { CurrentMembership } from './current-membership.ts'
 import type { Membership } from './membership.ts'
 
 /**
- * Founds a new group of one with all of this device's data, pending edits included. The old membership is moved aside
+ * Founds a new group of one with all of this device's data, pending edits included. The old membership is archived
  * unchanged, as a backup. Returns the backup's path within the data directory.
  */
 export function recoverGroup(
@@ -25,7 +25,7 @@ export function recoverGroup(
     await before.documents.flush()
     const at = clock.wall()
     const from = await lastStateOf(before, true)
-    if (!from.isWhole) throw new TextError(olderThanLog)
+    if (!from.isWhole) throw new TextError(updateFirst)
     const founding = await foundBeside(memberships, async (disk, identity) => {
       const { addresses } = listener
       await foundFrom(disk, { clock, random }, { from, identity, name: name(), addresses, at })
@@ -38,7 +38,7 @@ export function recoverGroup(
     const migrate = async (): Promise<void> => {
       await migratePending(from, founding)
       // An entry committed meanwhile would be missing from both the copy and the pending commands.
-      if (!isStillLast(from, before)) throw new TextError(stillMoving)
+      if (!isStillLast(from, before)) throw new TextError(deviceReturned)
     }
     const archiveName = `before-recovery-${before.selfId}`
     return { backup: await memberships.takeOver(founding, { migrate, archiveName }) }
@@ -64,7 +64,7 @@ async function startOver<T>(
   try {
     return ok(await memberships.switch(replace(before)))
   } catch (error) {
-    return fail(await goOnWith(memberships, before, error))
+    return fail(await returnTo(memberships, before, error))
   }
 }
 
@@ -88,7 +88,7 @@ async function foundBeside(
  * After a failed switch: returns to the old membership. If that is closed already, the next start finishes or undoes the
  * switch.
  */
-async function goOnWith(
+async function returnTo(
   memberships: CurrentMembership,
   before: Membership,
   error: unknown,
@@ -107,11 +107,11 @@ async function goOnWith(
   return message('recover.failed', '{cause} Nothing was changed.', { cause: causeOf(error) })
 }
 
-const stillMoving = message(
+const deviceReturned = message(
   'recover.device-returned',
   'Another device just came online. Check your devices before you recover.',
 )
-const olderThanLog = message(
+const updateFirst = message(
   'recover.update-first',
   'Some data on this device was written by a newer version of Quire. Update Quire on this device, then recover.',
 )

@@ -1,13 +1,11 @@
 import { z } from 'zod'
-import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import { areAddresses } from '../../../src-shared/members/context.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
-import type { Disk } from '../../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../../disk/durable.ts'
 import { RewrittenFile } from '../../disk/rewritten-file.ts'
-import type { Log } from '../../replica/ports.ts'
+import type { FilePorts } from '../file-ports.ts'
 
 /** Stored with the identity, so that both move together. */
 export const hintsFile = 'identity/addresses.json'
@@ -22,23 +20,17 @@ const schema = z.object({
   addresses: z.record(z.string(), z.array(z.string()).refine(areAddresses)),
 })
 
-export interface AddressHintsPorts {
-  readonly disk: Disk
-  readonly clock: Clock
-  readonly log: Log
-}
-
 /**
  * Persists the addresses reported for members since they joined, so that a member that moved while this device slept is found
  * again. Addresses are only hints: the peer authenticates itself anyway, and losing the file only costs a new search.
  */
 export class AddressHints {
-  readonly #ports: AddressHintsPorts
+  readonly #ports: FilePorts
   readonly #known: Map<DeviceId, readonly string[]>
   #stopTimer: (() => void) | null = null
   readonly #file: RewrittenFile
 
-  private constructor(ports: AddressHintsPorts, known: Map<DeviceId, readonly string[]>) {
+  private constructor(ports: FilePorts, known: Map<DeviceId, readonly string[]>) {
     this.#ports = ports
     const content = () => writeJson({ version: 1, addresses: Object.fromEntries(this.#known) })
     this.#file = new RewrittenFile(
@@ -48,7 +40,7 @@ export class AddressHints {
     this.#known = known
   }
 
-  static async open(ports: AddressHintsPorts): Promise<AddressHints> {
+  static async open(ports: FilePorts): Promise<AddressHints> {
     const stored = parseJson(await readSmallFile(ports.disk, hintsFile), schema)?.addresses ?? {}
     return new AddressHints(ports, new Map(Object.entries(stored)))
   }

@@ -20,7 +20,7 @@ import { DiscoverySwitch } from './discovery-switch.ts'
 import type { FirewallInfo } from './doctor.ts'
 import { firewallNames, openingCommand } from './firewall-messages.ts'
 import type { DiagnosisInput } from './network-diagnosis.ts'
-import { NetworkWatcher } from './network-watcher.ts'
+import { watchNetworks } from './network-watcher.ts'
 import { UnreachedMembers } from './unreached-members.ts'
 
 /** What discovery needs of the current membership. */
@@ -54,7 +54,7 @@ export class DiscoveryState {
   readonly #discovery: Discovery | null
   readonly #switch: DiscoverySwitch | null
   readonly #unreachable: UnreachedMembers
-  #networkWatcher: NetworkWatcher | null = null
+  #stopWatching: () => void = () => undefined
 
   constructor(ports: DiscoveryStatePorts) {
     this.#ports = ports
@@ -69,21 +69,19 @@ export class DiscoveryState {
 
   start(): void {
     this.#unreachable.start()
-    this.#networkWatcher = new NetworkWatcher({
-      clock: this.#ports.clock,
-      networks: () => JSON.stringify(localNetworks()),
-      moved: () => {
-        this.#ports.log.info('app: the networks of this machine are other ones')
-        this.#ports.member().network.moved()
-        this.renew()
-        this.announce()
-      },
+    const { clock, log, member } = this.#ports
+    const fingerprint = () => JSON.stringify(localNetworks())
+    this.#stopWatching = watchNetworks(clock, fingerprint, () => {
+      log.info('app: the networks of this machine have changed')
+      member().network.moved()
+      this.renew()
+      this.announce()
     })
     this.announce()
   }
 
   async close(): Promise<void> {
-    this.#networkWatcher?.close()
+    this.#stopWatching()
     this.#unreachable.close()
     await this.#switch?.close()
   }
@@ -115,13 +113,11 @@ export class DiscoveryState {
 
   /** Devices that could be added; for a device that is out of its group, also the members that offer to let it in. */
   joinableDevices(): readonly Nearby[] {
-    const member = this.#ports.member()
-    const { clusterId } = member.identity
+    const { clusterId } = this.#ports.member().identity
     return this.#discovered()
       .filter((found) => isJoinable(found, clusterId, this.#ports.mayJoin()))
-      .map(({ ref, name, addresses, state }) => {
-        const listedState = state === 'other' ? 'other' : 'waiting'
-        return { ref, name, state: listedState, address: addresses[0] ?? '' }
+      .map(({ ref, name, addresses: [address = ''], state }) => {
+        return { ref, name, state: state === 'other' ? 'other' : 'waiting', address }
       })
   }
 

@@ -60,7 +60,7 @@ export function makeRaft(options: RaftOptions): RawNode {
     preVote: true,
     stepDownOnRemoval: true,
   })
-  // Refused, and nothing changes, if the log belongs to a group already.
+  // Has no effect if the log belongs to a group already.
   if (founder !== null) raw.bootstrap([{ id, context: founder }])
   return raw
 }

@@ -1,19 +1,17 @@
 import { expect, test } from 'vitest'
-import { NetworkWatcher, pollMs } from '../../../src-main/cluster/discovery/network-watcher.ts'
+import { pollMs, watchNetworks } from '../../../src-main/cluster/discovery/network-watcher.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 
 function scene() {
   const clock = new HandClock()
   const at = { networks: '192.168.1.7' }
   let moves = 0
-  const surroundings = new NetworkWatcher({
+  const stop = watchNetworks(
     clock,
-    networks: () => at.networks,
-    moved: () => {
-      moves += 1
-    },
-  })
-  return { clock, at, surroundings, moves: () => moves }
+    () => at.networks,
+    () => moves++,
+  )
+  return { clock, at, stop, moves: () => moves }
 }
 
 test('[45] another address is noticed within two seconds, once', () => {
@@ -37,8 +35,8 @@ test('[46] a cable that is pulled and put back is noticed both times', () => {
 })
 
 test('closing the watcher leaves no timer', () => {
-  const { clock, at, surroundings, moves } = scene()
-  surroundings.close()
+  const { clock, at, stop, moves } = scene()
+  stop()
   at.networks = ''
   clock.advance(pollMs)
   expect([clock.alarms, moves()]).toEqual([0, 0])
