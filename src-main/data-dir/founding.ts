@@ -7,8 +7,7 @@ import {
   type MemberTable,
 } from '../../src-shared/members/member.ts'
 import type { LogPosition } from '../../src-shared/notes/replicated/chain.ts'
-import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
-import { freeze, putMembers } from '../../src-shared/notes/replicated/state.ts'
+import { freeze, type NotesState, putMembers } from '../../src-shared/notes/replicated/state.ts'
 import type { Disk } from '../disk/disk.ts'
 import type { Identity } from '../identity/identity.ts'
 import { openJournal } from '../journal/open.ts'

@@ -1,5 +1,5 @@
-import type { HostDisk } from '../disk/disk.ts'
-import { type Disk, DiskFailed } from '../disk/disk.ts'
+import { writeJson } from '../../src-shared/base/json.ts'
+import { type Disk, DiskFailed, type HostDisk } from '../disk/disk.ts'
 import {
   readSmallFile,
   removeForGood,
@@ -84,19 +84,13 @@ export async function settleLayout(disk: HostDisk): Promise<void> {
 export async function takeOver(disk: HostDisk, name: string, isErasing = false): Promise<string> {
   // There is only one intent file, so an incomplete wipe must be finished first.
   if ((await readSmallFile(disk, intentFile)) !== null) await wipe(disk)
-  const archiveName = await freeArchiveName(disk, name)
+  const aside = await freeArchiveName(disk, name)
   const outgoing = await dirsIn(disk, '', isErasing ? erasedDirs : membershipDirs)
   const incoming = await dirsIn(disk, joiningDir)
-  const intent: Intent = {
-    version: intentVersion,
-    aside: archiveName,
-    outgoing,
-    incoming,
-    isErasing,
-  }
+  const intent: Intent = { version: intentVersion, aside, outgoing, incoming, isErasing }
   await writeIntent(disk, intent)
   await exchange(disk, intent)
-  return archiveDir(archiveName)
+  return archiveDir(aside)
 }
 
 /** A membership that was put back from a backup is moved aside for the second time. */
@@ -108,7 +102,7 @@ async function freeArchiveName(disk: Disk, name: string): Promise<string> {
 }
 
 function writeIntent(disk: Disk, intent: Intent): Promise<void> {
-  return replaceFile(disk, intentFile, new TextEncoder().encode(JSON.stringify(intent)))
+  return replaceFile(disk, intentFile, writeJson(intent))
 }
 
 /** Creates the directory durably, so that a power cut cannot lose it together with the files moved into it. */

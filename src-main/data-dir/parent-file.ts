@@ -3,22 +3,18 @@ import { parseJson } from '../../src-shared/base/json.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../disk/durable.ts'
 
-/** The group that this one was recovered from, and the last index that the recovering device knew to be committed. */
-export interface Parent {
-  readonly clusterId: string
-  readonly index: number
-  /** ISO 8601 UTC. */
-  readonly at: string
-}
-
 /** Stored with the identity, so that both move together. */
 const parentFile = 'identity/parent.json'
-const schema = z.object({
-  version: z.literal(1),
+const parentSchema = z.object({
   clusterId: z.string(),
   index: z.int().min(0),
+  /** ISO 8601 UTC. */
   at: z.string(),
 })
+const schema = parentSchema.extend({ version: z.literal(1) })
+
+/** The group that this one was recovered from, and the last index that the recovering device knew to be committed. */
+export type Parent = Readonly<z.infer<typeof parentSchema>>
 
 export async function writeParent(disk: Disk, parent: Parent): Promise<void> {
   const text = JSON.stringify({ version: 1, ...parent })

@@ -3,10 +3,8 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import type { Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
-import type { Translatable } from '../../src-shared/i18n/fields.ts'
-import { type Text, userError } from '../../src-shared/i18n/fields.ts'
-import type { Message } from '../../src-shared/i18n/message.ts'
-import { message } from '../../src-shared/i18n/message.ts'
+import { type Text, type Translatable, userError } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { AddressHints } from '../cluster/discovery/address-hints.ts'
 import { PeerRecords } from '../cluster/peer-records.ts'
 import { hourMs, Uptime } from '../cluster/uptime.ts'
@@ -15,10 +13,10 @@ import { advices } from '../journal/errors.ts'
 import { openJournal } from '../journal/open.ts'
 import { nothingRecovered } from '../journal/recovered.ts'
 import { type Outbox, type OutboxError, type OutboxOpened, openOutbox } from '../outbox/outbox.ts'
-import type { ConfState, Entry, SnapshotMetadata } from '../raft/entry.ts'
+import type { ConfState, Entry } from '../raft/entry.ts'
 import { emptyConfState, MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { Journal, Log, Recovered } from '../replica/ports.ts'
-import { type Restoring, SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
+import { SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
 import { closedJournal, loadReadOnly } from '../state/read-only-log.ts'
 import { NoteStore } from '../store/note-store.ts'
 import { forgetUnsentMark, lossMessage, unsentMissing } from './unsent-mark.ts'
@@ -97,9 +95,12 @@ export async function recover(options: RecoverOptions): Promise<Outcome<Recovery
     return fail(userError(as, logError(file, message, advices[kind])))
   }
   const { journal, recovered } = opened.value
-  if (recovered.snapshot !== null) {
-    const finished = finish(restoring, recovered.snapshot)
-    if (!finished.ok) return closing(journal, finished.error)
+  try {
+    if (recovered.snapshot !== null) restoring.finish(recovered.snapshot)
+  } catch (cause) {
+    if (!(cause instanceof SnapshotUnreadable)) throw cause
+    const kind = cause.error.kind === 'newer' ? 'newer' : 'damaged'
+    return closing(journal, userError(kind, fileError('snap', cause.message)))
   }
   assert(
     machine.index === (recovered.snapshot?.index ?? 0),
@@ -189,17 +190,6 @@ function packed(entries: readonly Entry[]): readonly Entry[] {
     chunk.set(entry.data, from)
     return { ...entry, data: chunk.subarray(from, at) }
   })
-}
-
-function finish(restoring: Restoring, snapshot: SnapshotMetadata): Outcome<null, RecoverError> {
-  try {
-    restoring.finish(snapshot)
-    return ok(null)
-  } catch (error) {
-    if (!(error instanceof SnapshotUnreadable)) throw error
-    const kind = error.error.kind === 'newer' ? 'newer' : 'damaged'
-    return fail(userError(kind, fileError('snap', error.message)))
-  }
 }
 
 async function closing(

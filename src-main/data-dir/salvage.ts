@@ -14,7 +14,7 @@ import { isFirstRelease } from '../identity/identity.ts'
 import { salvage } from '../journal/salvage.ts'
 import { openOutbox } from '../outbox/outbox.ts'
 import type { StateRecord } from '../replica/ports.ts'
-import { salvageOldDirectory } from '../upgrade/old-directory.ts'
+import { type OldNotes, salvageOldDirectory } from '../upgrade/old-directory.ts'
 import { pendingUnder } from '../upgrade/pending-edits.ts'
 
 export interface Salvaged {
@@ -40,10 +40,7 @@ export async function salvaged(disk: Disk): Promise<Salvaged> {
   }
 }
 
-interface Read {
-  readonly state: NotesState
-  readonly pending: readonly PendingNote[]
-}
+type Read = Pick<OldNotes, 'state' | 'pending'>
 
 async function readCurrent(disk: Disk): Promise<Read> {
   const { index, records, entries } = await salvage(disk)
@@ -72,8 +69,7 @@ async function restored(records: AsyncIterable<StateRecord>): Promise<NotesState
 function exportedFrom(state: NotesState, pendings: readonly PendingNote[]): ExportedNote[] {
   const pendingOf = new Map(pendings.map((pending) => [pending.noteId, pending]))
   const ids = new Set([...state.notes.keys(), ...pendingOf.keys()])
-  return [...ids].flatMap((id) => {
-    const note = exportedNote(id, loadedNote(state, id) ?? null, pendingOf.get(id) ?? null)
-    return note === null ? [] : [note]
-  })
+  return [...ids].flatMap(
+    (id) => exportedNote(id, loadedNote(state, id) ?? null, pendingOf.get(id) ?? null) ?? [],
+  )
 }

@@ -82,12 +82,7 @@ export async function readIfThere(
   to: number,
   into?: Uint8Array,
 ): Promise<Uint8Array | null> {
-  try {
-    return await disk.read(name, from, to, into)
-  } catch (cause) {
-    if (isMissing(cause)) return null
-    throw cause
-  }
+  return disk.read(name, from, to, into).catch(fallbackIf(isMissing, null))
 }
 
 /** Removes a file that may be gone already. */
@@ -97,32 +92,25 @@ export async function removeIfThere(disk: Disk, name: string): Promise<void> {
 
 /** For work that can wait: false after a transient failure. Any other failure rejects. */
 export async function unlessTransient(work: Promise<unknown>): Promise<boolean> {
-  try {
-    await work
-    return true
-  } catch (cause) {
-    if (isTransient(cause)) return false
-    throw cause
-  }
+  return work.then(() => true, fallbackIf(isTransient, false))
 }
 
 /** For a clean-up that can wait: false if another program holds the file. */
 export async function unlessBusy(cleanUp: Promise<void>): Promise<boolean> {
-  try {
-    await cleanUp
-    return true
-  } catch (cause) {
-    if (isTransient(cause) && cause.failure === 'busy') return false
-    throw cause
-  }
+  const isBusy = (cause: unknown) => isTransient(cause) && cause.failure === 'busy'
+  return cleanUp.then(() => true, fallbackIf(isBusy, false))
 }
 
 /** Ignores a `missing` failure of the operation. */
 export async function ifThere(operation: Promise<void>): Promise<void> {
-  try {
-    await operation
-  } catch (cause) {
-    if (!isMissing(cause)) throw cause
+  await operation.catch(fallbackIf(isMissing, undefined))
+}
+
+/** A rejection handler that returns `value` for an expected failure, and throws any other. */
+function fallbackIf<T>(isExpected: (cause: unknown) => boolean, value: T): (cause: unknown) => T {
+  return (cause) => {
+    if (isExpected(cause)) return value
+    throw cause
   }
 }
 

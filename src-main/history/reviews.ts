@@ -16,8 +16,7 @@ import {
   replacing,
   type Section,
 } from '../../src-shared/notes/replicated/splice.ts'
-import type { Written } from '../notes/writes/write-requests.ts'
-import { reviewedElsewhere } from '../notes/writes/write-requests.ts'
+import { reviewedElsewhere, type Written } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'

@@ -8,13 +8,11 @@ import type {
 } from '../../src-shared/ipc/contract.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
-import type { ApiError } from '../requests/errors.ts'
-import { noSuchNote } from '../requests/errors.ts'
+import { type ApiError, noSuchNote } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
 import type { TextEviction } from '../state/text-eviction.ts'
 import type { HistoryView, ListVersions } from './history-view.ts'
-import type { ResolveReview } from './reviews.ts'
-import { resolveReview } from './reviews.ts'
+import { type ResolveReview, resolveReview } from './reviews.ts'
 
 /** What versions and reviews need of the current membership. */
 export interface VersionsParts {

@@ -1,5 +1,4 @@
-import type { DiskFailure } from '../disk/disk.ts'
-import { DiskFailed } from '../disk/disk.ts'
+import { DiskFailed, type DiskFailure } from '../disk/disk.ts'
 import { isBusy } from './busy-retry.ts'
 
 const known: Readonly<Record<string, DiskFailure>> = {

@@ -1,6 +1,5 @@
 import { constants, promises } from 'node:fs'
-import type { Disk, DiskEntry } from '../disk/disk.ts'
-import { DiskFailed } from '../disk/disk.ts'
+import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
 import { retryWhileBusy } from './busy-retry.ts'
 import { diskFailure } from './disk-failure.ts'
 import * as calls from './file-calls.ts'

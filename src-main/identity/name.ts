@@ -10,15 +10,9 @@ export function cleanName(name: string): string {
     .replace(/[\p{C}\p{Zl}\p{Zp}]+/gu, ' ')
     .replace(/\s+/gu, ' ')
     .trim()
-  return cut(visible).trim()
-}
-
-/** At most 64 UTF-16 units, and never half a surrogate pair. */
-function cut(text: string): string {
-  let length = 0
-  for (const character of text) {
-    if (length + character.length > nameLengthMax) return text.slice(0, length)
-    length += character.length
-  }
-  return text
+  // The cut may leave half a surrogate pair.
+  return visible
+    .slice(0, nameLengthMax)
+    .replace(/\p{Cs}$/u, '')
+    .trim()
 }

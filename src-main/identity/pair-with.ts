@@ -60,17 +60,17 @@ async function prove(
     exported: (label, length) => link.exported(label, length),
   })
   session.send({ kind: 'try', share: typed.share })
-  const shared = await expectReply(session, 'share', stepMs)
+  const shared = await expectReply(session, ['share'], stepMs)
   if (!shared.ok) return shared
   const proof = typed.prove(shared.value.share)
-  if (proof === null) return reject('malformed', notOurs)
+  if (proof === null) return reject('malformed', notQuire)
   session.send({ kind: 'proof', proof })
-  const welcome = await expectReply(session, 'welcome', stepMs)
+  const welcome = await expectReply(session, ['welcome'], stepMs)
   if (!welcome.ok) return welcome
   const { joiner, proof: theirs } = welcome.value
   // The peer must prove the code too: an impostor could simply accept any code.
-  if (!typed.accepts(theirs)) return reject('malformed', notOurs)
-  if (joiner.pin !== link.pin) return reject('malformed', notOurs)
+  if (!typed.accepts(theirs)) return reject('malformed', notQuire)
+  if (joiner.pin !== link.pin) return reject('malformed', notQuire)
   if (link.isPeerOutdated()) {
     session.send({ kind: 'abandon' })
     return reject('not-allowed', updateFirst(joiner.name))
@@ -79,7 +79,9 @@ async function prove(
     joiner,
     confirm: async (host) => {
       session.send({ kind: 'confirm', host })
-      return settled(session, await expectReply(session, 'confirmed', stepMs))
+      const confirmed = await expectReply(session, ['confirmed'], stepMs)
+      if (!confirmed.ok) session.close()
+      return confirmed.ok ? ok(null) : confirmed
     },
     complete: (invitation) => invited(session, invitation),
     abandon: () => {
@@ -92,18 +94,10 @@ async function prove(
     },
     requestJoin: async (request) => {
       session.send({ kind: 'join-request', ...request })
-      const received = await session.next(joinRequestTimeoutMs)
-      if (
-        received.ok &&
-        (received.value.kind === 'invitation' || received.value.kind === 'linked')
-      ) {
-        return ok(received.value)
-      }
+      const reply = await expectReply(session, ['invitation', 'linked'], joinRequestTimeoutMs)
+      if (reply.ok) return reply
       session.close()
-      if (!received.ok) return reject(...silence(received.error))
-      const { value } = received
-      if (value.kind !== 'refused') return reject('malformed', notOurs)
-      return fail({ kind: value.refused, message: value.message, triesLeft: null })
+      return fail({ ...reply.error, triesLeft: null })
     },
     joined: (error) => {
       if (error === null) session.send({ kind: 'joined' })
@@ -113,7 +107,7 @@ async function prove(
   })
 }
 
-/** Sends the invitation. Fails only if the joiner refuses: without a response it may still have joined. */
+/** Sends the invitation. Fails only if the joiner rejects it: without a response it may still have joined. */
 export async function invited(
   session: PairingSession,
   invitation: Invitation,
@@ -130,48 +124,32 @@ type Reply<K extends PairingMessage['kind']> = Extract<PairingMessage, { kind: K
 
 async function expectReply<K extends PairingMessage['kind']>(
   session: PairingSession,
-  kind: K,
+  kinds: readonly K[],
   ms: number,
 ): Promise<Outcome<Reply<K>, PairingError>> {
   const received = await session.next(ms)
-  if (!received.ok) return reject(...silence(received.error))
+  if (!received.ok) return reject(...silenceErrors[received.error])
   const response = received.value
-  if (response.kind === kind) return ok(response as Reply<K>)
-  if (response.kind !== 'refused') return reject('malformed', notOurs)
+  if (kinds.some((kind) => kind === response.kind)) return ok(response as Reply<K>)
+  if (response.kind !== 'refused') return reject('malformed', notQuire)
   return fail({ kind: response.refused, message: response.message, triesLeft: response.triesLeft })
 }
 
-function settled(
-  session: PairingSession,
-  outcome: Outcome<unknown, PairingError>,
-): Outcome<null, PairingError> {
-  if (outcome.ok) return ok(null)
-  session.close()
-  return outcome
-}
-
-const notOurs = message(
+const notQuire = message(
   'pairing.not-quire',
   'The device at that address didn’t respond like Quire. Check the address.',
 )
 
-function silence(reason: Silence): [PairingErrorKind, Message] {
-  switch (reason) {
-    case 'gone':
-      return [
-        'failed',
-        message('pairing.disconnected', 'The other device closed the connection. Try again.'),
-      ]
-    case 'timed-out':
-      return ['timed-out', pairingErrorMessages['timed-out']]
-    case 'malformed':
-      return ['malformed', notOurs]
-  }
+const disconnected = message(
+  'pairing.disconnected',
+  'The other device closed the connection. Try again.',
+)
+const silenceErrors: Record<Silence, [PairingErrorKind, Message]> = {
+  closed: ['failed', disconnected],
+  'timed-out': ['timed-out', pairingErrorMessages['timed-out']],
+  malformed: ['malformed', notQuire],
 }
 
-function reject(
-  kind: PairingErrorKind,
-  text: Text,
-): { readonly ok: false; readonly error: PairingError } {
+function reject(kind: PairingErrorKind, text: Text): Outcome<never, PairingError> {
   return fail({ ...userError(kind, text), triesLeft: null })
 }

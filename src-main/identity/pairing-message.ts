@@ -1,108 +1,34 @@
 import { z } from 'zod'
 import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { serializeMember } from '../../src-shared/members/member.ts'
-import { cleanName } from './name.ts'
-import type { PairingErrorKind } from './pairing.ts'
 import {
-  type Host,
-  type Invitation,
-  type JoinerInfo,
-  type JoinRequest,
+  hostSchema,
+  invitationSchema,
+  joinerSchema,
   messageBytesMax,
+  pairingErrorKinds,
 } from './pairing.ts'
-import {
-  addressesSchema,
-  clusterIdSchema,
-  countSchema,
-  deviceIdSchema,
-  deviceNameSchema,
-  lenient,
-  membersMax,
-  membersSchema,
-  pinSchema,
-  textSchema,
-  withoutAbsent,
-} from './schemas.ts'
-
-/** The messages of a pairing; pairing.ts shows their order. JSON in UTF-8, bytes as base64. */
-export type PairingMessage =
-  | { readonly kind: 'try'; readonly share: Uint8Array }
-  | { readonly kind: 'share'; readonly share: Uint8Array }
-  | { readonly kind: 'proof'; readonly proof: Uint8Array }
-  | { readonly kind: 'welcome'; readonly proof: Uint8Array; readonly joiner: JoinerInfo }
-  | { readonly kind: 'abandon' }
-  | { readonly kind: 'confirm'; readonly host: Host }
-  | { readonly kind: 'linked'; readonly host: Host }
-  | ({ readonly kind: 'join-request' } & JoinRequest)
-  | { readonly kind: 'confirmed' }
-  | { readonly kind: 'invitation'; readonly invitation: Invitation }
-  | { readonly kind: 'joined' }
-  | {
-      readonly kind: 'refused'
-      readonly refused: PairingErrorKind
-      readonly message: string
-      readonly triesLeft: number | null
-    }
+import { textSchema } from './schemas.ts'
 
 /** Applies to shares as well. */
 const proofBytesMax = 256
 const messageLengthMax = 1_000
 const triesLeftMax = 9
 
-const errorKinds = [
-  'wrong-code',
-  'burnt',
-  'expired',
-  'closed',
-  'busy',
-  'not-allowed',
-  'unreachable',
-  'timed-out',
-  'malformed',
-  'failed',
-] as const satisfies readonly PairingErrorKind[]
-
 const bytesSchema = textSchema(proofBytesMax * 2)
   .refine(isBase64)
-  .transform((text) => new Uint8Array(Buffer.from(text, 'base64')))
-const nameSchema = deviceNameSchema.transform(cleanName)
-const hostSchema = z.object({ id: deviceIdSchema, name: nameSchema, bring: z.boolean() })
-
-const joinerSchema = z
-  .object({
-    id: deviceIdSchema,
-    name: nameSchema,
-    addresses: addressesSchema,
-    pin: pinSchema,
-    hasNotes: z.boolean(),
-    reads: lenient(countSchema),
-    isHost: lenient(z.literal(true)),
-    present: lenient(
-      z.object({
-        clusterId: clusterIdSchema,
-        id: deviceIdSchema,
-        others: z.array(deviceIdSchema).max(membersMax),
-      }),
-    ),
-  })
-  .transform(withoutAbsent)
-
-const invitationSchema = z.object({
-  clusterId: clusterIdSchema,
-  id: deviceIdSchema,
-  bring: z.boolean(),
-  members: membersSchema,
-  parent: z.object({ clusterId: clusterIdSchema, index: countSchema }).nullable().catch(null),
-})
+  .transform((text): Uint8Array => new Uint8Array(Buffer.from(text, 'base64')))
 
 // On the wire, `joiner` is spelled `newcomer`, and `join-request` is spelled `ask-in`.
-const messageSchema: z.ZodType<PairingMessage> = z.discriminatedUnion('kind', [
-  z.object({ kind: z.enum(['try', 'share']), share: bytesSchema }),
+const messageSchema = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('try'), share: bytesSchema }),
+  z.object({ kind: z.literal('share'), share: bytesSchema }),
   z.object({ kind: z.literal('proof'), proof: bytesSchema }),
   z
     .object({ kind: z.literal('welcome'), proof: bytesSchema, newcomer: joinerSchema })
     .transform(({ kind, proof, newcomer }) => ({ kind, proof, joiner: newcomer })),
-  z.object({ kind: z.enum(['confirm', 'linked']), host: hostSchema }),
+  z.object({ kind: z.literal('confirm'), host: hostSchema }),
+  z.object({ kind: z.literal('linked'), host: hostSchema }),
   z
     .object({ kind: z.literal('ask-in'), newcomer: joinerSchema, bring: z.boolean() })
     .transform(({ newcomer, bring }) => ({
@@ -111,14 +37,18 @@ const messageSchema: z.ZodType<PairingMessage> = z.discriminatedUnion('kind', [
       bring,
     })),
   z.object({ kind: z.literal('invitation'), invitation: invitationSchema }),
-  z.object({ kind: z.enum(['abandon', 'confirmed', 'joined']) }),
+  z.object({ kind: z.literal('confirmed') }),
+  z.object({ kind: z.enum(['abandon', 'joined']) }),
   z.object({
     kind: z.literal('refused'),
-    refused: z.enum(errorKinds),
+    refused: z.enum(pairingErrorKinds),
     message: textSchema(messageLengthMax),
     triesLeft: z.number().min(0).max(triesLeftMax).transform(Math.floor).nullable().catch(null),
   }),
 ])
+
+/** The messages of a pairing; pairing.ts shows their order. JSON in UTF-8, bytes as base64. */
+export type PairingMessage = Readonly<z.infer<typeof messageSchema>>
 
 export function encodePairing(message: PairingMessage): Uint8Array {
   switch (message.kind) {

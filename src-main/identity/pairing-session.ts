@@ -6,7 +6,7 @@ import { decodePairing, encodePairing, type PairingMessage } from './pairing-mes
 /** Limit on buffered messages. More is a protocol violation. */
 export const unreadMax = 4
 
-export type Silence = 'gone' | 'timed-out' | 'malformed'
+export type Silence = 'closed' | 'timed-out' | 'malformed'
 
 /** One side of a pairing exchange: sends messages, and receives them with a timeout. */
 export class PairingSession {
@@ -16,7 +16,7 @@ export class PairingSession {
   #waiting: ((received: Outcome<PairingMessage, Silence>) => void) | null = null
   #over: Silence | null = null
   #closed: () => void = () => undefined
-  /** Resolves when the link is gone. */
+  /** Resolves when the link has closed. */
   readonly closed: Promise<void>
 
   constructor(link: PairingLink, clock: Clock) {
@@ -28,13 +28,13 @@ export class PairingSession {
     link.listen({
       message: (bytes) => this.#onMessage(bytes),
       closed: () => {
-        this.#end('gone')
+        this.#end('closed')
         this.#closed()
       },
     })
   }
 
-  /** Nothing more will be heard. */
+  /** Nothing more will be received. */
   get isOver(): boolean {
     return this.#over !== null
   }
@@ -72,7 +72,7 @@ export class PairingSession {
   #end(reason: Silence): void {
     this.#over ??= reason
     this.#deliver(fail(this.#over))
-    if (reason !== 'gone') this.link.close()
+    if (reason !== 'closed') this.link.close()
   }
 
   #deliver(received: Outcome<PairingMessage, Silence>): void {

@@ -207,7 +207,7 @@ export class PairingWindow {
       return
     }
     this.#reject(session, 'failed', englishOf(joined.error))
-    // The state change may close the port, so first wait until the peer has read the refusal and disconnects.
+    // The state change may close the port, so first wait until the peer has read the error and disconnects.
     await session.next(stepMs)
     this.#become({ kind: 'failed', reason: joined.error })
   }

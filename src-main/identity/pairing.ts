@@ -1,33 +1,19 @@
-/**
- * Adding a device by code: the joiner shows six digits, a person types them on a member. This file has the types that both
- * sides share; pairing-window.ts is the joiner, pair-with.ts the member, pairing-message.ts the messages.
- *
- *   member                              joiner
- *   try {share}            ->                       counted before anything is answered, across connections
- *                          <-  share {share}
- *   proof {proof}          ->                       wrong: refused, and the third time the code is burnt
- *                          <-  welcome {proof, joiner}
- *   (asks the leader whether a change can commit; may abandon, and the code is still good)
- *   confirm {host}         ->                       the code is spent
- *                          <-  confirmed
- *   (the leader commits the addition)
- *   invitation {cluster…}  ->                       starts its new membership; forgets it when nothing comes for a minute
- *                          <-  joined
- *
- * A device that is already in the member's group and only lost contact gets `linked {host}` instead of `confirm`.
- *
- * Where a firewall keeps the member out, the member shows the code and the joiner types it. Up to `welcome` all is the same;
- * then the member sends no invitation until its user has agreed:
- *
- *   joiner                            member
- *   join-request {joiner} ->                       the code is spent; a person is asked
- *                          <-  invitation {cluster…}, or linked, or refused
- *   joined                 ->
- */
-import type { ClusterId, DeviceId } from '../../src-shared/base/ids.ts'
+import { z } from 'zod'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import type { Text, Translatable, UserError } from '../../src-shared/i18n/fields.ts'
-import type { MemberRecord } from '../../src-shared/members/member.ts'
+import { cleanName } from './name.ts'
+import {
+  addressesSchema,
+  clusterIdSchema,
+  countSchema,
+  deviceIdSchema,
+  deviceNameSchema,
+  lenient,
+  membersMax,
+  membersSchema,
+  pinSchema,
+  withoutAbsent,
+} from './schemas.ts'
 
 export const codeDigits = 6
 /** Used after wrong tries burnt a code. It cannot be burnt, and is at least as hard to guess over its whole lifetime. */
@@ -61,7 +47,7 @@ export interface PairingLink {
   /** Call when the peer has proven the code: newer connections then cannot evict this one. */
   proven(): void
   /** Call once, immediately. `closed` is always the last event. */
-  listen(ears: { message(bytes: Uint8Array): void; closed(): void }): void
+  listen(listener: { message(bytes: Uint8Array): void; closed(): void }): void
   /** What was sent before still arrives. */
   close(): void
 }
@@ -102,62 +88,67 @@ export interface CodeResponder {
   check(proof: Uint8Array): Uint8Array | null
 }
 
-/** The device that wants to join. The id is new: no identity is used twice. */
-export interface JoinerInfo {
-  readonly id: DeviceId
-  readonly name: string
-  /** "HOST:PORT" of its peer listener, best first. */
-  readonly addresses: readonly string[]
-  /** Pin of the key that the device pairs with and keeps as a member. */
-  readonly pin: string
-  /** It has notes of its own, to be brought along or left. */
-  readonly hasNotes: boolean
-  /** The newest command format that it reads. Absent in release 64d3656, which also brings its notes without their versions. */
-  readonly reads?: number
-  /** This device shows the code to admit others, so the device that typed the code is the joiner. */
-  readonly isHost?: true
-  /** The group that it is in now; absent: none, or an older version that does not say. */
-  readonly present?: PresentGroup
-}
+const nameSchema = deviceNameSchema.transform(cleanName)
 
-export interface PresentGroup {
-  readonly clusterId: ClusterId
+const presentGroupSchema = z.object({
+  clusterId: clusterIdSchema,
   /** The device's id in that group. */
-  readonly id: DeviceId
+  id: deviceIdSchema,
   /** The other members that the device knows. */
-  readonly others: readonly DeviceId[]
-}
+  others: z.array(deviceIdSchema).max(membersMax).readonly(),
+})
+export type PresentGroup = Readonly<z.infer<typeof presentGroupSchema>>
 
-/** The member that admits the joiner, shown on the joiner's screen. */
-export interface Host {
-  readonly id: DeviceId
-  readonly name: string
-  /** The joiner's own notes come along. */
-  readonly bring: boolean
-}
+/** The device that wants to join. The id is new: no identity is used twice. */
+export const joinerSchema = z
+  .object({
+    id: deviceIdSchema,
+    name: nameSchema,
+    /** "HOST:PORT" of its peer listener, best first. */
+    addresses: addressesSchema.readonly(),
+    /** Pin of the key that the device pairs with and keeps as a member. */
+    pin: pinSchema,
+    /** It has notes of its own, to be brought along or left. */
+    hasNotes: z.boolean(),
+    /** The newest command format that it reads. Absent in release 64d3656, which also brings its notes without their versions. */
+    reads: lenient(countSchema),
+    /** This device shows the code to admit others, so the device that typed the code is the joiner. */
+    isHost: lenient(z.literal(true)),
+    /** The group that it is in now; absent: none, or an older version that does not say. */
+    present: lenient(presentGroupSchema),
+  })
+  .transform(withoutAbsent)
+export type JoinerInfo = Readonly<z.infer<typeof joinerSchema>>
+
+/** The member that admits the joiner, shown on the joiner's screen. `bring`: the joiner's own notes come along. */
+export const hostSchema = z.object({ id: deviceIdSchema, name: nameSchema, bring: z.boolean() })
+export type Host = Readonly<z.infer<typeof hostSchema>>
 
 /** What the joiner needs to find the others. Sent once its addition is committed. */
-export interface Invitation {
-  readonly clusterId: ClusterId
+export const invitationSchema = z.object({
+  clusterId: clusterIdSchema,
   /** The id under which it was added. */
-  readonly id: DeviceId
-  readonly members: readonly MemberRecord[]
-  readonly bring: boolean
+  id: deviceIdSchema,
+  bring: z.boolean(),
+  members: membersSchema,
   /** The group that this one was recovered from, and how far their logs are the same; null: none, or not known. */
-  readonly parent: { readonly clusterId: ClusterId; readonly index: number } | null
-}
+  parent: z.object({ clusterId: clusterIdSchema, index: countSchema }).nullable().catch(null),
+})
+export type Invitation = Readonly<z.infer<typeof invitationSchema>>
 
-export type PairingErrorKind =
-  | 'wrong-code'
-  | 'burnt'
-  | 'expired'
-  | 'closed'
-  | 'busy'
-  | 'not-allowed'
-  | 'unreachable'
-  | 'timed-out'
-  | 'malformed'
-  | 'failed'
+export const pairingErrorKinds = [
+  'wrong-code',
+  'burnt',
+  'expired',
+  'closed',
+  'busy',
+  'not-allowed',
+  'unreachable',
+  'timed-out',
+  'malformed',
+  'failed',
+] as const
+export type PairingErrorKind = (typeof pairingErrorKinds)[number]
 
 /** As the local API says it: wrong-code 403; burnt, expired, closed 410; malformed code 400; the rest 409. */
 export interface PairingError extends Translatable<'message'> {
@@ -171,7 +162,7 @@ export interface PairingError extends Translatable<'message'> {
 export interface PairedJoiner {
   readonly joiner: JoinerInfo
   confirm(host: Host): Promise<Outcome<null, PairingError>>
-  /** Call after the addition is committed. Fails only if the joiner refuses, not if it is silent. */
+  /** Call after the addition is committed. Fails only if the joiner rejects it, not if it is silent. */
   complete(invitation: Invitation): Promise<Outcome<null, PairingError>>
   abandon(): void
   /** Tells the device that it is already in our group. The code is spent, and the device keeps its old identity. */
@@ -209,7 +200,7 @@ export type PairingWindowState =
       readonly expiresAt: string
       /** Null: wrong tries do not use it up. */
       readonly triesLeft: number | null
-      /** The name of a device that knew the code, and was refused because it needs an update. */
+      /** The name of a device that knew the code, and was rejected because it needs an update. */
       readonly outdated?: string
     }
   | { readonly kind: 'joining'; readonly host: Host }

@@ -2,11 +2,11 @@
 
 import { z } from 'zod'
 import { isDeviceId } from '../../src-shared/base/ids.ts'
-import type { MemberRecord } from '../../src-shared/members/member.ts'
 import {
   addressesMax,
   addressLengthMax,
   deviceNameLengthMax,
+  type MemberRecord,
 } from '../../src-shared/members/member.ts'
 
 /** Size of a member table, including removed members. */

@@ -44,19 +44,16 @@ export async function readSnapshotFile(
   onRecord: RecordSink = () => undefined,
 ): Promise<SnapshotFile> {
   const reader = new FrameReader(disk, { name, from: 0, size })
-  const parts: SnapshotPart[] = []
-  do {
+  const first = await readPart(reader, name, onRecord)
+  const parts = [first]
+  let last = first
+  while (!reader.isAtEnd) {
     const part = await readPart(reader, name, onRecord)
-    const newer = parts.at(-1)
-    if (newer !== undefined && !isSame(newer.parent, part.pointer)) {
+    if (!isSame(last.parent, part.pointer)) {
       throw new SnapshotDamaged({ file: name, offset: part.from }, 'a part out of its place')
     }
     parts.push(part)
-  } while (!reader.isAtEnd)
-  const [first] = parts
-  const last = parts.at(-1)
-  if (first === undefined || last === undefined) {
-    throw new SnapshotDamaged({ file: name, offset: 0 }, 'an empty file')
+    last = part
   }
   const { pointer, metadata } = first
   return { name, size, parts, pointer, metadata, parent: last.parent }

@@ -1,6 +1,6 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
-import { isTransient, readIfThere, replaceFile, syncOrFail, writeAll } from '../disk/durable.ts'
+import { readIfThere, replaceFile, syncOrFail, unlessTransient, writeAll } from '../disk/durable.ts'
 import { damaged, type JournalError, newerFormat } from './errors.ts'
 import {
   decodeMark,
@@ -109,16 +109,12 @@ export class JournalMarkFile {
   }
 
   #work(work: () => Promise<void>): Promise<boolean> {
-    const working = work()
-      .then(
-        () => true,
-        (cause: unknown) => {
-          // An older mark is still true, so a full disk need not stop the member.
-          if (!isTransient(cause)) throw cause
-          this.#isSyncedSlotChecked = false
-          return false
-        },
-      )
+    // An older mark is still true, so a full disk need not stop the member.
+    const working = unlessTransient(work())
+      .then((isWritten) => {
+        if (!isWritten) this.#isSyncedSlotChecked = false
+        return isWritten
+      })
       .finally(() => {
         this.#working = null
       })

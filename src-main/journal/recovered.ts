@@ -1,5 +1,4 @@
-import type { HardState } from '../raft/entry.ts'
-import { nobody } from '../raft/entry.ts'
+import { type HardState, nobody } from '../raft/entry.ts'
 import type { Recovered } from '../replica/ports.ts'
 import { emptyHardState, lastIndexOf, lastTermOf } from './replay.ts'
 import type { JournalScan } from './scan.ts'

@@ -1,5 +1,4 @@
-import type { Entry, HardState } from '../raft/entry.ts'
-import { nobody } from '../raft/entry.ts'
+import { type Entry, type HardState, nobody } from '../raft/entry.ts'
 import { readEntry } from '../raft/wire/entry.ts'
 import { decodeHardState, encodeHardState } from '../raft/wire/hard-state.ts'
 import { Reader } from '../raft/wire/reader.ts'
@@ -14,7 +13,7 @@ import { bufferOf, getU64, putU64 } from './u64.ts'
 export interface Replay {
   /** The index before the first of `entries`. */
   base: number
-  /** The term at `base`, where a snapshot told it; else 0. */
+  /** The term at `base`, if a snapshot has it; else 0. */
   baseTerm: number
   entries: Entry[]
   hardState: HardState

@@ -2,8 +2,7 @@ import { crc32 } from 'node:zlib'
 import { assert } from '../../src-shared/base/assert.ts'
 import { headChecksum } from './head-checksum.ts'
 import { snapshotKeyBytesMax, snapshotRecordBytesMax } from './limits.ts'
-import type { Pointer } from './snapshot-set.ts'
-import { decodeSnapshotSet, encodeSnapshotSet } from './snapshot-set.ts'
+import { decodeSnapshotSet, encodeSnapshotSet, type Pointer } from './snapshot-set.ts'
 import { bufferOf } from './u64.ts'
 
 /**

@@ -3,7 +3,7 @@ import { type RecordHead, recordHeaderBytes, recordTrailerBytes } from './record
 
 /**
  * Whether the unreadable record at `at` may be a torn write: the file ends too early, or a lost sector reads as zeros. A lost
- * sector cannot hold old data, because the log is append-only and failed writes are truncated durably. If no piece is missing,
+ * sector cannot hold old data, because the log is append-only and failed writes are truncated durably. If no sector is missing,
  * the record was written completely and corrupted later. (Compare etcd's `isTornEntry`.)
  *
  * `head` is the record's header, if that is intact and in sequence.
@@ -22,7 +22,7 @@ function endOf(at: number, head: RecordHead | null): number {
   return head === null ? at + recordHeaderBytes : head.start + head.length + recordTrailerBytes
 }
 
-/** Whether a piece that overlaps [at, end) is all zeros. Pieces are written atomically, so each is checked to its own end. */
+/** Whether a sector that overlaps [at, end) is all zeros. Sectors are written atomically, so each is checked to its own end. */
 function lacksSector(bytes: Buffer, at: number, end: number): boolean {
   for (let from = at; from < end; ) {
     const to = (Math.floor(from / tornSectorBytes) + 1) * tornSectorBytes

@@ -1,8 +1,13 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { weightOf } from '../../src-shared/notes/replicated/splice.ts'
-import type { CommitPosition } from './update.ts'
-import { noneOf, type OutboxChange, pendingLength, updateFrom } from './update.ts'
+import {
+  type CommitPosition,
+  noneOf,
+  type OutboxChange,
+  pendingLength,
+  updateFrom,
+} from './update.ts'
 
 /** Notes with nothing pending whose text stays cached: when online, each burst of typing starts from such a note. */
 export const idleNotesMax = 4

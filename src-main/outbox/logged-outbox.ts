@@ -8,8 +8,8 @@ import { isTransient } from '../disk/durable.ts'
 import { payloadBytesMax } from './frame.ts'
 import { KnownNotes } from './known-notes.ts'
 import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
-import type { CommitPosition } from './update.ts'
 import {
+  type CommitPosition,
   commandCount,
   noneOf,
   type OutboxChange,

@@ -11,8 +11,7 @@ import {
   frameHeaderBytes,
   headerBytes,
 } from './frame.ts'
-import type { CommitPosition } from './update.ts'
-import { noneOf, type OutboxChange, updated } from './update.ts'
+import { type CommitPosition, noneOf, type OutboxChange, updated } from './update.ts'
 import { decodeUpdates } from './update-codec.ts'
 
 export interface LogFile {

@@ -3,8 +3,13 @@
  * reader. The reader is woken in a microtask, so that calls made together produce one Ready.
  */
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import type { ConfChange, ConfChangeV2, ConfState, NodeId } from '../raft/entry.ts'
-import { nobody } from '../raft/entry.ts'
+import {
+  type ConfChange,
+  type ConfChangeV2,
+  type ConfState,
+  type NodeId,
+  nobody,
+} from '../raft/entry.ts'
 import { isLocal, isStorageThread, type Message } from '../raft/message.ts'
 import type { BasicStatus, RaftStatus, RawNode, StepError } from '../raft/raw-node.ts'
 import type { Ready } from '../raft/ready.ts'

@@ -126,7 +126,7 @@ export class Replica {
     if (message.type !== 'MsgApp') this.#repetitions.forget()
     const stepped = this.#node.step(message)
     if (!stepped.ok && stepped.error.kind !== 'stopped') {
-      this.#ports.log.debug(`replica: refused ${message.type}: ${stepped.error.kind}`)
+      this.#ports.log.debug(`replica: rejected ${message.type}: ${stepped.error.kind}`)
     }
   }
 

@@ -1,6 +1,6 @@
 import type { StagedSnapshot } from './ports.ts'
 
-/** Received snapshots that raft has yet to accept or refuse, by index. */
+/** Received snapshots that raft has yet to accept or reject, by index. */
 export class StagedSnapshots {
   readonly #byIndex = new Map<number, StagedSnapshot>()
   readonly #failed: (error: unknown) => void

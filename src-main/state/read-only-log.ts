@@ -26,7 +26,7 @@ export async function loadReadOnly(disk: Disk, machine: StateMachine): Promise<b
   return currentMembers(machine.state.members).length > 1
 }
 
-/** The journal of a read-only membership: it refuses all writes and offers no snapshot. */
+/** The journal of a read-only membership: it rejects all writes and offers no snapshot. */
 export const closedJournal: Journal = {
   save: reject,
   saveSnapshot: reject,

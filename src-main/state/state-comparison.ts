@@ -58,7 +58,6 @@ export class StateComparison {
   #isRunning = false
   #isFirstDone = false
   #last: Compared | null = null
-  #reportedVerdict: HashesVerdict['kind'] = 'agreed'
 
   constructor(ports: StateComparisonPorts) {
     this.#ports = ports
@@ -114,16 +113,11 @@ export class StateComparison {
     this.#isFirstDone = true
     if (verdict.kind === 'alone') return judged(verdict)
     const others = verdict.kind === 'agreed' ? verdict.with : verdict.others
+    const isChanged = this.#last?.verdict !== verdict.kind
     this.#last = { at: wall(), index: verdict.index, verdict: verdict.kind, with: others }
-    if (this.#isNews(verdict.kind) && verdict.kind !== 'agreed') this.#notify(others)
+    // Report each verdict once, or two members would keep triggering each other's comparison.
+    if (isChanged && verdict.kind !== 'agreed') this.#notify(others)
     judged(verdict)
-  }
-
-  /** Report each verdict once, or two members would keep triggering each other's comparison. */
-  #isNews(kind: HashesVerdict['kind']): boolean {
-    const isNews = this.#reportedVerdict !== kind
-    this.#reportedVerdict = kind
-    return isNews
   }
 
   /** Asks the members that differ to compare now. If the request is lost, they find out within the hour. */

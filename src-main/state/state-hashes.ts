@@ -85,12 +85,10 @@ export function judgeHashes(local: HashesOf, responses: readonly HashesOf[]): Ha
   if (others.length === 0) return { kind: 'agreed', index, with: peers.map(({ id }) => id) }
   const total = peers.length + 1
   if (2 * (total - others.length) > total) return { kind: 'confirmed', index, others }
-  const counts = new Map<string, number>()
-  for (const { hashes } of peers) {
-    const hash = hashAt(hashes, index) ?? ''
-    counts.set(hash, (counts.get(hash) ?? 0) + 1)
-  }
-  const isOutvoted = [...counts].some(([hash, count]) => hash !== ours && 2 * count > total)
+  const theirs = peers.map(({ hashes }) => hashAt(hashes, index)).filter((hash) => hash !== ours)
+  const isOutvoted = theirs.some(
+    (hash) => 2 * theirs.filter((each) => each === hash).length > total,
+  )
   return { kind: isOutvoted ? 'outvoted' : 'disputed', index, others }
 }
 

@@ -40,7 +40,7 @@ export class WaitingNotes {
   put(id: NoteId, note: Note | null, { since, now }: { since: number; now: number }): number {
     this.#changedAt = now
     const due = this.#merge(id, { note, since, due: now + delayOf(note) }, this.#notes.get(id))
-    return this.#length > waitingLengthMax ? now : this.#inAPause(due)
+    return this.#length > waitingLengthMax ? now : this.#atNextPause(due)
   }
 
   /** Requeues a note after a failed write. A newer waiting state wins. */
@@ -58,7 +58,7 @@ export class WaitingNotes {
 
   /** The longest-waiting note comes first. */
   due(now: number): NoteId[] {
-    if (this.#length > waitingLengthMax) return [...this.#notes.keys()]
+    if (this.#length > waitingLengthMax) return this.ids()
     return [...this.#notes].filter(([, { due }]) => due <= now).map(([id]) => id)
   }
 
@@ -71,10 +71,10 @@ export class WaitingNotes {
     if (this.#length > waitingLengthMax) return 0
     let next = Number.POSITIVE_INFINITY
     for (const { due } of this.#notes.values()) next = Math.min(next, due)
-    return this.#inAPause(next)
+    return this.#atNextPause(next)
   }
 
-  #inAPause(due: number): number {
+  #atNextPause(due: number): number {
     return Math.max(due, Math.min(this.#changedAt + settleMs, due + this.#putOffMs))
   }
 

@@ -1,6 +1,6 @@
 import { joined } from '../../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { noOffload, type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+import { noOffload, offloadFor } from '../../../src-shared/base/offload.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { readIfThere } from '../../disk/durable.ts'
 import {
@@ -44,28 +44,17 @@ export function noteIdIn(name: string): NoteId {
   return name.slice(0, name.lastIndexOf('.'))
 }
 
-/** Reads the note's file from its beginning; `onFrame` gets every sound frame. */
+/** Reads the first of `names` that exists, from its beginning; `onFrame` gets every sound frame. */
 export async function readHistory(
   disk: Disk,
   names: readonly string[],
   onFrame: (frame: HistoryFrame) => void,
   offload = noOffload,
 ): Promise<FileState> {
-  for (const name of names) {
-    const state = await readFile(disk, name, onFrame, offload)
-    if (state !== null) return state
-  }
-  return noFile
-}
-
-async function readFile(
-  disk: Disk,
-  name: string,
-  onFrame: (frame: HistoryFrame) => void,
-  offload: Offload,
-): Promise<FileState | null> {
+  const [name, ...others] = names
+  if (name === undefined) return noFile
   const head = await readIfThere(disk, name, 0, headerBytes)
-  if (head === null) return null
+  if (head === null) return readHistory(disk, others, onFrame, offload)
   const version = versionIn(head)
   if (version !== null && version > formatVersion) throw new NewerHistory(name)
   if (version === null) return { name, size: 0, isTorn: true, walk: beginning }

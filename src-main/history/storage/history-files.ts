@@ -1,5 +1,7 @@
+import { z } from 'zod'
 import { joined } from '../../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { HistoryStart } from '../../../src-shared/notes/replicated/note.ts'
 import type { Disk } from '../../disk/disk.ts'
@@ -24,8 +26,12 @@ import {
   partName,
   readHistory,
 } from './history-file.ts'
-import { readMark, writeMark } from './mark.ts'
 import type { Walk } from './walk.ts'
+
+/** `mark.json`: only a hint, written without fsync. It is trusted until a note's next command does not continue its file's chain. */
+const markVersion = 1
+const markBytesMax = 128
+const markSchema = z.object({ version: z.literal(markVersion), index: z.int().min(0) })
 
 /** Reads and writes the history directory, and caches the state of its files. One caller at a time. */
 export class HistoryFiles {
@@ -144,14 +150,17 @@ export class HistoryFiles {
     await syncDirOrFail(this.#disk, this.#dir)
   }
 
-  /** The last recorded log index up to which all commands were written. */
-  mark(): Promise<number> {
-    return readMark(this.#disk, this.#dir)
+  /** The last recorded log index up to which all commands were written; 0: not known. */
+  async mark(): Promise<number> {
+    const bytes = await readIfThere(this.#disk, `${this.#dir}/mark.json`, 0, markBytesMax)
+    return parseJson(bytes, markSchema)?.index ?? 0
   }
 
   async setMark(index: number): Promise<void> {
+    const name = `${this.#dir}/mark.json`
     await this.#makeDir()
-    await writeMark(this.#disk, this.#dir, index)
+    await removeIfThere(this.#disk, name)
+    await writeAll(this.#disk, name, 0, writeJson({ version: markVersion, index }))
   }
 
   /** Truncates the file to its valid prefix. The rest is copied to aside/ for the user to inspect. */

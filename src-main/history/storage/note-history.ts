@@ -12,7 +12,7 @@ import {
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { type Author, Authors } from './authors.ts'
-import type { HistoryFrame, StepFrame } from './frames.ts'
+import type { HistoryFrame } from './frames.ts'
 
 export interface HistoryVersion extends Author {
   readonly rev: number
@@ -55,8 +55,18 @@ export function historyOf(note: Note, frames: readonly HistoryFrame[]): NoteHist
       if (!raisesRev(frame.command)) continue
       rev++
       if (rev > note.rev) break
-      known.set(rev, knownFrom(frame, rev, author))
-      if (frame.command.kind === 'note.create') texts.set(rev, frame.command.body)
+      const { index, term, command, removed } = frame
+      const changes = command.kind === 'note.change' ? command.changes : null
+      const version = {
+        rev,
+        index,
+        term,
+        ...author,
+        at: command.at,
+        shrank: shrinkOf(changes ?? []),
+      }
+      known.set(rev, { version, changes, removed })
+      if (command.kind === 'note.create') texts.set(rev, command.body)
     }
   }
   return historyWith({ note, known, texts, isComplete: false }, note)
@@ -75,17 +85,6 @@ export function historyWith(history: NoteHistory, note: Note): NoteHistory {
   for (const rev of known.keys()) if (rev < from) known.delete(rev)
   for (const rev of texts.keys()) if (rev < from) texts.delete(rev)
   return { note, known, texts, isComplete: known.size === note.rev - from + 1 }
-}
-
-function knownFrom(
-  { index, term, command, removed }: StepFrame,
-  rev: number,
-  author: Author,
-): Known {
-  const changes = command.kind === 'note.change' ? command.changes : null
-  const shrank = changes === null ? 0 : shrinkOf(changes)
-  const version = { rev, index, term, ...author, at: command.at, shrank }
-  return { version, changes, removed }
 }
 
 function shrinkOf(changes: Changes): number {
