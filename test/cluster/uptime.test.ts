@@ -150,3 +150,16 @@ test('an unreadable uptime file only loses the counts', async () => {
     expect(hours.local).toEqual({ on: 1, of: 1 })
   }
 })
+
+test('the uptime file is written with the property names of release 64d3656, and read back', async () => {
+  const life = new Life()
+  const hours = await life.open()
+  life.sample(hours)
+  await hours.close()
+  const now = life.at / hourMs
+  expect(Buffer.from(await life.disk.read(hoursFile, 0, 1_000)).toString()).toBe(
+    `{"version":1,"began":${now},"on":[${now}],"heard":{"2":${now},"3":${now}},"voters":["1","2","3"],"since":${now}}`,
+  )
+  life.at += 5 * hourMs
+  expect((await life.open()).silence('3')).toBe(4)
+})
