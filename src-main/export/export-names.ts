@@ -8,12 +8,17 @@ import { withField } from '../../src-shared/notes/replicated/field-map.ts'
 import { derivedTitle } from '../../src-shared/notes/title.ts'
 import { type ExportedNote, type ExportPath, originPath } from './export-paths.ts'
 
-/** Finds links to notes whose file is not named like them: "Plan: May" is exported as `Plan May.md`, a second "Plan" as `Plan (2).md`. */
+/**
+ * Finds links that name a note otherwise than its file: "Plan: May" is exported as `Plan May.md`, a second "Plan" as `Plan (2).md`,
+ * and an offline device may have linked to a note by a former name.
+ */
 export class ExportNames {
   readonly #inQuire = new NameTable()
   readonly #inExport = new PathIndex<NoteId>()
-  /** The export paths that differ from their note's path. */
-  readonly #differing = new Map<NoteId, string>()
+  readonly #paths = new Map<NoteId, string>()
+  /** The notes whose export path differs from their path. */
+  readonly #differing = new Set<NoteId>()
+  #hasFormerNames = false
 
   constructor(notes: readonly ExportPath<ExportedNote>[]) {
     for (const { path, note } of notes) {
@@ -24,13 +29,15 @@ export class ExportNames {
       this.#inExport.add({ source: '', path }, note.id)
       const isSame =
         path === originPath(note) || nameKey(path) === nameKey(pathOf(names) + names.ending)
-      if (!isSame) this.#differing.set(note.id, path)
+      if (!isSame) this.#differing.add(note.id)
+      this.#paths.set(note.id, path)
+      this.#hasFormerNames ||= names.formerNames.length > 0
     }
   }
 
   /** False if every link to a note works as it is written. */
   get isAnyDiffering(): boolean {
-    return this.#differing.size > 0
+    return this.#differing.size > 0 || this.#hasFormerNames
   }
 
   /** The export path of the link's note, if another editor would not find it by the link. Otherwise null. */
@@ -38,12 +45,15 @@ export class ExportNames {
     const from = this.#inQuire.get(note.id)
     if (from === undefined || link.isLoose || link.path === '') return null
     const isWiki = link.kind === 'wiki'
-    const id = this.#inQuire.resolve(from, { form: isWiki ? 'wiki' : 'markdown', name: link.path })
-      ?.note.id
-    const target = id === undefined ? undefined : this.#differing.get(id)
-    if (target === undefined) return null
+    const meant = this.#inQuire.resolve(from, {
+      form: isWiki ? 'wiki' : 'markdown',
+      name: link.path,
+    })
+    if (meant === null) return null
+    const { id } = meant.note
+    if (meant.by !== 'former' && !this.#differing.has(id)) return null
     const order = isWiki ? 'root-first' : 'folder-first'
     const found = this.#inExport.find([link.path, `${link.path}.md`], homeOf('', path), order)
-    return found === id ? null : target
+    return found === id ? null : (this.#paths.get(id) ?? null)
   }
 }

@@ -3,17 +3,26 @@ import { isDeepStrictEqual } from 'node:util'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../src-shared/files/file.ts'
 import { noteScheme } from '../../src-shared/ipc/note-link.ts'
+import { formerNamesIn } from '../../src-shared/links/note-names.ts'
+import { decodePercents } from '../../src-shared/markdown/destination.ts'
+import { nameKey } from '../../src-shared/markdown/paths.ts'
+import { copyString } from '../../src-shared/notes/evicted-text.ts'
 import { exportFiles } from '../export/export-files.ts'
 import { type ChangedLink, ExportLinks } from '../export/export-links.ts'
 import { type ExportedNote, exportPaths } from '../export/export-paths.ts'
 import { outlineOf } from '../export/note-outlines.ts'
 import type { MirroredNotes } from './ports.ts'
 
+/** Whatever may be the target of a link. It may match too much, and spares a second parse. */
+const linkTargets = /\[\[[^\]\n]+|\][(:][^\n]{1,300}?(?=\)|$)/gm
+
 export class Layout {
   readonly #notes: MirroredNotes
   readonly #outlines = new Map<NoteId, ExportedNote>()
   /** Notes with a `quire-note:` address, which is written as the other note's path. */
   readonly #linking = new Set<NoteId>()
+  /** Each note's `linkTargets`, folded. */
+  readonly #targets = new Map<NoteId, string>()
   readonly #stale: Set<NoteId>
   #isPlanned = false
   #links = new ExportLinks([], [])
@@ -61,12 +70,15 @@ export class Layout {
   #update(id: NoteId, note: ExportedNote | null): void {
     const before = this.#outlines.get(id)
     this.#linking.delete(id)
+    this.#targets.delete(id)
     if (note === null) {
       if (this.#outlines.delete(id)) this.#isPlanned = false
       return
     }
     const outline = { ...outlineOf(note, true), rev: 0, updatedAt: '', tags: [] }
     if (note.body.toLowerCase().includes(noteScheme)) this.#linking.add(id)
+    const targets = note.body.match(linkTargets)?.map(decodePercents).join('\n')
+    if (targets !== undefined) this.#targets.set(id, copyString(nameKey(targets)))
     this.#outlines.set(id, outline)
     this.dirty.delete(id) // so that it becomes the latest
     this.dirty.add(id)
@@ -85,6 +97,13 @@ export class Layout {
     const areFilesSame =
       filesBefore.size === placed.length &&
       placed.every(({ path, file }) => filesBefore.get(path)?.hash === file.hash)
+    // A link by a former name is written as its note's path, so it changes with that path.
+    const formerNames = notes
+      .filter(({ path, note }) => (pathsBefore.get(note.id) ?? path) !== path)
+      .flatMap(({ note }) => formerNamesIn(note.names ?? {}).map(({ name }) => nameKey(name)))
+    for (const [id, targets] of this.#targets) {
+      if (formerNames.some((name) => targets.includes(name))) this.dirty.add(id)
+    }
     for (const { path, note } of notes) {
       const { id, fileLinks = [] } = note
       const linksMayDiffer = this.#linking.has(id) || (!areFilesSame && fileLinks.length > 0)

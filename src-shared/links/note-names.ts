@@ -153,7 +153,7 @@ function isFormerField(field: string): boolean {
   return /^former[a-fA-J]{16}$/.test(field)
 }
 
-function formerNamesIn(fields: FieldMap): readonly FormerName[] {
+export function formerNamesIn(fields: FieldMap): readonly FormerName[] {
   const names: FormerName[] = []
   for (const field in fields) {
     if (!isFormerField(field)) continue

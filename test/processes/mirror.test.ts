@@ -93,6 +93,16 @@ test('files that are added, renamed, moved and deleted in the folder', async () 
   expect((await send('GET', '/v1/files')).files).toHaveLength(2)
 })
 
+test('a link by a former name is written with the note’s path, and the note keeps its text', async () => {
+  const [shed, tools] = [await create('Shed', 'x'), await create('Tools', 'In the [[Shed]].\n')]
+  await soon(() => read('Tools.md')).toBe('In the [[Shed]].\n')
+  // A new title rewrites no link, like a rename by a device that had not seen this one.
+  await send('PATCH', `/v1/notes/${shed}`, { title: 'Barn' })
+  await soon(() => read('Tools.md')).toBe('In the [[Barn]].\n')
+  write('Tools.md', 'Now in the [[Barn]].\n')
+  await soon(async () => (await noteOf(tools)).body).toBe('Now in the [[Shed]].\n')
+})
+
 test('while the disk is away the status says so; then both sides merge, and a changed file saves its note', async () => {
   const [plan, old] = [
     await create('Meeting', 'On Friday.\n\nBring tea.\n'),

@@ -63,7 +63,7 @@ async function renameWhileWriting(programs: Record<string, string>) {
         .replace('[[Garden', '[[Back yard')
         .replace('Garden.md', 'Back%20yard.md')
       const merged = repaired.replace('the [[', 'the muddy [[').replace('#Beds)', '#Beds) twice')
-      expected[`Days/${n}.md`] = n < written ? `${merged}\nSee [[Garden]].\n` : repaired
+      expected[`Days/${n}.md`] = n < written ? `${merged}\nSee [[Back yard]].\n` : repaired
     }
     for (const device of group.devices) expect(await exportVault(device)).toMatchObject(expected)
     expect((await linksOf(desk, ids.Garden)).backlinks).toHaveLength(notes)
