@@ -47,6 +47,7 @@ export class LinksApi {
 
   async of(id: NoteId): Promise<Outcome<NoteLinks, ApiError>> {
     const { links, attachments } = await this.#parts()
+    await links.settled()
     const locations = (text: string) => exportLocations({ ...links, attachments }, id, text)
     const listed = await listLinks(links, id, locations)
     return listed === null ? fail(noSuchNote) : ok(listed)

@@ -27,6 +27,7 @@ import { createNoteReader } from './note-reader.ts'
 import { RenameJournal } from './rename-journal.ts'
 import { RenameRunner, type RenamesPorts } from './rename-runner.ts'
 import { Renames } from './renames.ts'
+import { watchCreation } from './reused-names.ts'
 import { TagRenames } from './tag-renames.ts'
 import { TypedTitles } from './typed-titles.ts'
 import { timeSlices } from './work-queue.ts'
@@ -35,6 +36,8 @@ export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFi
   readonly renames: Renames
   readonly titles: TypedTitles
   readonly tags: TagRenames
+  /** Call before notes are created, and call the result with their ids: they may take a former name that links still use. */
+  watchCreation(): (ids: readonly NoteId[]) => void
   /** Resolves when the rename in progress is saved or refused. */
   settled(): Promise<void>
   /** Starts the background work, once the membership is the device's own. */
@@ -49,7 +52,7 @@ export interface LinksPorts {
   readonly offload: Offload
   readonly selfId: DeviceId
   readonly self: Pick<LocalMember, 'isClosed' | 'writeBlocker'>
-  readonly machine: Pick<StateMachine, 'state'>
+  readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Documents
   readonly texts: Pick<TextEviction, 'note' | 'whole'>
   readonly byIndex: Pick<NotesByIndex, 'indexOf'>
@@ -80,6 +83,8 @@ export function createLinks(member: LinksPorts): Links {
     index,
     notes,
     warn,
+    isCommitted,
+    appliedIndex: () => machine.index,
     journal: new RenameJournal(disk),
     slices: () => timeSlices(clock, () => offload.pause()),
     now: () => clock.wall(),
@@ -123,6 +128,7 @@ export function createLinks(member: LinksPorts): Links {
     ...{ index, notes, offload, slices, write, isFile, renames },
     tags: new TagRenames(ports, runner),
     titles: new TypedTitles(ports, renames),
+    watchCreation: () => watchCreation(ports, runner),
     settled: () => runner.settled(),
     start: (emit) => {
       index.start(emit)

@@ -1,7 +1,12 @@
 /** Works out all that a rename or a move changes, without changing anything. */
 
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { inverted, type LinkRewrite, planRepair } from '../../src-shared/links/link-repair.ts'
+import {
+  inverted,
+  type LinkRewrite,
+  planRepair,
+  type RepairRules,
+} from '../../src-shared/links/link-repair.ts'
 import type { NameTable } from '../../src-shared/links/name-table.ts'
 import { detached } from '../../src-shared/links/note-links.ts'
 import {
@@ -166,11 +171,12 @@ function changeOf(step: Step, names: NameTable, isFew: boolean): NameChange {
 }
 
 async function repairsOf(
-  { index, notes, slices, isFile }: PlanPorts,
+  ports: PlanPorts,
   steps: readonly Step[],
   names: NameTable,
   { preferred = [], earlier }: Precedents,
 ): Promise<readonly Repair[]> {
+  const { index, slices } = ports
   const byNote = (repairs: readonly Repair[]) => new Map(repairs.map((r) => [r.id, r.rewrites]))
   const [preferredIn, earlierIn] = [byNote(preferred), byNote(earlier ?? [])]
   const moved = steps.filter(({ before, after }) => before.folder !== after.folder)
@@ -183,19 +189,33 @@ async function repairsOf(
   const slice = slices()
   const repairs: Repair[] = []
   for (const id of ids) {
-    const text = await notes.text(id)
-    const [before, after] = [index.names.get(id), names.get(id)]
-    if (text === null || before === undefined || after === undefined) continue
-    const origin = notes.note(id)?.origin ?? null
-    const { plan, edits } = planRepair(text, {
-      before: { names: index.names, from: before },
-      after: { names, from: after },
-      isFile: (link) => isFile(link, origin),
+    const rules = {
       preferred: preferredIn.get(id) ?? [],
       ...(earlier === undefined ? {} : { earlier: earlierIn.get(id) ?? [] }),
-    })
-    if (plan.length > 0) repairs.push({ id, rewrites: detached(plan), ready: { text, edits } })
+    }
+    const repair = await repairOf(ports, id, { before: index.names, after: names }, rules)
+    if (repair !== null) repairs.push(repair)
     await slice()
   }
   return repairs
+}
+
+/** Null: no link of the note has to change. */
+export async function repairOf(
+  { notes, isFile }: PlanPorts,
+  id: NoteId,
+  names: { readonly before: NameTable; readonly after: NameTable },
+  rules: RepairRules,
+): Promise<Repair | null> {
+  const text = await notes.text(id)
+  const [before, after] = [names.before.get(id), names.after.get(id)]
+  if (text === null || before === undefined || after === undefined) return null
+  const origin = notes.note(id)?.origin ?? null
+  const { plan, edits } = planRepair(text, {
+    before: { names: names.before, from: before },
+    after: { names: names.after, from: after },
+    isFile: (link) => isFile(link, origin),
+    ...rules,
+  })
+  return plan.length === 0 ? null : { id, rewrites: detached(plan), ready: { text, edits } }
 }

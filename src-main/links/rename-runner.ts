@@ -36,10 +36,13 @@ export interface RenamesPorts extends PlanPorts, ReviewPorts {
   retag(change: TagChange): Promise<Done>
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
+  /** Whether the note has no pending edits. */
+  isCommitted(id: NoteId): boolean
   /** Resolves when these notes have no pending edits; false: the membership has ended before. */
   committed(ids: readonly NoteId[]): Promise<boolean>
   /** The log index of the note's last command. */
   indexOf(id: NoteId): number
+  appliedIndex(): number
   newToken(): string
   warn(error: unknown): void
 }

@@ -34,11 +34,16 @@ export interface LinkView {
   readonly from: LinkBase
 }
 
-export interface RepairContext {
+export interface RepairContext extends RepairRules {
   readonly before: LinkView
   readonly after: LinkView
   /** Whether the link means an attachment, which goes before a note of that name. */
   isFile(link: MarkdownLink): boolean
+}
+
+export interface RepairRules {
+  /** Only links that found their note by a former name change. */
+  readonly isFormerOnly?: boolean
   /** Rewrites that go before the rules: those that undo an earlier repair. */
   readonly preferred?: readonly LinkRewrite[]
   /** An earlier repair of this text, whose links are to keep meaning what they meant then. No other link changes. */
@@ -121,12 +126,13 @@ export function inverted(plan: readonly LinkRewrite[]): readonly LinkRewrite[] {
 
 function rewrite(
   site: LinkSite,
-  { before, after, isFile }: RepairContext,
+  { before, after, isFile, isFormerOnly }: RepairContext,
   meant: NoteId | null,
 ): Pick<LinkRewrite, 'after' | 'target'> | null {
   const { link, name, written } = site
   const found = before.names.resolve(before.from, name)
   if (found?.by === 'id' || (found === null && meant === null) || isFile(link)) return null
+  if (isFormerOnly && found?.by !== 'former') return null
   const old = meant === null ? found?.note : before.names.get(meant)
   const note = old === undefined ? undefined : after.names.get(old.id)
   if (old === undefined || note === undefined) return null

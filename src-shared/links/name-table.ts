@@ -111,6 +111,13 @@ export class NameTable {
     return this.#sharing(fullPath(path, ending))
   }
 
+  /** Whether the note's name is a former name of another note. */
+  isReusing(note: NoteNames): boolean {
+    return entriesOf(note).some(({ path }) =>
+      this.#named(fileNameOf(path)).some((other) => other.kind === 'former' && other.note !== note),
+    )
+  }
+
   resolve(from: LinkBase, link: LinkName): Resolved | null {
     const id = link.name === '' ? from.id : noteInLink(link.name)
     if (id !== null) {

@@ -135,8 +135,11 @@ test('title, former name and alias are tried when no name fits, and backlinks ha
   })
   expect(await targets(late)).toEqual(['Third.md', 'Third.md', 'Third.md', 'Home.md', 'Third.md'])
   await createNote(device, { title: 'Second' })
+  // A new link finds the new note; the one that was there keeps its note.
+  expect(await targets(await createNote(device, { body: 'New [[Second]]' }))).toEqual(['Second.md'])
+  expect(await targets(late)).toEqual(['Third.md', 'Third.md', 'Third.md', 'Home.md', 'Third.md'])
   await device.call('DELETE', `/v1/notes/${file}`)
-  expect(await targets(late)).toEqual([null, 'Second.md', null, 'Home.md', null])
+  expect(await targets(late)).toEqual([null, null, null, 'Home.md', null])
 })
 
 test('a new title or first line changes no other note, and links keep their target', async () => {

@@ -113,7 +113,8 @@ export class NotesApi {
   async create(note: NewNote, wait: Wait): Writing {
     const { id, title = null, body = '', tags = [], createdAt, updatedAt } = note
     if (!fitsInBytes(body, bodyBytesMax)) return fail(tooLarge)
-    const writes = await this.#writes()
+    const member = await this.#ports.member()
+    const writes = member.writes()
     // The default for `createdAt` must not be later than `updatedAt`.
     const isOlder = updatedAt !== undefined && updatedAt < this.#ports.clock.wall()
     const begun = createdAt ?? (isOlder ? updatedAt : undefined)
@@ -126,7 +127,14 @@ export class NotesApi {
       ...(begun === undefined ? {} : { createdAt: begun }),
       ...(updatedAt === undefined ? {} : { updatedAt }),
     }
-    return id === undefined ? writes.create(metadata, wait) : writes.createOnce(metadata, wait, id)
+    // A repeated request creates nothing.
+    const isNew = id === undefined || !member.documents.isGiven(id)
+    const created = member.links.watchCreation()
+    const written = await (id === undefined
+      ? writes.create(metadata, wait)
+      : writes.createOnce(metadata, wait, id))
+    if (written.ok && isNew) created([written.value.id])
+    return written
   }
 
   /** Creates a note from a text that was left for this device; idempotent by `id`. Resolves when it is durable. */

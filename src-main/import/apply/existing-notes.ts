@@ -26,6 +26,8 @@ export interface ImportParts {
   readonly view: Pick<NotesView, 'all' | 'metadata'>
   readonly historyView: Pick<HistoryView, 'version'>
   readonly attachments: Attachments
+  /** See `Links.watchCreation`. */
+  readonly links: { watchCreation(): (ids: readonly NoteId[]) => void }
   writes(by?: WindowId): Writes
 }
 

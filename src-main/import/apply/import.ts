@@ -144,7 +144,9 @@ export class Importing {
     if (!found.ok) return found
     const member = found.value
     const ports = () => this.#ports(member, language, by)
+    const created = member.links.watchCreation()
     const { report, changes } = await importAll(opened, ports, control)
+    created(changes.filter(({ kind }) => kind === 'created').map(({ id }) => id))
     const id = randomUUID()
     const undo = new ImportUndo(changes, {
       writes: member.writes(),
