@@ -31,7 +31,10 @@ export function removeUpgradeNotice(disk: Disk): Promise<void> {
 }
 
 export async function readUpgradeNotice(disk: Disk): Promise<UpgradeNotice | null> {
-  return parseJson(await readSmallFile(disk, noticeFile), schema)
+  const file = parseJson(await readSmallFile(disk, noticeFile), schema)
+  if (file === null) return null
+  const { version: _, ...notice } = file
+  return notice
 }
 
 export function upgradeMessage({ others, isDamaged, lacksVersions }: UpgradeNotice): Message {
