@@ -12,29 +12,32 @@ export const inlineFilesUrl = `${fileScheme}://content/`
 
 /** One channel for all calls. The first argument is the call's name, which the main process validates. */
 export const callChannel = 'call'
-/** Channels that only the desktop shell has. */
-export const exportChannel = 'desktop/export'
-export const saveFileChannel = 'desktop/save-file'
-export const readFileChannel = 'desktop/read-file'
-export const saveHtmlChannel = 'desktop/save-html'
-export const savePdfChannel = 'desktop/save-pdf'
-export const chooseFolderChannel = 'desktop/choose-folder'
-export const openFileChannel = 'desktop/open-file'
-export const openLinkChannel = 'desktop/open-link'
-export const openNoteChannel = 'desktop/open-note'
-export const coloursChannel = 'desktop/colours'
-export const getOptionsChannel = 'desktop/get-options'
-export const setOptionChannel = 'desktop/set-option'
-export const optionsChangedChannel = 'desktop/options-changed'
-export const languageChannel = 'desktop/language'
-export const shortcutsChannel = 'desktop/shortcuts'
-export const pauseShortcutsChannel = 'desktop/pause-shortcuts'
-export const leavingChannel = 'desktop/leaving'
-export const leftChannel = 'desktop/left'
-export const commandChannel = 'desktop/command'
+
+/** The channels that only the desktop shell has. */
+export const channels = {
+  export: 'desktop/export',
+  saveFile: 'desktop/save-file',
+  readFile: 'desktop/read-file',
+  saveHtml: 'desktop/save-html',
+  savePdf: 'desktop/save-pdf',
+  chooseFolder: 'desktop/choose-folder',
+  openFile: 'desktop/open-file',
+  openLink: 'desktop/open-link',
+  openNote: 'desktop/open-note',
+  colours: 'desktop/colours',
+  getOptions: 'desktop/get-options',
+  setOption: 'desktop/set-option',
+  optionsChanged: 'desktop/options-changed',
+  language: 'desktop/language',
+  shortcuts: 'desktop/shortcuts',
+  pauseShortcuts: 'desktop/pause-shortcuts',
+  leaving: 'desktop/leaving',
+  left: 'desktop/left',
+  command: 'desktop/command',
+} as const
 
 export function eventChannel(name: EventName): string {
-  return `hear:${name}`
+  return `event:${name}`
 }
 
 export function isEventName(name: unknown): name is EventName {

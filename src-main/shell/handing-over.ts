@@ -1,7 +1,7 @@
 import type { BrowserWindow, WebContents } from 'electron'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Unconfirmed } from '../../src-shared/ipc/desktop.ts'
-import { leavingChannel } from './channels.ts'
+import { channels } from './channels.ts'
 import type { Question } from './question.ts'
 
 /** A page normally replies within a second. After this timeout it counts as hung, and its edits as unsaved. */
@@ -40,7 +40,7 @@ export class HandingOver {
         this.#waiting.delete(contents.id)
         resolve(unconfirmed)
       })
-      contents.send(leavingChannel)
+      contents.send(channels.leaving)
     })
   }
 }

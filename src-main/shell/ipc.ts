@@ -9,27 +9,7 @@ import { chosenNotesSchema, describeIssues } from '../../src-shared/ipc/schemas.
 import type { DeviceEvent } from '../app/api/device-events.ts'
 import type { Device } from '../app/device/open-device.ts'
 import { handlers } from '../app/device/window-handlers.ts'
-import {
-  callChannel,
-  chooseFolderChannel,
-  coloursChannel,
-  eventChannel,
-  exportChannel,
-  getOptionsChannel,
-  isEventName,
-  languageChannel,
-  leftChannel,
-  openFileChannel,
-  openLinkChannel,
-  openNoteChannel,
-  pauseShortcutsChannel,
-  readFileChannel,
-  saveFileChannel,
-  saveHtmlChannel,
-  savePdfChannel,
-  setOptionChannel,
-  shortcutsChannel,
-} from './channels.ts'
+import { callChannel, channels, eventChannel, isEventName } from './channels.ts'
 import { coloursSchema, parseLanguage, parseShortcuts } from './desktop-settings.ts'
 import { openFile, type Saved, saveAs, saveFile } from './files-out.ts'
 import { parseUnconfirmed } from './handing-over.ts'
@@ -62,45 +42,45 @@ export function serveIpc(device: Device, actions: ShellActions): void {
     if (!isCallName(name)) throw new Error('no such call')
     return callHandlers[name](request, windowName(event.sender.id))
   })
-  guarded(exportChannel, (_event, ids) => exportTo(device, ids))
-  guarded(saveFileChannel, (_event, file) => saveFile(device.files, file))
-  guarded(readFileChannel, (_event, hash) => readFile(device.files, hash))
-  guarded(saveHtmlChannel, (_event, title, html) => saveHtml(title, html))
-  guarded(savePdfChannel, (event, title) => savePdf(event.sender, title))
-  guarded(chooseFolderChannel, async () => {
+  guarded(channels.export, (_event, ids) => exportTo(device, ids))
+  guarded(channels.saveFile, (_event, file) => saveFile(device.files, file))
+  guarded(channels.readFile, (_event, hash) => readFile(device.files, hash))
+  guarded(channels.saveHtml, (_event, title, html) => saveHtml(title, html))
+  guarded(channels.savePdf, (event, title) => savePdf(event.sender, title))
+  guarded(channels.chooseFolder, async () => {
     const { filePaths } = await dialog.showOpenDialog({
       properties: ['openDirectory', 'createDirectory'],
     })
     return filePaths[0] ?? null
   })
-  guarded(openFileChannel, (_event, file) => openFile(device.files, file))
-  guarded(openLinkChannel, (_event, text) => openOutside(text))
-  guarded(openNoteChannel, async (_event, note) => {
+  guarded(channels.openFile, (_event, file) => openFile(device.files, file))
+  guarded(channels.openLink, (_event, text) => openOutside(text))
+  guarded(channels.openNote, async (_event, note) => {
     if (typeof note === 'string' && isNoteId(note)) actions.openNote(note)
   })
-  guarded(leftChannel, async (event, unconfirmed) =>
+  guarded(channels.left, async (event, unconfirmed) =>
     actions.left(event.sender.id, parseUnconfirmed(unconfirmed)),
   )
 }
 
 /** Serves `DesktopPreferences` and the theme. */
 export function servePreferences(preferences: Preferences): void {
-  guarded(coloursChannel, async (_event, given) => {
+  guarded(channels.colours, async (_event, given) => {
     const colours = coloursSchema.safeParse(given)
     if (colours.success) preferences.choose(colours.data)
   })
-  guarded(getOptionsChannel, async () => preferences.options)
-  guarded(setOptionChannel, async (_event, given, on) => {
+  guarded(channels.getOptions, async () => preferences.options)
+  guarded(channels.setOption, async (_event, given, on) => {
     const name = desktopOptionNames.find((each) => each === given)
     if (name === undefined || typeof on !== 'boolean') throw new Error('no such option')
     if (preferences.options[name] === !on) await preferences.turn(name, on)
     return preferences.options
   })
-  guarded(languageChannel, (_event, setting) => preferences.setLanguage(parseLanguage(setting)))
-  guarded(shortcutsChannel, async (_event, changed) =>
+  guarded(channels.language, (_event, setting) => preferences.setLanguage(parseLanguage(setting)))
+  guarded(channels.shortcuts, async (_event, changed) =>
     preferences.setShortcuts(parseShortcuts(changed)),
   )
-  guarded(pauseShortcutsChannel, async (event, isPaused) =>
+  guarded(channels.pauseShortcuts, async (event, isPaused) =>
     event.sender.setIgnoreMenuShortcuts(isPaused === true),
   )
 }

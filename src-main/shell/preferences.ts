@@ -9,7 +9,7 @@ import type {
   DesktopOptions,
 } from '../../src-shared/ipc/desktop.ts'
 import { appVersion } from '../app/version.ts'
-import { optionsChangedChannel } from './channels.ts'
+import { channels } from './channels.ts'
 import { contextTemplate } from './context-menu.ts'
 import type { Colours, SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
@@ -105,7 +105,7 @@ export class Preferences {
     }
     this.#showMenu()
     const { options } = this
-    for (const { webContents } of windows.all) webContents.send(optionsChangedChannel, options)
+    for (const { webContents } of windows.all) webContents.send(channels.optionsChanged, options)
   }
 
   /** Installs the window's context menu. */

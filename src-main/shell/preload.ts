@@ -2,43 +2,19 @@ import { contextBridge, ipcRenderer } from 'electron'
 import { type CommandId, isCommandId } from '../../src-shared/ipc/commands.ts'
 import type { EventName, Events } from '../../src-shared/ipc/contract.ts'
 import type { DesktopBridge, DesktopOptions, Unconfirmed } from '../../src-shared/ipc/desktop.ts'
-import {
-  callChannel,
-  chooseFolderChannel,
-  coloursChannel,
-  commandChannel,
-  eventChannel,
-  exportChannel,
-  getOptionsChannel,
-  inlineFilesUrl,
-  isEventName,
-  languageChannel,
-  leavingChannel,
-  leftChannel,
-  openFileChannel,
-  openLinkChannel,
-  openNoteChannel,
-  optionsChangedChannel,
-  pauseShortcutsChannel,
-  readFileChannel,
-  saveFileChannel,
-  saveHtmlChannel,
-  savePdfChannel,
-  setOptionChannel,
-  shortcutsChannel,
-} from './channels.ts'
+import { callChannel, channels, eventChannel, inlineFilesUrl, isEventName } from './channels.ts'
 
 /** A page that is still loading has no unsaved edits. */
 let handOver = async (): Promise<Unconfirmed> => null
-listen(leavingChannel, () => {
-  const report = (left: Unconfirmed) => ipcRenderer.invoke(leftChannel, left)
+listen(channels.leaving, () => {
+  const report = (left: Unconfirmed) => ipcRenderer.invoke(channels.left, left)
   handOver().then(report, (error: Error) => report({ notes: 1, why: error.message }))
 })
 
 /** A menu command that arrived before the page registered its listener. */
 let early: CommandId | null = null
-const endEarly = listen(commandChannel, (id) => {
-  if (typeof id === 'string' && isCommandId(id)) early = id
+const endEarly = onCommand((id) => {
+  early = id
 })
 
 /** The whole API exposed to the page. It contains no Electron objects. */
@@ -49,25 +25,25 @@ const desktop: DesktopBridge = {
     return listen(eventChannel(name), (event) => listener(event as Events[N]))
   },
   preferences: {
-    getOptions: () => ipcRenderer.invoke(getOptionsChannel),
-    setOption: (name, on) => ipcRenderer.invoke(setOptionChannel, name, on),
+    getOptions: () => ipcRenderer.invoke(channels.getOptions),
+    setOption: (name, on) => ipcRenderer.invoke(channels.setOption, name, on),
     onOptions: (listener) =>
-      listen(optionsChangedChannel, (options) => listener(options as DesktopOptions)),
-    setLanguage: (setting) => ipcRenderer.invoke(languageChannel, setting),
-    setShortcuts: (changed) => ipcRenderer.invoke(shortcutsChannel, changed),
-    pauseShortcuts: (isPaused) => ipcRenderer.invoke(pauseShortcutsChannel, isPaused),
+      listen(channels.optionsChanged, (options) => listener(options as DesktopOptions)),
+    setLanguage: (setting) => ipcRenderer.invoke(channels.language, setting),
+    setShortcuts: (changed) => ipcRenderer.invoke(channels.shortcuts, changed),
+    pauseShortcuts: (isPaused) => ipcRenderer.invoke(channels.pauseShortcuts, isPaused),
   },
   filesAt: inlineFilesUrl,
-  saveFile: (file) => ipcRenderer.invoke(saveFileChannel, file),
-  readFile: (hash) => ipcRenderer.invoke(readFileChannel, hash),
-  saveHtml: (title, html) => ipcRenderer.invoke(saveHtmlChannel, title, html),
-  savePdf: (title) => ipcRenderer.invoke(savePdfChannel, title),
-  chooseFolder: () => ipcRenderer.invoke(chooseFolderChannel),
-  openFile: (file) => ipcRenderer.invoke(openFileChannel, file),
-  export: (ids) => ipcRenderer.invoke(exportChannel, ids),
-  openLink: (address) => ipcRenderer.invoke(openLinkChannel, address),
-  openNote: (note) => ipcRenderer.invoke(openNoteChannel, note),
-  choose: (colours) => ipcRenderer.invoke(coloursChannel, colours),
+  saveFile: (file) => ipcRenderer.invoke(channels.saveFile, file),
+  readFile: (hash) => ipcRenderer.invoke(channels.readFile, hash),
+  saveHtml: (title, html) => ipcRenderer.invoke(channels.saveHtml, title, html),
+  savePdf: (title) => ipcRenderer.invoke(channels.savePdf, title),
+  chooseFolder: () => ipcRenderer.invoke(channels.chooseFolder),
+  openFile: (file) => ipcRenderer.invoke(channels.openFile, file),
+  export: (ids) => ipcRenderer.invoke(channels.export, ids),
+  openLink: (address) => ipcRenderer.invoke(channels.openLink, address),
+  openNote: (note) => ipcRenderer.invoke(channels.openNote, note),
+  choose: (colours) => ipcRenderer.invoke(channels.colours, colours),
   onLeaving: (listener) => {
     const before = handOver
     handOver = listener
@@ -79,10 +55,14 @@ const desktop: DesktopBridge = {
     endEarly()
     if (early !== null) listener(early)
     early = null
-    return listen(commandChannel, (id) => {
-      if (typeof id === 'string' && isCommandId(id)) listener(id)
-    })
+    return onCommand(listener)
   },
+}
+
+function onCommand(listener: (id: CommandId) => void): () => void {
+  return listen(channels.command, (id) => {
+    if (typeof id === 'string' && isCommandId(id)) listener(id)
+  })
 }
 
 function listen(channel: string, listener: (value: unknown) => void): () => void {

@@ -2,7 +2,7 @@ import { BrowserWindow, nativeTheme, screen } from 'electron'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
-import { commandChannel } from './channels.ts'
+import { channels } from './channels.ts'
 import { addressOf, mayNavigate, noteAt, quickNoteAddress } from './navigation.ts'
 import { boundsOn, noteSize, type Placement, quickSize, windowOptions } from './window-options.ts'
 
@@ -135,7 +135,7 @@ export class Windows {
 
   /** Runs a menu command. On macOS the menu exists without a window, so one may have to open first. */
   run(id: CommandId): void {
-    const send = (): void => this.front?.webContents.send(commandChannel, id)
+    const send = (): void => this.front?.webContents.send(channels.command, id)
     if (this.#all.size > 0) return send()
     this.open()
     this.front?.webContents.once('did-finish-load', send)
