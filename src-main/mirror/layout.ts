@@ -11,7 +11,7 @@ import { exportFiles } from '../export/export-files.ts'
 import { type ChangedLink, ExportLinks } from '../export/export-links.ts'
 import { type ExportedNote, exportPaths } from '../export/export-paths.ts'
 import { outlineOf } from '../export/note-outlines.ts'
-import type { MirroredNotes } from './ports.ts'
+import type { MirroredNotes } from './mirrored-notes.ts'
 
 /** Whatever may be the target of a link. It may match too much, and spares a second parse. */
 const linkTargets = /\[\[[^\]\n]+|\][(:][^\n]{1,300}?(?=\)|$)/gm

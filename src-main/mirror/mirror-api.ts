@@ -1,35 +1,20 @@
 import { isAbsolute, resolve } from 'node:path'
 import { z } from 'zod'
 import type { Clock } from '../../src-shared/base/clock.ts'
-import type { NoteId } from '../../src-shared/base/ids.ts'
 import { readJson, writeJson } from '../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, type Text, textField } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../src-shared/ipc/backup-calls.ts'
-import type { Attachments } from '../attachments/attachments.ts'
 import { mirrorDir } from '../data-dir/layout.ts'
 import type { Disk } from '../disk/disk.ts'
 import { makeDurableDir, readSmallFile, removeForGood, replaceFile } from '../disk/durable.ts'
-import type { NoteSource } from '../export/note-outlines.ts'
 import { isWithin } from '../host/paths.ts'
-import type { Links } from '../links/links.ts'
-import type { NotesView } from '../notes/reading/notes-view.ts'
-import type { Writes } from '../notes/writes/writes.ts'
 import { type ApiError, notNow } from '../requests/errors.ts'
 import { MirrorError, MirrorFolder } from './folder.ts'
 import { Mirror, messageOf } from './mirror.ts'
-import type { MirroredNotes } from './ports.ts'
+import type { MirroredNotes, MirrorParts } from './mirrored-notes.ts'
 import { forgetRecords, mirrorVersion } from './records.ts'
-
-/** What the mirror needs of the current membership. */
-export interface MirrorParts {
-  readonly source: NoteSource
-  readonly attachments: Attachments
-  readonly view: Pick<NotesView, 'summary'>
-  readonly links: Pick<Links, 'renames'>
-  writes(): Writes
-}
 
 const settingsFile = `${mirrorDir}/settings.json`
 const settingsSchema = z.object({
@@ -159,14 +144,6 @@ export class MirrorApi {
 
   async #notes(): Promise<MirroredNotes> {
     const { mirroredNotes } = await import('./mirrored-notes.ts')
-    const member = await this.#ports.parts()
-    const { source, attachments, view, links } = member
-    const { clock } = this.#ports
-    return mirroredNotes({
-      ...{ source, attachments, clock },
-      writes: member.writes(),
-      renames: links.renames,
-      isTrashed: (id: NoteId) => view.summary(id)?.trashed ?? null,
-    })
+    return mirroredNotes(await this.#ports.parts(), this.#ports.clock)
   }
 }

@@ -1,4 +1,4 @@
-/** The mirror's port on a membership. Loaded on first use, because it needs the importers' text handling. */
+/** The notes, as the mirror reads and writes them. Loaded on first use, because it needs the importers' text handling. */
 import { posix } from 'node:path'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
@@ -8,38 +8,46 @@ import { toStoredFields } from '../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../src-shared/notes/file-names.ts'
 import { textHash } from '../../src-shared/notes/replicated/forgetting.ts'
 import type { Attachments } from '../attachments/attachments.ts'
-import { decodedMarkdown } from '../export/markdown-file.ts'
+import type { FilesOut } from '../attachments/exported-files.ts'
+import type { ExportedNote } from '../export/export-paths.ts'
+import { decodedMarkdown, type MarkdownText } from '../export/markdown-file.ts'
 import { capture, type NoteSource } from '../export/note-outlines.ts'
 import { validMetadata } from '../import/apply/note-metadata.ts'
 import { decodeText, wideEncodingOf } from '../import/text/encoding.ts'
 import { datesOf, frontMatterMetadataOf } from '../import/text/front-matter-metadata.ts'
 import type { Renames } from '../links/renames.ts'
+import type { NotesView } from '../notes/reading/notes-view.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { MirrorError } from './folder.ts'
-import type { MirroredNotes } from './ports.ts'
 
 /** The import source of the notes and attachments that were added in the folder. */
 const source = 'Mirror'
 const saved = { ms: 0 }
 
-export interface NotesPorts {
+/** What the mirror needs of the current membership. */
+export interface MirrorParts {
   readonly source: NoteSource
-  readonly writes: Writes
   readonly attachments: Pick<Attachments, 'out' | 'put'>
-  readonly renames: Pick<Renames, 'change'>
-  readonly clock: Clock
-  /** Null: there is no such note. */
-  isTrashed(id: NoteId): boolean | null
+  readonly view: Pick<NotesView, 'summary'>
+  readonly links: { readonly renames: Pick<Renames, 'change'> }
+  writes(): Writes
 }
 
-export function mirroredNotes(ports: NotesPorts): MirroredNotes {
-  const { writes, attachments, renames, clock } = ports
+/** A write resolves when it is durable, and otherwise rejects with `MirrorError`. */
+export type MirroredNotes = ReturnType<typeof mirroredNotes>
+
+export function mirroredNotes(member: MirrorParts, clock: Clock) {
+  const { attachments, view } = member
+  const { renames } = member.links
+  const writes = member.writes()
   return {
-    ids: ports.source.ids,
-    read: (id) => capture(ports.source, id)(),
-    files: () => attachments.out,
-    decode: (bytes) => {
+    ids: member.source.ids,
+    /** With pending edits; null if the note is in the trash or purged. */
+    read: (id: NoteId): Promise<ExportedNote | null> => capture(member.source, id)(),
+    files: (): FilesOut => attachments.out,
+    /** Throws if the bytes are not text. */
+    decode(bytes: Uint8Array): MarkdownText {
       const utf8 = decodedMarkdown(bytes)
       if (utf8.ok && wideEncodingOf(bytes) === null) return utf8.value
       const other = decodeText(bytes, Intl.DateTimeFormat().resolvedOptions().locale)
@@ -47,7 +55,7 @@ export function mirroredNotes(ports: NotesPorts): MirroredNotes {
       if (utf8.ok) return utf8.value
       throw new MirrorError(utf8.error)
     },
-    create: async (path, { text, bom }, modifiedAt) => {
+    async create(path: string, { text, bom }: MarkdownText, modifiedAt: string): Promise<NoteId> {
       const metadata = frontMatterMetadataOf(text)
       const { tags = [] } = validMetadata({ path, title: null, text, tags: metadata.tags })
       const note = {
@@ -60,23 +68,26 @@ export function mirroredNotes(ports: NotesPorts): MirroredNotes {
       }
       return accepted(await writes.create(note, saved)).id
     },
-    merge: async (id, base, text) => {
-      const isTrashed = ports.isTrashed(id)
-      if (isTrashed === null) return false
+    /** Merges the change from `base` to `text`, and takes the note out of the trash. False: it was deleted permanently. */
+    async merge(id: NoteId, base: string, text: string): Promise<boolean> {
+      const note = view.summary(id)
+      if (note === null) return false
       if (base === text) return true
-      if (isTrashed) accepted(await writes.editMetadata(id, { kind: 'restore' }, saved))
+      if (note.trashed) accepted(await writes.editMetadata(id, { kind: 'restore' }, saved))
       accepted(await writes.mergeText(id, { base, body: text }, saved))
       return true
     },
-    move: async (id, from, to) => {
-      if (ports.isTrashed(id) !== false) return
+    async move(id: NoteId, from: string, to: string): Promise<void> {
+      if (view.summary(id)?.trashed !== false) return
       const notebook = notebookOfPath(to)
       const [before, name] = [posix.parse(from).name, posix.parse(to).name]
       if (notebook !== notebookOfPath(from)) accepted(await renames.change([{ id, notebook }]))
       if (name !== before)
         accepted(await renames.change([{ id, naming: { title: name, isRenamed: true } }]))
     },
-    addFile: async (path, bytes) => void accepted(await attachments.put({ source, path }, bytes)),
+    async addFile(path: string, bytes: AsyncIterable<Uint8Array>): Promise<void> {
+      accepted(await attachments.put({ source, path }, bytes))
+    },
   }
 }
 

@@ -5,7 +5,7 @@ import { message } from '../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { MirrorError, type MirrorFolder } from './folder.ts'
 import { Layout } from './layout.ts'
-import type { MirroredNotes } from './ports.ts'
+import type { MirroredNotes } from './mirrored-notes.ts'
 import type { Records } from './records.ts'
 
 /** How long a file that could not be read or written is left alone, unless it changes. */
