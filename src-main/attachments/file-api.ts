@@ -2,14 +2,15 @@ import { setImmediate as turn } from 'node:timers/promises'
 import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord, validatePath } from '../../src-shared/files/file.ts'
-import { FileNames, type LinkHome, linksIn } from '../../src-shared/files/links.ts'
-import { listOf, userError } from '../../src-shared/i18n/fields.ts'
-import { message } from '../../src-shared/i18n/message.ts'
+import { FileNames, type LinkHome, linksIn, linkTo } from '../../src-shared/files/links.ts'
+import { userError } from '../../src-shared/i18n/fields.ts'
 import type { AddedFile, FileInfo, ListedFile, WindowId } from '../../src-shared/ipc/contract.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import { isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../src-shared/notes/file-names.ts'
+import { joinPath, nameOf } from '../../src-shared/notes/file-path.ts'
 import type { LocalMember } from '../cluster/local-member.ts'
 import type { History } from '../history/storage/history.ts'
 import { textsBefore } from '../history/storage/note-history.ts'
@@ -22,6 +23,7 @@ import type { Wait } from '../requests/wait.ts'
 import type { StateMachine } from '../state/machine.ts'
 import type { TextEviction } from '../state/text-eviction.ts'
 import type { Attachments } from './attachments.ts'
+import { noSuchFile, notHere, tooManyUploads } from './errors.ts'
 import type { ByteSource } from './storage/contents.ts'
 import type { ProxyResolver } from './web/proxy.ts'
 import { RequestedImages } from './web/requested-images.ts'
@@ -77,7 +79,7 @@ export class FileApi {
     this.#uploads = new Uploads({
       consume: (bytes, { note, name }) => this.#add(note, name, bytes),
       atOnceMax: uploadsMax,
-      givenUp,
+      givenUp: tooManyUploads,
     })
   }
 
@@ -170,8 +172,10 @@ export class FileApi {
   /** Opens a file by hash, for display. Null if no file has this hash or the bytes are not on this device. */
   async content(hash: string): Promise<OpenedFile | null> {
     const { attachments } = await this.#parts()
-    const record = attachments.withHash(hash)
-    return record && openRecord(attachments, record)
+    for (const record of attachments.records()) {
+      if (record.hash === hash) return openRecord(attachments, record)
+    }
+    return null
   }
 
   /** Stores under this name, or under a similar one if different content already has it. */
@@ -214,11 +218,17 @@ export class FileApi {
     return marked.ok ? ok(member.attachments.info({ ...record, state: as })) : marked
   }
 
+  /** Stores a file under a free name in the note's folder. The caller may write the link only when this has resolved. */
   async #add(note: NoteId, name: string, bytes: ByteSource): Promise<Outcome<AddedFile, ApiError>> {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
-    return member.attachments.add(homeIn(member, note), name, bytes)
+    const { source, folder } = homeIn(member, note)
+    const path = joinPath(folder, portableFileName(name))
+    const added = await member.attachments.put({ source, path }, bytes)
+    if (!added.ok) return added
+    const written = nameOf(added.value.path)
+    return ok({ link: linkTo(written), name: written, type: added.value.type })
   }
 }
 
@@ -265,29 +275,3 @@ async function mentions(member: FileParts): Promise<ReadonlyMap<FileRecord, read
 
 /** Other calls get a turn after this much text is read, in UTF-16 units. */
 const turnLength = 65_536
-
-const givenUp: ApiError = userError(
-  'not-now',
-  message('attachment.too-many', 'Too many files were added at once. Add this one again.'),
-)
-
-const noSuchFile: ApiError = userError(
-  'no-such-file',
-  message('attachment.not-found', 'This file doesn’t exist.'),
-)
-
-function notHere({ path, on, addedOn }: FileInfo): ApiError {
-  return userError(
-    'not-now',
-    on.length === 0
-      ? message(
-          'attachment.last-seen-on',
-          '“{path}” isn’t on this device yet. It was last seen on {device}.',
-          { path, device: addedOn ?? '' },
-        )
-      : message('attachment.only-on', '“{path}” isn’t on this device yet. It is on {devices}.', {
-          path,
-          devices: listOf(on),
-        }),
-  )
-}

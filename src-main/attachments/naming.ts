@@ -26,7 +26,7 @@ export interface NamingPorts {
   readonly log: Log
   readonly conditions: ConditionWaiter
   state(): Pick<NotesState, 'files' | 'members'>
-  /** The log index up to which a restart applies entries without hearing from another device. */
+  /** The log index up to which a restart applies entries without contact to another device. */
   savedCommit(): number
   /** Whether a proposal from this device could be committed now. */
   isLed(): boolean
@@ -40,7 +40,7 @@ export interface NamingPorts {
 /** Retry interval for an uncommitted name. Retrying is safe because the command is idempotent. */
 export const proposeAgainMs = 2_000
 /** How long to wait for a name to commit before falling back to a name with a hash suffix, which cannot collide. */
-export const agreeMs = 1_500
+export const commitWaitMs = 1_500
 /** Attempts at a free name: another device may take a name between the check and the commit. */
 const namesTried = 5
 /** This many names of maximum length fit into one log entry. */
@@ -122,7 +122,7 @@ export class Naming {
     return record.state === 'kept' ? 'has' : 'trashed'
   }
 
-  /** Assigns the wanted name or a similar one. The returned name is safe to write into a text. */
+  /** Assigns the requested name or a similar one. The returned name is safe to write into a text. */
   async name(requested: NamedFile): Promise<NamedFile> {
     for (let tries = 0; this.#ports.isLed() && tries < namesTried; tries++) {
       const file = this.#free(requested, (name) => name)
@@ -130,15 +130,15 @@ export class Naming {
       const given = await this.#give([file])
       const isCommitted = await this.#ports.conditions.until(
         () => this.#isOver(given.command),
-        agreeMs,
+        commitWaitMs,
       )
       await this.#forget(given)
       if (!isCommitted) break // The name may still commit later; the file then has two names.
       if (this.#recordOf(file)?.hash === file.hash) return file // otherwise another device took the name first
     }
-    const own = this.#free(requested, (name) => marked(name, requested.hash))
-    await this.#give([own])
-    return own
+    const unique = this.#free(requested, (name) => marked(name, requested.hash))
+    await this.#give([unique])
+    return unique
   }
 
   /** Assigns exactly these names, which the caller found free. Resolves when they are durable on this device. */
@@ -176,7 +176,7 @@ export class Naming {
     for (const [file, index] of this.#spent) {
       if (index > this.#ports.savedCommit()) continue
       this.#spent.delete(file)
-      removeForGood(this.#ports.disk, file).catch((error) => this.#leftBehind(file, error))
+      removeForGood(this.#ports.disk, file).catch((error) => this.#logFailure(file, error))
     }
     for (const pending of this.#pending.values()) {
       if (this.#isOver(pending.command)) void this.#settle(pending)
@@ -230,7 +230,7 @@ export class Naming {
 
   #propose(command: FileCommand): void {
     const entries = encodeCommand(command)
-    if (entries.ok) this.#ports.propose(entries.value[0]) // refused or lost: it is proposed again
+    if (entries.ok) this.#ports.propose(entries.value[0]) // rejected or lost: it is proposed again
   }
 
   /** True once every name in the command is assigned, to this content or to another. */
@@ -260,7 +260,7 @@ export class Naming {
       await this.#forget(pending)
       this.#settling.delete(pending)
     } catch (error) {
-      this.#leftBehind(pending.file, error)
+      this.#logFailure(pending.file, error)
     }
   }
 
@@ -271,7 +271,7 @@ export class Naming {
     else await removeForGood(this.#ports.disk, file)
   }
 
-  #leftBehind(file: string, error: unknown): void {
+  #logFailure(file: string, error: unknown): void {
     this.#ports.log.error(`files: ${file}: ${String(error)}; the next start looks at it again`)
   }
 }

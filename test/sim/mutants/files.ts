@@ -3,7 +3,6 @@ import type { Mutant } from './mutant.ts'
 const contents = 'src-main/attachments/storage/contents.ts'
 const apply = 'src-shared/files/apply.ts'
 const naming = 'src-main/attachments/naming.ts'
-const attachments = 'src-main/attachments/attachments.ts'
 
 /** Bugs in how pictures and attachments are kept, named and deleted. */
 export const filesMutants: readonly Mutant[] = [
@@ -44,8 +43,8 @@ export const filesMutants: readonly Mutant[] = [
   },
   {
     name: 'bytes go though another name has them',
-    file: attachments,
-    from: '    for (const { hash } of this.records()) this.#purged.delete(hash)\n',
+    file: 'src-main/attachments/purges.ts',
+    from: '    for (const { hash } of records()) this.#purged.delete(hash)\n',
     to: '',
     tests: ['test/attachments/devices.test.ts'],
   },
