@@ -129,7 +129,7 @@ export class Holders {
     if (report === undefined) return false
     if (report.index >= this.#newest) return report.lacks.size > 0
     for (const record of this.#ports.records()) {
-      if (record.state === 'kept' && !this.has(id, record)) return true
+      if (record.state === 'active' && !this.has(id, record)) return true
     }
     return false
   }

@@ -119,7 +119,7 @@ export class Naming {
     const record = this.#recordOf(file)
     if (record === undefined) return 'free'
     if (record.hash !== file.hash) return 'taken'
-    return record.state === 'kept' ? 'has' : 'trashed'
+    return record.state === 'active' ? 'has' : 'trashed'
   }
 
   /** Assigns the requested name or a similar one. The returned name is safe to write into a text. */
@@ -220,7 +220,7 @@ export class Naming {
 
   #save(file: string, command: AddFiles): Pending {
     const { client, at } = command
-    const metadata = { state: 'kept', client, at, changedAt: Number.POSITIVE_INFINITY } as const
+    const metadata = { state: 'active', client, at, changedAt: Number.POSITIVE_INFINITY } as const
     const records = command.files.map((named) => ({ ...named, ...metadata }))
     const pending = { file, command, records, proposedAt: Number.NEGATIVE_INFINITY }
     this.#pending.set(file, pending)

@@ -98,7 +98,7 @@ export class Purges {
       for (const [link, count] of countLinks(document.text)) {
         if (count <= (before.get(link) ?? 0)) continue
         names ??= new FileNames([
-          ...purged.map((record) => ({ ...record, state: 'kept' as const })),
+          ...purged.map((record) => ({ ...record, state: 'active' as const })),
           ...this.#files.records(),
         ])
         const target = names.find(link, homeOfNote(draft.origin))

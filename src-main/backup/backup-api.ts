@@ -175,7 +175,7 @@ async function withFilesRestored(
   const { attachments, identity } = member
   const { state, manifest } = backup
   const unnamed = backup.pendingFiles.map(
-    (file) => ({ ...file, state: 'kept', client: '0', at: '', changedAt: 0 }) as const,
+    (file) => ({ ...file, state: 'active', client: '0', at: '', changedAt: 0 }) as const,
   )
   const embedded = filesLinkedFrom([{ body: text, origin }], [...state.files.values(), ...unnamed])
   const files: NamedFile[] = embedded

@@ -124,7 +124,7 @@ async function writeGroup(
   for (const client of [...state.series.keys()]) putSeries(state, client, null)
   for (const file of backup.pendingFiles) {
     if ((state.files.get(fileKey(file))?.state ?? 'purged') !== 'purged') continue
-    putFile(state, { ...file, state: 'kept', client: identity.nodeId, at, changedAt: index })
+    putFile(state, { ...file, state: 'active', client: identity.nodeId, at, changedAt: index })
   }
   const whole: typeof allLoaded.whole = async ({ id }) => {
     const note = await backup.note(id)

@@ -1,6 +1,5 @@
 import { folded } from '../../src-shared/base/fold.ts'
-import type { FileRecord } from '../../src-shared/files/file.ts'
-import { addressOf, sourceOf } from '../../src-shared/files/file.ts'
+import { addressOf, type FileRecord, sourceOf } from '../../src-shared/files/file.ts'
 import { type FileMatch, FileNames, linksIn } from '../../src-shared/files/links.ts'
 import { joinedPath } from '../../src-shared/markdown/paths.ts'
 import { manifestName, portablePath } from '../../src-shared/notes/file-names.ts'
@@ -24,7 +23,7 @@ export function exportFiles(
   notes: readonly ExportPath<ExportedNote>[],
   records: Iterable<FileRecord>,
 ): readonly ExportedFile[] {
-  const files = [...records].filter(({ state }) => state === 'kept').sort(byAddress)
+  const files = [...records].filter(({ state }) => state === 'active').sort(byAddress)
   if (files.length === 0) return []
   const locations = new AssignedPaths(notes.map(({ path }) => path))
   const [imported, added] = [files.filter(isImported), files.filter((file) => !isImported(file))]
@@ -53,7 +52,7 @@ export function filesLinkedFrom(
   notes: readonly Linking[],
   records: Iterable<FileRecord>,
 ): readonly FileRecord[] {
-  const names = new FileNames([...records].filter(({ state }) => state === 'kept'))
+  const names = new FileNames([...records].filter(({ state }) => state === 'active'))
   return [...new Set(notes.flatMap((note) => filesIn(note, names).map(({ file }) => file)))]
 }
 

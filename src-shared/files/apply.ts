@@ -28,7 +28,7 @@ function add(table: FileTable, { files, client, at }: AddFiles, index: number): 
     const before = changed.get(key) ?? table.get(key)
     const isRepeat = before?.client === client && before.at === at
     if (before !== undefined && (before.state !== 'purged' || isRepeat)) continue
-    changed.set(key, { ...named, state: 'kept', client, at, changedAt: index })
+    changed.set(key, { ...named, state: 'active', client, at, changedAt: index })
   }
   return { kind: 'applied', index, changed: [...changed.values()] }
 }

@@ -8,7 +8,7 @@ export function fileCommandToTuple(command: FileCommand): readonly [string, ...u
   const { client, at } = command
   if (command.kind === 'files.add') return ['files', client, at, command.files.map(namedToTuple)]
   const { source, path, base, as } = command
-  return ['file', client, at, source, path, base, as]
+  return ['file', client, at, source, path, base, storedStates[as]]
 }
 
 /** Null if malformed. */
@@ -24,15 +24,15 @@ export function fileCommandFrom(kind: unknown, fields: readonly unknown[]): File
   const [source, path, base, as] = rest
   if (kind !== 'file' || rest.length !== 4) return null
   if (typeof source !== 'string' || typeof path !== 'string') return null
-  return isCount(base) && isState(as)
-    ? { kind: 'files.mark', client, at, source, path, base, as }
+  return isCount(base) && isStoredState(as)
+    ? { kind: 'files.mark', client, at, source, path, base, as: stateFrom(as) }
     : null
 }
 
 /** Used both for the state digest and for snapshots. */
 export function recordToTuple(record: FileRecord): readonly unknown[] {
   const { state, client, at, changedAt } = record
-  return [...namedToTuple(record), state, client, at, changedAt]
+  return [...namedToTuple(record), storedStates[state], client, at, changedAt]
 }
 
 /** Null if malformed. */
@@ -40,7 +40,7 @@ export function recordFrom(value: unknown): FileRecord | null {
   if (!Array.isArray(value) || value.length !== 9) return null
   const named = namedFrom(value.slice(0, 5))
   const [state, client, at, changedAt] = value.slice(5) as readonly unknown[]
-  if (named === null || !isState(state) || validateFile(named) !== null) return null
+  if (named === null || !isStoredState(state) || validateFile(named) !== null) return null
   return isClient(client) && isWallTime(at) && isCount(changedAt) ? trustedRecordFrom(value) : null
 }
 
@@ -53,7 +53,7 @@ export function trustedRecordFrom(value: unknown): FileRecord | null {
     hash: value[2],
     size: value[3],
     type: value[4],
-    state: value[5],
+    state: stateFrom(value[5]),
     client: value[6],
     at: value[7],
     changedAt: value[8],
@@ -73,10 +73,16 @@ function namedFrom(value: unknown): NamedFile | null {
   return { source, path, hash, size, type }
 }
 
-const states: readonly unknown[] = ['kept', 'trashed', 'purged'] satisfies FileRecord['state'][]
+/** How the log, snapshots and the window's calls spell a file's state. */
+const storedStates = { active: 'kept', trashed: 'trashed', purged: 'purged' } as const
+type StoredState = (typeof storedStates)[FileRecord['state']]
 
-function isState(value: unknown): value is FileRecord['state'] {
-  return states.includes(value)
+function isStoredState(value: unknown): value is StoredState {
+  return value === 'kept' || value === 'trashed' || value === 'purged'
+}
+
+export function stateFrom(stored: StoredState): FileRecord['state'] {
+  return stored === 'kept' ? 'active' : stored
 }
 
 function isClient(value: unknown): value is DeviceId {

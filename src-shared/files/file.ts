@@ -21,7 +21,7 @@ export interface NamedFile {
  * distinguished from a new addition.
  */
 export interface FileRecord extends NamedFile {
-  readonly state: 'kept' | 'trashed' | 'purged'
+  readonly state: 'active' | 'trashed' | 'purged'
   /** The device that added the file, and its wall time (ISO 8601 UTC; compared only for equality). */
   readonly client: DeviceId
   readonly at: string

@@ -138,7 +138,7 @@ test('a file is deleted by command, comes back from the trash, and its bytes go 
 
   value(await device.files.mark('a.png', 'trashed'))
   expect((await device.files.list({ note: null, unused: true }))[0]?.isTrashed).toBe(true)
-  value(await device.files.mark('A.png', 'kept'))
+  value(await device.files.mark('A.png', 'active'))
   value(await device.files.mark('a.png', 'purged'))
   await earlierBytesFreed(device, dir)
   expect(await bytesAt(device, 'a.png')).toBeNull()

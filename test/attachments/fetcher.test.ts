@@ -40,7 +40,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
     },
   })
   const contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
-  const record = { hash, size, state: 'kept' } as FileRecord
+  const record = { hash, size, state: 'active' } as FileRecord
   const pipes = { pipeFrom: async () => null, pipeTo: () => null }
   const records = () => [record]
   const ports = { contents, clock, log, peers, pipes, records, arrived: () => undefined }
@@ -81,7 +81,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
   const added = await there.add('film', [film])
   if (!added.ok) throw new Error(added.error.kind)
   there.named(added.value.hash)
-  const record = { ...added.value, state: 'kept' } as unknown as FileRecord
+  const record = { ...added.value, state: 'active' } as unknown as FileRecord
   const records = [record]
   const addPicture = async (): Promise<string> => {
     const picture = await there.add('picture', [Buffer.from('a picture')])

@@ -7,7 +7,7 @@ import { HandClock } from '../net/hand-clock.ts'
 
 const hash = 'a'.repeat(64)
 const named = { source: '', path: 'a.png', hash, size: 1, type: 'image/png' }
-const picture: FileRecord = { ...named, state: 'kept', client: '1', at: '', changedAt: 5 }
+const picture: FileRecord = { ...named, state: 'active', client: '1', at: '', changedAt: 5 }
 
 /** Device 1 has the picture, and has heard what device 2 lacks. */
 async function told(lacks: readonly string[]) {

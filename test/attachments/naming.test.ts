@@ -57,7 +57,7 @@ test('a committed name stays on disk until the local log records the commit', as
     return next.pending
   }
   await naming.giveAll([soup])
-  files.set(fileKey(soup), { ...soup, state: 'kept', client: '1', at: '', changedAt: 7 })
+  files.set(fileKey(soup), { ...soup, state: 'active', client: '1', at: '', changedAt: 7 })
   expect(await afterTickAndCrash()).toEqual([soup])
   saved.commit = 7
   expect(await afterTickAndCrash()).toEqual([])
@@ -67,14 +67,28 @@ test('a file whose name was taken meanwhile gets the next free name', async () =
   const files = new Map<string, FileRecord>()
   const naming = alone(new LyingDisk(), files)
   await naming.giveAll([soup])
-  const theirs = { ...soup, hash: 'b'.repeat(64), state: 'kept', client: '2', at: '', changedAt: 7 }
+  const theirs = {
+    ...soup,
+    hash: 'b'.repeat(64),
+    state: 'active',
+    client: '2',
+    at: '',
+    changedAt: 7,
+  }
   files.set(fileKey(soup), theirs as FileRecord)
   naming.tick()
   await expect.poll(() => naming.pending.map(({ path }) => path)).toEqual(['soup-2.png'])
 })
 
 test('purging an image does not purge another image that now has its name', async () => {
-  const theirs = { ...soup, hash: 'b'.repeat(64), state: 'kept', client: '2', at: '', changedAt: 7 }
+  const theirs = {
+    ...soup,
+    hash: 'b'.repeat(64),
+    state: 'active',
+    client: '2',
+    at: '',
+    changedAt: 7,
+  }
   const naming = alone(new LyingDisk(), new Map([[fileKey(soup), theirs as FileRecord]]))
   expect(await naming.mark(soup, 'purged')).toBe(false)
 })

@@ -6,7 +6,7 @@ import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { create, Log, noteId } from '../shared/notes/commands.ts'
 
 const named = { source: '', path: 'a.png', hash: 'a'.repeat(64), size: 1, type: 'image/png' }
-const file: FileRecord = { ...named, state: 'kept', client: '1', at: '', changedAt: 1 }
+const file: FileRecord = { ...named, state: 'active', client: '1', at: '', changedAt: 1 }
 
 function noteWith(body: string): Note {
   const log = new Log()

@@ -60,7 +60,7 @@ test('an address in code, or of a note outside the export, stays', () => {
 })
 
 test('a copied link to an imported picture gets its path, and code is left alone', () => {
-  const file = { source: 'Vault', path: 'img/a.png', hash: 'a', state: 'kept' } as FileRecord
+  const file = { source: 'Vault', path: 'img/a.png', hash: 'a', state: 'active' } as FileRecord
   expect(exported('![](../../x/a.png) `![](../../x/a.png)`', 'Plan.md', [file])).toBe(
     '![](../img/a.png) `![](../../x/a.png)`',
   )
@@ -75,7 +75,7 @@ test('a link to a note whose title is no file name gets the name of the file', (
 })
 
 test('a wiki link to the only imported file of its name stays, and the file is not copied', () => {
-  const file = { source: 'Vault', path: 'Bases/Map.base', hash: 'a', state: 'kept' } as FileRecord
+  const file = { source: 'Vault', path: 'Bases/Map.base', hash: 'a', state: 'active' } as FileRecord
   const body = '![[Map.base]] [[map.base#Places|map]]'
   expect(exported(body, 'Plan.md', [file])).toBe(body)
   const notes = [{ path: 'Journal/Monday.md', note: { body, origin: null } as ExportedNote }]

@@ -110,7 +110,7 @@ export function markFileAt(world: World, member: Member): void {
   const files = [...(process?.machine.state.files.values() ?? [])]
   if (process?.isOpen !== true || files.length === 0) return
   const record = world.dice.pick(files)
-  const as = world.dice.pick(['trashed', 'kept', 'trashed', 'purged'] as const)
+  const as = world.dice.pick(['trashed', 'active', 'trashed', 'purged'] as const)
   if (as === 'purged') world.added.purging(record)
   process.attachments
     .mark(record, as)

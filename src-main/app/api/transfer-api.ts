@@ -79,7 +79,7 @@ export class TransferApi {
         : filesLinkedFrom([...exportedNotes(source, named)], out.records)
     const missing: string[] = []
     for (const file of files) {
-      if (file.state === 'kept' && !(await out.isHere(file))) missing.push(file.path)
+      if (file.state === 'active' && !(await out.isHere(file))) missing.push(file.path)
     }
     return missing.sort()
   }

@@ -1,5 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { stateFrom } from '../../../src-shared/files/codec.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { type CallName, type Calls, calls } from '../../../src-shared/ipc/calls.ts'
 import { bulkConfirmMin, type WindowId } from '../../../src-shared/ipc/contract.ts'
@@ -120,7 +121,7 @@ function createCallHandlers(device: Device): CallHandlers {
       return files.toSorted((a, b) => b.size - a.size)
     },
     'files/past': () => device.files.inOlderVersions(),
-    'files/mark': ({ path, as }) => withoutValue(device.files.mark(path, as)),
+    'files/mark': ({ path, as }) => withoutValue(device.files.mark(path, stateFrom(as))),
     'presence/get': async () => device.windows.presence(),
     'presence/tell': async (request, window) => {
       device.windows.reportPresence(request, window)

@@ -40,7 +40,7 @@ export class AttachmentImporter {
     if (standing === 'has') return ok(null)
     if (standing === 'taken') return fail(nameTakenReason)
     const record = this.#attachments.record(file)
-    const back = record === null ? ok(null) : await this.#attachments.mark(record, 'kept')
+    const back = record === null ? ok(null) : await this.#attachments.mark(record, 'active')
     return back.ok ? back : fail(causeOf(back.error))
   }
 

@@ -49,7 +49,7 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     const ending = '/restore'
     if (!address.endsWith(ending))
       throw new ProblemError('no-such-call', 'see docs/api.md for the routes')
-    return json(fileToJson(unwrap(await files.mark(address.slice(0, -ending.length), 'kept'))))
+    return json(fileToJson(unwrap(await files.mark(address.slice(0, -ending.length), 'active'))))
   })
 }
 

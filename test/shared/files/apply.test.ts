@@ -1,4 +1,10 @@
 import { expect, test } from 'vitest'
+import {
+  fileCommandFrom,
+  fileCommandToTuple,
+  recordFrom,
+  recordToTuple,
+} from '../../../src-shared/files/codec.ts'
 import type { FileCommand } from '../../../src-shared/files/command.ts'
 import { addressOf, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { applyEntry, applyMembers } from '../../../src-shared/notes/replicated/apply-entry.ts'
@@ -51,13 +57,13 @@ test('[F1] a name belongs to one content, whatever its case', () => {
   const { give, shown } = world()
   expect(give(add(named('Über/Photo.PNG')))).toMatchObject({ kind: 'applied', index: 1 })
   give({ ...add(named('über/photo.png', other), named('new.png', other)), at: later })
-  expect(shown()).toEqual(['Über/Photo.PNG a kept 1', 'new.png b kept 2'])
+  expect(shown()).toEqual(['Über/Photo.PNG a active 1', 'new.png b active 2'])
 })
 
 test('two folders that were brought in may use one path for two pictures', () => {
   const { give, shown } = world()
   give(add(named('image.png', one, 'Vault'), named('image.png', other, 'Work')))
-  expect(shown()).toEqual(['Vault/image.png a kept 1', 'Work/image.png b kept 1'])
+  expect(shown()).toEqual(['Vault/image.png a active 1', 'Work/image.png b active 1'])
 })
 
 test('[F2] a file is trashed or restored only by a command that saw its current state', () => {
@@ -69,9 +75,9 @@ test('[F2] a file is trashed or restored only by a command that saw its current 
   expect(shown()).toEqual(['photo.png a trashed 3'])
   give({ ...add(named('photo.png')), client: '3' })
   expect(shown(), 'an addition brings nothing back').toEqual(['photo.png a trashed 3'])
-  give({ ...mark, base: 3, as: 'kept' })
+  give({ ...mark, base: 3, as: 'active' })
   expect(give({ ...mark, base: 3, as: 'trashed' })).toEqual({ kind: 'stale' })
-  expect(state.files.get(fileKey(named('PHOTO.png')))?.state).toBe('kept')
+  expect(state.files.get(fileKey(named('PHOTO.png')))?.state).toBe('active')
   expect(give({ ...mark, path: 'other.png', base: 3, as: 'trashed' })).toEqual({ kind: 'no-file' })
 })
 
@@ -83,7 +89,7 @@ test('[F3] a late copy of an addition does not bring back what was purged since;
   give(first)
   expect(shown()).toEqual(['photo.png a purged 2'])
   give({ ...add(named('photo.png', other)), at: later })
-  expect(shown()).toEqual(['photo.png b kept 4'])
+  expect(shown()).toEqual(['photo.png b active 4'])
 })
 
 test('names that no file system takes are refused for all, and the whole command with them', () => {
@@ -122,4 +128,16 @@ test('[S2] the names come back from a snapshot, and the digest covers them', () 
   let step = counting.next()
   while (!step.done) step = counting.next()
   expect(step.value).toBe(true)
+})
+
+test('an active file is spelled "kept" in commands and snapshots, as in every release', () => {
+  const at = '2026-01-01T00:00:00.000Z'
+  const stored = ['', 'a.png', 'a'.repeat(64), 1, 'image/png', 'kept', '1', at, 7]
+  expect(recordFrom(stored)?.state).toBe('active')
+  expect(recordToTuple(recordFrom(stored))).toEqual(stored)
+  expect(recordFrom(stored.with(5, 'active'))).toBe(null)
+  const fields = ['1', at, '', 'a.png', 7, 'kept']
+  expect(fileCommandFrom('file', fields)).toMatchObject({ as: 'active' })
+  expect(fileCommandToTuple(fileCommandFrom('file', fields))).toEqual(['file', ...fields])
+  expect(fileCommandFrom('file', fields.with(5, 'active'))).toBe(null)
 })

@@ -13,7 +13,7 @@ import { joinedPath } from '../../../src-shared/markdown/paths.ts'
 function record(source: string, path: string): FileRecord {
   const named = { source, path, hash: 'a'.repeat(64), size: 1, type: 'image/png' }
   const added = { client: '1', at: '2026-05-01T10:00:00.000Z', changedAt: 1 }
-  return { ...named, ...added, state: 'kept' }
+  return { ...named, ...added, state: 'active' }
 }
 
 test('links are found in every supported syntax', () => {

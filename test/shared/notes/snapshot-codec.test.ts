@@ -241,7 +241,7 @@ test('ten thousand files are few records, and a later snapshot has only those in
   const state = fullState()
   const file = (n: number, changedAt: number): FileRecord => ({
     ...{ source: '', path: `Größe ${n}.png`, hash: 'a'.repeat(64), size: n, type: 'image/png' },
-    ...{ state: 'kept', client: one, at: '2026-01-01T00:00:00.000Z', changedAt },
+    ...{ state: 'active', client: one, at: '2026-01-01T00:00:00.000Z', changedAt },
   })
   for (let n = 0; n < 10_000; n++) putFile(state, file(n, 5))
   const before = freeze(state)
