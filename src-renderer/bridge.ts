@@ -340,6 +340,6 @@ export function whenConnected(
 }
 
 /** For calls that are made again after a reconnect: rethrows every error but a lost connection. */
-export function unlessLost(error: unknown): void {
+export function unlessLost(error: unknown): undefined {
   if (!(error instanceof LostConnection)) throw error
 }

@@ -13,7 +13,7 @@ import { createDevices } from './devices/devices-store.ts'
 import { openTodayIfEnabled } from './notes/daily/daily-settings.ts'
 import { shortenParseSlices } from './notes/editor/parse-slices.ts'
 import { createNotes } from './notes/notes.ts'
-import { createAppearanceStore } from './settings/appearance.ts'
+import { applyAppearance } from './settings/appearance.ts'
 import { followSettings } from './settings/follow-settings.ts'
 import { createStatus } from './status/status-store.ts'
 import { createNotices } from './ui/announce.ts'
@@ -21,7 +21,7 @@ import { loadDeferred } from './ui/deferred.tsx'
 
 shortenParseSlices()
 
-const appearanceStore = createAppearanceStore()
+applyAppearance()
 const bridge = openBridge()
 const status = createStatus(bridge)
 const notices = createNotices()
@@ -29,7 +29,7 @@ const notes = createNotes(bridge, { notices, nonce: nonceOfPage(), status: statu
 const layout = createLayout()
 followAddress(notes, layout)
 openTodayIfEnabled(notes)
-followSettings(bridge, appearanceStore, notes)
+followSettings(bridge, notes)
 
 // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
 addEventListener('beforeunload', (event) => {
@@ -53,18 +53,8 @@ const deferredMsMax = 1_000
 const container = document.getElementById('page')
 if (container !== null) {
   await facesLoaded()
-  createRoot(container).render(
-    <App
-      models={{
-        bridge,
-        notes,
-        devices: createDevices(bridge),
-        status,
-        layout,
-        appearanceStore,
-      }}
-    />,
-  )
+  const devices = createDevices(bridge, status.status)
+  createRoot(container).render(<App {...{ bridge, notes, devices, status, layout }} />)
   requestIdleCallback(loadDeferred, { timeout: deferredMsMax })
 }
 

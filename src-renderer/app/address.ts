@@ -11,8 +11,7 @@ export function followAddress(notes: Notes, layout: Layout): void {
     const isFresh = location.hash === freshPage
     const id = noteInHash(location.hash)
     if (id === null && !isFresh) return
-    layout.show('notes')
-    layout.reveal('main')
+    layout.showNotes('main')
     if (id === null) notes.newNote()
     else notes.open(id, focus)
   }

@@ -1,5 +1,5 @@
 import { ChevronLeft, List, PanelLeftOpen } from 'lucide-react'
-import { useEffect, useMemo, useRef } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { WindowBridge } from '../bridge.ts'
@@ -11,20 +11,23 @@ import { ListPane } from '../notes/list/list-pane.tsx'
 import { Switcher } from '../notes/list/switcher.tsx'
 import { NoteDialogs } from '../notes/note-dialogs.tsx'
 import { type Notes, NotesContext } from '../notes/notes.ts'
+import type { Commands } from '../notes/window-context.ts'
+import { CommandsContext, useCommands } from '../notes/window-context.ts'
 import { WorkspaceView } from '../notes/workspace/workspace-view.tsx'
-import type { AppearanceStore } from '../settings/appearance.ts'
+import { appearance } from '../settings/appearance.ts'
 import { isBackFromLanguageChange } from '../settings/language-change.ts'
 import { Details } from '../status/details.tsx'
 import { FailureStrip } from '../status/failure-strip.tsx'
 import { Locked } from '../status/locked.tsx'
-import { StatusContext, type StatusModel, useStatusModel } from '../status/status-store.ts'
+import { StatusContext, type StatusModel } from '../status/status-store.ts'
 import { IconButton } from '../ui/button.tsx'
 import { changedShortcuts } from '../ui/changed-shortcuts.ts'
 import { deferred } from '../ui/deferred.tsx'
 import { keepFocus } from '../ui/keep-focus.ts'
 import { NoticeBar } from '../ui/notice.tsx'
-import { createStore, useSelected, useStore } from '../ui/store.ts'
-import { createActions, disabledReason, type Over } from './command-actions.ts'
+import { createStore, useStore } from '../ui/store.ts'
+import type { WindowParts } from './command-actions.ts'
+import { createActions, disabledReason, type Overlay } from './command-actions.ts'
 import { ContextMenu } from './context-menu.tsx'
 import { FirstRun } from './first-run.tsx'
 import { keysIn, listenForBackAndForward, listenForKeys } from './keys.ts'
@@ -44,54 +47,20 @@ export interface Models {
   readonly devices: Devices
   readonly status: StatusModel
   readonly layout: Layout
-  readonly appearanceStore: AppearanceStore
 }
 
 /** The root component: the only one that knows all features. */
-export function App({ models }: { readonly models: Models }) {
-  return (
-    <StatusContext value={models.status}>
-      <DevicesContext value={models.devices}>
-        <NotesContext value={models.notes}>
-          <Shell {...models} />
-        </NotesContext>
-      </DevicesContext>
-    </StatusContext>
-  )
-}
-
-function Shell({ bridge, notes, status, layout, appearanceStore }: Models) {
-  useMeasuredFace(appearanceStore, notes)
+export function App({ bridge, notes, devices, status, layout }: Models) {
+  useMeasuredFace(notes)
   const filePickers = useRef<FilePickers | null>(null)
   const searchField = useRef<HTMLInputElement | null>(null)
-  const over = useMemo(
-    () => createStore<Over>(isBackFromLanguageChange() ? { settings: 'language' } : null),
-    [],
-  )
-  const parts = useMemo(
-    () => ({ bridge, notes, layout, over, filePickers, searchField }),
-    [bridge, notes, layout, over],
-  )
-  const run = useMemo(() => {
-    const actions = createActions(parts)
-    return (command: CommandId): void => {
-      const reason = disabledReason(command, parts)
-      if (reason === null) actions[command]()
-      else notes.notices.notify(reason)
-    }
-  }, [parts, notes])
-  const changes = useStore(changedShortcuts)
-  const keysOf = useMemo(() => keysIn(bridge.shell, changes), [bridge, changes])
-  useEffect(
-    () => listenForKeys(bridge.shell, run, (command) => disabledReason(command, parts) === null),
-    [bridge, run, parts],
-  )
-  useEffect(
-    () =>
-      listenForBackAndForward((command) => disabledReason(command, parts) === null && run(command)),
-    [run, parts],
-  )
-  useEffect(() => bridge.onCommand(run), [bridge, run])
+  const [parts] = useState((): WindowParts => {
+    const overlay = createStore<Overlay>(
+      isBackFromLanguageChange() ? { settings: 'language' } : null,
+    )
+    return { bridge, notes, layout, overlay, filePickers, searchField }
+  })
+  const commands = useCommandTable(parts)
   useEffect(() => followTitle(notes), [notes])
   useEffect(() => keepFocus(document.body, '[data-pane]'), [])
   const { draft } = useStore(notes.browse)
@@ -101,142 +70,146 @@ function Shell({ bridge, notes, status, layout, appearanceStore }: Models) {
   }, [draft, layout])
 
   const { kind } = useStore(status.connection)
-  const what = useStore(over)
   const { screen } = useStore(layout)
-  const close = () => over.set(null)
-  const showNote = (): void => {
-    layout.show('notes')
-    layout.reveal('main')
-  }
+  const beforeMain = <BeforeMain layout={layout} />
   return (
-    <>
-      <div className="window" inert={kind === 'locked'}>
-        <Panes
-          layout={layout}
-          sidebar={<Sidebar layout={layout} run={run} keysOf={keysOf} />}
-          list={
-            <ListPane
-              before={<BeforeList layout={layout} keysOf={keysOf} />}
-              newKeys={keysOf('note.new')}
-              searchField={searchField}
-              onChosen={() => layout.reveal('main')}
-            />
-          }
-          main={
-            <>
-              {screen === 'devices' ? (
-                <DevicesScreen before={<BeforeMain layout={layout} keysOf={keysOf} />} />
-              ) : (
+    <StatusContext value={status}>
+      <NotesContext value={notes}>
+        <CommandsContext value={commands}>
+          <div className="window" inert={kind === 'locked'}>
+            <Panes
+              layout={layout}
+              sidebar={<Sidebar layout={layout} />}
+              list={
+                <ListPane
+                  before={<BeforeList layout={layout} />}
+                  searchField={searchField}
+                  onChosen={() => layout.reveal('main')}
+                />
+              }
+              main={
                 <>
-                  <Note layout={layout} keysOf={keysOf} />
-                  <FirstRun run={run} />
+                  {screen === 'devices' ? (
+                    <DevicesContext value={devices}>
+                      <DevicesScreen before={beforeMain} />
+                    </DevicesContext>
+                  ) : (
+                    <>
+                      <WorkspaceView before={beforeMain} />
+                      <FirstRun />
+                    </>
+                  )}
+                  <FailureStrip
+                    unsent={notes.sessions.unsent}
+                    otherDevice={notes.editRecovery.otherDevice}
+                  />
                 </>
-              )}
-              <FailureStrip
-                unsent={notes.sessions.unsent}
-                strangers={notes.editRecovery.strangers}
-              />
-            </>
-          }
-        >
-          <ContextMenu
-            notes={notes}
-            keysOf={keysOf}
-            blockedOf={(id) => disabledReason(id, parts)}
-            run={run}
-          />
-        </Panes>
-        <ImportDrop pickers={filePickers} />
-      </div>
-      <NoteDialogs />
-      {what === 'switcher' ? <Switcher onClose={close} onChosen={showNote} /> : null}
-      {what === 'palette' ? (
-        <Palette
-          keysOf={keysOf}
-          blockedOf={(command) => disabledReason(command, parts)}
-          run={run}
-          onClose={close}
-          onNote={showNote}
-        />
-      ) : null}
-      {what === 'import' ? (
-        <ImportStart
-          onFiles={() => run('files.import-files')}
-          onFolder={() => run('files.import-folder')}
-          onClose={close}
-        />
-      ) : null}
-      {what === 'details' ? <Details onClose={close} /> : null}
-      {typeof what === 'object' && what !== null ? (
-        <SettingsDialog
-          bridge={bridge}
-          appearanceStore={appearanceStore}
-          page={what.settings}
-          onPage={(settings) => over.set({ settings })}
-          onNote={showNote}
-          onClose={close}
-        />
-      ) : null}
-      <NoticeBar notices={notes.notices} />
-      {kind === 'locked' ? <Locked /> : null}
-    </>
+              }
+            >
+              <ContextMenu />
+            </Panes>
+            <ImportDrop pickers={filePickers} />
+          </div>
+          <NoteDialogs />
+          <OpenOverlay {...parts} />
+          <NoticeBar notices={notes.notices} />
+          {kind === 'locked' ? <Locked /> : null}
+        </CommandsContext>
+      </NotesContext>
+    </StatusContext>
   )
 }
 
-/** Fonts differ in width, so the editor measures its text again once a font has loaded. */
-function useMeasuredFace(appearanceStore: AppearanceStore, notes: Notes): void {
+/** Also runs the commands that come from the keyboard, the mouse's side buttons and the native menu. */
+function useCommandTable(parts: WindowParts): Commands {
+  const { bridge, notes } = parts
+  const run = useMemo(() => {
+    const actions = createActions(parts)
+    return (command: CommandId): void => {
+      if (notes.notices.report(disabledReason(command, parts))) actions[command]()
+    }
+  }, [parts, notes])
   useEffect(() => {
-    const measure = () => void document.fonts.ready.then(() => notes.editor.get()?.requestMeasure())
-    // The first render waits only briefly for fonts, and may have used a fallback font.
-    measure()
-    return appearanceStore.subscribe(measure)
-  }, [appearanceStore, notes])
+    const canRun = (command: CommandId): boolean => disabledReason(command, parts) === null
+    const stops = [
+      listenForKeys(bridge.shell, run, canRun),
+      listenForBackAndForward((command) => canRun(command) && run(command)),
+      bridge.onCommand(run),
+    ]
+    return () => {
+      for (const stop of stops) stop()
+    }
+  }, [bridge, run, parts])
+  const changes = useStore(changedShortcuts)
+  return useMemo(
+    () => ({
+      run,
+      keysOf: keysIn(bridge.shell, changes),
+      disabledReason: (command) => disabledReason(command, parts),
+    }),
+    [bridge, run, changes, parts],
+  )
 }
 
-interface BarProps {
-  readonly layout: Layout
-  readonly keysOf: (command: CommandId) => string | null
-}
-
-function Note({ layout, keysOf }: BarProps) {
-  const model = useStatusModel()
-  const isRemoved = useSelected(model.status, (status) => status?.device.role === 'removed')
-  const names = useStore(model.names)
+function OpenOverlay({ bridge, layout, overlay }: WindowParts) {
+  const open = useStore(overlay)
+  const { run } = useCommands()
+  const close = () => overlay.set(null)
+  const showNote = () => layout.showNotes('main')
+  if (open === null) return null
+  if (open === 'switcher') return <Switcher onClose={close} onChosen={showNote} />
+  if (open === 'palette') return <Palette onClose={close} onNote={showNote} />
+  if (open === 'details') return <Details onClose={close} />
+  if (open === 'import')
+    return (
+      <ImportStart
+        onFiles={() => run('files.import-files')}
+        onFolder={() => run('files.import-folder')}
+        onClose={close}
+      />
+    )
   return (
-    <WorkspaceView
-      before={<BeforeMain layout={layout} keysOf={keysOf} />}
-      closed={isRemoved ? t('This device was removed from the group.') : null}
-      nameOf={(author) => names.get(author) ?? null}
-      keysOf={keysOf}
+    <SettingsDialog
+      bridge={bridge}
+      page={open.settings}
+      onPage={(settings) => overlay.set({ settings })}
+      onNote={showNote}
+      onClose={close}
     />
   )
 }
 
-/** Buttons before a pane's title that reveal the hidden panes to its left. */
-function BeforeList({ layout, keysOf }: BarProps) {
-  const state = useStore(layout)
-  if (state.mode === 'narrow') return <Back label={t('Back to the sidebar')} layout={layout} />
-  return visiblePanes(state).includes('sidebar') ? null : (
-    <ShowSidebar layout={layout} keysOf={keysOf} />
-  )
+/** Fonts differ in width, so the editor measures its text again once a font has loaded. */
+function useMeasuredFace(notes: Notes): void {
+  useEffect(() => {
+    const measure = () => void document.fonts.ready.then(() => notes.editor.get()?.requestMeasure())
+    // The first render waits only briefly for fonts, and may have used a fallback font.
+    measure()
+    return appearance.subscribe(measure)
+  }, [notes])
 }
 
-function BeforeMain({ layout, keysOf }: BarProps) {
+interface BarProps {
+  readonly layout: Layout
+}
+
+/** Buttons before a pane's title that reveal the hidden panes to its left. */
+function BeforeList({ layout }: BarProps) {
+  const state = useStore(layout)
+  if (state.mode === 'narrow') return <Back layout={layout} />
+  return visiblePanes(state).includes('sidebar') ? null : <ShowSidebar layout={layout} />
+}
+
+function BeforeMain({ layout }: BarProps) {
+  const { keysOf } = useCommands()
   const state = useStore(layout)
   const { mode, screen } = state
-  if (mode === 'narrow') {
-    return (
-      <Back
-        label={screen === 'notes' ? t('Back to notes') : t('Back to the sidebar')}
-        layout={layout}
-      />
-    )
-  }
+  if (mode === 'narrow') return <Back layout={layout} toNotes={screen === 'notes'} />
   const visible = visiblePanes(state)
   if (visible.includes('list')) return null
   return (
     <>
-      {visible.includes('sidebar') ? null : <ShowSidebar layout={layout} keysOf={keysOf} />}
+      {visible.includes('sidebar') ? null : <ShowSidebar layout={layout} />}
       {screen === 'notes' ? (
         <IconButton
           label={t('Show the list')}
@@ -250,7 +223,8 @@ function BeforeMain({ layout, keysOf }: BarProps) {
   )
 }
 
-function ShowSidebar({ layout, keysOf }: BarProps) {
+function ShowSidebar({ layout }: BarProps) {
+  const { keysOf } = useCommands()
   return (
     <IconButton
       label={t('Show the sidebar')}
@@ -262,7 +236,8 @@ function ShowSidebar({ layout, keysOf }: BarProps) {
   )
 }
 
-function Back({ label, layout }: { readonly label: string; readonly layout: Layout }) {
+function Back({ layout, toNotes }: BarProps & { readonly toNotes?: boolean }) {
+  const label = toNotes ? t('Back to notes') : t('Back to the sidebar')
   return (
     <IconButton label={label} onClick={() => layout.back()}>
       <ChevronLeft size={20} aria-hidden />

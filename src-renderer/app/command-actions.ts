@@ -1,16 +1,9 @@
-import { moveLineDown, moveLineUp } from '@codemirror/commands'
-import { openSearchPanel } from '@codemirror/search'
-import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandId, neededBy } from '../../src-shared/ipc/commands.ts'
 import { bulkConfirmMin } from '../../src-shared/ipc/contract.ts'
 import { noteLink } from '../../src-shared/ipc/note-link.ts'
 import type { WindowBridge } from '../bridge.ts'
-import { makeLink, toggleMark, toggleTask } from '../notes/editor/markdown-keys.ts'
-import { followAtCursor } from '../notes/editor/preview/following.ts'
-import { toggleReading, toggleSource } from '../notes/editor/preview/mode-switch.ts'
-import { inOneGo, redoWithGroups, undoWithGroups } from '../notes/editor/undo-groups.ts'
 import type { FilePickers } from '../notes/import/import-drop.tsx'
 import { sidebarCountsOf } from '../notes/list/browse.ts'
 import type { NoteDialog, Notes } from '../notes/notes.ts'
@@ -21,10 +14,10 @@ import { exportNotes } from './export-notes.ts'
 import type { Layout, Pane } from './layout-store.ts'
 import { visiblePanes } from './layout-store.ts'
 import { navigationActions, navigationDisabledReason } from './navigation-actions.ts'
-import { writingActions } from './writing-actions.ts'
+import { isInField, writingActions } from './writing-actions.ts'
 
 /** The overlay that is open above the panes. */
-export type Over =
+export type Overlay =
   | 'switcher'
   | 'palette'
   | 'details'
@@ -36,7 +29,7 @@ export interface WindowParts {
   readonly bridge: WindowBridge
   readonly notes: Notes
   readonly layout: Layout
-  readonly over: Store<Over>
+  readonly overlay: Store<Overlay>
   readonly filePickers: { current: FilePickers | null }
   readonly searchField: { current: HTMLInputElement | null }
 }
@@ -45,39 +38,30 @@ type Actions = Readonly<Record<CommandId, () => void>>
 
 /** What each command does: one table, for the keys, the palette, the buttons and the native menu. */
 export function createActions(parts: WindowParts): Actions {
-  const { bridge, notes, layout, over, filePickers, searchField } = parts
+  const { bridge, notes, layout, overlay, filePickers, searchField } = parts
   const note = (action: (id: string) => void) => () => {
     const id = notes.session.get()?.id ?? null
     if (id !== null) action(id)
   }
-  const editor = (action: (view: EditorView) => unknown) => () => {
-    const view = notes.editor.get()
-    if (view === null) return
-    view.focus()
-    action(view)
-  }
   const show = (kind: 'all' | 'pinned' | 'trash') => () => {
-    layout.show('notes')
     notes.browse.show({ kind })
-    layout.reveal('list')
+    layout.showNotes('list')
   }
   const openDialog = (what: Exclude<NoteDialog, 'empty-trash' | 'trash-shown' | null>) =>
     note(() => {
-      layout.show('notes')
-      layout.reveal('main')
+      layout.showNotes('main')
       notes.openDialog.set(what)
     })
   const actions: Actions = {
     ...writingActions(bridge, notes),
     ...navigationActions(notes, layout),
     'note.new': () => {
-      layout.show('notes')
-      layout.reveal('main')
+      layout.showNotes('main')
       notes.newNote()
     },
-    'note.switch': () => over.set('switcher'),
-    'app.commands': () => over.set('palette'),
-    'files.import': () => over.set('import'),
+    'note.switch': () => overlay.set('switcher'),
+    'app.commands': () => overlay.set('palette'),
+    'files.import': () => overlay.set('import'),
     'files.import-files': () => filePickers.current?.files(),
     'files.import-folder': () => filePickers.current?.folder(),
     'files.undo-import': () => notes.imports.confirmUndo(),
@@ -85,13 +69,8 @@ export function createActions(parts: WindowParts): Actions {
     'list.export': () => void exportList(parts),
     'note.export': () => void exportNotes(parts, notes.organise.chosen()),
     'files.list': () => notes.openDialog.set('files'),
-    'edit.undo': () => (isInField() ? document.execCommand('undo') : editor(undoWithGroups)()),
-    'edit.redo': () => (isInField() ? document.execCommand('redo') : editor(redoWithGroups)()),
-    'find.here': editor(openSearchPanel),
     'find.all': () => {
-      layout.show('notes')
-      notes.browse.show({ kind: 'all' })
-      layout.reveal('list')
+      show('all')()
       // The field may have been hidden until now.
       requestAnimationFrame(() => searchField.current?.select())
     },
@@ -131,15 +110,6 @@ export function createActions(parts: WindowParts): Actions {
       show('trash')()
       notes.openDialog.set('empty-trash')
     },
-    'format.bold': editor(toggleMark('**')),
-    'format.italic': editor(toggleMark('*')),
-    'format.link': editor(makeLink),
-    'line.up': editor(inOneGo(moveLineUp)),
-    'line.down': editor(inOneGo(moveLineDown)),
-    'format.task': editor(inOneGo(toggleTask)),
-    'link.follow': editor((view) => followAtCursor(view, new KeyboardEvent('keydown'))),
-    'view.reading': editor(toggleReading),
-    'view.source': editor(toggleSource),
     'view.sidebar': () => layout.toggleSidebar(),
     'view.list': () => layout.toggleList(),
     'view.editor': () => {
@@ -151,18 +121,18 @@ export function createActions(parts: WindowParts): Actions {
     'show.all': show('all'),
     'show.pinned': show('pinned'),
     'show.trash': show('trash'),
-    'backups.open': () => over.set({ settings: 'backups' }),
-    'mirror.open': () => over.set({ settings: 'mirror' }),
-    'look.appearance': () => over.set({ settings: 'appearance' }),
-    'settings.open': () => over.set({ settings: 'appearance' }),
-    'settings.language': () => over.set({ settings: 'language' }),
-    'settings.shortcuts': () => over.set({ settings: 'shortcuts' }),
-    'devices.open': () => layout.show('devices'),
+    'backups.open': () => overlay.set({ settings: 'backups' }),
+    'mirror.open': () => overlay.set({ settings: 'mirror' }),
+    'look.appearance': () => overlay.set({ settings: 'appearance' }),
+    'settings.open': () => overlay.set({ settings: 'appearance' }),
+    'settings.language': () => overlay.set({ settings: 'language' }),
+    'settings.shortcuts': () => overlay.set({ settings: 'shortcuts' }),
+    'devices.open': () => layout.showDevices(),
     'devices.add': () => {
-      layout.show('devices')
+      layout.showDevices()
       requestAnimationFrame(() => document.querySelector<HTMLElement>('.by-address input')?.focus())
     },
-    'status.details': () => over.set('details'),
+    'status.details': () => overlay.set('details'),
   }
   return actions
 }
@@ -221,19 +191,14 @@ async function copyLink(id: NoteId, { notices }: Notes): Promise<void> {
   notices.notify(t('Link copied. It opens this note on any of your devices with the Quire app.'))
 }
 
-function isInField(): boolean {
-  const focused = document.activeElement
-  return focused instanceof HTMLInputElement || focused instanceof HTMLTextAreaElement
-}
-
 function cyclePane({ layout, notes }: WindowParts, step: number): void {
   const panes = visiblePanes(layout.get())
-  const inside = document.activeElement?.closest<HTMLElement>('[data-pane]')?.dataset.pane
-  const at = panes.indexOf(inside as Pane)
+  const focusedPane = document.activeElement?.closest<HTMLElement>('[data-pane]')?.dataset.pane
+  const at = panes.indexOf(focusedPane as Pane)
   const { workspace } = notes
   const halves = layout.get().screen === 'notes' ? workspace.get().panes : []
   const half = halves[halves.findIndex(({ key }) => key === workspace.get().active) + step]
-  if (inside === 'main' && half !== undefined) {
+  if (focusedPane === 'main' && half !== undefined) {
     workspace.select(half.active)
     return workspace.focus()
   }

@@ -1,6 +1,8 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandId, commands } from '../../src-shared/ipc/commands.ts'
-import type { MenuRequest, Notes } from '../notes/notes.ts'
+import type { MenuRequest } from '../notes/notes.ts'
+import { useNotes } from '../notes/notes.ts'
+import { useCommands } from '../notes/window-context.ts'
 import { Menu } from '../ui/menu.tsx'
 import { useStore } from '../ui/store.ts'
 
@@ -36,21 +38,16 @@ const ofOneNote: ReadonlySet<CommandId> = new Set([
   'note.history',
 ])
 
-interface ContextMenuProps {
-  readonly notes: Notes
-  readonly keysOf: (command: CommandId) => string | null
-  readonly blockedOf: (command: CommandId) => string | null
-  readonly run: (command: CommandId) => void
-}
-
-export function ContextMenu({ notes, keysOf, blockedOf, run }: ContextMenuProps) {
+export function ContextMenu() {
+  const notes = useNotes()
+  const { run, keysOf, disabledReason } = useCommands()
   const menu = useStore(notes.menu)
   const picked = useStore(notes.organise.picked)
   if (menu === null) return null
   const isSeveral = menu.about === 'note' && picked.size > 1
   const items = commands
     .filter(({ id }) => about[menu.about].includes(id) && !(isSeveral && ofOneNote.has(id)))
-    .filter(({ id }) => blockedOf(id) === null)
+    .filter(({ id }) => disabledReason(id) === null)
     .map(({ id, label }) => ({ key: id, label: t(label), keys: keysOf(id) }))
   return (
     <Menu

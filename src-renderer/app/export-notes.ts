@@ -36,8 +36,7 @@ const namedMax = 5
 function missingText(paths: readonly string[]): readonly string[] {
   const count = paths.length
   if (count === 0) return []
-  const more = count > namedMax ? [t('{count, number} more', { count: count - namedMax })] : []
-  const names = listed([...paths.slice(0, namedMax), ...more])
+  const names = listed(paths, namedMax)
   return [
     t(
       '{count, plural, one {# attachment isn’t on this device and was} other {# attachments aren’t on this device and were}} left out: {names}.',

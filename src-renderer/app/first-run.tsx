@@ -1,13 +1,14 @@
 import { MonitorSmartphone, Upload } from 'lucide-react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import { useNotes } from '../notes/notes.ts'
+import { useCommands } from '../notes/window-context.ts'
 import { Button } from '../ui/button.tsx'
 import { useSelected } from '../ui/store.ts'
 import './first-run.css'
 
 /** Two ways to bring notes in, offered until there is a first note. */
-export function FirstRun({ run }: { readonly run: (command: CommandId) => void }) {
+export function FirstRun() {
+  const { run } = useCommands()
   const { store } = useNotes()
   const isEmpty = useSelected(store, ({ phase, byId }) => phase !== 'loading' && byId.size === 0)
   if (!isEmpty) return null

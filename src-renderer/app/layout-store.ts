@@ -1,4 +1,4 @@
-import { tryToStore } from '../ui/storage.ts'
+import { fieldsOf, parseJson, tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 
 /** `wide`: three panes side by side. `middle`: the sidebar slides over. `narrow`: one pane at a time. */
@@ -28,7 +28,9 @@ export interface Layout extends Readable<LayoutState> {
   /** In the `narrow` layout: goes to the previous pane. */
   back(): void
   closeOver(): void
-  show(screen: LayoutState['screen']): void
+  /** Switches to the notes screen, and makes the pane visible. */
+  showNotes(pane: Pane): void
+  showDevices(): void
   resize(pane: 'sidebar' | 'list', width: number): void
 }
 
@@ -42,16 +44,16 @@ const narrowBelow = 620
 const middleUpTo = 900
 
 export function createLayout(): Layout {
+  const stored = fieldsOf(parseJson(localStorage.getItem(key)))
   const store = createStore<LayoutState>({
     mode: modeOf(innerWidth),
-    sidebar: true,
-    list: true,
+    sidebar: stored.sidebar !== false,
+    list: stored.list !== false,
     isSidebarOver: false,
     pane: 'list',
-    sidebarWidth: widths.sidebar.usual,
-    listWidth: widths.list.usual,
+    sidebarWidth: validWidth('sidebar', stored.sidebarWidth),
+    listWidth: validWidth('list', stored.listWidth),
     screen: 'notes',
-    ...remembered(),
   })
   addEventListener('resize', () => store.merge({ mode: modeOf(innerWidth) }))
   const save = (part: Partial<LayoutState>): void => {
@@ -95,9 +97,13 @@ export function createLayout(): Layout {
         pane: store.get().pane === 'main' && store.get().screen === 'notes' ? 'list' : 'sidebar',
       }),
     closeOver: () => store.merge({ isSidebarOver: false }),
-    show: (screen) => {
-      store.merge({ screen })
-      if (screen === 'devices') reveal('main')
+    showNotes: (pane) => {
+      store.merge({ screen: 'notes' })
+      reveal(pane)
+    },
+    showDevices: () => {
+      store.merge({ screen: 'devices' })
+      reveal('main')
     },
     resize: (pane, width) => {
       const { min, max } = widths[pane]
@@ -108,14 +114,8 @@ export function createLayout(): Layout {
 }
 
 /** The visible panes, in the order in which F6 visits them. */
-export function visiblePanes({
-  mode,
-  sidebar,
-  list,
-  isSidebarOver,
-  pane,
-  screen,
-}: LayoutState): readonly Pane[] {
+export function visiblePanes(state: LayoutState): readonly Pane[] {
+  const { mode, sidebar, list, isSidebarOver, pane, screen } = state
   if (mode === 'narrow') return [pane]
   const visible: Pane[] = ['main']
   if (list && screen === 'notes') visible.unshift('list')
@@ -128,20 +128,7 @@ function modeOf(width: number): LayoutMode {
   return width <= middleUpTo ? 'middle' : 'wide'
 }
 
-function remembered(): Partial<LayoutState> {
-  try {
-    const stored = JSON.parse(localStorage.getItem(key) ?? '{}') as Partial<LayoutState>
-    return {
-      ...(typeof stored.sidebar === 'boolean' ? { sidebar: stored.sidebar } : {}),
-      ...(typeof stored.list === 'boolean' ? { list: stored.list } : {}),
-      ...(isWidth('sidebar', stored.sidebarWidth) ? { sidebarWidth: stored.sidebarWidth } : {}),
-      ...(isWidth('list', stored.listWidth) ? { listWidth: stored.listWidth } : {}),
-    }
-  } catch {
-    return {} // corrupt value: use the defaults
-  }
-}
-
-function isWidth(pane: 'sidebar' | 'list', width: unknown): width is number {
-  return typeof width === 'number' && width >= widths[pane].min && width <= widths[pane].max
+function validWidth(pane: 'sidebar' | 'list', width: unknown): number {
+  const { min, usual, max } = widths[pane]
+  return typeof width === 'number' && width >= min && width <= max ? width : usual
 }

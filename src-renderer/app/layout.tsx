@@ -35,6 +35,14 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
     window.addEventListener('keydown', close)
     return () => window.removeEventListener('keydown', close)
   }, [isOver, layout])
+  const splitter = (pane: 'sidebar' | 'list', label: string, width: number) => (
+    <Splitter
+      {...{ label, width }}
+      {...widths[pane]}
+      onResize={(to) => layout.resize(pane, to)}
+      onReset={() => layout.resize(pane, widths[pane].usual)}
+    />
+  )
   return (
     <main ref={frame} className={classes('panes', mode)}>
       <h1 className="unseen">Quire</h1>
@@ -46,15 +54,9 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
       >
         {sidebar}
       </section>
-      {mode === 'wide' && visible.includes('sidebar') ? (
-        <Splitter
-          label={t('Sidebar width')}
-          width={sidebarWidth}
-          {...widths.sidebar}
-          onResize={(width) => layout.resize('sidebar', width)}
-          onReset={() => layout.resize('sidebar', widths.sidebar.usual)}
-        />
-      ) : null}
+      {mode === 'wide' && visible.includes('sidebar')
+        ? splitter('sidebar', t('Sidebar width'), sidebarWidth)
+        : null}
       <section
         className="pane list"
         data-pane="list"
@@ -64,15 +66,9 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
       >
         {list}
       </section>
-      {mode !== 'narrow' && visible.includes('list') ? (
-        <Splitter
-          label={t('List width')}
-          width={listWidth}
-          {...widths.list}
-          onResize={(width) => layout.resize('list', width)}
-          onReset={() => layout.resize('list', widths.list.usual)}
-        />
-      ) : null}
+      {mode !== 'narrow' && visible.includes('list')
+        ? splitter('list', t('List width'), listWidth)
+        : null}
       <section
         className="pane main"
         aria-label={t('Main content')}

@@ -17,12 +17,8 @@ export function navigationActions(
   layout: Layout,
 ): Record<NavigationCommand, () => void> {
   const { workspace } = notes
-  const showMain = (): void => {
-    layout.show('notes')
-    layout.reveal('main')
-  }
   const inMain = (action: (tab: Tab) => void) => (): void => {
-    showMain()
+    layout.showNotes('main')
     action(activeTab(activePane(workspace.get())))
     workspace.focus()
   }
@@ -37,7 +33,7 @@ export function navigationActions(
       inMain(layout.get().screen === 'notes' ? () => workspace.go(-1) : () => undefined)(),
     'go.forward': inMain(() => workspace.go(1)),
     'go.today': () => {
-      showMain()
+      layout.showNotes('main')
       void openToday(notes)
     },
     'go.tasks': inMain(() => workspace.open({ kind: 'tasks' })),
@@ -46,7 +42,7 @@ export function navigationActions(
       workspace.open({ kind: 'graph', around: notes.browse.get().current }, { where: 'beside' }),
     ),
     'go.backlinks': () => {
-      showMain()
+      layout.showNotes('main')
       const isOpening = notes.backlinks.get() === 'closed'
       flushSync(() => notes.backlinks.set(isOpening ? 'open' : 'closed'))
       const panel = document.querySelector<HTMLElement>('.is-active .backlinks')
@@ -55,7 +51,7 @@ export function navigationActions(
     },
     'template.insert': () => notes.openDialog.set('template'),
     'template.new': () => {
-      showMain()
+      layout.showNotes('main')
       notes.openDialog.set('from-template')
     },
     'tab.new': inMain(() => notes.newNote('', 'tab')),

@@ -1,7 +1,8 @@
 import { t } from '../../src-shared/i18n/translate.ts'
-import { type CommandId, commands } from '../../src-shared/ipc/commands.ts'
+import { commands } from '../../src-shared/ipc/commands.ts'
 import { useNoteChoices } from '../notes/list/switcher.tsx'
 import { useNotes } from '../notes/notes.ts'
+import { useCommands } from '../notes/window-context.ts'
 import { whereFor } from '../notes/workspace/open-options.ts'
 import { Picker, type PickerItem } from '../ui/picker.tsx'
 
@@ -9,16 +10,14 @@ import { Picker, type PickerItem } from '../ui/picker.tsx'
 const notesMax = 8
 
 interface PaletteProps {
-  readonly keysOf: (command: CommandId) => string | null
-  readonly blockedOf: (command: CommandId) => string | null
-  readonly run: (command: CommandId) => void
   readonly onClose: () => void
   /** Called when the user chose a note, to reveal the note pane. */
   readonly onNote: () => void
 }
 
 /** Lists all commands and, once the user types, matching notes too: users look for both here. */
-export function Palette({ keysOf, blockedOf, run, onClose, onNote }: PaletteProps) {
+export function Palette({ onClose, onNote }: PaletteProps) {
+  const { run, keysOf, disabledReason } = useCommands()
   const notes = useNotes()
   const named = useNoteChoices(notesMax)
   const choices = (typed: string): readonly PickerItem[] => {
@@ -33,7 +32,7 @@ export function Palette({ keysOf, blockedOf, run, onClose, onNote }: PaletteProp
       .map(({ id, label }) => ({
         key: id,
         label,
-        blocked: blockedOf(id),
+        blocked: disabledReason(id),
         ...(keysOf(id) === null ? {} : { hint: <kbd>{keysOf(id)}</kbd> }),
       }))
     if (typed.trim() === '') return found

@@ -1,27 +1,33 @@
-import { Archive, Download, PanelLeftClose, Settings, Upload } from 'lucide-react'
+import {
+  Archive,
+  CalendarDays,
+  Download,
+  ListChecks,
+  PanelLeftClose,
+  Settings,
+  Upload,
+  Waypoints,
+} from 'lucide-react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandId, labelOf } from '../../src-shared/ipc/commands.ts'
 import { BackupLine, MirrorLine } from '../backup/backup-line.tsx'
 import { SidebarNav } from '../notes/list/sidebar-nav.tsx'
+import { SidebarRow } from '../notes/list/sidebar-row.tsx'
 import { useNotes } from '../notes/notes.ts'
+import { useCommands } from '../notes/window-context.ts'
 import { GroupPanel } from '../status/group-panel.tsx'
 import { useStatus } from '../status/status-store.ts'
 import { IconButton } from '../ui/button.tsx'
 import { MenuButton } from '../ui/menu-button.tsx'
 import { useStore } from '../ui/store.ts'
 import type { Layout } from './layout-store.ts'
-import { PageRows } from './page-rows.tsx'
 import './sidebar.css'
 
-interface SidebarProps {
-  readonly layout: Layout
-  readonly run: (command: CommandId) => void
-  readonly keysOf: (command: CommandId) => string | null
-}
-
-export function Sidebar({ layout, run, keysOf }: SidebarProps) {
+export function Sidebar({ layout }: { readonly layout: Layout }) {
+  const { run, keysOf } = useCommands()
   const { mode, screen } = useStore(layout)
   const { unconfirmed } = useNotes()
+  const imports = importCommands.map((id) => ({ key: id, label: t(labelOf(id)), keys: keysOf(id) }))
   return (
     <>
       <header className="pane-bar sidebar-bar">
@@ -48,19 +54,17 @@ export function Sidebar({ layout, run, keysOf }: SidebarProps) {
           onDetails={() => run('status.details')}
           notSaved={unconfirmed.notSaved}
         />
-        <SidebarNav
-          isElsewhere={screen === 'devices'}
-          onChosen={() => {
-            layout.show('notes')
-            layout.reveal('list')
-          }}
-        >
-          <PageRows run={run} />
+        <SidebarNav isElsewhere={screen === 'devices'} onChosen={() => layout.showNotes('list')}>
+          <SidebarRow label={t('Today')} icon={CalendarDays} onShow={() => run('go.today')} />
+          <SidebarRow label={t('Tasks')} icon={ListChecks} onShow={() => run('go.tasks')} />
+          <SidebarRow label={t('Graph')} icon={Waypoints} onShow={() => run('go.graph')} />
         </SidebarNav>
       </section>
-      <SidebarBackup run={run} />
+      <SidebarBackup />
       <footer className="sidebar-foot">
-        <ImportButton run={run} keysOf={keysOf} />
+        <MenuButton label={t('Import')} items={imports} onChoose={(id) => run(id as CommandId)}>
+          <Upload size={17} aria-hidden />
+        </MenuButton>
         <IconButton label={t('Export all notes')} onClick={() => run('files.export')}>
           <Download size={17} aria-hidden />
         </IconButton>
@@ -85,17 +89,9 @@ export function Sidebar({ layout, run, keysOf }: SidebarProps) {
 
 const importCommands = ['files.import-folder', 'files.import-files', 'files.undo-import'] as const
 
-function ImportButton({ run, keysOf }: Omit<SidebarProps, 'layout'>) {
-  const items = importCommands.map((id) => ({ key: id, label: t(labelOf(id)), keys: keysOf(id) }))
-  return (
-    <MenuButton label={t('Import')} items={items} onChoose={(id) => run(id as CommandId)}>
-      <Upload size={17} aria-hidden />
-    </MenuButton>
-  )
-}
-
 /** By itself, so that a new status does not draw the whole sidebar again. */
-function SidebarBackup({ run }: Pick<SidebarProps, 'run'>) {
+function SidebarBackup() {
+  const { run } = useCommands()
   const status = useStatus()
   return (
     <>

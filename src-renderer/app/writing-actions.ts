@@ -1,18 +1,23 @@
+import { moveLineDown, moveLineUp } from '@codemirror/commands'
 import { unfoldAll } from '@codemirror/language'
-import type { Command } from '@codemirror/view'
+import { openSearchPanel } from '@codemirror/search'
+import type { EditorView } from '@codemirror/view'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import { errorMessage, type WindowBridge } from '../bridge.ts'
 import { foldAll, toggleFold } from '../notes/editor/folding/fold-ranges.ts'
 import { insertTable, setLineKind } from '../notes/editor/formatting/block-commands.ts'
-import { toggleMark } from '../notes/editor/markdown-keys.ts'
+import { makeLink, toggleMark, toggleTask } from '../notes/editor/markdown-keys.ts'
+import { followAtCursor } from '../notes/editor/preview/following.ts'
+import { toggleReading, toggleSource } from '../notes/editor/preview/mode-switch.ts'
 import { startProperty } from '../notes/editor/properties/properties.ts'
+import { inOneGo, redoWithGroups, undoWithGroups } from '../notes/editor/undo-groups.ts'
 import type { Notes } from '../notes/notes.ts'
 import type { PaperFormat } from '../notes/paper/paper.ts'
 
-/** The commands that format, fold and print the open note. */
+/** The commands that edit, format, fold and print the open note. */
 export function writingActions(bridge: WindowBridge, notes: Notes) {
-  const inEditor = (command: Command) => (): void => {
+  const inEditor = (command: (view: EditorView) => unknown) => (): void => {
     const view = notes.editor.get()
     view?.focus()
     if (view !== null) command(view)
@@ -33,6 +38,18 @@ export function writingActions(bridge: WindowBridge, notes: Notes) {
     'note.print': onPaper('print'),
     'note.pdf': onPaper('pdf'),
     'note.html': onPaper('html'),
+    'edit.undo': () => (isInField() ? document.execCommand('undo') : inEditor(undoWithGroups)()),
+    'edit.redo': () => (isInField() ? document.execCommand('redo') : inEditor(redoWithGroups)()),
+    'find.here': inEditor(openSearchPanel),
+    'line.up': inEditor(inOneGo(moveLineUp)),
+    'line.down': inEditor(inOneGo(moveLineDown)),
+    'link.follow': inEditor((view) => followAtCursor(view, new KeyboardEvent('keydown'))),
+    'view.reading': inEditor(toggleReading),
+    'view.source': inEditor(toggleSource),
+    'format.bold': inEditor(toggleMark('**')),
+    'format.italic': inEditor(toggleMark('*')),
+    'format.link': inEditor(makeLink),
+    'format.task': inEditor(inOneGo(toggleTask)),
     'note.property': inEditor(startProperty),
     'format.strikethrough': inEditor(toggleMark('~~')),
     'format.highlight': inEditor(toggleMark('==')),
@@ -50,4 +67,9 @@ export function writingActions(bridge: WindowBridge, notes: Notes) {
     'fold.none': inEditor(unfoldAll),
     'view.outline': () => notes.showsOutline.set(!notes.showsOutline.get()),
   } satisfies Partial<Record<CommandId, () => void>>
+}
+
+export function isInField(): boolean {
+  const focused = document.activeElement
+  return focused instanceof HTMLInputElement || focused instanceof HTMLTextAreaElement
 }

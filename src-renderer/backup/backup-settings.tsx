@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import { errorText, fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
@@ -7,6 +7,7 @@ import type { CallError } from '../../src-shared/ipc/contract.ts'
 import { unlessLost, type WindowBridge } from '../bridge.ts'
 import { Button, classes } from '../ui/button.tsx'
 import { useNow } from '../ui/time.ts'
+import { useLoaded } from '../ui/use-loaded.ts'
 import { backupTime, summaryOf } from './backup-time.ts'
 import { FolderField } from './folder-field.tsx'
 import { RestoreNotes } from './restore-notes.tsx'
@@ -19,26 +20,18 @@ interface BackupSettingsProps {
 
 export function BackupSettings({ bridge, status }: BackupSettingsProps) {
   const [folder, setFolder] = useState(status.folder ?? status.lastFolder ?? '')
-  const [backups, setBackups] = useState<readonly BackupInfo[]>([])
   const [restoring, setRestoring] = useState<BackupInfo | null>(null)
   const [result, setResult] = useState<{ text: string; isError: boolean } | null>(null)
   const now = useNow()
   const path = folder.trim()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each backup or verification changes the list.
-  useEffect(() => {
-    let isCurrent = true
-    bridge
-      .call('backups/list', { folder: path === '' ? null : path })
-      .then((found) => isCurrent && setBackups(found), unlessLost)
-    return () => {
-      isCurrent = false
-    }
-  }, [bridge, path, status.verifiedAt, result])
+  const list = () => bridge.call('backups/list', { folder: path || null }).catch(unlessLost)
+  // Each backup or verification changes the list.
+  const backups = useLoaded(list, [path, status.verifiedAt, result]) ?? []
 
   const run = (
     call: Promise<Outcome<unknown, CallError>>,
-    busy: string | null,
-    done: string | null,
+    busy: string | null = null,
+    done: string | null = null,
   ): void => {
     const print = (text: string | null) =>
       setResult(text === null ? null : { text, isError: false })
@@ -74,14 +67,14 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
           variant={isScheduled ? 'plain' : 'main'}
           blocked={isScheduled ? null : noFolder}
           onClick={() =>
-            run(bridge.call('backups/schedule', { folder: isScheduled ? null : path }), null, null)
+            run(bridge.call('backups/schedule', { folder: isScheduled ? null : path }))
           }
         >
           {isScheduled ? t('Turn off daily backups') : t('Back up daily')}
         </Button>
         <Button
           blocked={status.isRunning ? t('A backup is running.') : noFolder}
-          onClick={() => run(bridge.call('backups/create', { folder: path }), null, null)}
+          onClick={() => run(bridge.call('backups/create', { folder: path }))}
         >
           {t('Back up now')}
         </Button>
@@ -122,19 +115,10 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
   )
 }
 
-function detailOf({ verified, notes, device, missingFiles }: BackupInfo): string {
+function detailOf({ verified, notes, device, missingFiles: count }: BackupInfo): string {
   if (!verified) return t('Damaged')
-  const missing =
-    missingFiles === 0
-      ? []
-      : [
-          t('{count, plural, one {# attachment} other {# attachments}} missing', {
-            count: missingFiles,
-          }),
-        ]
-  return [
-    t('{count, plural, one {# note} other {# notes}}', { count: notes }),
-    ...missing,
-    device,
-  ].join(' · ')
+  const parts = [t('{count, plural, one {# note} other {# notes}}', { count: notes })]
+  if (count > 0)
+    parts.push(t('{count, plural, one {# attachment} other {# attachments}} missing', { count }))
+  return [...parts, device].join(' · ')
 }

@@ -8,11 +8,7 @@ import { useStore } from '../ui/store.ts'
 import { CodeDialog, type Purpose } from './code-dialog.tsx'
 import { useDevices } from './devices-store.ts'
 import { HostCode } from './host-code.tsx'
-
-interface Target {
-  readonly address: string
-  readonly name: string
-}
+import { Problem } from './parts.tsx'
 
 /** "192.168.1.20:4711", "[fe80::1]:4711", "desk.local:4711". */
 const addressPattern = /^(\[[0-9a-fA-F:.]+(%[\w.-]+)?\]|[\w.-]+):\d{1,5}$/
@@ -67,7 +63,7 @@ interface PickDeviceProps {
 function PickDevice({ blocked, purpose }: PickDeviceProps) {
   const discovered = useStore(useDevices()).nearby
   const nearby = discovered.filter(({ state }) => purpose === 'add' || state === 'waiting')
-  const [target, setTarget] = useState<Target | null>(null)
+  const [target, setTarget] = useState<Pick<Nearby, 'address' | 'name'> | null>(null)
   return (
     <>
       <ul className="nearby" aria-label={t('Nearby')}>
@@ -168,11 +164,7 @@ function AddressForm({ blocked, onAddress }: AddressFormProps) {
           {t('Continue')}
         </Button>
       </div>
-      {problem === null ? null : (
-        <p id={`${id}-problem`} className="problem" role="alert">
-          {problem}
-        </p>
-      )}
+      <Problem id={`${id}-problem`} text={problem} />
     </form>
   )
 }

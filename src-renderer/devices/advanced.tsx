@@ -1,6 +1,9 @@
 import { ChevronRight } from 'lucide-react'
 import { useState } from 'react'
+import type { Outcome } from '../../src-shared/base/outcome.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
+import { attempt } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
 import { DestructiveDialog } from './destructive-dialog.tsx'
@@ -9,12 +12,15 @@ import { JoinerCode } from './joiner-code.tsx'
 
 /** Rarely needed: recovery after devices were lost permanently. */
 export function Advanced() {
-  const devices = useDevices()
-  const { status } = useStore(devices)
+  const { status } = useStore(useDevices())
   const [isOpen, setOpen] = useState(false)
   if (status === null) return null
   const others = status.members.filter(({ removed, isSelf }) => !removed && !isSelf)
   const isStranded = others.length > 0 && status.cluster.leaderId === null
+  const notNeeded =
+    others.length === 0
+      ? t('This is the only device, so there is nothing to recover.')
+      : t('Enough devices are online, so recovery isn’t needed. Remove a lost device instead.')
   return (
     <details className="devices-part advanced">
       <summary>
@@ -26,18 +32,7 @@ export function Advanced() {
           'If too many of your devices are lost for good, syncing stops. This device can start a new group with its notes, and you can add your other devices again.',
         )}
       </p>
-      <Button
-        blocked={
-          isStranded
-            ? null
-            : others.length === 0
-              ? t('This is the only device, so there is nothing to recover.')
-              : t(
-                  'Enough devices are online, so recovery isn’t needed. Remove a lost device instead.',
-                )
-        }
-        onClick={() => setOpen(true)}
-      >
+      <Button blocked={isStranded ? null : notNeeded} onClick={() => setOpen(true)}>
         {t('Recover with this copy…')}
       </Button>
       {isStranded ? <JoinerCode reason="stranded" /> : null}
@@ -47,14 +42,25 @@ export function Advanced() {
 }
 
 export function RecoverDialog({ onClose }: { readonly onClose: () => void }) {
-  const devices = useDevices()
+  const { call } = useDevices()
+  const recover = async (confirm: string): Promise<Outcome<string, string>> => {
+    const recovered = await attempt(call('devices/recover', { confirm }))
+    if (!recovered.ok) return recovered
+    const { backup } = recovered.value
+    return ok(
+      t(
+        'This device is now in a new group with all its notes. The previous data is saved in {backup}.',
+        { backup },
+      ),
+    )
+  }
   return (
     <DestructiveDialog
       title={t('Recover with this copy?')}
       confirmLabel={t('Recover')}
       busy={t('Recovering…')}
-      loadConsequences={devices.recovering}
-      run={devices.recover}
+      preview={() => call('devices/recovering', null)}
+      run={recover}
       onClose={onClose}
     />
   )

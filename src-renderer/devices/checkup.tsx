@@ -3,25 +3,26 @@ import { useState } from 'react'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t, tIn } from '../../src-shared/i18n/translate.ts'
 import type { DoctorReport, Finding } from '../../src-shared/ipc/contract.ts'
+import { errorMessage } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
 import { relativeTimePhrase, useNow } from '../ui/time.ts'
 import { useDevices } from './devices-store.ts'
 
-const signs = {
-  good: { Sign: CircleCheck, word: tIn('result', 'OK') },
-  warn: { Sign: CircleAlert, word: t('Warning') },
-  bad: { Sign: CircleX, word: t('Problem') },
+const results = {
+  good: { Icon: CircleCheck, label: tIn('result', 'OK') },
+  warn: { Icon: CircleAlert, label: t('Warning') },
+  bad: { Icon: CircleX, label: t('Problem') },
 } as const
 
 /** Diagnoses connection problems between this device and the others, on request. */
 export function Checkup() {
-  const devices = useDevices()
+  const { call } = useDevices()
   const now = useNow()
   const [report, setReport] = useState<DoctorReport | string | null>(null)
   const [isBusy, setBusy] = useState(false)
   const check = async (): Promise<void> => {
     setBusy(true)
-    setReport(await devices.doctor())
+    setReport(await call('devices/doctor', null).catch(errorMessage))
     setBusy(false)
   }
   return (
@@ -52,13 +53,13 @@ export function Checkup() {
 
 function FindingLine({ finding }: { readonly finding: Finding }) {
   const { state } = finding
-  const { Sign, word } = signs[state]
+  const { Icon, label } = results[state]
   return (
     <li className="finding">
-      <Sign size={17} aria-hidden className={`finding-sign is-${state}`} />
+      <Icon size={17} aria-hidden className={`finding-sign is-${state}`} />
       <span>
         <span className="finding-what">{fieldText(finding, 'what')}</span>
-        <span className="unseen">{word}: </span>
+        <span className="unseen">{label}: </span>
         <span className="finding-detail">{fieldText(finding, 'detail')}</span>
       </span>
     </li>

@@ -1,14 +1,19 @@
 import { CircleCheck } from 'lucide-react'
 import { type SubmitEvent, useState } from 'react'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { fail } from '../../src-shared/base/outcome.ts'
+import { errorText, fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../src-shared/ipc/catching-up.ts'
+import type { CallError } from '../../src-shared/ipc/contract.ts'
+import { errorMessage } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
-import { Dialog, DialogActions } from '../ui/dialog.tsx'
-import { first } from '../ui/first-focus.ts'
+import { Confirm } from '../ui/confirm.tsx'
+import { Dialog, DialogActions, first } from '../ui/dialog.tsx'
 import { useStore } from '../ui/store.ts'
 import { CodeField, isWhole } from './code-field.tsx'
 import { useDevices } from './devices-store.ts'
+import { SyncProgress } from './parts.tsx'
 
 /** Whether the device that shows the code is added to this one's group, or this one joins it. */
 export type Purpose = 'add' | 'join'
@@ -22,56 +27,56 @@ interface CodeDialogProps {
 
 type Step =
   | { readonly kind: 'code'; readonly problem: string | null }
-  | { readonly kind: 'asking'; readonly bring: boolean }
+  | { readonly kind: 'connecting' }
+  /** The new device has notes: ask the user whether to bring them along. The code stays valid. */
   | { readonly kind: 'has-notes'; readonly warning: string | null }
   | { readonly kind: 'added'; readonly id: DeviceId }
 
 /** The steps of adding a device: enter its code, decide about its existing notes, wait until it has caught up. */
 export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps) {
-  const devices = useDevices()
+  const { call } = useDevices()
   const [code, setCode] = useState('')
   const [step, setStep] = useState<Step>({ kind: 'code', problem: null })
   const add = async (bring: boolean): Promise<void> => {
-    setStep({ kind: 'asking', bring })
-    const added = await devices.add(address, code, bring)
-    if (added.kind === 'refused') {
-      setCode('')
-      setStep({ kind: 'code', problem: added.message })
-    } else {
-      setStep(added)
-    }
+    setStep({ kind: 'connecting' })
+    const added = await call('devices/add', { address, code, bring }).catch((error: unknown) =>
+      fail<CallError>({ kind: 'failed', message: errorMessage(error) }),
+    )
+    if (added.ok) return setStep({ kind: 'added', id: added.value.id })
+    if (added.error.kind === 'newcomer-has-notes')
+      return setStep({ kind: 'has-notes', warning: fieldText(added.error, 'warning') ?? null })
+    setCode('')
+    setStep({ kind: 'code', problem: errorText(added.error) })
   }
   const submit = (event: SubmitEvent): void => {
     event.preventDefault()
     // A device that comes back always brings what only it has.
     if (isWhole(code)) void add(purpose === 'join')
   }
-  if (step.kind === 'added') return <Arriving id={step.id} onClose={onClose} />
+  if (step.kind === 'added') return <CatchingUp id={step.id} onClose={onClose} />
   if (step.kind === 'has-notes') {
     return (
-      <Dialog title={t('The new device already has notes')} onClose={onClose}>
-        <div className="dialog-body">
-          <p>
-            {step.warning === null
-              ? t(
-                  'The notes on the new device will be added to all your devices, with their version history. If you cancel, nothing changes.',
-                )
-              : t(
-                  'The notes on the new device will be added to all your devices. If you cancel, nothing changes.',
-                )}
-          </p>
-          {step.warning === null ? null : <p className="problem">{step.warning}</p>}
-        </div>
-        <DialogActions>
-          <Button onClick={onClose}>{t('Cancel')}</Button>
-          <Button variant="main" {...first} onClick={() => void add(true)}>
-            {t('Add and merge notes')}
-          </Button>
-        </DialogActions>
-      </Dialog>
+      <Confirm
+        title={t('The new device already has notes')}
+        confirmLabel={t('Add and merge notes')}
+        staysOpen
+        onConfirm={() => void add(true)}
+        onClose={onClose}
+      >
+        <p>
+          {step.warning === null
+            ? t(
+                'The notes on the new device will be added to all your devices, with their version history. If you cancel, nothing changes.',
+              )
+            : t(
+                'The notes on the new device will be added to all your devices. If you cancel, nothing changes.',
+              )}
+        </p>
+        {step.warning === null ? null : <p className="problem">{step.warning}</p>}
+      </Confirm>
     )
   }
-  const isAsking = step.kind === 'asking'
+  const isConnecting = step.kind === 'connecting'
   return (
     <Dialog
       title={purpose === 'add' ? t('Add {name}', { name }) : t('Join {name}', { name })}
@@ -80,9 +85,9 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
       <form onSubmit={submit}>
         <div className="dialog-body">
           <p>{t('Enter the code shown on that device.')}</p>
-          <CodeField value={code} isBusy={isAsking} onChange={setCode} />
+          <CodeField value={code} isBusy={isConnecting} onChange={setCode} />
           <p className="code-problem" role="status" aria-live="polite">
-            {isAsking ? t('Connecting…') : (step.problem ?? '')}
+            {isConnecting ? t('Connecting…') : (step.problem ?? '')}
           </p>
         </div>
         <DialogActions>
@@ -91,7 +96,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
             type="submit"
             variant="main"
             blocked={
-              isWhole(code) ? (isAsking ? t('Please wait.') : null) : t('Enter the whole code.')
+              isWhole(code) ? (isConnecting ? t('Please wait.') : null) : t('Enter the whole code.')
             }
           >
             {purpose === 'add' ? t('Add') : t('Join')}
@@ -103,7 +108,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
 }
 
 /** Shows the new member catching up. The user may close the dialog meanwhile. */
-function Arriving({ id, onClose }: { readonly id: DeviceId; readonly onClose: () => void }) {
+function CatchingUp({ id, onClose }: { readonly id: DeviceId; readonly onClose: () => void }) {
   const { status } = useStore(useDevices())
   const member = status?.members.find((candidate) => candidate.id === id)
   const total = status?.notes.total ?? 0
@@ -129,12 +134,7 @@ function Arriving({ id, onClose }: { readonly id: DeviceId; readonly onClose: ()
                 { holds, total },
               )}
             </p>
-            <progress
-              className="catching-up"
-              aria-label={t('Catching up')}
-              value={holds}
-              max={Math.max(1, total)}
-            />
+            <SyncProgress label={t('Catching up')} done={holds} total={total} />
           </>
         )}
       </div>

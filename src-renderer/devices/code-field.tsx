@@ -1,5 +1,5 @@
 import { t } from '../../src-shared/i18n/translate.ts'
-import { first } from '../ui/first-focus.ts'
+import { first } from '../ui/dialog.tsx'
 
 /** A code has ten digits if wrong guesses used up the previous one. */
 const codeLengths: readonly number[] = [6, 10]

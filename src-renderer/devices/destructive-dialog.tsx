@@ -1,15 +1,12 @@
-import { type SubmitEvent, useEffect, useId, useState } from 'react'
+import { type SubmitEvent, useId, useState } from 'react'
+import type { Outcome } from '../../src-shared/base/outcome.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { DestructiveAction } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
-import { Dialog, DialogActions } from '../ui/dialog.tsx'
-import { first } from '../ui/first-focus.ts'
+import { Dialog, DialogActions, first } from '../ui/dialog.tsx'
 import { richText } from '../ui/rich-text.tsx'
-
-/** The result of an action, with a message for the user. */
-export type Done =
-  | { readonly kind: 'done'; readonly message: string }
-  | { readonly kind: 'refused'; readonly message: string }
+import { useLoaded } from '../ui/use-loaded.ts'
+import { ConsequenceList, loadConsequences, notAllowedReason } from './consequences.tsx'
 
 interface DestructiveDialogProps {
   readonly title: string
@@ -17,67 +14,68 @@ interface DestructiveDialogProps {
   readonly confirmLabel: string
   /** Its label while the action runs. */
   readonly busy: string
-  readonly loadConsequences: () => Promise<DestructiveAction>
-  readonly run: (confirm: string) => Promise<Done>
+  readonly preview: () => Promise<DestructiveAction>
+  /** Either outcome is a message for the user. */
+  readonly run: (confirm: string) => Promise<Outcome<string, string>>
   readonly onClose: () => void
 }
 
 /** Confirms an irreversible action: lists the consequences and requires the user to type the device's name. */
-export function DestructiveDialog({
-  title,
-  confirmLabel,
-  busy,
-  loadConsequences,
-  run,
-  onClose,
-}: DestructiveDialogProps) {
-  const [would, setWould] = useState<DestructiveAction | null>(null)
+export function DestructiveDialog(props: DestructiveDialogProps) {
+  const { title, confirmLabel, busy, preview, run, onClose } = props
+  const consequences = useLoaded(() => loadConsequences(preview()), [])
   const [typed, setTyped] = useState('')
   const [isBusy, setBusy] = useState(false)
-  const [done, setDone] = useState<Done | null>(null)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: asked once, when it opens.
-  useEffect(() => {
-    let isCurrent = true
-    void loadConsequences().then((response) => {
-      if (isCurrent) setWould(response)
-    })
-    return () => {
-      isCurrent = false
-    }
-  }, [])
+  const [result, setResult] = useState<Outcome<string, string> | null>(null)
+  const fieldId = useId()
+  const name = consequences?.confirm ?? ''
+  const isTyped = typed.normalize().trim() === name.normalize().trim()
+  const blocked = isBusy
+    ? t('Please wait.')
+    : (notAllowedReason(consequences) ?? (isTyped ? null : t('Type {name} first.', { name })))
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault()
-    if (disabledReason(would, typed, isBusy) !== null) return
+    if (blocked !== null) return
     setBusy(true)
-    setDone(await run(typed))
+    setResult(await run(typed))
     setBusy(false)
   }
-  const isOver = done?.kind === 'done'
+  const isDone = result?.ok === true
+  const hasField = consequences?.allowed === true && !isDone
   return (
     <Dialog title={title} onClose={onClose}>
       <form onSubmit={(event) => void submit(event)}>
         <div className="dialog-body" role="status" aria-live="polite">
-          {would === null ? <p>{t('Checking…')}</p> : null}
-          {isOver ? (
-            <p className="drastic-done">{done.message}</p>
+          {isDone ? (
+            <p className="drastic-done">{result.value}</p>
           ) : (
-            <ul className="consequences">
-              {would?.lines.map((line) => (
-                <li key={line}>{line}</li>
-              ))}
-            </ul>
+            <ConsequenceList of={consequences} />
           )}
-          {done?.kind === 'refused' ? <p className="problem">{done.message}</p> : null}
+          {result?.ok === false ? <p className="problem">{result.error}</p> : null}
         </div>
-        {would?.allowed === true && !isOver ? (
-          <ConfirmField name={would.confirm} value={typed} onChange={setTyped} />
+        {hasField ? (
+          <div className="confirm-field">
+            <label htmlFor={fieldId}>
+              {richText('To confirm, type the name of this device: {name}', {
+                name: <strong>{name}</strong>,
+              })}
+            </label>
+            <input
+              id={fieldId}
+              value={typed}
+              spellCheck={false}
+              autoComplete="off"
+              {...first}
+              onChange={(event) => setTyped(event.target.value)}
+            />
+          </div>
         ) : null}
         <DialogActions>
-          <Button {...(would?.allowed === true && !isOver ? {} : first)} onClick={onClose}>
-            {isOver ? t('Done') : t('Cancel')}
+          <Button {...(hasField ? {} : first)} onClick={onClose}>
+            {isDone ? t('Done') : t('Cancel')}
           </Button>
-          {isOver ? null : (
-            <Button type="submit" variant="danger" blocked={disabledReason(would, typed, isBusy)}>
+          {isDone ? null : (
+            <Button type="submit" variant="danger" blocked={blocked}>
               {isBusy ? busy : confirmLabel}
             </Button>
           )}
@@ -85,42 +83,4 @@ export function DestructiveDialog({
       </form>
     </Dialog>
   )
-}
-
-interface ConfirmFieldProps {
-  readonly name: string
-  readonly value: string
-  readonly onChange: (value: string) => void
-}
-
-function ConfirmField({ name, value, onChange }: ConfirmFieldProps) {
-  const id = useId()
-  return (
-    <div className="confirm-field">
-      <label htmlFor={id}>
-        {richText('To confirm, type the name of this device: {name}', {
-          name: <strong>{name}</strong>,
-        })}
-      </label>
-      <input
-        id={id}
-        value={value}
-        spellCheck={false}
-        autoComplete="off"
-        {...first}
-        onChange={(event) => onChange(event.target.value)}
-      />
-    </div>
-  )
-}
-
-function disabledReason(
-  would: DestructiveAction | null,
-  typed: string,
-  isBusy: boolean,
-): string | null {
-  if (isBusy || would === null) return t('Please wait.')
-  if (!would.allowed) return would.lines.at(-1) ?? t('This isn’t possible right now.')
-  const isSame = typed.normalize().trim() === would.confirm.normalize().trim()
-  return isSame ? null : t('Type {name} first.', { name: would.confirm })
 }

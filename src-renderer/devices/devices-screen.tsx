@@ -41,17 +41,15 @@ export function DevicesScreen({ before }: DevicesScreenProps) {
           {isRemoved ? (
             <RemovedPart sentence={fieldText(status, 'sentence')} />
           ) : (
-            <p className="devices-lead">{introText(status, members)}</p>
-          )}
-          {blocked === null || status === null || isRemoved ? null : (
-            <p className="devices-why" role="status">
-              {t('You can’t add, rename or remove devices right now. {reason}', {
-                reason: blocked,
-              })}
-            </p>
-          )}
-          {isRemoved ? null : (
             <>
+              <p className="devices-lead">{introText(status, members)}</p>
+              {blocked === null || status === null ? null : (
+                <p className="devices-why" role="status">
+                  {t('You can’t add, rename or remove devices right now. {reason}', {
+                    reason: blocked,
+                  })}
+                </p>
+              )}
               <ul className="member-cards">
                 {members.map((member) => (
                   <MemberCard key={member.id} member={member} notes={status?.notes.total ?? 0} />

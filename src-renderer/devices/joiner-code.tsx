@@ -8,7 +8,8 @@ import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
 import { JoinByCode } from './add-device.tsx'
 import { useDevices } from './devices-store.ts'
-import { PairingCode } from './pairing-code.tsx'
+import { PairingCode, PairingEnded } from './pairing-code.tsx'
+import { Problem, SyncProgress } from './parts.tsx'
 
 /** Why this device may join another group. In all other cases it must leave its group first. */
 export type JoinReason = 'alone' | 'removed' | 'stranded'
@@ -43,10 +44,19 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
   // `HostCode` shows the pairings that this device hosts.
   const pairing = current?.isHost ? null : current
   const [problem, setProblem] = useState<string | null>(null)
-  const open = async (): Promise<void> => setProblem(await devices.openPairing())
+  const open = async (): Promise<void> => setProblem(await devices.showCode('open'))
   // An earlier success is not shown if the device has since been removed or left alone.
   if (pairing?.state === 'joined' && reason === null) {
-    return <Joined pairing={pairing} onClose={() => void devices.closePairing()} />
+    return (
+      <section className="devices-part">
+        <h3>{t('Joined')}</h3>
+        <p className="arrived" role="status">
+          <CircleCheck size={18} aria-hidden />{' '}
+          {fieldText(pairing, 'detail') ?? t('This device has joined.')}
+        </p>
+        <Button onClick={devices.closePairing}>{t('OK')}</Button>
+      </section>
+    )
   }
   const isOpen = pairing?.state === 'waiting' || pairing?.state === 'joining'
   // A member must leave its group before it can join another.
@@ -55,76 +65,29 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
   return (
     <section className="devices-part">
       <h3>{title}</h3>
-      {isOpen ? (
-        <Now pairing={pairing} onClose={() => void devices.closePairing()} />
-      ) : (
+      {pairing?.state === 'joining' ? <JoinProgress pairing={pairing} /> : null}
+      {pairing?.state === 'waiting' ? (
+        <PairingCode pairing={pairing}>
+          {t('Enter this code on a device that has your notes.')}
+        </PairingCode>
+      ) : null}
+      {isOpen ? null : (
         <>
           <p>{label}</p>
-          <Last pairing={pairing} />
+          {pairing === null || pairing.state === 'joined' ? null : (
+            <PairingEnded pairing={pairing} />
+          )}
           <Button onClick={() => void open()}>{t('Show a code')}</Button>
           {reason === 'alone' ? null : <JoinByCode />}
         </>
       )}
-      {problem === null ? null : (
-        <p className="problem" role="alert">
-          {problem}
-        </p>
-      )}
+      <Problem text={problem} />
     </section>
-  )
-}
-
-/** The success message, shown until the user dismisses it. */
-function Joined({ pairing, onClose }: NowProps) {
-  return (
-    <section className="devices-part">
-      <h3>{t('Joined')}</h3>
-      <p className="arrived" role="status">
-        <CircleCheck size={18} aria-hidden />{' '}
-        {fieldText(pairing, 'detail') ?? t('This device has joined.')}
-      </p>
-      <Button onClick={onClose}>{t('OK')}</Button>
-    </section>
-  )
-}
-
-function Last({ pairing }: { readonly pairing: PairingState | null }) {
-  if (pairing === null || pairing.state === 'joined') return null
-  const message = fieldText(pairing, 'detail') ?? endings[pairing.state]
-  if (message === null) return null
-  return (
-    <p className="pairing-last" role="status">
-      {message}
-    </p>
-  )
-}
-
-const endings: Readonly<Record<Exclude<PairingState['state'], 'joined'>, string | null>> = {
-  closed: null,
-  waiting: null,
-  asking: null,
-  joining: null,
-  burnt: t('A wrong code was entered three times. Show a new one.'),
-  expired: t('The code has expired. Show a new one.'),
-  failed: t('Couldn’t join. Show a new code to try again.'),
-}
-
-interface NowProps {
-  readonly pairing: PairingState
-  readonly onClose: () => void
-}
-
-function Now({ pairing, onClose }: NowProps) {
-  if (pairing.state === 'joining') return <Arriving pairing={pairing} />
-  return (
-    <PairingCode pairing={pairing} onClose={onClose}>
-      {t('Enter this code on a device that has your notes.')}
-    </PairingCode>
   )
 }
 
 /** Progress of receiving the group's notes. The numbers change constantly, so they are not announced to screen readers. */
-function Arriving({ pairing }: { readonly pairing: PairingState }) {
+function JoinProgress({ pairing }: { readonly pairing: PairingState }) {
   const { progress } = pairing
   const message =
     progress === null ? t('Looking for your other devices…') : formatJoinProgress(progress)
@@ -133,16 +96,11 @@ function Arriving({ pairing }: { readonly pairing: PairingState }) {
       <p className="own-code-who" role="status">
         {fieldText(pairing, 'detail') ?? t('Code accepted. Syncing your notes…')}
       </p>
-      {progress === null ? (
-        <progress className="catching-up" aria-label={t('Syncing your notes')} />
-      ) : (
-        <progress
-          className="catching-up"
-          aria-label={t('Syncing your notes')}
-          value={progress.done}
-          max={Math.max(1, progress.total)}
-        />
-      )}
+      <SyncProgress
+        label={t('Syncing your notes')}
+        done={progress?.done}
+        total={progress?.total ?? 1}
+      />
       <p className="own-code-more">{message}</p>
     </div>
   )

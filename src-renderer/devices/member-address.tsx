@@ -1,91 +1,64 @@
-import { type SubmitEvent, useState } from 'react'
+import { useState } from 'react'
+import type { Outcome } from '../../src-shared/base/outcome.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../src-shared/ipc/contract.ts'
-import { Button } from '../ui/button.tsx'
-import type { Done } from './destructive-dialog.tsx'
+import { attempt } from '../bridge.ts'
 import { useDevices } from './devices-store.ts'
+import { InlineForm } from './parts.tsx'
 
 /** Shows a member's last known address. If the member is offline, the user can enter another. */
 export function MemberAddress({ member }: { readonly member: MemberStatus }) {
-  const devices = useDevices()
-  const [state, setState] = useState<'calm' | 'typing' | 'looking'>('calm')
-  const [done, setDone] = useState<Done | null>(null)
-  const isHere = member.online === true
-  const [place] = member.addresses
+  const { call } = useDevices()
+  const [state, setState] = useState<'idle' | 'typing' | 'connecting'>('idle')
+  const [result, setResult] = useState<Outcome<string, string> | null>(null)
+  const isOnline = member.online === true
+  const [lastAddress] = member.addresses
   const check = async (address: string): Promise<void> => {
-    setState('looking')
-    const reached = await devices.reach(member.id, address)
-    setDone(reached)
-    setState(reached.kind === 'done' ? 'calm' : 'typing')
+    setState('connecting')
+    const reached = await attempt(call('devices/reach', { id: member.id, address }))
+    setResult(reached.ok ? ok(fieldText(reached.value, 'detail')) : reached)
+    setState(reached.ok ? 'idle' : 'typing')
   }
   return (
     <>
       <p className="member-card-place" title={member.addresses.join(', ')}>
-        {place === undefined
+        {lastAddress === undefined
           ? null
-          : isHere
-            ? place
-            : t('Last address: {address}', { address: place })}{' '}
-        {isHere || state !== 'calm' ? null : (
+          : isOnline
+            ? lastAddress
+            : t('Last address: {address}', { address: lastAddress })}{' '}
+        {isOnline || state !== 'idle' ? null : (
           <button
             type="button"
             className="member-card-elsewhere"
             onClick={() => setState('typing')}
           >
-            {place === undefined ? t('Enter address') : t('Change address')}
+            {lastAddress === undefined ? t('Enter address') : t('Change address')}
           </button>
         )}
       </p>
-      {isHere || state === 'calm' ? null : (
-        <AddressField
-          name={member.name}
-          isBusy={state === 'looking'}
-          onAddress={(address) => void check(address)}
+      {isOnline || state === 'idle' ? null : (
+        <InlineForm
+          aria-label={t('Address of {name}', { name: member.name })}
+          placeholder="192.168.1.20:4711"
+          spellCheck={false}
+          autoComplete="off"
+          confirmLabel={t('Connect')}
+          blocked={state === 'connecting' ? t('Connecting…') : null}
+          onConfirm={(address) => address !== '' && void check(address)}
           onCancel={() => {
-            setDone(null)
-            setState('calm')
+            setResult(null)
+            setState('idle')
           }}
         />
       )}
-      {isHere || done === null ? null : (
-        <p className={done.kind === 'refused' ? 'problem' : 'member-card-state'} role="status">
-          {done.message}
+      {isOnline || result === null ? null : (
+        <p className={result.ok ? 'member-card-state' : 'problem'} role="status">
+          {result.ok ? result.value : result.error}
         </p>
       )}
     </>
-  )
-}
-
-interface AddressFieldProps {
-  readonly name: string
-  readonly isBusy: boolean
-  readonly onAddress: (address: string) => void
-  readonly onCancel: () => void
-}
-
-function AddressField({ name, isBusy, onAddress, onCancel }: AddressFieldProps) {
-  const [typed, setTyped] = useState('')
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault()
-    if (!isBusy && typed.trim() !== '') onAddress(typed.trim())
-  }
-  return (
-    <form className="rename" onSubmit={submit}>
-      <input
-        aria-label={t('Address of {name}', { name })}
-        placeholder="192.168.1.20:4711"
-        value={typed}
-        spellCheck={false}
-        autoComplete="off"
-        // biome-ignore lint/a11y/noAutofocus: the person has just asked for this field.
-        autoFocus
-        onChange={(event) => setTyped(event.target.value)}
-        onKeyDown={(event) => event.key === 'Escape' && onCancel()}
-      />
-      <Button type="submit" variant="main" blocked={isBusy ? t('Connecting…') : null}>
-        {isBusy ? t('Connecting…') : t('Connect')}
-      </Button>
-      <Button onClick={onCancel}>{t('Cancel')}</Button>
-    </form>
   )
 }

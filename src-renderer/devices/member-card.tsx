@@ -1,15 +1,17 @@
 import { Crown, LogOut, Pencil, Trash2, Vote } from 'lucide-react'
-import { type SubmitEvent, useState } from 'react'
+import { useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../src-shared/ipc/catching-up.ts'
 import type { MemberStatus } from '../../src-shared/ipc/contract.ts'
-import { Button, IconButton } from '../ui/button.tsx'
+import { errorMessageOf } from '../bridge.ts'
+import { IconButton } from '../ui/button.tsx'
 import { Dot } from '../ui/dot.tsx'
 import { memberState } from '../ui/member-state.ts'
 import { useStore } from '../ui/store.ts'
 import { useNow } from '../ui/time.ts'
 import { changesDisabledReason, useDevices } from './devices-store.ts'
 import { MemberAddress } from './member-address.tsx'
+import { InlineForm, Problem, SyncProgress } from './parts.tsx'
 import { RemoveDialog } from './remove-dialog.tsx'
 
 interface MemberCardProps {
@@ -22,30 +24,38 @@ export function MemberCard({ member, notes }: MemberCardProps) {
   const devices = useDevices()
   const { status } = useStore(devices)
   const now = useNow()
-  const [state, setState] = useState<'calm' | 'renaming' | 'removing'>('calm')
+  const [state, setState] = useState<'idle' | 'renaming' | 'removing'>('idle')
   const [problem, setProblem] = useState<string | null>(null)
   const blocked = changesDisabledReason(status)
-  const isLate = isCatchingUp(member, notes)
-  const lead = async (): Promise<void> => setProblem(await devices.lead(member.id))
-  const letVote = async (): Promise<void> => setProblem(await devices.letVote(member.id))
+  const isBehind = isCatchingUp(member, notes)
+  const isAlone = status?.members.every(({ isSelf, removed }) => isSelf || removed)
+  const promote = async (call: 'devices/lead' | 'devices/vote'): Promise<void> =>
+    setProblem(await errorMessageOf(devices.call(call, { id: member.id })))
+  const rename = async (name: string): Promise<void> => {
+    setState('idle')
+    if (name === '' || name === member.name) return
+    setProblem(await errorMessageOf(devices.call('devices/rename', { id: member.id, name })))
+  }
   return (
     <li className="member-card">
-      <Dot isCatchingUp={isLate} online={member.online} isSelf={member.isSelf} />
+      <Dot isCatchingUp={isBehind} online={member.online} isSelf={member.isSelf} />
       <div className="member-card-words">
         {state === 'renaming' ? (
-          <RenameField
-            name={member.name}
-            onDone={async (name) => {
-              setState('calm')
-              if (name !== null) setProblem(await devices.rename(member.id, name))
-            }}
+          <InlineForm
+            aria-label={t('New name for {name}', { name: member.name })}
+            initial={member.name}
+            maxLength={deviceNameLengthMax}
+            onFocus={(event) => event.target.select()}
+            confirmLabel={t('Rename')}
+            onConfirm={(name) => void rename(name)}
+            onCancel={() => setState('idle')}
           />
         ) : (
           <p className="member-card-name">
             {member.name}
             {member.isSelf ? <span> {t('this device')}</span> : null}
-            {member.isLeader ? <span className="leads">{t('Leader')}</span> : null}
-            {member.role === 'learner' && !isLate ? (
+            {member.isLeader && !isAlone ? <span className="leads">{t('Leader')}</span> : null}
+            {member.role === 'learner' && !isBehind ? (
               <span className="copy" title={learnerExplanation}>
                 {t('Non-voting')}
               </span>
@@ -54,35 +64,30 @@ export function MemberCard({ member, notes }: MemberCardProps) {
         )}
         <p className="member-card-state">{memberState(member, notes, now)}</p>
         {member.isSelf ? null : <MemberAddress member={member} />}
-        {isLate && member.holds !== null ? (
-          <progress
-            className="catching-up"
-            aria-label={t('{name} is catching up', { name: member.name })}
-            value={member.holds}
-            max={Math.max(1, notes)}
+        {isBehind && member.holds !== null ? (
+          <SyncProgress
+            label={t('{name} is catching up', { name: member.name })}
+            done={member.holds}
+            total={notes}
           />
         ) : null}
-        {problem === null ? null : (
-          <p className="problem" role="alert">
-            {problem}
-          </p>
-        )}
+        <Problem text={problem} />
       </div>
       <div className="member-card-acts" hidden={state === 'renaming'}>
         {member.isLeader ? null : (
           <IconButton
             label={t('Make {name} the leader', { name: member.name })}
-            blocked={blocked ?? leadDisabledReason(member, isLate)}
-            onClick={() => void lead()}
+            blocked={blocked ?? leadDisabledReason(member, isBehind)}
+            onClick={() => void promote('devices/lead')}
           >
             <Crown size={16} aria-hidden />
           </IconButton>
         )}
-        {member.role === 'learner' && !isLate ? (
+        {member.role === 'learner' && !isBehind ? (
           <IconButton
             label={t('Make {name} a voting device', { name: member.name })}
             blocked={blocked ?? (isOffline(member) ? t('This device is offline.') : null)}
-            onClick={() => void letVote()}
+            onClick={() => void promote('devices/vote')}
           >
             <Vote size={16} aria-hidden />
           </IconButton>
@@ -102,7 +107,7 @@ export function MemberCard({ member, notes }: MemberCardProps) {
         </IconButton>
       </div>
       {state === 'removing' ? (
-        <RemoveDialog member={member} blocked={blocked} onClose={() => setState('calm')} />
+        <RemoveDialog member={member} blocked={blocked} onClose={() => setState('idle')} />
       ) : null}
     </li>
   )
@@ -117,43 +122,10 @@ function isOffline({ online, isSelf }: MemberStatus): boolean {
   return online !== true && !isSelf
 }
 
-function leadDisabledReason(member: MemberStatus, isLate: boolean): string | null {
-  if (isLate) return t('This device is still catching up.')
+function leadDisabledReason(member: MemberStatus, isBehind: boolean): string | null {
+  if (isBehind) return t('This device is still catching up.')
   if (member.role === 'learner') return learnerExplanation
   return isOffline(member) ? t('This device is offline.') : null
 }
 
 const deviceNameLengthMax = 64
-
-interface RenameFieldProps {
-  readonly name: string
-  /** Null: the name is unchanged. */
-  readonly onDone: (name: string | null) => void
-}
-
-function RenameField({ name, onDone }: RenameFieldProps) {
-  const [typed, setTyped] = useState(name)
-  const save = (event: SubmitEvent): void => {
-    event.preventDefault()
-    const entered = typed.trim()
-    onDone(entered === '' || entered === name ? null : entered)
-  }
-  return (
-    <form className="rename" onSubmit={save}>
-      <input
-        aria-label={t('New name for {name}', { name })}
-        value={typed}
-        maxLength={deviceNameLengthMax}
-        // biome-ignore lint/a11y/noAutofocus: the person has just asked for this field.
-        autoFocus
-        onFocus={(event) => event.target.select()}
-        onChange={(event) => setTyped(event.target.value)}
-        onKeyDown={(event) => event.key === 'Escape' && onDone(null)}
-      />
-      <Button type="submit" variant="main">
-        {t('Rename')}
-      </Button>
-      <Button onClick={() => onDone(null)}>{t('Cancel')}</Button>
-    </form>
-  )
-}

@@ -6,19 +6,20 @@ import { needsAdministrator } from '../../src-shared/ipc/firewall.ts'
 import { Button } from '../ui/button.tsx'
 import { richText } from '../ui/rich-text.tsx'
 import { useSeconds } from '../ui/time.ts'
+import { useDevices } from './devices-store.ts'
 
 interface PairingCodeProps {
   readonly pairing: PairingState
   /** Tells the user where to type the code. */
   readonly children: ReactNode
-  readonly onClose: () => void
 }
 
 /** Addresses shown besides the best one; more would confuse the user. */
 const otherAddressesMax = 2
 
 /** Shows the pairing code, and this device's addresses in case discovery fails. */
-export function PairingCode({ pairing, children, onClose }: PairingCodeProps) {
+export function PairingCode({ pairing, children }: PairingCodeProps) {
+  const devices = useDevices()
   const now = useSeconds()
   const code = pairing.code ?? ''
   const left = Math.max(0, Math.floor((Date.parse(pairing.expiresAt ?? '') - now) / 1000))
@@ -56,10 +57,28 @@ export function PairingCode({ pairing, children, onClose }: PairingCodeProps) {
               })}
         </p>
       )}
-      <Button variant="quiet" onClick={onClose}>
+      <Button variant="quiet" onClick={devices.closePairing}>
         {t('Hide code')}
       </Button>
     </div>
+  )
+}
+
+const endings: Partial<Record<PairingState['state'], string>> = {
+  burnt: t('A wrong code was entered three times. Show a new one.'),
+  expired: t('The code has expired. Show a new one.'),
+  failed: t('Couldn’t join. Show a new code to try again.'),
+}
+
+/** Why the last code is no longer shown. Of the general reasons, only expiry applies to a host. */
+export function PairingEnded({ pairing }: { readonly pairing: PairingState }) {
+  const { isHost, state } = pairing
+  const message =
+    fieldText(pairing, 'detail') ?? (isHost && state !== 'expired' ? undefined : endings[state])
+  return message === undefined ? null : (
+    <p className="pairing-last" role="status">
+      {message}
+    </p>
   )
 }
 

@@ -1,12 +1,14 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Consequences, MemberStatus } from '../../src-shared/ipc/contract.ts'
+import type { MemberStatus } from '../../src-shared/ipc/contract.ts'
+import { errorMessageOf } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
-import { Dialog, DialogActions } from '../ui/dialog.tsx'
-import { first } from '../ui/first-focus.ts'
+import { Dialog, DialogActions, first } from '../ui/dialog.tsx'
 import { useStore } from '../ui/store.ts'
+import { useLoaded } from '../ui/use-loaded.ts'
 import { RecoverDialog } from './advanced.tsx'
+import { ConsequenceList, loadConsequences, notAllowedReason } from './consequences.tsx'
 import { useDevices } from './devices-store.ts'
 
 interface RemoveDialogProps {
@@ -18,27 +20,23 @@ interface RemoveDialogProps {
 /** Shows the consequences before the user can remove a member. */
 export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
   const devices = useDevices()
-  const [consequences, setConsequences] = useState<Consequences | null>(null)
+  const { id } = member
+  const consequences = useLoaded(
+    () => loadConsequences(devices.call('devices/consequences', { id })),
+    [id],
+  )
   const [problem, setProblem] = useState<string | null>(null)
   const [isBusy, setBusy] = useState(false)
   const [successor, setSuccessor] = useState<DeviceId | null>(null)
   const [isRecovering, setRecovering] = useState(false)
   const { status } = useStore(devices)
-  const copies = status?.members.filter(({ role, removed }) => role === 'learner' && !removed) ?? []
+  const learners =
+    status?.members.filter(({ role, removed }) => role === 'learner' && !removed) ?? []
   // Without a leader no removal can commit (one of two devices is lost, for example), so offer recovery.
   const leadsToRecover = !member.isSelf && status?.cluster.leaderId === null
-  useEffect(() => {
-    let isCurrent = true
-    void devices.consequences(member.id).then((response) => {
-      if (isCurrent) setConsequences(response)
-    })
-    return () => {
-      isCurrent = false
-    }
-  }, [devices, member.id])
   const remove = async (): Promise<void> => {
     setBusy(true)
-    const error = await devices.remove(member.id, successor)
+    const error = await errorMessageOf(devices.call('devices/remove', { id, successor }))
     setBusy(false)
     if (error === null) onClose()
     else setProblem(error)
@@ -52,14 +50,9 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
       onClose={onClose}
     >
       <div className="dialog-body" role="status" aria-live="polite">
-        {consequences === null ? <p>{t('Checking…')}</p> : null}
-        <ul className="consequences">
-          {consequences?.lines.map((line) => (
-            <li key={line}>{line}</li>
-          ))}
-        </ul>
+        <ConsequenceList of={consequences} />
         {problem === null ? null : <p className="problem">{problem}</p>}
-        {member.role === 'voter' && copies.length > 0 ? (
+        {member.role === 'voter' && learners.length > 0 ? (
           <label className="successor">
             {t('Replace with')}
             <select
@@ -67,7 +60,7 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
               onChange={(event) => setSuccessor(event.target.value || null)}
             >
               <option value="">{t('Automatic')}</option>
-              {copies.map(({ id, name }) => (
+              {learners.map(({ id, name }) => (
                 <option key={id} value={id}>
                   {name}
                 </option>
@@ -85,7 +78,10 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
         ) : null}
         <Button
           variant="danger"
-          blocked={blocked ?? disabledReason(consequences, isBusy)}
+          blocked={
+            blocked ??
+            (isBusy ? t('Waiting for your other devices.') : notAllowedReason(consequences))
+          }
           onClick={() => void remove()}
         >
           {isBusy ? busy : confirmLabel}
@@ -93,12 +89,4 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
       </DialogActions>
     </Dialog>
   )
-}
-
-function disabledReason(consequences: Consequences | null, isBusy: boolean): string | null {
-  if (isBusy) return t('Waiting for your other devices.')
-  if (consequences === null) return t('Please wait.')
-  return consequences.allowed
-    ? null
-    : (consequences.lines.at(-1) ?? t('This isn’t possible right now.'))
 }

@@ -1,26 +1,24 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
+import type { Outcome } from '../../src-shared/base/outcome.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Unsent } from '../../src-shared/ipc/contract.ts'
+import { attempt, unlessLost } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
 import { escapeBidi } from '../ui/number-format.ts'
+import { useLoaded } from '../ui/use-loaded.ts'
 import { DestructiveDialog } from './destructive-dialog.tsx'
 import { useDevices } from './devices-store.ts'
 import { JoinerCode } from './joiner-code.tsx'
 
 /** Shown on a removed device: lists its unsent edits, and offers to rejoin or erase. */
 export function RemovedPart({ sentence }: { readonly sentence: string }) {
-  const devices = useDevices()
-  const [unsent, setUnsent] = useState<readonly Unsent[]>([])
+  const { call } = useDevices()
+  const unsent = useLoaded(() => call('devices/unsent', null).catch(unlessLost), []) ?? []
   const [isErasing, setErasing] = useState(false)
-  useEffect(() => {
-    let isCurrent = true
-    void devices.unsent().then((notes) => {
-      if (isCurrent) setUnsent(notes)
-    })
-    return () => {
-      isCurrent = false
-    }
-  }, [devices])
+  const erase = async (confirm: string): Promise<Outcome<string, string>> => {
+    const erased = await attempt(call('devices/erase', { confirm }))
+    return erased.ok ? ok(t('All notes were deleted from this device.')) : erased
+  }
   return (
     <>
       <p className="devices-lead">{sentence}</p>
@@ -55,8 +53,8 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
           title={t('Erase this device?')}
           confirmLabel={t('Erase')}
           busy={t('Erasing…')}
-          loadConsequences={devices.erasing}
-          run={devices.erase}
+          preview={() => call('devices/erasing', null)}
+          run={erase}
           onClose={() => setErasing(false)}
         />
       ) : null}

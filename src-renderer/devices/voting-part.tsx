@@ -3,7 +3,9 @@ import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Voting } from '../../src-shared/ipc/contract.ts'
 import type { MaxVoters } from '../../src-shared/members/member.ts'
+import { errorMessageOf } from '../bridge.ts'
 import { useDevices } from './devices-store.ts'
+import { Problem } from './parts.tsx'
 
 const choices: readonly (readonly [MaxVoters, string])[] = [
   [3, t('3 (2 must be online)')],
@@ -27,7 +29,7 @@ export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
   const choose = async (value: string): Promise<void> => {
     const maxVoters = choices.find(([choice]) => String(choice) === value)?.[0] ?? 3
     setVoterLimit(maxVoters)
-    setProblem(await devices.setVoterLimit(maxVoters))
+    setProblem(await errorMessageOf(devices.call('devices/voters', { most: maxVoters })))
     setVoterLimit(null)
   }
   return (
@@ -56,11 +58,7 @@ export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
           </select>
         </label>
       ) : null}
-      {problem === null ? null : (
-        <p className="problem" role="alert">
-          {problem}
-        </p>
-      )}
+      <Problem text={problem} />
     </section>
   )
 }

@@ -76,7 +76,7 @@ export function isWaitingLong(note: NoteSummary, now: number): boolean {
  */
 function useSettled({ durability, updatedAt }: NoteSummary): Durability {
   const [shown, setShown] = useState(durability)
-  const isBetter = standing(durability) > standing(shown)
+  const isBetter = safetyRank(durability) > safetyRank(shown)
   // biome-ignore lint/correctness/useExhaustiveDependencies: each further edit begins the moment anew.
   useEffect(() => {
     if (!isBetter) return setShown(durability)
@@ -86,7 +86,7 @@ function useSettled({ durability, updatedAt }: NoteSummary): Durability {
   return isBetter ? shown : durability
 }
 
-function standing({ state, holders }: Durability): number {
+function safetyRank({ state, holders }: Durability): number {
   return { unsaved: -1, saved: 0, safe: 1_000, all: 1_000_000 }[state] + (holders ?? 0)
 }
 
@@ -126,13 +126,7 @@ export function NotSavedBadge({ notSaved, full }: { notSaved: NotSaved; full: bo
 }
 
 /** Each state has its own shape: an empty ring, a clock, a pie for the share of holders, a full disc with a tick. */
-function BadgeIcon({
-  durability,
-  waits,
-}: {
-  readonly durability: Durability
-  readonly waits: boolean
-}) {
+function BadgeIcon({ durability, waits }: Readonly<{ durability: Durability; waits: boolean }>) {
   return (
     <svg width="13" height="13" viewBox="0 0 14 14" aria-hidden="true">
       {durability.state === 'all' ? (

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { CallName, Calls } from '../../src-shared/ipc/calls.ts'
-import { unlessLost } from '../bridge.ts'
+import { unlessLost, whenConnected } from '../bridge.ts'
 import { useNotes } from './notes.ts'
 
 interface LiveQuery<T> {
@@ -51,18 +51,16 @@ export function useLiveQuery<N extends CallName>(
         void load()
       }, gapMs)
     }
-    const stops = [
-      device.subscribe('links', ({ names, notes }) => {
-        if (names || notes.some((id) => id !== ignoring)) loadSoon()
-      }),
-      device.connection.subscribe(() => device.connection.get().kind === 'open' && load()),
-    ]
     refresh.current = load
-    void load()
+    const stopFollowing = device.subscribe('links', ({ names, notes }) => {
+      if (names || notes.some((id) => id !== ignoring)) loadSoon()
+    })
+    const stopLoading = whenConnected(device, load)
     return () => {
       isStopped = true
       clearTimeout(timer)
-      for (const stop of stops) stop()
+      stopFollowing()
+      stopLoading()
     }
   }, [device, name, serialised, ignoring, gapMs])
   return { data, refresh: () => refresh.current() }

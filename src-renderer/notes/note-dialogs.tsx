@@ -1,10 +1,11 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../src-shared/ipc/contract.ts'
 import { Confirm } from '../ui/confirm.tsx'
 import { escapeBidi, listed } from '../ui/number-format.ts'
 import { useStore } from '../ui/store.ts'
+import { useLoaded } from '../ui/use-loaded.ts'
 import { TemplateDialogs } from './daily/template-picker.tsx'
 import { destination, safeLink } from './editor/links.ts'
 import { nameOf } from './files/file-store.ts'
@@ -43,7 +44,7 @@ export function NoteDialogs() {
 function PurgeDialog({ notes }: { readonly notes: Notes }) {
   const { byId } = useStore(notes.store)
   const ids = notes.organise.chosen()
-  const left = useLeftFiles(notes, ids)
+  const orphans = useOrphanedFiles(notes, ids)
   const note = byId.get(ids[0] ?? '')
   if (note === undefined) return null
   const close = () => notes.openDialog.set(null)
@@ -58,38 +59,31 @@ function PurgeDialog({ notes }: { readonly notes: Notes }) {
       confirmLabel={t('Delete permanently')}
       destroys
       onClose={close}
-      onConfirm={() => {
-        close()
-        void notes.purge(ids).then(left.purge)
-      }}
+      onConfirm={() => void notes.purge(ids).then(orphans.purge)}
     >
       <p>
         {count === 1
           ? t('“{title}” will be deleted from all your devices. This can’t be undone.', { title })
           : t('The selected notes will be deleted from all your devices. This can’t be undone.')}
       </p>
-      {left.offer}
+      {orphans.offer}
     </Confirm>
   )
 }
 
 /** Offers to also delete the files that are used only by the notes being deleted. */
-function useLeftFiles(notes: Notes, ids: readonly NoteId[]) {
-  const [files, setFiles] = useState<readonly ListedFile[]>([])
+function useOrphanedFiles(notes: Notes, ids: readonly NoteId[]) {
   const [isChosen, choose] = useState(false)
-  const going = ids.join()
-  useEffect(() => {
-    const isGoing = new Set(going.split(','))
-    void notes.files.store.list().then((all) => {
-      if (typeof all === 'string') return
-      setFiles(
-        all.filter((file) => file.notes.length > 0 && file.notes.every((id) => isGoing.has(id))),
-      )
-    })
-  }, [notes, going])
-  const named = files.slice(0, filesNamedMax).map((file) => `“${nameOf(file)}”`)
-  const more = files.length - named.length
-  const names = listed(more === 0 ? named : [...named, t('{count, number} more', { count: more })])
+  const load = async (): Promise<readonly ListedFile[] | undefined> => {
+    const deleted = new Set(ids)
+    const all = await notes.device.call('files/list', null).catch(() => undefined)
+    return all?.filter((file) => file.notes.length > 0 && file.notes.every((id) => deleted.has(id)))
+  }
+  const files = useLoaded(load, [ids.join()]) ?? []
+  const names = listed(
+    files.map((file) => `“${nameOf(file)}”`),
+    filesNamedMax,
+  )
   const offer =
     files.length === 0 ? null : (
       <label className="also">
@@ -124,10 +118,7 @@ function TrashListedDialog({ notes }: { readonly notes: Notes }) {
       confirmLabel={t('Move to Trash')}
       destroys
       onClose={close}
-      onConfirm={() => {
-        close()
-        void notes.trashAll(ids)
-      }}
+      onConfirm={() => void notes.trashAll(ids)}
     >
       <p>
         {picked.size > 0
@@ -146,7 +137,7 @@ function TrashListedDialog({ notes }: { readonly notes: Notes }) {
 function EmptyTrashDialog({ notes }: { readonly notes: Notes }) {
   const { byId } = useStore(notes.store)
   const ids = [...byId.values()].filter((note) => note.trashed).map((note) => note.id)
-  const left = useLeftFiles(notes, ids)
+  const orphans = useOrphanedFiles(notes, ids)
   const close = () => notes.openDialog.set(null)
   return (
     <Confirm
@@ -157,10 +148,7 @@ function EmptyTrashDialog({ notes }: { readonly notes: Notes }) {
       destroys
       blocked={ids.length === 0 ? t('Trash is empty.') : null}
       onClose={close}
-      onConfirm={() => {
-        close()
-        void notes.purge(ids).then(left.purge)
-      }}
+      onConfirm={() => void notes.purge(ids).then(orphans.purge)}
     >
       <p>
         {t(
@@ -168,7 +156,7 @@ function EmptyTrashDialog({ notes }: { readonly notes: Notes }) {
           { count: ids.length },
         )}
       </p>
-      {left.offer}
+      {orphans.offer}
     </Confirm>
   )
 }
@@ -197,10 +185,7 @@ function LinkDialog({ notes, address }: { readonly notes: Notes; readonly addres
       }
       confirmLabel={t('Open')}
       onClose={close}
-      onConfirm={() => {
-        close()
-        notes.openLink(url)
-      }}
+      onConfirm={() => notes.openLink(url)}
     >
       <p className="link-host">{escapeBidi(destination(url))}</p>
       <p className="link-address">{url.href}</p>

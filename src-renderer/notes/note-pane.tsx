@@ -1,65 +1,56 @@
 import { Book, FilePen, History, Pin, RotateCcw, Trash2 } from 'lucide-react'
 import type { ReactNode } from 'react'
+import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import { attempt } from '../bridge.ts'
 import { Button, IconButton } from '../ui/button.tsx'
 import { escapeBidi } from '../ui/number-format.ts'
 import { useSelected, useStore } from '../ui/store.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../ui/time.ts'
+import { BacklinksButtons, BacklinksPanel } from './backlinks/backlinks.tsx'
 import { NotSavedBadge, useNotSaved } from './badge.tsx'
 import { ModeButton } from './editor/mode-button.tsx'
 import { NoteEditor } from './editor/note-editor.tsx'
 import { HistoryDialog } from './history/history-dialog.tsx'
 import { ReviewStrip } from './history/review-strip.tsx'
-import { NoteFooter } from './note-footer.tsx'
 import { NoteIcon } from './note-icon.tsx'
-import { NoteSide } from './note-side.tsx'
+import type { Notes } from './notes.ts'
 import { useNotes } from './notes.ts'
+import { Outline } from './outline/outline.tsx'
+import { TextStats } from './outline/text-stats.tsx'
 import { SavedButton } from './saved-button.tsx'
 import type { NoteSession } from './session/session.ts'
 import { TagsField } from './tags-field.tsx'
 import { TitleField } from './title-field.tsx'
+import { useCommands, useNameOf, useReadOnlyReason } from './window-context.ts'
 import './note-pane.css'
 
 export interface NotePaneProps {
   /** Layout buttons shown before the title. */
   readonly before: ReactNode
-  /** Why the note is read-only; null if it is editable. */
-  readonly closed: string | null
-  /** The device name for the author of a step; null if the author is not a member. */
-  readonly nameOf: (author: string) => string | null
-  readonly keysOf: (command: CommandId) => string | null
 }
 
 /** A pane's open note, or an empty state. */
-export function NotePane(props: NotePaneProps) {
-  const notes = useNotes()
-  const session = useStore(notes.session)
-  if (session === null) {
-    return (
-      <NoNote
-        message={t('No note selected')}
-        before={props.before}
-        keys={props.keysOf('note.new')}
-      />
-    )
-  }
-  return <OpenNote {...props} session={session} />
+export function NotePane({ before }: NotePaneProps) {
+  const session = useStore(useNotes().session)
+  if (session === null) return <NoNote message={t('No note selected')} before={before} />
+  return <OpenNote before={before} session={session} />
 }
 
-function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
-  const { session, before, closed, nameOf, keysOf } = props
+function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteSession }) {
   const notes = useNotes()
+  const readOnlyReason = useReadOnlyReason()
+  const showsHistory = useSelected(notes.openDialog, (dialog) => dialog === 'history')
   const current = useSelected(notes.workspace, () => session.id)
   const note = useSelected(notes.store, ({ byId }) => byId.get(current ?? ''))
   const phase = useSelected(session.status, (status) => status.phase)
   const isEarly = useSelected(session.status, (status) => status.isEarly)
   if (phase === 'missing') {
-    const message = t('This note was deleted on another device.')
-    return <NoNote message={message} before={before} keys={keysOf('note.new')} />
+    return <NoNote message={t('This note was deleted on another device.')} before={before} />
   }
-  const isWritable = closed === null && note?.trashed !== true && phase !== 'gone' && !isEarly
+  const isWritable =
+    readOnlyReason === null && note?.trashed !== true && phase !== 'gone' && !isEarly
   return (
     <>
       <header className="pane-bar note-bar">
@@ -71,7 +62,7 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
             {isEarly ? <span className="note-edited">{t('Loading your notes…')}</span> : null}
             {note === undefined ? null : (
               <>
-                <Edited note={note} session={session} nameOf={nameOf} />
+                <Edited note={note} session={session} />
                 {note.notebook === null ? null : (
                   <button
                     type="button"
@@ -90,43 +81,45 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
             )}
           </div>
         </div>
-        {note === undefined ? (
-          <Unlisted session={session} />
-        ) : (
-          <NoteActions note={note} closed={closed} keysOf={keysOf} />
-        )}
+        {note === undefined ? <Unlisted session={session} /> : <NoteActions note={note} />}
       </header>
       <NoteStrip session={session} note={note} />
-      {note === undefined ? null : <HistoryOf {...{ note, closed, nameOf }} />}
+      {note !== undefined && showsHistory ? (
+        <HistoryDialog
+          key={note.id}
+          {...{ note, session }}
+          onClose={() => notes.openDialog.set(null)}
+        />
+      ) : null}
       <div className="note-body">
         <NoteEditor session={session} isWritable={isWritable} />
-        <NoteSide session={session} />
+        <NoteOutline />
       </div>
-      {note === undefined ? null : <ReviewStrip key={note.id} {...{ note, closed, nameOf }} />}
-      <NoteFooter note={note} />
+      {note === undefined ? null : <ReviewStrip key={note.id} note={note} />}
+      <NoteFooter id={note === undefined || note.trashed ? null : note.id} />
     </>
   )
 }
 
 /** How long "Being edited on …" stays after the last remote step, in ms: about one update of `useNow`. */
-const foreignMs = 20_000
+const remoteEditMs = 20_000
 
-interface EditedProps {
-  readonly note: NoteSummary
+interface SessionProps {
   readonly session: NoteSession
-  readonly nameOf: (author: string) => string | null
+  readonly note: NoteSummary | undefined
 }
 
-function Edited({ note, session, nameOf }: EditedProps) {
+function Edited({ note, session }: SessionProps & { readonly note: NoteSummary }) {
+  const nameOf = useNameOf()
   const now = useNow()
-  const foreign = useSelected(session.status, (status) => status.foreign)
+  const remoteEdit = useSelected(session.status, (status) => status.remoteEdit)
   const { presence, workspace } = useNotes()
   const elsewhere = useStore(presence.open).get(note.id) ?? null
   const isOtherPane = workspace
     .get()
-    .panes.some(({ key }) => workspace.editors.of(key).session.get()?.author === foreign?.author)
-  if (foreign !== null && !isOtherPane && now - foreign.at < foreignMs) {
-    const name = nameOf(foreign.author)
+    .panes.some(({ key }) => workspace.editors.of(key).session.get()?.author === remoteEdit?.author)
+  if (remoteEdit !== null && !isOtherPane && now - remoteEdit.at < remoteEditMs) {
+    const name = nameOf(remoteEdit.author)
     return (
       <span className="note-foreign">
         <FilePen size={13} aria-hidden />
@@ -153,10 +146,6 @@ function Edited({ note, session, nameOf }: EditedProps) {
   )
 }
 
-interface NoteActionsProps extends Pick<NotePaneProps, 'closed' | 'keysOf'> {
-  readonly note: NoteSummary
-}
-
 /** A draft needs a badge too: its first edits may not have reached the device. */
 function Unlisted({ session }: { readonly session: NoteSession }) {
   const notSaved = useNotSaved(session.id)
@@ -167,11 +156,13 @@ function Unlisted({ session }: { readonly session: NoteSession }) {
   )
 }
 
-function NoteActions({ note, closed, keysOf }: NoteActionsProps) {
+function NoteActions({ note }: { readonly note: NoteSummary }) {
+  const { keysOf } = useCommands()
+  const blocked = useReadOnlyReason()
   const notes = useNotes()
   return (
     <div className="note-actions">
-      <SavedButton key={note.id} note={note} keys={keysOf('note.saved')} />
+      <SavedButton key={note.id} note={note} />
       <ModeButton keys={keysOf('view.reading')} />
       <IconButton
         label={t('Version history')}
@@ -186,14 +177,14 @@ function NoteActions({ note, closed, keysOf }: NoteActionsProps) {
             label={note.pinned ? t('Unpin') : t('Pin note')}
             keys={keysOf('note.pin')}
             pressed={note.pinned}
-            blocked={closed}
+            blocked={blocked}
             onClick={() => void notes.organise.pin([note.id])}
           >
             <Pin size={17} aria-hidden fill={note.pinned ? 'currentColor' : 'none'} />
           </IconButton>
           <IconButton
             label={t('Move to Trash')}
-            blocked={closed}
+            blocked={blocked}
             keys={keysOf('note.trash')}
             onClick={() => void notes.trash(note.id)}
           >
@@ -205,24 +196,8 @@ function NoteActions({ note, closed, keysOf }: NoteActionsProps) {
   )
 }
 
-function HistoryOf(props: {
-  readonly note: NoteSummary
-  readonly closed: string | null
-  readonly nameOf: (device: string) => string | null
-}) {
-  const { openDialog } = useNotes()
-  if (useStore(openDialog) !== 'history') return null
-  return <HistoryDialog key={props.note.id} {...props} onClose={() => openDialog.set(null)} />
-}
-
-/** A banner above the text if the note is in the trash, was deleted, or an edit was refused. */
-function NoteStrip({
-  session,
-  note,
-}: {
-  readonly session: NoteSession
-  readonly note: NoteSummary | undefined
-}) {
+/** A banner above the text if the note is in the trash, was deleted, or an edit was rejected. */
+function NoteStrip({ session, note }: SessionProps) {
   const notes = useNotes()
   const phase = useSelected(session.status, (status) => status.phase)
   const problem = useSelected(session.status, (status) => status.problem)
@@ -259,19 +234,39 @@ function NoteStrip({
   )
 }
 
-async function saveCopy(notes: ReturnType<typeof useNotes>, text: string): Promise<void> {
-  const error = await notes.store.create(text)
-  if (typeof error === 'string') notes.notices.notify(error)
-  else notes.open(error.id, 'text')
+async function saveCopy(notes: Notes, body: string): Promise<void> {
+  const created = await attempt(notes.device.call('notes/create', { body }))
+  if (created.ok) notes.open(created.value.id, 'text')
+  else notes.notices.notify(created.error)
 }
 
-interface NoNoteProps {
-  readonly message: string
-  readonly before: ReactNode
-  readonly keys: string | null
+function NoteOutline() {
+  const { editor, showsOutline } = useNotes()
+  const view = useStore(editor)
+  if (!useStore(showsOutline)) return null
+  return <Outline view={view} onClose={() => showsOutline.set(false)} />
 }
 
-function NoNote({ message, before, keys }: NoNoteProps) {
+/** `id` is null for a draft or a trashed note, which have no backlinks. */
+function NoteFooter({ id }: { readonly id: NoteId | null }) {
+  const isOpen = useStore(useNotes().backlinks) === 'open'
+  return (
+    <>
+      {id !== null && isOpen ? <BacklinksPanel key={id} id={id} /> : null}
+      <div className="note-footer">
+        <div className="note-footer-start">
+          {id === null ? null : <BacklinksButtons key={id} id={id} />}
+        </div>
+        <div className="note-footer-end">
+          <TextStats />
+        </div>
+      </div>
+    </>
+  )
+}
+
+function NoNote({ message, before }: NotePaneProps & { readonly message: string }) {
+  const keys = useCommands().keysOf('note.new')
   const notes = useNotes()
   const { phase } = useStore(notes.store)
   return (

@@ -1,16 +1,8 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { ok } from '../../src-shared/base/outcome.ts'
-import { errorText } from '../../src-shared/i18n/fields.ts'
 import type { Events, FirstRow, NoteEdit, NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'
-import {
-  type ErrorMessage,
-  errorMessage,
-  errorMessageOf,
-  LostConnection,
-  type WindowBridge,
-} from '../bridge.ts'
+import { type ErrorMessage, errorMessageOf, type WindowBridge, whenConnected } from '../bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 
 export interface NotesStoreState {
@@ -22,8 +14,6 @@ export interface NotesStoreState {
 }
 
 export interface NotesStore extends Readable<NotesStoreState> {
-  /** Returns the new note's id, or an error message. */
-  create(body: string): Promise<{ readonly id: NoteId } | string>
   edit(edit: NoteEdit): Promise<ErrorMessage>
   editAll(edits: readonly NoteEdit[]): Promise<ErrorMessage>
   /** Renames a notebook or a tag, and those nested in it. */
@@ -53,7 +43,7 @@ export function createNotesStore(
     const purged = events.flatMap((event) => event.gone)
     if (purged.length > 0) onPurged(purged)
   }
-  const gather = gathering(applyEvents)
+  const applyThrottled = throttled(applyEvents)
   const showFirst = async (): Promise<void> => {
     const first = await bridge.call('notes/first', null).catch(() => []) // `notes/list` reports errors
     if (store.get().phase === 'loading') store.merge({ first })
@@ -69,41 +59,25 @@ export function createNotesStore(
     applyEvents(early)
     early = null
   }
-  const follow = (): void => {
-    if (bridge.connection.get().kind !== 'open') return
-    load().catch((error: unknown) => {
-      early = null
-      if (!(error instanceof LostConnection)) throw error // the next connection loads again
-    })
-  }
 
   bridge.subscribe('notes', (event) => {
-    if (early === null) gather(event)
+    if (early === null) applyThrottled(event)
     else early.push(event)
   })
-  bridge.connection.subscribe(follow)
-  follow()
+  whenConnected(bridge, () =>
+    load().catch((error: unknown) => {
+      early = null
+      throw error
+    }),
+  )
 
   return {
     get: store.get,
     subscribe: store.subscribe,
-    create: async (body) => {
-      try {
-        const created = await bridge.call('notes/create', { body })
-        return created.ok ? created.value : errorText(created.error)
-      } catch (error) {
-        return errorMessage(error)
-      }
-    },
     edit: (edit) => errorMessageOf(bridge.call('notes/edit', edit)),
     editAll: (edits) => errorMessageOf(bridge.call('notes/edit-all', { edits })),
     renameAll: (change) => errorMessageOf(bridge.call('names/rename', change)),
-    restoreInlineTags: () =>
-      errorMessageOf(
-        bridge
-          .call('links/undo', { undo: inlineTagsUndo })
-          .then((undone) => (undone.ok ? ok(null) : undone)),
-      ),
+    restoreInlineTags: () => errorMessageOf(bridge.call('links/undo', { undo: inlineTagsUndo })),
     // Callers have already asked the user where needed.
     trash: (ids) => errorMessageOf(bridge.call('notes/trash', { ids, confirmed: true })),
     restore: (ids) => errorMessageOf(bridge.call('notes/restore', { ids })),
@@ -112,10 +86,10 @@ export function createNotesStore(
 }
 
 /** Minimum interval between list updates, in ms: rendering the list costs as much as several keystrokes. */
-const gatherMs = 200
+const throttleMs = 200
 
 /** Throttles events: delivers the first at once, and later ones in batches. */
-function gathering<E>(applyEvents: (events: readonly E[]) => void): (event: E) => void {
+function throttled<E>(applyEvents: (events: readonly E[]) => void): (event: E) => void {
   let waiting: E[] | null = null
   const release = (): void => {
     const events = waiting ?? []
@@ -126,7 +100,7 @@ function gathering<E>(applyEvents: (events: readonly E[]) => void): (event: E) =
   }
   const hold = (): void => {
     waiting = []
-    setTimeout(release, gatherMs)
+    setTimeout(release, throttleMs)
   }
   return (event) => {
     if (waiting !== null) {

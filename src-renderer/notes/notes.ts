@@ -1,18 +1,16 @@
 import type { EditorView } from '@codemirror/view'
-import { createContext, useContext } from 'react'
+import { createContext } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary, Status } from '../../src-shared/ipc/contract.ts'
 import type { ErrorMessage, WindowBridge } from '../bridge.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
-import { createStore, type Readable, type Store } from '../ui/store.ts'
-import { createStoredChoice, type StoredChoice } from '../ui/stored-choice.ts'
-import { createStoredFlag } from '../ui/stored-flag.ts'
+import { createMapOf, createStore, type Readable, type Store, useProvided } from '../ui/store.ts'
+import { createStoredChoice, createStoredFlag } from '../ui/stored.ts'
 import { editorExtensions } from './editor/editor-setup.ts'
 import { markFound } from './editor/found-marks.ts'
 import { writingTools } from './editor/writing-tools.ts'
 import { createNoteFiles, type NoteFiles } from './files/note-files.ts'
-import { createHistoryCalls, type HistoryCalls } from './history/history-calls.ts'
 import { createImports, type Imports } from './import/imports.ts'
 import { createNoteLinks, type NoteLinks } from './links/note-links.ts'
 import { type BrowseStore, createBrowseStore } from './list/browse-store.ts'
@@ -68,7 +66,10 @@ export interface Notes {
   readonly presence: PresenceStore
   readonly files: NoteFiles
   readonly links: NoteLinks
-  readonly history: HistoryCalls
+  /** Null until the first status arrives. */
+  readonly status: Readable<Status | null>
+  /** By device id. */
+  readonly deviceNames: Readable<ReadonlyMap<string, string>>
   /** For the style sheets of editors, under the strict content security policy. */
   readonly nonce: string
   readonly notices: Notices
@@ -78,7 +79,7 @@ export interface Notes {
   readonly device: Pick<WindowBridge, 'call' | 'subscribe' | 'connection'>
   readonly workspace: Workspace
   /** Whether the backlinks are shown under each note. */
-  readonly backlinks: StoredChoice<'closed' | 'open'>
+  readonly backlinks: Store<'closed' | 'open'>
   /** The note or draft in the active pane; for a component inside a pane, in that pane. */
   readonly session: Readable<NoteSession | null>
   /** That pane's editor while it is on the screen. */
@@ -107,18 +108,14 @@ export interface Notes {
   /** Trashes the notes with a single Undo. */
   trashAll(ids: readonly NoteId[]): Promise<void>
   restore(ids: readonly NoteId[]): Promise<void>
-  /** False: it was refused, and the user was told why. */
+  /** False: it failed, and the user was told why. */
   purge(ids: readonly NoteId[]): Promise<boolean>
 }
 
-interface NotesPorts {
-  readonly notices: Notices
-  readonly nonce: string
-  /** Null until the first status arrives. */
-  readonly status: Readable<Status | null>
-}
-
-export function createNotes(bridge: WindowBridge, { notices, nonce, status }: NotesPorts): Notes {
+export function createNotes(
+  bridge: WindowBridge,
+  { notices, nonce, status }: Pick<Notes, 'notices' | 'nonce' | 'status'>,
+): Notes {
   const link = createStore<string | null>(null)
   const links = createNoteLinks(bridge, {
     notices,
@@ -138,16 +135,12 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
   const sessions = createSessions(bridge, [extensions, tools, links.inText])
   const store = createNotesStore(bridge, (ids) => sessions.purged(ids))
   const browse = createBrowseStore(bridge)
-  const notifyError = (error: ErrorMessage): boolean => {
-    if (error !== null) notices.notify(error)
-    return error === null
-  }
 
   const workspace = createWorkspace({
     sessions,
     notices,
     exists: (id) => store.get().phase === 'loading' || store.get().byId.has(id),
-    file: (id, notebook) => void store.edit({ id, notebook }).then(notifyError),
+    file: (id, notebook) => void store.edit({ id, notebook }).then(notices.report),
   })
   const { session, editor } = workspace.editors
   const followPage = (): void => {
@@ -168,14 +161,14 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
   ): Promise<boolean> => {
     const { current } = browse.get()
     const isOpen = current !== null && ids.includes(current)
-    const taken = ids.flatMap((id) => store.get().byId.get(id) ?? [])
-    for (const note of taken) leaving.add(note)
+    const removed = ids.flatMap((id) => store.get().byId.get(id) ?? [])
+    for (const note of removed) leaving.add(note)
     const next = isOpen ? neighbour(notes, ids, leaving) : null
     const isInText = editor.get()?.hasFocus === true
     if (next !== null) notes.open(next, isInText ? 'text' : undefined)
     else if (isOpen) workspace.open(emptyPage, { focus: false })
-    const isDone = notifyError(await action(ids))
-    if (!isDone) for (const note of taken) leaving.delete(note)
+    const isDone = notices.report(await action(ids))
+    if (!isDone) for (const note of removed) leaving.delete(note)
     if (isOpen && !isDone) notes.open(current)
     return isDone
   }
@@ -202,7 +195,11 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     link,
     imports: createImports(bridge),
     presence: createPresence(bridge),
-    history: createHistoryCalls(bridge),
+    status,
+    deviceNames: createMapOf(
+      status,
+      (now) => new Map(now?.members.map(({ id, name }) => [id, name])),
+    ),
     files,
     links,
     nonce,
@@ -236,7 +233,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
       notices.notify(
         t('Moved to Trash.'),
         undoAction(() => {
-          void store.restore([id]).then((error) => notifyError(error) && notes.open(id))
+          void store.restore([id]).then((error) => notices.report(error) && notes.open(id))
         }),
       )
     },
@@ -256,11 +253,11 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
       organise.picked.set(new Set())
       notices.notify(
         t('Moved {count, plural, one {# note} other {# notes}} to Trash.', { count: ids.length }),
-        undoAction(() => void store.restore(ids).then(notifyError)),
+        undoAction(() => void store.restore(ids).then(notices.report)),
       )
     },
     restore: async (ids) => {
-      if (!notifyError(await store.restore(ids))) return
+      if (!notices.report(await store.restore(ids))) return
       notices.notify(
         t('{count, plural, one {Restored.} other {Restored # notes.}}', { count: ids.length }),
       )
@@ -293,7 +290,5 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
 export const NotesContext = createContext<Notes | null>(null)
 
 export function useNotes(): Notes {
-  const notes = useContext(NotesContext)
-  if (notes === null) throw new Error('there are no notes above this component')
-  return notes
+  return useProvided(NotesContext)
 }

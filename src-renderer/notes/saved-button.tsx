@@ -6,26 +6,22 @@ import { useStore } from '../ui/store.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../ui/time.ts'
 import { Badge, durabilitySentence, isWaitingLong, useNotSaved } from './badge.tsx'
 import { useNotes } from './notes.ts'
+import { useCommands } from './window-context.ts'
 import './saved-button.css'
 
 /** The open note's badge. A click or the Save shortcut opens its explanation. */
-export function SavedButton({
-  note,
-  keys,
-}: {
-  readonly note: NoteSummary
-  readonly keys: string | null
-}) {
+export function SavedButton({ note }: { readonly note: NoteSummary }) {
+  const keys = useCommands().keysOf('note.saved')
   const { openDialog, editor } = useNotes()
-  const isAsked = useStore(openDialog) === 'saved'
+  const isRequested = useStore(openDialog) === 'saved'
   const now = useNow()
   const notSaved = useNotSaved(note.id)
   const card = useRef<HTMLDivElement>(null)
   const id = useId()
   const label = t('Show sync status')
   useEffect(() => {
-    if (isAsked && card.current?.matches(':popover-open') === false) card.current.showPopover()
-  }, [isAsked])
+    if (isRequested && card.current?.matches(':popover-open') === false) card.current.showPopover()
+  }, [isRequested])
   return (
     <div className="saved">
       <button

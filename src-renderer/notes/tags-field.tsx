@@ -34,8 +34,7 @@ export function TagsField({
   const list = useRef<HTMLUListElement>(null)
   const { fitting, spare } = useFitting(list, note.tags)
   const edit = async (add: readonly string[], remove: readonly string[]): Promise<void> => {
-    const error = await notes.store.edit({ id: note.id, tags: { add, remove } })
-    if (error !== null) notes.notices.notify(error)
+    notes.notices.report(await notes.store.edit({ id: note.id, tags: { add, remove } }))
   }
   useEffect(() => {
     if (openDialog !== 'tags' || notes.organise.picked.get().size > 1) return
@@ -85,7 +84,7 @@ export function TagsField({
       )}
       {!isWritable ? null : isAdding ? (
         <TagInput
-          taken={note.tags}
+          existing={note.tags}
           onAdd={(tag) => {
             if (!note.tags.some((other) => isSameName(other, tag))) void edit([tag], [])
           }}
@@ -149,14 +148,14 @@ function useFitting(
 }
 
 interface TagInputProps {
-  readonly taken: readonly string[]
+  readonly existing: readonly string[]
   readonly onAdd: (tag: string) => void
   /** `isByKey` is false after a click, when the clicked element keeps the focus. */
   readonly onEnd: (isByKey: boolean) => void
 }
 
 /** Enter adds the tag and closes the input; a comma adds it and starts the next tag. */
-function TagInput({ taken, onAdd, onEnd }: TagInputProps) {
+function TagInput({ existing, onAdd, onEnd }: TagInputProps) {
   const notes = useNotes()
   const counts = sidebarCountsOf(useStore(notes.store).byId)
   const [typed, setTyped] = useState('')
@@ -199,7 +198,7 @@ function TagInput({ taken, onAdd, onEnd }: TagInputProps) {
       />
       <datalist id={known}>
         {counts.tags
-          .filter(({ tag }) => !taken.includes(tag) && escapeBidi(tag) === tag)
+          .filter(({ tag }) => !existing.includes(tag) && escapeBidi(tag) === tag)
           .map(({ tag }) => (
             <option key={tag} value={tag} />
           ))}

@@ -1,29 +1,29 @@
 import { t, tIn } from '../../src-shared/i18n/translate.ts'
 import { useStore } from '../ui/store.ts'
-import type { AppearanceStore } from './appearance.ts'
+import { appearance } from './appearance.ts'
 import { Choices } from './controls.tsx'
 
-export function AppearancePage({ appearanceStore }: { readonly appearanceStore: AppearanceStore }) {
-  const { theme, face, size } = useStore(appearanceStore)
+export function AppearancePage() {
+  const { theme, face, size } = useStore(appearance)
   return (
     <>
       <Choices
         legend={t('Theme')}
         options={{ system: t('System'), light: tIn('theme', 'Light'), dark: tIn('theme', 'Dark') }}
         value={theme}
-        onChange={(next) => appearanceStore.choose({ theme: next })}
+        onChange={(next) => appearance.merge({ theme: next })}
       />
       <Choices
         legend={t('Font')}
         options={{ serif: t('Serif'), sans: t('Sans serif'), mono: t('Monospace') }}
         value={face}
-        onChange={(next) => appearanceStore.choose({ face: next })}
+        onChange={(next) => appearance.merge({ face: next })}
       />
       <Choices
         legend={t('Text size')}
         options={{ small: t('Small'), usual: t('Default'), large: t('Large'), larger: t('Larger') }}
         value={size}
-        onChange={(next) => appearanceStore.choose({ size: next })}
+        onChange={(next) => appearance.merge({ size: next })}
       />
       <p className="looks-sample">{t('This is how the text of your notes will look.')}</p>
     </>

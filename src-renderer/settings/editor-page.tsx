@@ -55,7 +55,7 @@ export function EditorPage({ onLeave }: { readonly onLeave: () => void }) {
         label={t('Share open notes and cursors')}
         hint={t('Show which note is open on each of your devices, and where the cursor is.')}
         isOn={useStore(presence).on}
-        onChange={presence.turn}
+        onChange={presence.setSharing}
       />
       <h3>{t('Daily notes')}</h3>
       <Toggle

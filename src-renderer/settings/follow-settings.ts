@@ -3,15 +3,11 @@ import type { WindowBridge } from '../bridge.ts'
 import type { Notes } from '../notes/notes.ts'
 import { changedShortcuts } from '../ui/changed-shortcuts.ts'
 import { languageSetting, onLanguageStored } from '../ui/language.ts'
-import type { AppearanceStore } from './appearance.ts'
+import { appearance } from './appearance.ts'
 
 /** Tells the desktop shell the settings that its menus show, and follows a change of language in another window. */
-export function followSettings(
-  bridge: WindowBridge,
-  appearanceStore: AppearanceStore,
-  notes: Notes,
-): void {
-  const sendTheme = (): void => bridge.setTheme(appearanceStore.get().theme)
+export function followSettings(bridge: WindowBridge, notes: Notes): void {
+  const sendTheme = (): void => bridge.setTheme(appearance.get().theme)
   const sendShortcuts = (): void => {
     const ofCommands = Object.entries(changedShortcuts.get()).filter(([id]) => isCommandId(id))
     void bridge.desktop?.setShortcuts(Object.fromEntries(ofCommands))
@@ -19,7 +15,7 @@ export function followSettings(
   sendTheme()
   sendShortcuts()
   void bridge.desktop?.setLanguage(languageSetting())
-  appearanceStore.subscribe(sendTheme)
+  appearance.subscribe(sendTheme)
   changedShortcuts.subscribe(sendShortcuts)
   onLanguageStored(async () => {
     // A window that is busy keeps its language until it is next loaded.

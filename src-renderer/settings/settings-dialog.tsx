@@ -16,7 +16,6 @@ import { MirrorSettings } from '../backup/mirror-settings.tsx'
 import type { WindowBridge } from '../bridge.ts'
 import { useStatus } from '../status/status-store.ts'
 import { Dialog } from '../ui/dialog.tsx'
-import type { AppearanceStore } from './appearance.ts'
 import { AppearancePage } from './appearance-page.tsx'
 import { DesktopPage } from './desktop-page.tsx'
 import { EditorPage } from './editor-page.tsx'
@@ -27,7 +26,6 @@ import './settings.css'
 
 interface SettingsDialogProps {
   readonly bridge: WindowBridge
-  readonly appearanceStore: AppearanceStore
   readonly page: SettingsPage
   readonly onPage: (page: SettingsPage) => void
   /** Called before a note is opened, to reveal the note pane. */
@@ -45,38 +43,27 @@ function subscribeToWidth(listener: () => void): () => void {
   return () => narrow.removeEventListener('change', listener)
 }
 
-export function SettingsDialog({
-  bridge,
-  appearanceStore,
-  page,
-  onPage,
-  onNote,
-  onClose,
-}: SettingsDialogProps) {
+export function SettingsDialog({ bridge, page, onPage, onNote, onClose }: SettingsDialogProps) {
   const leave = (): void => {
     onClose()
     onNote()
   }
   const isNarrow = useSyncExternalStore(subscribeToWidth, () => narrow.matches)
   const pages: Page[] = [
-    [
-      'appearance',
-      t('Appearance'),
-      Palette,
-      <AppearancePage key="page" appearanceStore={appearanceStore} />,
-    ],
+    ['appearance', t('Appearance'), Palette, <AppearancePage key="page" />],
     ['editor', t('Editor'), PenLine, <EditorPage key="page" onLeave={leave} />],
     ['language', t('Language'), Languages, <LanguagePage key="page" bridge={bridge} />],
     ['shortcuts', t('Keyboard shortcuts'), Keyboard, <ShortcutsPage key="page" bridge={bridge} />],
     ['backups', t('Backups'), Archive, <Backups key="page" bridge={bridge} />],
     ['mirror', t('Mirror'), FolderSync, <Mirror key="page" bridge={bridge} />],
   ]
-  if (bridge.desktop !== null) {
+  const { desktop } = bridge
+  if (desktop !== null) {
     pages.push([
       'desktop',
       t('Desktop app'),
       AppWindow,
-      <DesktopPage key="page" desktop={bridge.desktop} />,
+      <DesktopPage key="page" desktop={desktop} />,
     ])
   }
   return (

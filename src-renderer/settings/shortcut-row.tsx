@@ -3,7 +3,7 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { DesktopPreferences } from '../../src-shared/ipc/desktop.ts'
 import { Button, classes, IconButton } from '../ui/button.tsx'
-import { currentKeys, type ShortcutChanges, setChangedShortcuts } from '../ui/changed-shortcuts.ts'
+import { changedShortcuts, currentKeys, type ShortcutChanges } from '../ui/changed-shortcuts.ts'
 import { acceleratorOf, formatShortcut, isApple } from '../ui/keys.ts'
 import { listed } from '../ui/number-format.ts'
 import { type Assignment, assignKeys } from './shortcut-changes.ts'
@@ -39,7 +39,7 @@ export function ShortcutRow({ shortcut, table, changes, desktop, onEdit }: Short
     )
   }
   const finish = (next: ShortcutChanges | null): void => {
-    if (next !== null) setChangedShortcuts(next)
+    if (next !== null) changedShortcuts.set(next)
     setRequested(null)
     setRecording(false)
     button.current?.focus()

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { WindowBridge } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
-import { changedShortcuts, currentKeys, setChangedShortcuts } from '../ui/changed-shortcuts.ts'
+import { changedShortcuts, currentKeys } from '../ui/changed-shortcuts.ts'
 import { Confirm } from '../ui/confirm.tsx'
 import { formatShortcut, isApple } from '../ui/keys.ts'
 import { useStore } from '../ui/store.ts'
@@ -73,10 +73,7 @@ export function ShortcutsPage({ bridge }: { readonly bridge: WindowBridge }) {
           title={t('Reset all shortcuts?')}
           confirmLabel={t('Reset all')}
           destroys
-          onConfirm={() => {
-            setChangedShortcuts({})
-            setResetting(false)
-          }}
+          onConfirm={() => changedShortcuts.set({})}
           onClose={() => setResetting(false)}
         >
           <p>{t('Every shortcut that you changed or removed goes back to its default.')}</p>

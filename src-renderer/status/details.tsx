@@ -4,8 +4,7 @@ import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
-import { Dialog, DialogActions } from '../ui/dialog.tsx'
-import { first } from '../ui/first-focus.ts'
+import { Dialog, DialogActions, first } from '../ui/dialog.tsx'
 import { useStatus } from './status-store.ts'
 import './details.css'
 
@@ -59,6 +58,7 @@ export function Details({ onClose }: { readonly onClose: () => void }) {
 function sectionsOf(status: Status): readonly Section[] {
   const { device, cluster, outbox, notes } = status
   const leader = status.members.find((member) => member.id === cluster.leaderId)
+  const details = status.details.map(({ label, value }): Row => [t(label), value])
   const sections: readonly Section[] = [
     {
       key: 'device',
@@ -97,13 +97,9 @@ function sectionsOf(status: Status): readonly Section[] {
       title: member.name,
       rows: memberRows(member),
     })),
-    { key: 'inside', title: t('Diagnostics'), rows: detailRows(status) },
+    { key: 'diagnostics', title: t('Diagnostics'), rows: details },
   ]
   return sections.filter((section) => section.rows.length > 0)
-}
-
-function detailRows(status: Status): readonly Row[] {
-  return status.details.map(({ label, value }): Row => [t(label), value])
 }
 
 function memberRows(member: MemberStatus): readonly Row[] {

@@ -2,6 +2,7 @@ import { CircleAlert, Info, KeyRound } from 'lucide-react'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { translate } from '../../src-shared/i18n/message.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
+import type { Status } from '../../src-shared/ipc/contract.ts'
 import { keptNotesMessage } from '../../src-shared/ipc/kept-notes.ts'
 import { Button } from '../ui/button.tsx'
 import { type Readable, useSelected, useStore } from '../ui/store.ts'
@@ -12,21 +13,21 @@ interface FailureStripProps {
   /** Steps typed in this window that the main process has not taken. */
   readonly unsent: Readable<number>
   /** The name of another device for which this tab still stores unsent edits. */
-  readonly strangers: Readable<string | null>
+  readonly otherDevice: Readable<string | null>
 }
 
 /**
  * Shows the current problem and what to do about it. The strip overlays the bottom of the window, so the layout does not shift,
  * and it is not modal, so the user can keep writing. A caution is shown only when there is no problem.
  */
-export function FailureStrip({ unsent, strangers }: FailureStripProps) {
+export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
   const model = useStatusModel()
   const status = useStore(model.status)
   const connection = useStore(model.connection)
   const isLost = connection.kind === 'lost'
   // The count changes twice with every key, and matters only without a connection.
   const hasUnsent = useSelected(unsent, (count) => isLost && count > 0)
-  const stranger = useStore(strangers)
+  const otherName = useStore(otherDevice)
   const loss = status && fieldText(status, 'loss')
   const keptNotes = keptNotesMessage(status?.keptNotes ?? [])
   const kept = keptNotes && translate(keptNotes)
@@ -36,24 +37,15 @@ export function FailureStrip({ unsent, strangers }: FailureStripProps) {
       loss ??
       kept ??
       (status && fieldText(status.diagnostics.store, 'failure')) ??
-      (stranger === null ? null : otherDeviceMessage(stranger)))
-  const upgrade = message === null && status ? (fieldText(status, 'upgrade') ?? null) : null
-  const caution =
-    message === null && upgrade === null && status ? fieldText(status, 'caution') : null
+      (otherName === null ? null : otherDeviceMessage(otherName)))
+  const advice = message === null && status !== null ? adviceOf(status) : null
   return (
     <div className="trouble-place" role="status" aria-live="polite">
-      {upgrade === null ? null : (
+      {advice === null ? null : (
         <div className="trouble caution">
-          <Info size={17} aria-hidden />
-          <p>{upgrade}</p>
-          <Button onClick={() => model.dismiss('upgrade')}>{t('OK')}</Button>
-        </div>
-      )}
-      {caution === null ? null : (
-        <div className="trouble caution">
-          <KeyRound size={17} aria-hidden />
-          <p>{caution}</p>
-          <Button onClick={() => model.dismiss('caution')}>{t('OK')}</Button>
+          <advice.Icon size={17} aria-hidden />
+          <p>{advice.text}</p>
+          <Button onClick={() => model.dismiss(advice.kind)}>{t('OK')}</Button>
         </div>
       )}
       {message === null ? null : (
@@ -70,6 +62,13 @@ export function FailureStrip({ unsent, strangers }: FailureStripProps) {
       )}
     </div>
   )
+}
+
+function adviceOf(status: Status) {
+  const upgrade = fieldText(status, 'upgrade')
+  if (upgrade) return { kind: 'upgrade', text: upgrade, Icon: Info } as const
+  const caution = fieldText(status, 'caution')
+  return caution ? ({ kind: 'caution', text: caution, Icon: KeyRound } as const) : null
 }
 
 function otherDeviceMessage(device: string): string {

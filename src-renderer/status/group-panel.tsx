@@ -35,7 +35,7 @@ export function GroupPanel(props: GroupPanelProps) {
     unsaved === null ? saved : t('Not saved yet. {reason}', { reason: unsaved.reason })
   // At medium widths the device list is collapsed until the user expands it.
   const [isOpen, setOpen] = useState(false)
-  const devices = status?.members.filter((member) => !member.removed).length ?? 0
+  const members = status?.members.filter((member) => !member.removed) ?? []
   return (
     <section className={classes('group', isOpen && 'is-open')} aria-label={t('Your devices')}>
       <div className="group-sentence" role="status" aria-live="polite">
@@ -52,21 +52,20 @@ export function GroupPanel(props: GroupPanelProps) {
         >
           {isOpen
             ? t('Hide')
-            : t('{count, plural, one {# device} other {# devices}}', { count: devices })}
+            : t('{count, plural, one {# device} other {# devices}}', { count: members.length })}
         </button>
         <IconButton label={t('Manage devices')} pressed={isDevicesVisible} onClick={onDevices}>
           <Settings2 size={15} aria-hidden />
         </IconButton>
       </div>
       <ul className="members">
-        {status?.members
-          .filter((member) => !member.removed)
-          .map((member) => (
+        {status &&
+          members.map((member) => (
             <MemberLine
               key={member.id}
-              member={heldBy(member, status)}
+              member={displayed(member, status, members.length)}
               total={status.notes.total}
-              unsent={member.isSelf ? unsentOf(status) : null}
+              unsent={member.isSelf && members.length > 1 ? unsentOf(status) : null}
               now={now}
               onOpen={onDetails}
             />
@@ -76,17 +75,20 @@ export function GroupPanel(props: GroupPanelProps) {
   )
 }
 
-/** Counts a recently changed note as held while the change is in transit, so that the number does not flicker. */
-function heldBy(member: MemberStatus, { steady, notes, cluster }: Status): MemberStatus {
+function displayed(
+  member: MemberStatus,
+  { steady, notes, cluster }: Status,
+  members: number,
+): MemberStatus {
   // Without a leader, no device can be known to be up to date.
   if (cluster.leaderId === null && member.role === 'voter') return { ...member, holds: null }
-  return steady.whole.includes(member.id) ? { ...member, holds: notes.total } : member
+  // A recently changed note counts as held while the change is in transit, so that the number does not flicker.
+  const holds = steady.whole.includes(member.id) ? notes.total : member.holds
+  return { ...member, holds, isLeader: member.isLeader && members > 1 }
 }
 
-/** Null for a device that is alone: its edits do not wait for other devices. */
-function unsentOf({ outbox, members, steady }: Status): Status['outbox'] | null {
-  const isAlone = members.filter((member) => !member.removed).length <= 1
-  return !steady.isWaiting || outbox.pending === 0 || isAlone ? null : outbox
+function unsentOf({ outbox, steady }: Status): Status['outbox'] | null {
+  return steady.isWaiting && outbox.pending > 0 ? outbox : null
 }
 
 function unsentMessage({ pending, oldest }: Status['outbox'], now: number): string {
@@ -97,7 +99,7 @@ function unsentMessage({ pending, oldest }: Status['outbox'], now: number): stri
 interface MemberLineProps {
   readonly member: MemberStatus
   readonly total: number
-  /** Edits that only this device has; null on the lines of others. */
+  /** Edits that only this device has; null on the lines of others, and for a lone device, whose edits wait for no other. */
   readonly unsent: Status['outbox'] | null
   readonly now: number
   readonly onOpen: () => void

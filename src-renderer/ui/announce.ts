@@ -22,19 +22,26 @@ export function undoAction(run: () => void): NoticeAction {
 
 export interface Notices extends Readable<Notice | null> {
   notify(text: string, action?: Notice['action']): void
+  /** Shows the error message, if there is one. Returns whether there was none. */
+  report(error: string | null): boolean
   clear(): void
 }
 
 export function createNotices(): Notices {
   const store = createStore<Notice | null>(null)
   let last = 0
+  const notify: Notices['notify'] = (text, action = null) => {
+    last += 1
+    store.set({ id: last, text: escapeBidi(text), action })
+  }
   return {
     get: store.get,
     subscribe: store.subscribe,
     clear: () => store.set(null),
-    notify: (text, action = null) => {
-      last += 1
-      store.set({ id: last, text: escapeBidi(text), action })
+    notify,
+    report: (error) => {
+      if (error !== null) notify(error)
+      return error === null
     },
   }
 }

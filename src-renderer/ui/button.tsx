@@ -1,4 +1,5 @@
 import type { ButtonHTMLAttributes, ReactNode, Ref } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import './button.css'
 
 interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
@@ -33,6 +34,21 @@ export function IconButton(props: IconButtonProps) {
       title={blocked ?? (keys === null ? label : `${label}  ${keys}`)}
       className={classes('icon-button', undefined, className)}
     />
+  )
+}
+
+/** Offers the rows of a long list that are not shown yet; nothing if there are none. */
+export function ShowMore({
+  count,
+  onClick,
+}: {
+  readonly count: number
+  readonly onClick: () => void
+}) {
+  return count <= 0 ? null : (
+    <Button variant="quiet" onClick={onClick}>
+      {t('Show more ({count, number})', { count })}
+    </Button>
   )
 }
 

@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { Button } from './button.tsx'
-import { Dialog, DialogActions } from './dialog.tsx'
-import { first } from './first-focus.ts'
+import { Dialog, DialogActions, first } from './dialog.tsx'
 
 interface ConfirmProps {
   readonly title: string
@@ -11,21 +10,19 @@ interface ConfirmProps {
   readonly confirmLabel: string
   readonly destroys?: boolean
   readonly blocked?: string | null
+  /** Called after `onClose`, unless `staysOpen`. */
   readonly onConfirm: () => void
+  readonly staysOpen?: boolean
   readonly onClose: () => void
 }
 
 /** A confirmation dialog. For a destructive action, Cancel has the initial focus. */
 export function Confirm(props: ConfirmProps) {
-  const {
-    title,
-    children,
-    confirmLabel,
-    destroys = false,
-    blocked = null,
-    onConfirm,
-    onClose,
-  } = props
+  const { title, children, confirmLabel, destroys, blocked = null, onClose } = props
+  const confirm = (): void => {
+    if (!props.staysOpen) onClose()
+    props.onConfirm()
+  }
   return (
     <Dialog title={title} onClose={onClose}>
       <div className="dialog-body">{children}</div>
@@ -37,7 +34,7 @@ export function Confirm(props: ConfirmProps) {
           {...(destroys ? {} : first)}
           variant={destroys ? 'danger' : 'main'}
           blocked={blocked}
-          onClick={onConfirm}
+          onClick={confirm}
         >
           {confirmLabel}
         </Button>

@@ -2,9 +2,14 @@ import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useId, useRef } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { classes, IconButton } from './button.tsx'
-import { focusFirst } from './first-focus.ts'
 import { formatShortcut } from './keys.ts'
 import './dialog.css'
+
+/**
+ * Props for the control that gets a dialog's initial focus. React's `autoFocus` runs before the dialog opens, and `showModal`
+ * then focuses the first control. So the control is also marked, and focused again afterwards.
+ */
+export const first = { autoFocus: true, 'data-first': '' } as const
 
 interface DialogProps {
   readonly title: string
@@ -31,7 +36,7 @@ export function Dialog({
     if (dialog === null || dialog.open) return
     const before = document.activeElement
     dialog.showModal()
-    focusFirst(dialog)
+    dialog.querySelector<HTMLElement>('[data-first]')?.focus()
     return () => {
       dialog.close()
       if (before instanceof HTMLElement && before.isConnected) before.focus()

@@ -133,3 +133,15 @@ export function formatShortcut(accelerator: string, apple = isApple()): string {
   const held = Object.keys(appleSigns).filter((modifier) => parts.includes(modifier))
   return [...held, key].map((part) => appleSigns[part] ?? keyName(part)).join('')
 }
+
+/** The row of a list that a key moves to, from row `at`; undefined for other keys. Page keys need `pageRows`. */
+export function rowForKey(
+  key: string,
+  at: number,
+  rows: number,
+  pageRows?: number,
+): number | undefined {
+  const paging = pageRows === undefined ? {} : { PageDown: at + pageRows, PageUp: at - pageRows }
+  const row = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows - 1, ...paging }[key]
+  return row === undefined ? undefined : Math.max(0, Math.min(rows - 1, row))
+}

@@ -14,7 +14,7 @@ const leftMs = 1_000
 export function NoticeBar({ notices }: { readonly notices: Notices }) {
   const notice = useStore(notices)
   useEffect(() => listenForUndo(notices, notice), [notices, notice])
-  useEffect(() => (notice === null ? undefined : goInTime(notices)), [notices, notice])
+  useEffect(() => (notice === null ? undefined : clearLater(notices)), [notices, notice])
   return (
     <div className="notice-place" role="status" aria-live="polite">
       {notice === null ? null : (
@@ -41,7 +41,7 @@ export function NoticeBar({ notices }: { readonly notices: Notices }) {
 }
 
 /** Clears the notice after `noticeMs`, but not while it is hovered or focused. */
-function goInTime(notices: Notices): () => void {
+function clearLater(notices: Notices): () => void {
   let timer = setTimeout(check, noticeMs)
   function check(): void {
     const isHeld = document.querySelector('.notice:is(:hover, :focus-within)') !== null

@@ -1,4 +1,4 @@
-import { currentLocale } from '../../src-shared/i18n/translate.ts'
+import { currentLocale, t } from '../../src-shared/i18n/translate.ts'
 
 let numbers: Intl.NumberFormat | undefined
 
@@ -8,19 +8,21 @@ export function formatNumber(number: number): string {
   return numbers.format(number)
 }
 
-/** "A", "A and B", "A, B and C". */
-export function listed(names: readonly string[]): string {
+/** "A", "A and B", "A, B and C"; beyond `max` names, "A, B and 3 more". */
+export function listed(all: readonly string[], max = all.length): string {
+  const count = all.length - max
+  const names = count > 0 ? [...all.slice(0, max), t('{count, number} more', { count })] : all
   const locale = currentLocale()
   // British English has no comma before "and".
   return new Intl.ListFormat(locale === 'en' ? 'en-GB' : locale).format(names)
 }
 
-const turning = /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu
+const bidiControls = /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu
 
 /**
  * Replaces bidirectional control characters in untrusted text with a visible sign, so that "invoice\u202Efdp.exe" cannot appear
  * as another name.
  */
 export function escapeBidi(text: string): string {
-  return text.replace(turning, '•')
+  return text.replace(bidiControls, '•')
 }

@@ -8,8 +8,7 @@ import {
   useState,
 } from 'react'
 import { flushSync } from 'react-dom'
-import { Dialog } from './dialog.tsx'
-import { first } from './first-focus.ts'
+import { Dialog, first } from './dialog.tsx'
 import './picker.css'
 
 export interface PickerItem {

@@ -9,12 +9,22 @@ export function tryToStore(storage: Pick<Storage, 'setItem'>, key: string, value
   }
 }
 
+/** Null if the text is missing or corrupt. */
+export function parseJson(text: string | null): unknown {
+  try {
+    return JSON.parse(text ?? 'null')
+  } catch {
+    return null
+  }
+}
+
+/** Empty for anything but an object. */
+export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
+}
+
 /** Empty if the value is missing or corrupt. */
 export function storedArray(storage: Pick<Storage, 'getItem'>, key: string): readonly unknown[] {
-  try {
-    const items: unknown = JSON.parse(storage.getItem(key) ?? '[]')
-    return Array.isArray(items) ? items : []
-  } catch {
-    return []
-  }
+  const items = parseJson(storage.getItem(key))
+  return Array.isArray(items) ? items : []
 }

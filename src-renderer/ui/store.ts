@@ -1,4 +1,5 @@
-import { useCallback, useSyncExternalStore } from 'react'
+import type { Context } from 'react'
+import { useCallback, useContext, useSyncExternalStore } from 'react'
 
 /** Observable state outside React. */
 export interface Readable<S> {
@@ -30,11 +31,23 @@ export function createStore<S>(initial: S): Store<S> {
     },
     subscribe: (listener) => {
       listeners.add(listener)
-      return () => {
-        listeners.delete(listener)
-      }
+      return () => void listeners.delete(listener)
     },
   }
+}
+
+/** Calls `run` once: now if `isReady`, else after the first change of the store that makes it so. */
+export function when(
+  store: Pick<Readable<unknown>, 'subscribe'>,
+  isReady: () => boolean,
+  run: () => void,
+): void {
+  if (isReady()) return run()
+  const unsubscribe = store.subscribe(() => {
+    if (!isReady()) return
+    unsubscribe()
+    run()
+  })
 }
 
 /** A map derived from another store. Its identity changes only when an entry changes. */
@@ -62,4 +75,11 @@ export function useStore<S>(store: Readable<S>): S {
 export function useSelected<S, T>(store: Readable<S>, select: (state: S) => T): T {
   const get = useCallback(() => select(store.get()), [store, select])
   return useSyncExternalStore(store.subscribe, get)
+}
+
+/** The value of a context that a component above must provide. */
+export function useProvided<T>(context: Context<T | null>): T {
+  const value = useContext(context)
+  if (value === null) throw new Error('no component above this one provides the context')
+  return value
 }

@@ -5,86 +5,71 @@ const minute = 60_000
 const hour = 60 * minute
 const day = 24 * hour
 
-type Age =
-  | { readonly kind: 'unknown' | 'now' | 'yesterday' }
-  | { readonly kind: 'minutes' | 'hours'; readonly count: number }
-  | { readonly kind: 'date'; readonly date: string }
+/** How a length of time is worded. */
+interface Wording {
+  now(): string
+  minutes(count: number): string
+  hours(count: number): string
+  date(date: string): string
+}
 
-function ageOf(iso: string, now: number): Age {
+function formatAge(iso: string, now: number, wording: Wording): string {
   const at = Date.parse(iso)
-  if (Number.isNaN(at)) return { kind: 'unknown' }
+  if (Number.isNaN(at)) return ''
   const age = now - at
-  if (age < minute) return { kind: 'now' }
-  if (age < hour) return { kind: 'minutes', count: Math.floor(age / minute) }
-  if (age < 12 * hour || sameDay(at, now)) return { kind: 'hours', count: Math.floor(age / hour) }
-  if (sameDay(at, now - day)) return { kind: 'yesterday' }
-  if (age < 6 * day) return { kind: 'date', date: format(at, manners.weekday) }
+  if (age < minute) return wording.now()
+  if (age < hour) return wording.minutes(Math.floor(age / minute))
+  if (age < 12 * hour || sameDay(at, now)) return wording.hours(Math.floor(age / hour))
+  if (sameDay(at, now - day)) return t('yesterday')
+  if (age < 6 * day) return wording.date(format(at, styles.weekday))
   const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear()
-  return { kind: 'date', date: format(at, isThisYear ? manners.day : manners.dayOfYear) }
+  return wording.date(format(at, isThisYear ? styles.day : styles.dayOfYear))
 }
 
 /** The shortest unambiguous form: "now", "5 min", "3 h", "yesterday", "Tue", "14 Mar", "14 Mar 2024". */
 export function relativeTime(iso: string, now: number): string {
-  const age = ageOf(iso, now)
-  switch (age.kind) {
-    case 'unknown':
-      return ''
-    case 'now':
-      return t('now')
-    case 'minutes':
-      return t('{count} min', { count: age.count })
-    case 'hours':
-      return t('{count} h', { count: age.count })
-    case 'yesterday':
-      return t('yesterday')
-    case 'date':
-      return age.date
-  }
+  return formatAge(iso, now, {
+    now: () => t('now'),
+    minutes: (count) => t('{count} min', { count }),
+    hours: (count) => t('{count} h', { count }),
+    date: (date) => date,
+  })
 }
 
 /** The same for the middle of a sentence: "just now", "5 min ago", "yesterday", "on 14 Mar". */
 export function relativeTimePhrase(iso: string, now: number): string {
-  const age = ageOf(iso, now)
-  switch (age.kind) {
-    case 'unknown':
-      return ''
-    case 'now':
-      return t('just now')
-    case 'minutes':
-      return t('{count} min ago', { count: age.count })
-    case 'hours':
-      return t('{count} h ago', { count: age.count })
-    case 'yesterday':
-      return t('yesterday')
-    case 'date':
-      return t('on {date}', { date: age.date })
-  }
+  return formatAge(iso, now, {
+    now: () => t('just now'),
+    minutes: (count) => t('{count} min ago', { count }),
+    hours: (count) => t('{count} h ago', { count }),
+    date: (date) => t('on {date}', { date }),
+  })
 }
 
 /** "14 Mar 2024", in local time. */
 export function calendarDate(iso: string): string {
   const at = Date.parse(iso)
-  return Number.isNaN(at) ? '' : format(at, manners.dayOfYear)
+  return Number.isNaN(at) ? '' : format(at, styles.dayOfYear)
 }
 
 /** Local date and time with weekday and seconds, for a tooltip. */
 export function exactTime(iso: string): string {
   const at = Date.parse(iso)
   if (Number.isNaN(at)) return iso
-  return format(at, manners.exact)
+  return format(at, styles.exact)
 }
 
 /** "14:03", in local time. */
 export function clockTime(iso: string): string {
   const at = Date.parse(iso)
-  return Number.isNaN(at) ? '' : format(at, manners.clock)
+  return Number.isNaN(at) ? '' : format(at, styles.clock)
 }
 
 export function sameDay(a: number, b: number): boolean {
   return new Date(a).toDateString() === new Date(b).toDateString()
 }
 
-const manners = {
+const styles = {
   weekday: { weekday: 'short' },
   day: { day: 'numeric', month: 'short' },
   dayOfYear: { day: 'numeric', month: 'short', year: 'numeric' },
@@ -106,32 +91,17 @@ function format(at: number, options: Intl.DateTimeFormatOptions): string {
   return made.format(at)
 }
 
-const coarse = 20_000
-
 /** The current time in ms, rounded up to 20 seconds and updated as often. */
-export function useNow(): number {
-  return useSyncExternalStore(subscribeCoarse, nowCoarse)
-}
+export const useNow = clockHook(20_000, (now) => (Math.floor(now / 20_000) + 1) * 20_000)
 
 /** The current time in ms, updated every second, for a countdown. */
-export function useSeconds(): number {
-  return useSyncExternalStore(subscribeSeconds, nowInSeconds)
-}
+export const useSeconds = clockHook(250, (now) => Math.floor(now / 1000) * 1000)
 
-function nowCoarse(): number {
-  return Math.floor(Date.now() / coarse) * coarse + coarse
-}
-
-function nowInSeconds(): number {
-  return Math.floor(Date.now() / 1000) * 1000
-}
-
-function subscribeCoarse(listener: () => void): () => void {
-  const timer = setInterval(listener, coarse)
-  return () => clearInterval(timer)
-}
-
-function subscribeSeconds(listener: () => void): () => void {
-  const timer = setInterval(listener, 250)
-  return () => clearInterval(timer)
+function clockHook(pollMs: number, round: (now: number) => number): () => number {
+  const subscribe = (listener: () => void): (() => void) => {
+    const timer = setInterval(listener, pollMs)
+    return () => clearInterval(timer)
+  }
+  const get = (): number => round(Date.now())
+  return () => useSyncExternalStore(subscribe, get)
 }

@@ -7,17 +7,17 @@ export const outdatedMsMax = 3_000
 
 /** Debounces a value. The first value and urgent values are returned at once. */
 export function useSettled<T extends string | null>(value: T, isUrgent = false): T {
-  const [settled, say] = useState(value)
+  const [settled, setSettled] = useState(value)
   const outdatedSince = useRef<number | null>(null)
   useEffect(() => {
     if (value === settled) {
       outdatedSince.current = null
       return
     }
-    if (isUrgent || settled === null) return say(value)
+    if (isUrgent || settled === null) return setSettled(value)
     outdatedSince.current ??= performance.now()
     const left = outdatedSince.current + outdatedMsMax - performance.now()
-    const timer = setTimeout(() => say(value), Math.min(settledMs, left))
+    const timer = setTimeout(() => setSettled(value), Math.min(settledMs, left))
     return () => clearTimeout(timer)
   }, [value, settled, isUrgent])
   return isUrgent ? value : settled

@@ -4,7 +4,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { LinkContext, LinkingNotes } from '../../../src-shared/ipc/links.ts'
 import { errorMessageOf } from '../../bridge.ts'
-import { Button, IconButton } from '../../ui/button.tsx'
+import { Button, IconButton, ShowMore } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useLiveQuery } from '../live-query.ts'
@@ -76,10 +76,8 @@ function Mentions({ id, onLinked }: { readonly id: NoteId; readonly onLinked: ()
     gapMs: mentionsGapMs,
   })
   const link = async (note: NoteId, { from, to, match }: LinkContext): Promise<void> => {
-    const error = await errorMessageOf(
-      device.call('links/link-mention', { id, note, from, to, match }),
-    )
-    if (error !== null) notices.notify(error)
+    const request = { id, note, from, to, match }
+    notices.report(await errorMessageOf(device.call('links/link-mention', request)))
     onLinked()
     await refresh()
   }
@@ -119,7 +117,6 @@ interface LinkingListProps {
 function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
   if (found === null) return <p className="backlinks-note">{t('Searching…')}</p>
   if (found.total === 0) return <p className="backlinks-note">{nothing}</p>
-  const more = found.total - found.notes.length
   return (
     <>
       <ul>
@@ -146,11 +143,7 @@ function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
           </li>
         ))}
       </ul>
-      {more > 0 ? (
-        <Button variant="quiet" onClick={onMore}>
-          {t('Show more ({count, number})', { count: more })}
-        </Button>
-      ) : null}
+      <ShowMore count={found.total - found.notes.length} onClick={onMore} />
     </>
   )
 }

@@ -48,8 +48,7 @@ export function applyTemplate(notes: Notes, template: NoteId): Promise<void> {
     const add = byId.get(template)?.tags ?? []
     if (add.length === 0) return
     const id = await session.ensureNote()
-    const error = await notes.store.edit({ id, tags: { add, remove: [] } })
-    if (error !== null) notes.notices.notify(error)
+    notes.notices.report(await notes.store.edit({ id, tags: { add, remove: [] } }))
   })
 }
 

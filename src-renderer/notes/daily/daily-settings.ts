@@ -1,8 +1,8 @@
 /** What Settings offers for daily notes. */
 import { isDailyTemplate } from '../../../src-shared/daily/templates.ts'
-import { errorText } from '../../../src-shared/i18n/fields.ts'
-import { errorMessage } from '../../bridge.ts'
-import { createStoredFlag } from '../../ui/stored-flag.ts'
+import { attempt } from '../../bridge.ts'
+import { when } from '../../ui/store.ts'
+import { createStoredFlag } from '../../ui/stored.ts'
 import type { Notes } from '../notes.ts'
 import { isPlainStart } from '../workspace/stored-tabs.ts'
 import { openToday } from './daily-actions.ts'
@@ -12,11 +12,8 @@ export const opensTodayAtStart = createStoredFlag('quire.today-at-start')
 /** Waits for the list of notes. Does nothing after a reload, or in a window that was opened for a certain note. */
 export function openTodayIfEnabled(notes: Notes): void {
   if (!opensTodayAtStart.get() || !isPlainStart()) return
-  const stop = notes.store.subscribe(() => {
-    if (notes.store.get().phase === 'loading') return
-    stop()
-    void openToday(notes)
-  })
+  const isLoaded = () => notes.store.get().phase !== 'loading'
+  when(notes.store, isLoaded, () => void openToday(notes))
 }
 
 /** Creates the template if there is none. It is found by its title and notebook, so they are not translated. */
@@ -28,8 +25,7 @@ export async function openDailyTemplate(notes: Notes): Promise<void> {
     .sort()
   if (id !== undefined) return notes.openAt(id)
   const template = { title: 'Daily', notebook: 'Templates', body: '# {{date}}\n\n' }
-  const created = await notes.device.call('notes/create', template).catch(errorMessage)
-  if (typeof created === 'string') notes.notices.notify(created)
-  else if (created.ok) notes.openAt(created.value.id, { at: { offset: template.body.length } })
-  else notes.notices.notify(errorText(created.error))
+  const created = await attempt(notes.device.call('notes/create', template))
+  if (created.ok) notes.openAt(created.value.id, { at: { offset: template.body.length } })
+  else notes.notices.notify(created.error)
 }

@@ -19,13 +19,10 @@ export function TemplateDialogs() {
   const notes = useNotes()
   const openDialog = useStore(notes.openDialog)
   const [chosen, setChosen] = useState('')
-  if (openDialog === 'template')
-    return (
-      <TemplatePicker
-        title={t('Insert a template')}
-        onChoose={(id) => void applyTemplate(notes, id)}
-      />
-    )
+  if (openDialog === 'template') {
+    const insert = (id: string): void => void applyTemplate(notes, id)
+    return <TemplatePicker title={t('Insert a template')} onChoose={insert} />
+  }
   if (openDialog === 'from-template') {
     const choose = (id: string): void => {
       setChosen(id)
@@ -44,14 +41,9 @@ export function TemplateDialogs() {
     length > titleLengthMax
       ? t('Titles can have at most {max, number} characters.', { max: titleLengthMax })
       : null
-  const words = {
-    title: t('New note from a template'),
-    label: t('Note title'),
-    confirmLabel: 'create',
-  } as const
-  return (
-    <NameField naming={{ ...words, name: '', clean: (typed) => typed.trim(), validate, done }} />
-  )
+  const naming = { title: t('New note from a template'), label: t('Note title'), name: '' }
+  const clean = (typed: string): string => typed.trim()
+  return <NameField naming={{ ...naming, confirmLabel: 'create', clean, validate, done }} />
 }
 
 interface TemplatePickerProps {

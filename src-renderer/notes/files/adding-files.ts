@@ -9,6 +9,7 @@ import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/contract.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
+import { element } from '../editor/preview/widgets.ts'
 import type { NoteSession } from '../session/session.ts'
 import { droppedPicture } from './dropped-picture.ts'
 import type { FilesView } from './file-store.ts'
@@ -37,10 +38,8 @@ class WaitingWidget extends WidgetType {
   }
 
   override toDOM(): HTMLElement {
-    const mark = document.createElement('span')
-    mark.className = 'file-waiting'
-    mark.setAttribute('role', 'status')
-    mark.textContent = this.#label
+    const mark = element('span', 'file-waiting', this.#label)
+    mark.role = 'status'
     return mark
   }
 }
@@ -64,13 +63,8 @@ const waitingFiles = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 })
 
-export interface AddingPorts {
-  /** Adds the files to the open note at position `at`. */
-  addFiles(files: readonly File[], at: number): void
-}
-
 /** Handles pasted files, and pictures dragged from a web page. */
-export function addingFiles({ addFiles }: AddingPorts): Extension {
+export function addingFiles(addFiles: (files: readonly File[], at: number) => void): Extension {
   return [
     waitingFiles,
     EditorView.domEventHandlers({
@@ -117,7 +111,7 @@ function named(file: File): File {
   return new File([file], `picture-${day}-${time}${file.name.slice(5)}`, { type: file.type })
 }
 
-/** Resolves when every file is linked or refused. Returns all error messages as one text, or null. */
+/** Resolves when every file is linked or has failed. Returns all error messages as one text, or null. */
 export async function addFiles(
   session: NoteSession,
   store: Pick<FilesView, 'add'>,
@@ -131,22 +125,25 @@ export async function addFiles(
         : t('Adding {count, plural, one {# file} other {# files}}…', { count: left.length })
     return left.length === 0 ? [] : [begin.of({ id, at, label })]
   }
-  session.change((state) => state.update({ effects: waitFor(files, clamp(state, at)) }))
-  /** The names of the refused files by reason: a full disk is said once. */
+  session.change((state) =>
+    state.update({ effects: waitFor(files, Math.min(at, state.doc.length)) }),
+  )
+  /** The names of the failed files by reason, so that a full disk is reported once. */
   const errors = new Map<string, readonly string[]>()
   let separator = ''
   try {
     const note = await session.ensureNote()
     for (const [index, file] of files.entries()) {
       const response = await store.add(note, file)
-      if (typeof response === 'string') {
-        const name = response.includes(file.name) ? [] : [`“${file.name}”`]
-        errors.set(response, [...(errors.get(response) ?? []), ...name])
+      if (!response.ok) {
+        const { error } = response
+        const name = error.includes(file.name) ? [] : [`“${file.name}”`]
+        errors.set(error, [...(errors.get(error) ?? []), ...name])
         continue
       }
       session.change((state) => {
         const from = placeholderPosition(state, id)
-        const insert = padLink(state, from, separator + markdownFor(response))
+        const insert = padLink(state, from, separator + markdownFor(response.value))
         const effects = [
           end.of(id),
           ...waitFor(files.slice(index + 1), from + insert.trimEnd().length),
@@ -170,10 +167,6 @@ export async function addFiles(
     names.length === 0 ? reason : `${names.join(', ')}: ${reason}`,
   )
   return messages.join(' ') || null
-}
-
-function clamp(state: EditorState, at: number): number {
-  return Math.min(at, state.doc.length)
 }
 
 /** The placeholder's current position, or the end of the text if the note was reopened meanwhile. */

@@ -10,6 +10,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/contract.ts'
 import { isExternalAddress } from '../../../src-shared/markdown/destination.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { when } from '../../ui/store.ts'
 import { linkOf } from '../editor/preview/link-targets.ts'
 import { isRedrawRequested, requestRedraw } from '../editor/preview/revealing.ts'
 import { noteOf } from '../session/note-of.ts'
@@ -121,12 +122,8 @@ function openFile(file: FileInfo, ports: EmbeddedFilesPorts | undefined): void {
 /** Calls `run` once, as soon as a pending lookup has its answer. */
 function whenKnown(state: EditorState, isKnown: () => boolean, run: () => void): void {
   const store = state.facet(filePorts)?.store
-  if (store === undefined || isKnown()) return run()
-  const unsubscribe = store.subscribe(() => {
-    if (!isKnown()) return
-    unsubscribe()
-    run()
-  })
+  if (store === undefined) run()
+  else when(store, isKnown, run)
 }
 
 /** Null for an address that cannot be shown. */

@@ -1,15 +1,16 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { errorText } from '../../../src-shared/i18n/fields.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { AddedFile, FileInfo, ListedFile } from '../../../src-shared/ipc/contract.ts'
-import { errorMessage, LostConnection, type WindowBridge } from '../../bridge.ts'
+import type { AddedFile, FileInfo } from '../../../src-shared/ipc/contract.ts'
+import { attempt, unlessLost, type WindowBridge, whenConnected } from '../../bridge.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { base64Of, importBatchBytes } from '../import/sending.ts'
 
 /** The window's cache of file metadata. The store's value is a counter that increases with every change. */
 export interface FilesView extends Readable<number> {
-  /** The file that a link refers to. Null: there is none. Undefined: the lookup is pending. */
+  /** The file that a link refers to. Null: cached is none. Undefined: the lookup is pending. */
   info(note: NoteId, link: string): FileInfo | null | undefined
   /** The URL of the file's content; null if loading it has failed. */
   url(file: FileInfo): string | null
@@ -19,22 +20,12 @@ export interface FilesView extends Readable<number> {
   webUrl(address: string): Promise<string>
   /** URLs of the web pictures that the user asked to see in this window. */
   readonly requested: Set<string>
-  /** Stores a web picture as a file of the note. A string is an error message. */
-  saveFromWeb(note: NoteId, address: string): Promise<AddedFile | string>
-  /** Uploads a file to the device. A string is an error message. */
-  add(note: NoteId, file: File): Promise<AddedFile | string>
-  /** A string is an error message. */
-  list(): Promise<readonly ListedFile[] | string>
-  /** For each file that no note uses now, by path: how many older versions use it. Null if unknown. */
-  historyUses(): Promise<Readonly<Record<string, number>> | null>
-  /** Restores, trashes or permanently deletes the file. Returns an error message or null. */
-  mark(file: FileInfo, as: 'kept' | 'trashed' | 'purged'): Promise<string | null>
-  /** Saves a copy outside the app. Returns an error message or null. */
-  save(file: FileInfo): Promise<string | null>
-  /** Whether `open` supports the file. */
+  /** Stores a web picture as a file of the note. */
+  saveFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, string>>
+  /** Uploads a file to the device. */
+  add(note: NoteId, file: File): Promise<Outcome<AddedFile, string>>
+  /** Whether another program or a new tab can open the file. */
   opens(file: FileInfo): boolean
-  /** Opens the file in another program. Returns an error message or null. */
-  open(file: FileInfo): Promise<string | null>
 }
 
 /** Maximum number of cached links. */
@@ -50,22 +41,18 @@ export function createFileStore(bridge: WindowBridge): FilesView {
   const resolveLinks = async (note: NoteId): Promise<void> => {
     const links = [...(pendingLookups.get(note) ?? [])]
     pendingLookups.delete(note)
-    try {
-      const found = await bridge.call('files/look', { note, links })
-      links.forEach((link, at) => {
-        known.set(keyOf(note, link), { info: found[at] ?? null, isFresh: true })
-      })
-      changed()
-    } catch (error) {
-      if (!(error instanceof LostConnection)) throw error // retried on reconnect
-    }
+    const found = await bridge.call('files/look', { note, links })
+    links.forEach((link, at) => {
+      known.set(keyOf(note, link), { info: found[at] ?? null, isFresh: true })
+    })
+    changed()
   }
   const requestLookup = (note: NoteId, link: string): void => {
     const links = pendingLookups.get(note)
     if (links !== undefined) return void links.add(link)
     pendingLookups.set(note, new Set([link]))
     // Batches all links of one render into one call.
-    queueMicrotask(() => void resolveLinks(note))
+    queueMicrotask(() => void resolveLinks(note).catch(unlessLost))
   }
   const renew = (): void => {
     for (const each of known.values()) each.isFresh = false
@@ -73,22 +60,20 @@ export function createFileStore(bridge: WindowBridge): FilesView {
     changed()
   }
   bridge.subscribe('files', renew)
-  bridge.connection.subscribe(() => {
-    if (bridge.connection.get().kind === 'open') renew()
-  })
+  whenConnected(bridge, renew)
 
   return {
     get: changes.get,
     subscribe: changes.subscribe,
     info: (note, link) => {
       const key = keyOf(note, link)
-      const there = known.get(key)
-      if (there?.isFresh === true) return there.info
+      const cached = known.get(key)
+      if (cached?.isFresh === true) return cached.info
       if (known.size >= linksMax) known.clear()
       // The stale value is shown until the reply arrives.
-      known.set(key, { info: there?.info, isFresh: true })
+      known.set(key, { info: cached?.info, isFresh: true })
       requestLookup(note, link)
-      return there?.info
+      return cached?.info
     },
     url: ({ hash }) => (broken.has(hash) ? null : bridge.filesAt + hash),
     failed: ({ hash }) => {
@@ -101,31 +86,9 @@ export function createFileStore(bridge: WindowBridge): FilesView {
       await bridge.call('files/want', { address }).catch(() => null)
       return `${bridge.filesAt}web?address=${encodeURIComponent(address)}`
     },
-    saveFromWeb: async (note, address) => {
-      try {
-        const saved = await bridge.call('files/keep', { note, address })
-        return saved.ok ? saved.value : errorText(saved.error)
-      } catch (error) {
-        return errorMessage(error)
-      }
-    },
-    add: (note, file) => send(bridge, note, file),
-    list: () => bridge.call('files/list', null).catch(errorMessage),
-    historyUses: () => bridge.call('files/past', null).catch(() => null),
-    mark: async ({ path }, as) => {
-      try {
-        const marked = await bridge.call('files/mark', { path, as })
-        return marked.ok ? null : errorText(marked.error)
-      } catch (error) {
-        return errorMessage(error)
-      }
-    },
-    save: async (file) => {
-      const saved = await bridge.saveFile(outside(file)).catch(failure)
-      return saved.kind === 'failed' ? errorText(saved) : null
-    },
+    saveFromWeb: (note, address) => attempt(bridge.call('files/keep', { note, address })),
+    add: (note, file) => upload(bridge, note, file),
     opens: (file) => bridge.opensFile(file),
-    open: (file) => bridge.openFile(outside(file)).catch(errorMessage),
   }
 }
 
@@ -134,43 +97,26 @@ export function nameOf({ path }: Pick<FileInfo, 'path'>): string {
   return escapeBidi(path.slice(path.lastIndexOf('/') + 1))
 }
 
-function outside(file: FileInfo) {
-  return { hash: file.hash, name: nameOf(file) }
-}
-
-function failure(error: unknown) {
-  return { kind: 'failed', message: errorMessage(error) } as const
-}
-
 function keyOf(note: NoteId, link: string): string {
   return `${note} ${link}`
 }
 
-async function send(
+async function upload(
   bridge: Pick<WindowBridge, 'call'>,
   note: NoteId,
   file: File,
-): Promise<AddedFile | string> {
+): Promise<Outcome<AddedFile, string>> {
   const run = crypto.randomUUID()
-  const gone = t('Couldn’t read “{name}”.', { name: file.name })
-  try {
-    for (let from = 0; from === 0 || from < file.size; from += importBatchBytes) {
-      const bytes = await base64Of(file.slice(from, from + importBatchBytes))
-      if (bytes === null) return gone
-      const isLast = from + importBatchBytes >= file.size
-      const response = await bridge.call('files/add', {
-        run,
-        note,
-        name: file.name,
-        from,
-        bytes,
-        isLast,
-      })
-      if (!response.ok) return errorText(response.error)
-      if (response.value !== null) return response.value
-    }
-    return gone
-  } catch (error) {
-    return errorMessage(error)
+  const { name, size } = file
+  for (let from = 0; from === 0 || from < size; from += importBatchBytes) {
+    const bytes = await base64Of(file.slice(from, from + importBatchBytes))
+    if (bytes === null) break
+    const isLast = from + importBatchBytes >= size
+    const response = await attempt(
+      bridge.call('files/add', { run, note, name, from, bytes, isLast }),
+    )
+    if (!response.ok) return response
+    if (response.value !== null) return ok(response.value)
   }
+  return fail(t('Couldn’t read “{name}”.', { name }))
 }

@@ -147,34 +147,23 @@ export class FileWidget extends WidgetType {
 }
 
 export function button(text: string, action: () => void, label = text): HTMLElement {
-  const made = document.createElement('button')
+  const made = element('button', '', text)
   made.type = 'button'
-  made.textContent = text
   made.setAttribute('aria-label', label)
   made.addEventListener('click', action)
   return made
 }
 
 export function card(name: string, label: string): HTMLElement {
-  const box = document.createElement('span')
-  box.className = 'file-card'
-  if (name !== '') {
-    const title = document.createElement('b')
-    title.textContent = name
-    box.append(icon('file'), title)
-  }
-  const rest = document.createElement('span')
-  rest.textContent = label
-  box.append(rest)
-  return box
+  const title = name === '' ? [] : [icon('file'), element('b', '', name)]
+  return element('span', 'file-card', ...title, element('span', '', label))
 }
 
 function player(kind: 'sound' | 'film', url: string, file: FileInfo): HTMLElement {
-  const media = document.createElement(kind === 'sound' ? 'audio' : 'video')
+  const media = element(kind === 'sound' ? 'audio' : 'video', 'shown-media')
   media.controls = true
   media.preload = 'metadata'
   media.src = url
-  media.className = 'shown-media'
   media.setAttribute('aria-label', nameOf(file))
   return element('span', '', media)
 }

@@ -1,14 +1,15 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import { folded } from '../../../src-shared/base/fold.ts'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/contract.ts'
+import { errorMessage } from '../../bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { Dialog, DialogActions } from '../../ui/dialog.tsx'
-import { first } from '../../ui/first-focus.ts'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
+import { useLoaded } from '../../ui/use-loaded.ts'
 import { useNotes } from '../notes.ts'
 import { nameOf } from './file-store.ts'
 import { formatSize } from './file-widget.ts'
@@ -26,27 +27,23 @@ const choices: Readonly<Record<Choice, string>> = {
 /** All pictures and other files, the largest first, with the notes that show them. */
 export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
   const notes = useNotes()
-  const { store } = notes.files
+  const { call } = notes.device
   const { byId } = useStore(notes.store)
-  const [sought, seek] = useState('')
+  const [query, setQuery] = useState('')
   const [rows, setRows] = useState(pageRows)
-  const changes = useStore(store)
-  const [files, setFiles] = useState<readonly ListedFile[] | string | null>(null)
+  const changes = useStore(notes.files.store)
   const [choice, setChoice] = useState<Choice>('all')
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the list is asked for anew after each change.
-  useEffect(() => {
-    void store.list().then(setFiles)
-  }, [store, changes])
-  const [historyUses, setHistoryUses] = useState<Readonly<Record<string, number>> | null>(null)
-  useEffect(() => {
-    if (choice === 'unused') void store.historyUses().then(setHistoryUses)
-  }, [store, choice])
-  const matches = (name = '') =>
-    folded(name.normalize()).includes(folded(sought.trim().normalize()))
-  const isSought = (file: ListedFile) =>
+  const files = useLoaded(() => call('files/list', null).catch(errorMessage), [changes])
+  /** For each file that no note uses now, by path: how many older versions use it. */
+  const historyUses = useLoaded(
+    async () => (choice === 'unused' ? call('files/past', null).catch(() => null) : undefined),
+    [choice],
+  )
+  const matches = (name = '') => folded(name.normalize()).includes(folded(query.trim().normalize()))
+  const isFound = (file: ListedFile) =>
     matches(nameOf(file)) || file.notes.some((id) => matches(byId.get(id)?.title))
   const visible =
-    typeof files === 'string' || files === null ? [] : files.filter(among[choice]).filter(isSought)
+    typeof files === 'string' || files === null ? [] : files.filter(filters[choice]).filter(isFound)
   return (
     <Dialog title={t('Attachments')} placement="wide" onClose={onClose}>
       <div className="dialog-body">
@@ -65,8 +62,8 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
             type="search"
             aria-label={t('Filter by file or note name')}
             placeholder={t('File or note name')}
-            value={sought}
-            onChange={(event) => seek(event.target.value)}
+            value={query}
+            onChange={(event) => setQuery(event.target.value)}
           />
           <span role="status">
             {files === null
@@ -104,7 +101,7 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
 /** Rows are added this many at a time, to limit the size of the DOM. */
 const pageRows = 500
 
-const among: Readonly<Record<Choice, (file: ListedFile) => boolean>> = {
+const filters: Readonly<Record<Choice, (file: ListedFile) => boolean>> = {
   all: ({ isTrashed }) => !isTrashed,
   pictures: ({ isTrashed, type }) => !isTrashed && mediaKindOf(type) === 'picture',
   others: ({ isTrashed, type }) => !isTrashed && mediaKindOf(type) !== 'picture',
@@ -146,7 +143,7 @@ interface FileRowProps {
 function FileRow({ file, versions, onClose }: FileRowProps) {
   const notes = useNotes()
   const { byId } = useStore(notes.store)
-  const [isAsked, ask] = useState(false)
+  const [isConfirming, setConfirming] = useState(false)
   const mark = (as: 'kept' | 'trashed' | 'purged') => void notes.files.mark(file, as)
   return (
     <li>
@@ -174,22 +171,19 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
         {file.isTrashed ? (
           <>
             <Button onClick={() => mark('kept')}>{t('Restore')}</Button>
-            <Button onClick={() => ask(true)}>{t('Delete permanently…')}</Button>
+            <Button onClick={() => setConfirming(true)}>{t('Delete permanently…')}</Button>
           </>
         ) : (
           <Button onClick={() => mark('trashed')}>{t('Delete')}</Button>
         )}
       </div>
-      {isAsked ? (
+      {isConfirming ? (
         <Confirm
           title={t('Permanently delete this file?')}
           confirmLabel={t('Delete permanently')}
           destroys
-          onClose={() => ask(false)}
-          onConfirm={() => {
-            ask(false)
-            mark('purged')
-          }}
+          onClose={() => setConfirming(false)}
+          onConfirm={() => mark('purged')}
         >
           <p>
             {file.notes.length === 0

@@ -1,8 +1,11 @@
 import type { Extension } from '@codemirror/state'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile, FileInfo } from '../../../src-shared/ipc/contract.ts'
+import type { OutsideFile } from '../../../src-shared/ipc/desktop.ts'
 import type { WindowBridge } from '../../bridge.ts'
+import { errorMessage, errorMessageOf } from '../../bridge.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
 import { createStore, type Store } from '../../ui/store.ts'
 import type { NoteSession } from '../session/session.ts'
@@ -11,17 +14,22 @@ import { embeddedFiles } from './embedded-files.ts'
 import { relinking } from './file-links.ts'
 import { createFileStore, type FilesView, nameOf } from './file-store.ts'
 
+interface Enlarged {
+  readonly file: FileInfo
+  readonly alt: string
+}
+
 /** Pictures and attachments in the window. */
 export interface NoteFiles {
   readonly store: FilesView
   /** The picture shown in the picture dialog. */
-  readonly enlarged: Store<{ readonly file: FileInfo; readonly alt: string } | null>
+  readonly enlarged: Store<Enlarged | null>
   /** The running additions, each with its note. One resolves when its links are in the text. */
   readonly additions: ReadonlyMap<Promise<unknown>, NoteSession>
   /** For the editor. */
   readonly inText: Extension
+  /** Saves a copy outside the app. */
   save(file: FileInfo): void
-  open(file: FileInfo): void
   /** Replaces the file everywhere in the open note. */
   replace(file: FileInfo, other: File): Promise<void>
   mark(file: FileInfo, as: 'kept' | 'trashed' | 'purged'): Promise<void>
@@ -40,13 +48,13 @@ export function createNoteFiles(
   { open, notices }: NoteFilesPorts,
 ): NoteFiles {
   const store = createFileStore(bridge)
-  const enlarged: NoteFiles['enlarged'] =
-    createStore<ReturnType<NoteFiles['enlarged']['get']>>(null)
-  const notifyIfError = (error: string | null): void => {
-    if (error !== null) notices.notify(error)
+  const enlarged = createStore<Enlarged | null>(null)
+  const notifyError = (error: unknown): void => notices.notify(errorMessage(error))
+  const save = (file: FileInfo): void => {
+    bridge
+      .saveFile(outside(file))
+      .then((saved) => saved.kind === 'failed' && notifyError(saved), notifyError)
   }
-  const save = (file: FileInfo): void => void store.save(file).then(notifyIfError)
-  const openOutside = (file: FileInfo): void => void store.open(file).then(notifyIfError)
   const additions = new Map<Promise<unknown>, NoteSession>()
   const track = <T>(session: NoteSession, addition: Promise<T>): Promise<T> => {
     additions.set(addition, session)
@@ -54,24 +62,24 @@ export function createNoteFiles(
   }
   /** Adds a file, then points the matching links of the open note to it. */
   const relink = async (
-    adding: (note: NoteId) => Promise<AddedFile | string>,
+    adding: (note: NoteId) => Promise<Outcome<AddedFile, string>>,
     isMeant: (note: NoteId, link: string) => boolean,
   ): Promise<void> => {
     const session = open()
     const note = session?.id ?? null
     if (session === null || note === null) return
     const linking = adding(note).then((added) => {
-      if (typeof added === 'string') return notices.notify(added)
+      if (!added.ok) return notices.notify(added.error)
       session.change((state) => {
         const changes = relinking(state.doc.toString(), (link) =>
-          isMeant(note, link) ? added.link : null,
+          isMeant(note, link) ? added.value.link : null,
         )
         return state.update({ changes, userEvent: 'input.paste' })
       })
     })
     await track(session, linking)
   }
-  const keep = (address: string): void =>
+  const saveFromWeb = (address: string): void =>
     void relink(
       (note) => store.saveFromWeb(note, address),
       (_note, link) => link === address,
@@ -82,9 +90,8 @@ export function createNoteFiles(
       (note, link) => store.info(note, link)?.path === file.path,
     )
   const mark: NoteFiles['mark'] = async (file, as) => {
-    const error = await store.mark(file, as)
-    if (error !== null) notices.notify(error)
-    else if (as === 'trashed') {
+    const error = await errorMessageOf(bridge.call('files/mark', { path: file.path, as }))
+    if (notices.report(error) && as === 'trashed') {
       const back = undoAction(() => void mark(file, 'kept'))
       notices.notify(t('Deleted {name}.', { name: nameOf(file) }), back)
     }
@@ -93,19 +100,22 @@ export function createNoteFiles(
     const session = open()
     if (session === null || files.length === 0) return
     const position = at ?? session.state.selection.main.head
-    const error = await track(session, addFiles(session, store, { files, at: position }))
-    if (error !== null) notices.notify(error)
+    notices.report(await track(session, addFiles(session, store, { files, at: position })))
   }
   const inText = [
-    addingFiles({ addFiles: (files, at) => void attach(files, at) }),
+    addingFiles((files, at) => void attach(files, at)),
     embeddedFiles({
       store,
       enlarge: (file, alt) => enlarged.set({ file, alt }),
       save,
-      open: openOutside,
-      saveFromWeb: keep,
-      notify: (text) => notices.notify(text),
+      open: (file) => void bridge.openFile(outside(file)).then(notices.report, notifyError),
+      saveFromWeb,
+      notify: notices.notify,
     }),
   ]
-  return { store, additions, enlarged, inText, save, open: openOutside, replace, mark, attach }
+  return { store, additions, enlarged, inText, save, replace, mark, attach }
+}
+
+function outside(file: FileInfo): OutsideFile {
+  return { hash: file.hash, name: nameOf(file) }
 }

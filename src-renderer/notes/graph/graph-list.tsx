@@ -1,7 +1,7 @@
 import { ChevronRight } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { Button } from '../../ui/button.tsx'
+import { ShowMore } from '../../ui/button.tsx'
 import { displayTitle, OpenButton } from '../workspace/open-button.tsx'
 import type { GraphProps } from './graph-canvas.tsx'
 import { degreeOf, type GraphModel, type GraphNode } from './graph-model.ts'
@@ -40,11 +40,7 @@ function Nodes({ label, model, nodes, children }: NodesProps) {
           <li key={node.id}>{children(node)}</li>
         ))}
       </ul>
-      {nodes.length > limit ? (
-        <Button variant="quiet" onClick={() => setLimit(limit + pageSize)}>
-          {t('Show more ({count, number})', { count: nodes.length - limit })}
-        </Button>
-      ) : null}
+      <ShowMore count={nodes.length - limit} onClick={() => setLimit(limit + pageSize)} />
     </>
   )
 }

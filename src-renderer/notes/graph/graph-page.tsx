@@ -4,7 +4,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { Segments } from '../../ui/segments.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
-import { createStoredChoice } from '../../ui/stored-choice.ts'
+import { createStoredChoice } from '../../ui/stored.ts'
 import { useLiveQuery } from '../live-query.ts'
 import { useNotes } from '../notes.ts'
 import { pageTitle } from '../workspace/tab-bar.tsx'
@@ -25,7 +25,7 @@ interface GraphPageProps {
 }
 
 export function GraphPage({ around, before }: GraphPageProps) {
-  const { store } = useNotes()
+  const { store, workspace } = useNotes()
   const title = useSelected(store, (shown) => pageTitle({ kind: 'graph', around }, shown))
   const [shownAs, steps] = [useStore(form), useStore(depth)]
   const [typed, setTyped] = useState('')
@@ -37,7 +37,8 @@ export function GraphPage({ around, before }: GraphPageProps) {
   )
   const model = useMemo(() => modelOf(data ?? { nodes: [], edges: [] }, around), [data, around])
   const matches = useMemo(() => matchingNodes(model, filter), [model, filter])
-  useFocusOnArrival()
+  // The page's code is loaded on first use, so it may arrive after the workspace has tried to focus it.
+  useEffect(() => workspace.focusIfRequested(), [workspace])
   const notes = model.nodes.length
   const figures =
     matches === null
@@ -89,10 +90,4 @@ export function GraphPage({ around, before }: GraphPageProps) {
       <View model={model} matches={matches} />
     </>
   )
-}
-
-/** The page's code is loaded on first use, so it may arrive after the workspace has tried to focus it. */
-function useFocusOnArrival(): void {
-  const { workspace } = useNotes()
-  useEffect(() => workspace.focusIfRequested(), [workspace])
 }

@@ -1,15 +1,19 @@
 import type { ChangeSet, Text } from '@codemirror/state'
-import { useEffect, useId, useState } from 'react'
-import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { useId, useState } from 'react'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/contract.ts'
+import { attempt } from '../../bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { exactTime } from '../../ui/time.ts'
+import { useLoaded } from '../../ui/use-loaded.ts'
 import { asUndoGroup } from '../editor/undo-groups.ts'
-import { type Notes, useNotes } from '../notes.ts'
+import { useNotes } from '../notes.ts'
 import { difference } from '../session/difference.ts'
 import type { NoteSession } from '../session/session.ts'
+import type { NameOf } from '../window-context.ts'
 import { namesOf } from './version-group-list.tsx'
 import type { VersionGroup } from './version-groups.ts'
 import { VersionText } from './version-text.tsx'
@@ -23,7 +27,7 @@ interface ChosenVersionProps {
   readonly version: NoteVersion
   /** Why parts cannot be restored now; null if they can. */
   readonly blocked: string | null
-  readonly nameOf: (device: string) => string | null
+  readonly nameOf: NameOf
   readonly onChoose: (version: NoteVersion) => void
 }
 
@@ -95,32 +99,32 @@ function VersionSlider({ versionGroup, version, nameOf, onChoose }: SliderProps)
 type WhatChangedProps = Pick<ChosenVersionProps, 'note' | 'versionGroup' | 'version'>
 
 function WhatChanged({ note, versionGroup, version }: WhatChangedProps) {
-  const notes = useNotes()
-  const before = useText(notes, note, versionGroup.oldest.rev - 1)
-  const after = useText(notes, note, version.rev)
+  const { nonce } = useNotes()
+  const before = useText(note, versionGroup.oldest.rev - 1)
+  const after = useText(note, version.rev)
   if (after === null || before === null) return null
-  if (!after.ok) return <p className="history-aside">{after.label}</p>
+  if (!after.ok) return <p className="history-aside">{after.error}</p>
   // If the earlier text is unavailable, show the version without a diff.
-  const known = before.ok ? before.text : after.text
-  return <VersionText before={known} after={after.text} nonce={notes.nonce} />
+  const known = before.ok ? before.value : after.value
+  return <VersionText before={known} after={after.value} nonce={nonce} />
 }
 
 type AgainstNowProps = Pick<ChosenVersionProps, 'note' | 'session' | 'version' | 'blocked'>
 
 function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
-  const notes = useNotes()
+  const { nonce } = useNotes()
   useStore(session.edits)
-  const then = useText(notes, note, version.rev)
+  const then = useText(note, version.rev)
   if (then === null) return null
-  if (!then.ok) return <p className="history-aside">{then.label}</p>
+  if (!then.ok) return <p className="history-aside">{then.error}</p>
   const now = session.text
-  if (now === then.text)
+  if (now === then.value)
     return <p className="history-aside">{t('This is the same as the current version.')}</p>
   return (
     <VersionText
-      before={then.text}
+      before={then.value}
       after={now}
-      nonce={notes.nonce}
+      nonce={nonce}
       onPart={blocked === null ? (shown, changes) => restorePart(session, shown, changes) : null}
     />
   )
@@ -131,27 +135,12 @@ function restorePart(session: NoteSession, shown: Text, part: ChangeSet): void {
   session.change((state) => asUndoGroup(state, part.map(difference(shown, state.doc))))
 }
 
-type Known =
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly label: string }
-
-/** The text at a revision. Keeps the previous result while loading; null before the first result. */
-function useText(notes: Notes, note: string, rev: number): Known | null {
-  const [known, setKnown] = useState<Known | null>(null)
-  useEffect(() => {
-    if (rev === 0) return setKnown({ ok: true, text: '' })
-    let isCurrent = true
-    void notes.history.version(note, rev).then((found) => {
-      if (!isCurrent) return
-      setKnown(
-        found.ok
-          ? { ok: true, text: found.value.text }
-          : { ok: false, label: errorText(found.error) },
-      )
-    })
-    return () => {
-      isCurrent = false
-    }
-  }, [notes, note, rev])
-  return known
+/** The text at a revision, or an error message. Null before the first result. */
+function useText(id: string, rev: number): Outcome<string, string> | null {
+  const { device } = useNotes()
+  return useLoaded(async () => {
+    if (rev === 0) return ok('')
+    const found = await attempt(device.call('notes/version', { id, rev }))
+    return found.ok ? ok(found.value.text) : found
+  }, [id, rev])
 }

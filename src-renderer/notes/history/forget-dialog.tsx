@@ -1,6 +1,6 @@
-import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
+import { errorMessageOf } from '../../bridge.ts'
 import { Confirm } from '../../ui/confirm.tsx'
 import { useNotes } from '../notes.ts'
 import { forgottenSentence, lossSentence } from './retained-history.ts'
@@ -16,19 +16,14 @@ interface ForgetDialogProps {
 }
 
 /** Asks before older versions are forgotten, and names what is lost. */
-export function ForgetDialog({
-  note,
-  versionGroup,
-  kept,
-  onClose,
-  onForgotten,
-}: ForgetDialogProps) {
+export function ForgetDialog(props: ForgetDialogProps) {
+  const { note, versionGroup, kept, onClose, onForgotten } = props
   const notes = useNotes()
   const forget = async (): Promise<void> => {
-    const forgotten = await notes.history.forget(note.id, versionGroup.oldest.rev)
-    notes.notices.notify(
-      forgotten.ok ? forgottenSentence(versionGroup) : errorText(forgotten.error),
-    )
+    const request = { id: note.id, before: versionGroup.oldest.rev }
+    onForgotten()
+    const error = await errorMessageOf(notes.device.call('notes/forget', request))
+    notes.notices.notify(error ?? forgottenSentence(versionGroup))
   }
   return (
     <Confirm
@@ -36,10 +31,7 @@ export function ForgetDialog({
       confirmLabel={t('Delete permanently')}
       destroys
       onClose={onClose}
-      onConfirm={() => {
-        void forget()
-        onForgotten()
-      }}
+      onConfirm={() => void forget()}
     >
       <p>{lossSentence(note, { versionGroup, kept })}</p>
       <p>{t('Newer versions and the current text are kept. This can’t be undone.')}</p>

@@ -1,15 +1,16 @@
 import { useEffect, useMemo, useState } from 'react'
-import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary, NoteVersion, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
+import { attempt } from '../../bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
-import { createStore, type Readable, useSelected, useStore } from '../../ui/store.ts'
+import { useSelected } from '../../ui/store.ts'
 import { relativeTimePhrase, useNow } from '../../ui/time.ts'
 import { asUndoGroup } from '../editor/undo-groups.ts'
 import { type Notes, useNotes } from '../notes.ts'
 import { difference, textOf } from '../session/difference.ts'
 import type { NoteSession } from '../session/session.ts'
+import { useNameOf, useReadOnlyReason } from '../window-context.ts'
 import { ChosenVersion } from './chosen-version.tsx'
 import { ForgetDialog } from './forget-dialog.tsx'
 import { forgettingBlocked, retentionSentence } from './retained-history.ts'
@@ -19,13 +20,14 @@ import './history.css'
 
 interface HistoryDialogProps {
   readonly note: NoteSummary
-  readonly closed: string | null
-  readonly nameOf: (device: string) => string | null
+  readonly session: NoteSession
   readonly onClose: () => void
 }
 
 /** Shows the version groups on the left, the chosen version on the right, and the restore button below. */
-export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: HistoryDialogProps) {
+export function HistoryDialog({ note, session, onClose }: HistoryDialogProps) {
+  const readOnlyReason = useReadOnlyReason()
+  const memberName = useNameOf()
   const notes = useNotes()
   const { versions, isComplete, kept, cursor, problem, more } = useVersions(notes, note.id)
   const versionGroups = useMemo(() => groupVersions(versions ?? []), [versions])
@@ -42,9 +44,10 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
   useEffect(() => {
     if (isCutOff) more()
   }, [isCutOff, cursor])
-  const session = useStore(notes.session)
-  const isOpen = useIsOpen(session, note)
-  const blocked = isOpen ? blockedBy(note, closed) : t('Open the note to restore a version.')
+  const isOpen = useSelected(session.status, ({ phase }) => phase === 'open')
+  const blocked = isOpen
+    ? blockedBy(note, readOnlyReason)
+    : t('Open the note to restore a version.')
   const [isForgetting, setForgetting] = useState(false)
   const now = useNow()
   return (
@@ -71,7 +74,7 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
           </div>
           <div className="history-text">
             {problem === null ? null : <p className="history-aside">{problem}</p>}
-            {session === null || versionGroup === undefined || version === undefined ? null : (
+            {versionGroup === undefined || version === undefined ? null : (
               <ChosenVersion
                 {...{ session, versionGroup, version, blocked, nameOf }}
                 note={note.id}
@@ -84,7 +87,7 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
           <p className="history-kept">{retentionSentence(kept)}</p>
           <Button
             variant="quiet"
-            blocked={forgettingBlocked(versionGroup, kept, closed)}
+            blocked={forgettingBlocked(versionGroup, kept, readOnlyReason)}
             onClick={() => setForgetting(true)}
           >
             {t('Delete older versions…')}
@@ -95,7 +98,7 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
               blocked ?? (version?.rev === note.rev ? t('This is the current version.') : null)
             }
             onClick={() => {
-              if (session !== null && version !== undefined) {
+              if (version !== undefined) {
                 void restoreVersion(notes, session, { note: note.id, version })
               }
               onClose()
@@ -116,28 +119,18 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
   )
 }
 
-function blockedBy(note: NoteSummary, closed: string | null): string | null {
-  return closed ?? (note.trashed ? t('This note is in Trash.') : null)
+function blockedBy(note: NoteSummary, readOnlyReason: string | null): string | null {
+  return readOnlyReason ?? (note.trashed ? t('This note is in Trash.') : null)
 }
-
-function useIsOpen(session: NoteSession | null, note: NoteSummary): boolean {
-  const phase = useSelected<{ phase: string } | null, string | undefined>(
-    session?.status ?? nothingOpen,
-    (status) => status?.phase,
-  )
-  return session?.id === note.id && phase === 'open'
-}
-
-const nothingOpen: Readable<{ phase: string } | null> = createStore(null)
 
 /** Restores the version as one undo step of this window. */
 async function restoreVersion(
-  { history, notices }: Notes,
+  { device, notices }: Notes,
   session: NoteSession,
   { note, version }: { readonly note: string; readonly version: NoteVersion },
 ): Promise<void> {
-  const found = await history.version(note, version.rev)
-  if (!found.ok) return notices.notify(errorText(found.error))
+  const found = await attempt(device.call('notes/version', { id: note, rev: version.rev }))
+  if (!found.ok) return notices.notify(found.error)
   const text = textOf(found.value.text)
   session.change((state) => asUndoGroup(state, difference(state.doc, text)))
   notices.notify(
@@ -156,18 +149,12 @@ interface Loaded {
 function useVersions(notes: Notes, id: string): Loaded & { more(): void } {
   const [loaded, setLoaded] = useState<Loaded>(nothingYet)
   const load = async (before: Loaded): Promise<void> => {
-    const page = await notes.history.history(id, before.cursor)
-    if (!page.ok) return setLoaded({ ...before, problem: errorText(page.error) })
-    const { versions, cursor, isComplete, kept } = page.value
-    setLoaded({
-      versions: [...(before.versions ?? []), ...versions],
-      cursor,
-      isComplete,
-      kept,
-      problem: null,
-    })
+    const page = await attempt(notes.device.call('notes/history', { id, cursor: before.cursor }))
+    if (!page.ok) return setLoaded({ ...before, problem: page.error })
+    const versions = [...(before.versions ?? []), ...page.value.versions]
+    setLoaded({ ...page.value, versions, problem: null })
   }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a dialogue is of one note, and asks once.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the dialog shows one note, and loads once.
   useEffect(() => void load(nothingYet), [id])
   return { ...loaded, more: () => void load(loaded) }
 }

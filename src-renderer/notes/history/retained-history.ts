@@ -20,9 +20,9 @@ export function retentionSentence(retained: RetainedHistory | null): string {
 export function forgettingBlocked(
   versionGroup: VersionGroup | undefined,
   retained: RetainedHistory | null,
-  closed: string | null,
+  readOnlyReason: string | null,
 ): string | null {
-  if (closed !== null) return closed
+  if (readOnlyReason !== null) return readOnlyReason
   if (versionGroup === undefined || retained === null) return t('Select a version first.')
   return versionGroup.oldest.rev <= retained.from ? t('There are no older versions.') : null
 }

@@ -1,31 +1,33 @@
 import { useId, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/contract.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions } from '../../ui/dialog.tsx'
-import { first } from '../../ui/first-focus.ts'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { escapeBidi, listed } from '../../ui/number-format.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
-import type { ResolvedAs } from './history-calls.ts'
+import type { NameOf } from '../window-context.ts'
+import { useNameOf, useReadOnlyReason } from '../window-context.ts'
 import './review.css'
+
+export type ResolvedAs = Calls['notes/resolve']['params']['as']
 
 interface ReviewDialogProps {
   readonly review: Review
   /** Number of pending reviews, including this one. */
   readonly left: number
-  readonly closed: string | null
-  readonly nameOf: (device: string) => string | null
   readonly onChoose: (as: ResolvedAs, choices?: readonly ConflictChoice[]) => void
   readonly onEdit: () => void
   readonly onClose: () => void
 }
 
-/** Shows what each device wrote at each place, and the merged text. The user chooses per place or for all places. */
+/** Shows what each device wrote in each conflict, and the merged text. The user chooses for each conflict or for all. */
 export function ReviewDialog(props: ReviewDialogProps) {
-  const { review, left, closed, nameOf, onChoose, onEdit, onClose } = props
+  const { review, left, onChoose, onEdit, onClose } = props
+  const blocked = useReadOnlyReason()
   const now = useNow()
-  const { mine, theirs } = sidesOf(review, nameOf)
+  const { mine, theirs } = sidesOf(review, useNameOf())
   const conflicts = review.kind === 'title' ? null : review.places
   const isVisible = review.kind === 'title' || conflicts !== null
   const [choices, setChoices] = useState<readonly ConflictChoice[]>(() =>
@@ -54,15 +56,15 @@ export function ReviewDialog(props: ReviewDialogProps) {
         <Sides {...{ review, mine, theirs, choices, choose }} />
       </div>
       <DialogActions>
-        <Button variant="quiet" blocked={closed} onClick={onEdit}>
+        <Button variant="quiet" blocked={blocked} onClick={onEdit}>
           {t('Edit manually')}
         </Button>
         {isVisible ? (
           <>
-            <Button blocked={closed} onClick={() => onChoose('mine')}>
+            <Button blocked={blocked} onClick={() => onChoose('mine')}>
               {t('Keep version from {device}', { device: mine })}
             </Button>
-            <Button blocked={closed} onClick={() => onChoose('theirs')}>
+            <Button blocked={blocked} onClick={() => onChoose('theirs')}>
               {review.kind === 'title' || review.others.length === 0
                 ? t('Keep the other version')
                 : t('Keep version from {device}', { device: theirs })}
@@ -73,7 +75,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
           <Button
             {...first}
             variant="main"
-            blocked={closed}
+            blocked={blocked}
             onClick={() => (isMixed ? onChoose('done', choices) : onChoose('both'))}
           >
             {isMixed ? t('Apply my choices') : t('Keep both')}
@@ -84,7 +86,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
   )
 }
 
-function sidesOf(review: Review, nameOf: (device: string) => string | null) {
+function sidesOf(review: Review, nameOf: NameOf) {
   const name = (device: string) => nameOf(device) ?? t('Removed device')
   const mine = name(review.deviceId)
   if (review.kind === 'title') return { mine, theirs: t('Other device') }
@@ -105,19 +107,13 @@ interface SidesProps extends Names {
 
 function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
   if (review.kind === 'title') {
-    const conflict = {
-      mine: escapeBidi(review.title ?? ''),
-      theirs: escapeBidi(review.lost),
-      before: '',
-      after: '',
-    }
     return (
       <div className="review-place is-title">
         <div className="review-option">
-          <Side name={mine} text={conflict.mine} conflict={conflict} />
+          <Side name={mine} text={escapeBidi(review.title ?? '')} />
         </div>
         <div className="review-option">
-          <Side name={theirs} text={conflict.theirs} conflict={conflict} />
+          <Side name={theirs} text={escapeBidi(review.lost)} />
         </div>
       </div>
     )
@@ -156,20 +152,14 @@ interface ConflictChooserProps extends Names {
 }
 
 /** Offers either side's text, the merged text, or a text that the user types. */
-function ConflictChooser({
-  conflict,
-  number,
-  mine,
-  theirs,
-  choice,
-  onChoose,
-}: ConflictChooserProps) {
+function ConflictChooser(props: ConflictChooserProps) {
+  const { conflict, number, mine, theirs, choice, onChoose } = props
   const name = useId()
   const isEdited = typeof choice === 'object'
   const option = (as: 'mine' | 'theirs' | 'both', label: string, text: string) => (
     <label className="review-option">
       <input type="radio" name={name} checked={choice === as} onChange={() => onChoose(as)} />
-      <Side name={label} text={text} conflict={conflict} />
+      <Side name={label} text={text} before={conflict.before} after={conflict.after} />
     </label>
   )
   return (
@@ -203,7 +193,8 @@ function ConflictChooser({
 interface SideProps {
   readonly name: string
   readonly text: string
-  readonly conflict: Pick<ReviewConflict, 'before' | 'after'>
+  readonly before?: string
+  readonly after?: string
 }
 
 /** In UTF-16 units. A side can be megabytes on one line, which would hold up the window. */
@@ -214,18 +205,14 @@ function shortened(label: string): string {
   return `${label.slice(0, visibleLengthMax - Number(isInsidePair(label, visibleLengthMax)))}…`
 }
 
-function Side({ name, text, conflict }: SideProps) {
+function Side({ name, text, before = '', after = '' }: SideProps) {
   return (
     <span className="review-side">
       <span className="review-name">{name}</span>
       <span className="review-words">
-        {conflict.before}
-        {`${conflict.before}${text}${conflict.after}` === '' ? (
-          <i>{t('Empty')}</i>
-        ) : (
-          <mark>{shortened(text)}</mark>
-        )}
-        {conflict.after}
+        {before}
+        {before + text + after === '' ? <i>{t('Empty')}</i> : <mark>{shortened(text)}</mark>}
+        {after}
       </span>
     </span>
   )

@@ -1,23 +1,19 @@
 import { useState } from 'react'
 import { flushSync } from 'react-dom'
-import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ConflictChoice, NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { errorMessageOf } from '../../bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
-import type { ResolvedAs } from './history-calls.ts'
+import { useReadOnlyReason } from '../window-context.ts'
+import type { ResolvedAs } from './review-dialog.tsx'
 import { ReviewDialog } from './review-dialog.tsx'
 import { reviewSentence, useReviews } from './reviews.ts'
 
-interface ReviewStripProps {
-  readonly note: NoteSummary
-  readonly closed: string | null
-  readonly nameOf: (device: string) => string | null
-}
-
 /** Tells the user that several devices edited the same place, and offers an optional review. */
-export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
+export function ReviewStrip({ note }: { readonly note: NoteSummary }) {
+  const blocked = useReadOnlyReason()
   const notes = useNotes()
   const reviews = useReviews(notes, note)
   const openDialog = useStore(notes.openDialog)
@@ -27,9 +23,10 @@ export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
   const close = () => notes.openDialog.set(null)
   if (review === undefined || reviews === null) return null
   const isByHand = edited === review.id
-  const resolve = async (as: ResolvedAs, choices?: readonly ConflictChoice[]): Promise<void> => {
-    const resolved = await notes.history.resolve(note.id, review.id, as, choices)
-    if (!resolved.ok) notes.notices.notify(errorText(resolved.error))
+  /** Without `places`, which has a choice for each conflict, `as` applies to all. */
+  const resolve = async (as: ResolvedAs, places?: readonly ConflictChoice[]): Promise<void> => {
+    const request = { id: note.id, review: review.id, as, ...(places && { places }) }
+    notes.notices.report(await errorMessageOf(notes.device.call('notes/resolve', request)))
     setEdited(null)
   }
   return (
@@ -37,7 +34,7 @@ export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
       <div className="note-strip is-below" role="status">
         <p>{isByHand ? t('Edit the text, then choose Done.') : reviewSentence(reviews)}</p>
         {isByHand ? (
-          <Button blocked={closed} onClick={() => void resolve('done')}>
+          <Button blocked={blocked} onClick={() => void resolve('done')}>
             {t('Done')}
           </Button>
         ) : null}
@@ -50,7 +47,7 @@ export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
       </div>
       {openDialog === 'review' ? (
         <ReviewDialog
-          {...{ review, nameOf, closed }}
+          review={review}
           left={reviews.length}
           onClose={close}
           key={review.id}

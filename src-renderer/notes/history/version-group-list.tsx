@@ -1,9 +1,11 @@
 import { type KeyboardEvent, useEffect, useId, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { classes } from '../../ui/button.tsx'
-import { first } from '../../ui/first-focus.ts'
+import { first } from '../../ui/dialog.tsx'
+import { rowForKey } from '../../ui/keys.ts'
 import { listed } from '../../ui/number-format.ts'
 import { clockTime, exactTime, relativeTimePhrase } from '../../ui/time.ts'
+import type { NameOf } from '../window-context.ts'
 import type { VersionGroup } from './version-groups.ts'
 
 interface VersionGroupListProps {
@@ -12,7 +14,7 @@ interface VersionGroupListProps {
   /** The note's current revision. */
   readonly newest: number
   readonly now: number
-  readonly nameOf: (device: string) => string | null
+  readonly nameOf: NameOf
   readonly onChoose: (at: number) => void
 }
 
@@ -25,15 +27,10 @@ export function VersionGroupList(props: VersionGroupListProps) {
     list.current?.children[chosen]?.scrollIntoView({ block: 'nearest' })
   }, [chosen])
   const keys = (event: KeyboardEvent): void => {
-    const next = {
-      ArrowDown: chosen + 1,
-      ArrowUp: chosen - 1,
-      Home: 0,
-      End: versionGroups.length - 1,
-    }[event.key]
+    const next = rowForKey(event.key, chosen, versionGroups.length)
     if (next === undefined) return
     event.preventDefault()
-    onChoose(Math.max(0, Math.min(versionGroups.length - 1, next)))
+    onChoose(next)
   }
   return (
     <div
@@ -82,10 +79,7 @@ function clockTimes({ oldest, newest }: VersionGroup): string {
   return from === to ? to : `${from}–${to}`
 }
 
-export function namesOf(
-  { devices }: Pick<VersionGroup, 'devices'>,
-  nameOf: (device: string) => string | null,
-): string {
+export function namesOf({ devices }: Pick<VersionGroup, 'devices'>, nameOf: NameOf): string {
   const names = devices.map((device) => nameOf(device) ?? t('Removed device'))
   return listed([...new Set(names)])
 }

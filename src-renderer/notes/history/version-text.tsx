@@ -31,8 +31,8 @@ export function isComparable(before: string, after: string): boolean {
 export function VersionText({ before, after, nonce, onPart = null }: VersionTextProps) {
   const container = useRef<HTMLDivElement>(null)
   const shown = useRef<EditorView | null>(null)
-  const take = useRef(onPart)
-  take.current = onPart
+  const restore = useRef(onPart)
+  restore.current = onPart
   const hasParts = onPart !== null
   const isCompared = useMemo(() => isComparable(before, after), [before, after])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the comparison is not rebuilt each time the current text changes.
@@ -54,7 +54,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
           : unifiedMergeView({
               original: textOf(before),
               mergeControls: hasParts
-                ? (type) => partButton(type, (at) => applyPart(shown.current, at, take.current))
+                ? (type) => partButton(type, (at) => applyPart(shown.current, at, restore.current))
                 : false,
               gutter: false,
               diffConfig,
@@ -103,13 +103,13 @@ function partButton(type: 'accept' | 'reject', run: (button: HTMLElement) => voi
 function applyPart(
   view: EditorView | null,
   button: HTMLElement,
-  take: VersionTextProps['onPart'],
+  restore: VersionTextProps['onPart'],
 ): void {
-  if (view === null || !take) return
+  if (view === null || !restore) return
   const at = view.posAtDOM(button)
   const chunk = getChunks(view.state)?.chunks.find(({ fromB, endB }) => fromB <= at && at <= endB)
   if (chunk === undefined) return
-  take(view.state.doc, view.state.changes(partOf(chunk, getOriginalDoc(view.state))))
+  restore(view.state.doc, view.state.changes(partOf(chunk, getOriginalDoc(view.state))))
 }
 
 /** Only the chunk's exact changes: replacing whole lines would also replace their line ends. */

@@ -3,8 +3,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { Dialog, DialogActions } from '../../ui/dialog.tsx'
-import { first } from '../../ui/first-focus.ts'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
@@ -20,12 +19,13 @@ export function ImportDialog() {
     case 'idle':
       return null
     case 'running':
-      return <Progress state={state} onCancel={imports.cancel} />
+      return <Progress state={state} />
     case 'asking':
       return (
         <Confirm
           title={t('Import this large archive?')}
           confirmLabel={t('Continue')}
+          staysOpen
           onConfirm={() => void imports.reread({ confirmed: true })}
           onClose={imports.cancel}
         >
@@ -33,7 +33,7 @@ export function ImportDialog() {
         </Confirm>
       )
     case 'preview':
-      return <PreviewDialog preview={state.preview} imports={imports} />
+      return <PreviewDialog preview={state.preview} />
     case 'done':
       return <Report report={state.report} imports={imports} />
     case 'asking-undo': {
@@ -42,6 +42,7 @@ export function ImportDialog() {
         <Confirm
           title={t('Undo the last import?')}
           confirmLabel={t('Undo import')}
+          staysOpen
           onConfirm={() => void imports.undo()}
           onClose={imports.cancel}
         >
@@ -67,7 +68,7 @@ export function ImportDialog() {
     case 'undone': {
       const { trashed, reverted, kept } = state.undone
       return (
-        <Result title={t('Import undone')} onClose={imports.cancel}>
+        <Result title={t('Import undone')}>
           {trashed > 0 ? (
             <p>
               {t('{count, plural, one {# note was} other {# notes were}} moved to Trash.', {
@@ -87,9 +88,9 @@ export function ImportDialog() {
           ) : null}
           <FileList
             lines={kept}
-            summary={(count) =>
-              t('{count, plural, one {# note was kept} other {# notes were kept}}', { count })
-            }
+            summary={t('{count, plural, one {# note was kept} other {# notes were kept}}', {
+              count: kept.length,
+            })}
             isOpen
           />
         </Result>
@@ -97,7 +98,7 @@ export function ImportDialog() {
     }
     case 'failed':
       return (
-        <Result title={state.title} onClose={imports.cancel}>
+        <Result title={state.title}>
           <p>{escapeBidi(state.message)}</p>
         </Result>
       )
@@ -111,13 +112,8 @@ const titles = {
   undoing: t('Undoing the import'),
 }
 
-function Progress({
-  state,
-  onCancel,
-}: {
-  readonly state: Extract<ImportState, { kind: 'running' }>
-  onCancel(): void
-}) {
+function Progress({ state }: { readonly state: Extract<ImportState, { kind: 'running' }> }) {
+  const onCancel = useNotes().imports.cancel
   const { step, done, total } = state
   const message = {
     sending: t('{share, number, percent}', {
@@ -155,16 +151,13 @@ function Progress({
 
 function Report({ report, imports }: { readonly report: ImportReport; readonly imports: Imports }) {
   const { created, changed, unchanged, attached, trashed = [] } = report.files
+  const { refused, warnings = [] } = report
   const undo =
     report.imported > 0 ? (
       <Button onClick={() => void imports.undo()}>{t('Undo import')}</Button>
     ) : null
   return (
-    <Result
-      title={report.isCancelled ? t('Import canceled') : t('Import complete')}
-      action={undo}
-      onClose={imports.cancel}
-    >
+    <Result title={report.isCancelled ? t('Import canceled') : t('Import complete')} action={undo}>
       {report.isCancelled ? (
         <p>
           {t('The notes imported so far were kept. Import the same files again to add the rest.')}
@@ -172,52 +165,49 @@ function Report({ report, imports }: { readonly report: ImportReport; readonly i
       ) : null}
       <FileList
         lines={created}
-        summary={(count) =>
-          t('{count, plural, one {# note added} other {# notes added}}', { count })
-        }
+        summary={t('{count, plural, one {# note added} other {# notes added}}', {
+          count: created.length,
+        })}
       />
       <FileList
         lines={changed}
-        summary={(count) =>
-          t('{count, plural, one {# note updated} other {# notes updated}}', { count })
-        }
+        summary={t('{count, plural, one {# note updated} other {# notes updated}}', {
+          count: changed.length,
+        })}
       />
       <FileList
         lines={unchanged}
-        summary={(count) =>
-          t('{count, plural, one {# note already in Quire} other {# notes already in Quire}}', {
-            count,
-          })
-        }
+        summary={t(
+          '{count, plural, one {# note already in Quire} other {# notes already in Quire}}',
+          { count: unchanged.length },
+        )}
       />
       <FileList
         lines={trashed}
-        summary={(count) =>
-          t(
-            '{count, plural, one {# deleted note added to Trash} other {# deleted notes added to Trash}}',
-            { count },
-          )
-        }
+        summary={t(
+          '{count, plural, one {# deleted note added to Trash} other {# deleted notes added to Trash}}',
+          { count: trashed.length },
+        )}
       />
       <FileList
         lines={attached}
-        summary={(count) =>
-          t('{count, plural, one {# attachment} other {# attachments}}', { count })
-        }
+        summary={t('{count, plural, one {# attachment} other {# attachments}}', {
+          count: attached.length,
+        })}
       />
       <FileList
-        lines={report.refused}
-        summary={(count) =>
-          t(
-            '{count, plural, one {# item couldn’t be imported} other {# items couldn’t be imported}}',
-            { count },
-          )
-        }
+        lines={refused}
+        summary={t(
+          '{count, plural, one {# item couldn’t be imported} other {# items couldn’t be imported}}',
+          { count: refused.length },
+        )}
         isOpen
       />
       <FileList
-        lines={report.warnings ?? []}
-        summary={(count) => t('{count, plural, one {# warning} other {# warnings}}', { count })}
+        lines={warnings}
+        summary={t('{count, plural, one {# warning} other {# warnings}}', {
+          count: warnings.length,
+        })}
       />
     </Result>
   )
@@ -227,10 +217,10 @@ interface ResultProps {
   readonly title: string
   readonly action?: ReactNode
   readonly children: ReactNode
-  onClose(): void
 }
 
-function Result({ title, action = null, children, onClose }: ResultProps) {
+function Result({ title, action = null, children }: ResultProps) {
+  const onClose = useNotes().imports.cancel
   return (
     <Dialog title={title} onClose={onClose}>
       <div className="dialog-body" role="status">

@@ -1,5 +1,6 @@
 import type { EditorView } from '@codemirror/view'
-import { useEffect, useRef, useState } from 'react'
+import type { ComponentProps } from 'react'
+import { useEffect, useImperativeHandle, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isNoteFile, noteEndings } from '../../../src-shared/notes/file-names.ts'
 import { useNotes } from '../notes.ts'
@@ -13,6 +14,9 @@ export interface FilePickers {
   attach(): void
 }
 
+const otherEndings = ['.json', '.html', '.htm', '.tgz', '.gz', '.tar']
+const importable = [...noteEndings, ...exportEndings, ...otherEndings]
+
 /** Makes the whole window a drop target for files and folders, and holds the hidden inputs for the pickers. */
 export function ImportDrop({ pickers }: { readonly pickers: { current: FilePickers | null } }) {
   const notes = useNotes()
@@ -21,16 +25,11 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
   const files = useRef<HTMLInputElement>(null)
   const folder = useRef<HTMLInputElement>(null)
   const attached = useRef<HTMLInputElement>(null)
-  useEffect(() => {
-    pickers.current = {
-      files: () => files.current?.click(),
-      folder: () => folder.current?.click(),
-      attach: () => attached.current?.click(),
-    }
-    return () => {
-      pickers.current = null
-    }
-  }, [pickers])
+  useImperativeHandle(pickers, () => ({
+    files: () => files.current?.click(),
+    folder: () => folder.current?.click(),
+    attach: () => attached.current?.click(),
+  }))
   useEffect(
     () =>
       listenForDrops(setOver, (event, items) => {
@@ -42,52 +41,34 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
       }),
     [notes],
   )
-  const take = (input: HTMLInputElement): void => {
-    if (input.files !== null) void imports.import(fromInput(input.files))
-    input.value = ''
-  }
-  const choice = {
+  const picker = (onPick: (list: FileList) => Promise<void>): ComponentProps<'input'> => ({
     type: 'file',
     hidden: true,
     multiple: true,
-    onChange: (event: { currentTarget: HTMLInputElement }) => take(event.currentTarget),
-  } as const
+    onChange: ({ currentTarget }) => {
+      if (currentTarget.files !== null) void onPick(currentTarget.files)
+      currentTarget.value = ''
+    },
+  })
+  const importing = picker((list) => imports.import(fromInput(list)))
+  const attaching = picker((list) => notes.files.attach([...list]))
   return (
     <>
       <input
         ref={files}
-        {...choice}
+        {...importing}
         aria-label={t('Files to import')}
-        accept={[
-          ...noteEndings,
-          ...exportEndings,
-          '.json',
-          '.html',
-          '.htm',
-          '.tgz',
-          '.gz',
-          '.tar',
-        ].join(',')}
+        accept={importable.join(',')}
       />
       <input
         ref={(input) => {
           folder.current = input
           if (input !== null) input.webkitdirectory = true
         }}
-        {...choice}
+        {...importing}
         aria-label={t('Folder to import')}
       />
-      <input
-        ref={attached}
-        type="file"
-        hidden
-        multiple
-        aria-label={t('Files to attach')}
-        onChange={({ currentTarget }) => {
-          void notes.files.attach([...(currentTarget.files ?? [])])
-          currentTarget.value = ''
-        }}
-      />
+      <input ref={attached} {...attaching} aria-label={t('Files to attach')} />
       {isOver ? (
         <div className="drop-here">
           {t('Drop notes to import them, or drop files on the text to attach them')}
@@ -125,7 +106,7 @@ function dropTargetOf(
 
 function listenForDrops(
   setOver: (isOver: boolean) => void,
-  take: (event: DragEvent, items: DataTransferItemList) => void,
+  onDrop: (event: DragEvent, items: DataTransferItemList) => void,
 ): () => void {
   const over = (event: DragEvent): void => {
     if (event.dataTransfer?.types.includes('Files') !== true) return
@@ -142,14 +123,12 @@ function listenForDrops(
     if (event.dataTransfer?.types.includes('Files') !== true) return
     event.preventDefault()
     event.stopPropagation()
-    take(event, event.dataTransfer.items)
+    onDrop(event, event.dataTransfer.items)
   }
-  window.addEventListener('dragover', over)
-  window.addEventListener('dragleave', leave)
-  window.addEventListener('drop', drop, { capture: true })
-  return () => {
-    window.removeEventListener('dragover', over)
-    window.removeEventListener('dragleave', leave)
-    window.removeEventListener('drop', drop, { capture: true })
-  }
+  const listening = new AbortController()
+  const { signal } = listening
+  addEventListener('dragover', over, { signal })
+  addEventListener('dragleave', leave, { signal })
+  addEventListener('drop', drop, { capture: true, signal })
+  return () => listening.abort()
 }

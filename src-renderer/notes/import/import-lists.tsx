@@ -8,14 +8,13 @@ const listedMax = 500
 
 interface FileListProps {
   readonly lines: readonly (string | ReportLine)[]
-  readonly summary: (count: number) => string
+  readonly summary: string
   readonly isOpen?: boolean
 }
 
 /** A count that unfolds to its files. Nothing if there are none. */
 export function FileList({ lines, summary, isOpen = false }: FileListProps) {
   if (lines.length === 0) return null
-  const message = summary(lines.length)
   const visible = lines.slice(0, listedMax).map((line, at) => ({
     at,
     ...(typeof line === 'string'
@@ -24,9 +23,9 @@ export function FileList({ lines, summary, isOpen = false }: FileListProps) {
   }))
   return (
     <details className="import-files" open={isOpen}>
-      <summary>{message}</summary>
+      <summary>{summary}</summary>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls, also by keyboard */}
-      <ul aria-label={message} tabIndex={0}>
+      <ul aria-label={summary} tabIndex={0}>
         {visible.map(({ at, path, reason }) => (
           <li key={at}>
             <code>{escapeBidi(path)}</code>{' '}

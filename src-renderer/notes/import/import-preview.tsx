@@ -1,32 +1,17 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CodePageGuess, ImportPreview } from '../../../src-shared/ipc/imports.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions } from '../../ui/dialog.tsx'
-import { first } from '../../ui/first-focus.ts'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { escapeBidi, formatNumber, listed } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
+import { useNotes } from '../notes.ts'
 import { FileList } from './import-lists.tsx'
-import type { Imports } from './imports.ts'
 
 /** What was found. Nothing has changed yet. */
-export function PreviewDialog({
-  preview,
-  imports,
-}: {
-  readonly preview: ImportPreview
-  readonly imports: Imports
-}) {
-  const {
-    formats,
-    notes,
-    unchanged,
-    trashed,
-    notebooks,
-    attachments,
-    refused,
-    warnings,
-    codePage,
-  } = preview
+export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) {
+  const { imports } = useNotes()
+  const { notes, unchanged, trashed, notebooks, attachments } = preview
+  const { formats, refused, warnings, codePage } = preview
   const isEmpty = notes + trashed + attachments === 0
   const apps = formats.filter(({ format }) => format !== 'markdown').map(({ label }) => label)
   const title = isEmpty
@@ -81,21 +66,20 @@ export function PreviewDialog({
             )}
           </p>
         ) : null}
-        {codePage === null ? null : (
-          <CodePage guess={codePage} onChoose={(name) => void imports.reread({ codePage: name })} />
-        )}
+        {codePage === null ? null : <CodePage guess={codePage} />}
         <FileList
           lines={refused}
-          summary={(count) =>
-            t('{count, plural, one {# item can’t be imported} other {# items can’t be imported}}', {
-              count,
-            })
-          }
+          summary={t(
+            '{count, plural, one {# item can’t be imported} other {# items can’t be imported}}',
+            { count: refused.length },
+          )}
           isOpen
         />
         <FileList
           lines={warnings}
-          summary={(count) => t('{count, plural, one {# warning} other {# warnings}}', { count })}
+          summary={t('{count, plural, one {# warning} other {# warnings}}', {
+            count: warnings.length,
+          })}
         />
       </div>
       <DialogActions>
@@ -112,13 +96,8 @@ export function PreviewDialog({
   )
 }
 
-function CodePage({
-  guess,
-  onChoose,
-}: {
-  readonly guess: CodePageGuess
-  onChoose(name: string): void
-}) {
+function CodePage({ guess }: { readonly guess: CodePageGuess }) {
+  const { imports } = useNotes()
   return (
     <label className="import-code-page">
       {guess.isSure
@@ -126,7 +105,10 @@ function CodePage({
         : t(
             'Quire can’t tell how this zip’s file names are encoded. Choose the option that looks right:',
           )}
-      <select value={guess.used} onChange={(event) => onChoose(event.currentTarget.value)}>
+      <select
+        value={guess.used}
+        onChange={(event) => void imports.reread({ codePage: event.currentTarget.value })}
+      >
         {guess.choices.map(({ name, label, sample }) => (
           <option key={name} value={name}>
             {t(label)}: {escapeBidi(sample)}

@@ -1,7 +1,6 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions } from '../../ui/dialog.tsx'
-import { first } from '../../ui/first-focus.ts'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 
 interface ImportStartProps {
   readonly onFiles: () => void

@@ -1,4 +1,5 @@
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail } from '../../../src-shared/base/outcome.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -62,18 +63,14 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     call: Promise<Outcome<T, CallError>>,
     title = t('Nothing was imported'),
   ): Promise<{ value: T } | null> {
-    const response = await call.catch((error: unknown) => errorMessage(error))
-    if (current !== run) return null
-    if (typeof response !== 'string' && response.ok) return response
-    const { kind, message } =
-      typeof response === 'string'
-        ? { kind: null, message: response }
-        : { kind: response.error.kind, message: errorText(response.error) }
-    store.set(
-      kind === 'to-confirm'
-        ? { kind: 'asking', question: message }
-        : { kind: 'failed', title, message },
+    const response = await call.catch((error: unknown) =>
+      fail({ kind: null, message: errorMessage(error) }),
     )
+    if (current !== run) return null
+    if (response.ok) return response
+    const message = errorText(response.error)
+    if (response.error.kind === 'to-confirm') store.set({ kind: 'asking', question: message })
+    else store.set({ kind: 'failed', title, message })
     return null
   }
 
@@ -84,12 +81,8 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     const timer = setInterval(async () => {
       const progress = await bridge.call('imports/progress', null).catch(() => null)
       if (progress === null || progress.done === 0 || !isRunning || current !== run) return
-      store.set({
-        kind: 'running',
-        step,
-        done: progress.done,
-        total: step === 'importing' ? progress.total : 0,
-      })
+      const total = step === 'importing' ? progress.total : 0
+      store.set({ kind: 'running', step, done: progress.done, total })
     }, progressInterval)
     return call.finally(() => {
       isRunning = false
@@ -110,11 +103,8 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
       void run.refused.push({ path, reason: t('This file couldn’t be read.') })
     for await (const { parts, bytes } of batchesOf(files, unreadable)) {
       if (current !== run) return false
-      if (
-        (await responseOf(run, bridge.call('imports/add', { run: run.run, isFirst, parts }))) ===
-        null
-      )
-        return false
+      const added = bridge.call('imports/add', { run: run.run, isFirst, parts })
+      if ((await responseOf(run, added)) === null) return false
       isFirst = false
       done += bytes
       store.set({ kind: 'running', step: 'sending', done, total })

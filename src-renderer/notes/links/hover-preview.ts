@@ -33,7 +33,7 @@ class HoverPreview {
   constructor(ports: ContentPorts, view: EditorView) {
     this.#ports = ports
     this.#view = view
-    // The editor's own handlers do not hear events inside widgets, such as the properties.
+    // The editor's own handlers get no events from inside widgets, such as the properties.
     const options = { signal: this.#listening.signal, capture: true }
     view.contentDOM.addEventListener('mousemove', (event) => this.#moved(event), options)
     view.contentDOM.addEventListener(

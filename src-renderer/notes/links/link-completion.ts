@@ -42,11 +42,8 @@ export function linkCompletion(ports: Ports): Extension {
       return null
     return (await completeLink(ports, context)) ?? completeTag(ports, context)
   }
-  const autocomplete = (context: CompletionContext) =>
-    complete(context).catch((error: unknown) => {
-      unlessLost(error)
-      return null
-    })
+  const autocomplete = async (context: CompletionContext) =>
+    (await complete(context).catch(unlessLost)) ?? null
   const data = [{ autocomplete }]
   // A source that is always there would cost every key a second update.
   return EditorState.languageData.of((state, at) =>
@@ -132,7 +129,7 @@ function blockOptions({ bridge, notices }: Ports, { id, name, text, typed }: Blo
         const block = randomHex(3)
         inserting(`${name}#^${block}`, null)(...where)
         void errorMessageOf(bridge.call('links/name-block', { id, paragraph, block })).then(
-          (error) => error !== null && notices.notify(error),
+          notices.report,
         )
       }
       return { label: labelOf(paragraph), apply }

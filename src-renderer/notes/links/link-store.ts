@@ -4,7 +4,8 @@ import { linkNameLengthMax } from '../../../src-shared/ipc/link-calls.ts'
 import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
 import { linksPerRequestMax } from '../../../src-shared/ipc/schemas.ts'
 import type { LinkName } from '../../../src-shared/links/name-table.ts'
-import { unlessLost, type WindowBridge } from '../../bridge.ts'
+import { unlessLost, type WindowBridge, whenConnected } from '../../bridge.ts'
+import { createStore } from '../../ui/store.ts'
 
 export interface LinkStore {
   /** Undefined while it is not known; subscribers are called when it is. Null: a link to nothing. */
@@ -31,11 +32,9 @@ interface Known {
 export function createLinkStore(bridge: WindowBridge): LinkStore {
   const known = new Map<string, Known>()
   const requested = new Set<Known>()
-  const listeners = new Set<() => void>()
+  const changes = createStore(0)
   const followers = new Set<{ readonly id: NoteId; load(): void }>()
-  const emit = (): void => {
-    for (const listener of [...listeners]) listener()
-  }
+  const emit = (): void => changes.set(changes.get() + 1)
   const fetchBatch = async (from: NoteId | null, batch: readonly Known[]): Promise<void> => {
     const links = batch.map(({ link }) => link)
     const targets = await bridge.call('links/resolve', { from, links })
@@ -60,8 +59,7 @@ export function createLinkStore(bridge: WindowBridge): LinkStore {
     if (names) outdate()
     for (const follower of followers) if (notes.includes(follower.id)) follower.load()
   })
-  bridge.connection.subscribe(() => {
-    if (bridge.connection.get().kind !== 'open') return
+  whenConnected(bridge, () => {
     outdate()
     for (const follower of followers) follower.load()
   })
@@ -90,15 +88,12 @@ export function createLinkStore(bridge: WindowBridge): LinkStore {
       const [target] = await bridge.call('links/resolve', { from, links: [{ form, name }] })
       return target ?? null
     },
-    subscribe: (listener) => {
-      listeners.add(listener)
-      return () => void listeners.delete(listener)
-    },
+    subscribe: changes.subscribe,
     followText: (id, listener) => {
-      const take = (text: string | null) => followers.has(follower) && listener(text)
+      const deliver = (text: string | null) => followers.has(follower) && listener(text)
       const follower = {
         id,
-        load: () => void bridge.call('links/text', { id }).then(take, unlessLost),
+        load: () => void bridge.call('links/text', { id }).then(deliver, unlessLost),
       }
       followers.add(follower)
       follower.load()

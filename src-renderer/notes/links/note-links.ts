@@ -10,6 +10,7 @@ import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import { noteInLink, noteLink } from '../../../src-shared/ipc/note-link.ts'
 import { labelSource } from '../../../src-shared/links/link-spelling.ts'
 import { errorMessage, unlessLost, type WindowBridge } from '../../bridge.ts'
+import { when } from '../../ui/store.ts'
 import { linkPorts } from '../editor/preview/link-ports.ts'
 import { requestRedraw } from '../editor/preview/revealing.ts'
 import { suggester } from '../editor/properties/suggestions.tsx'
@@ -106,12 +107,5 @@ async function sent(sessions: ReturnType<NoteLinksPorts['sessions']>, id: NoteId
   // The editor calls during an update, before the session has counted the last keystroke.
   await Promise.resolve()
   const isSent = () => !sessions.unconfirmed().some((session) => session.id === id)
-  if (isSent()) return
-  await new Promise<void>((resolve) => {
-    const unsubscribe = sessions.unsent.subscribe(() => {
-      if (!isSent()) return
-      unsubscribe()
-      resolve()
-    })
-  })
+  await new Promise<void>((resolve) => when(sessions.unsent, isSent, resolve))
 }

@@ -1,7 +1,6 @@
-import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
-import { errorMessage, type WindowBridge } from '../../bridge.ts'
+import { errorMessageOf, type WindowBridge } from '../../bridge.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
 
 /** Says what was done and in how many notes links were updated, with one Undo for all of it. */
@@ -16,11 +15,6 @@ export function announceRename(
       ? ''
       : ` ${t('Updated links in {count, plural, one {# note} other {# notes}}.', { count: updated.length })}`
   if (undo === null) return notices.notify(done + links)
-  const run = (): void => {
-    bridge.call('links/undo', { undo }).then(
-      (undone) => undone.ok || notices.notify(errorText(undone.error)),
-      (error: unknown) => notices.notify(errorMessage(error)),
-    )
-  }
+  const run = () => errorMessageOf(bridge.call('links/undo', { undo })).then(notices.report)
   notices.notify(done + links, undoAction(run))
 }

@@ -123,15 +123,10 @@ class Names {
 
 /** The tags in tree order. */
 export function tagRowsOf({ tags }: SidebarCounts): readonly TreeRow[] {
-  return tags
-    .map(({ tag, notes }) => ({ path: tag, parts: segmentsOf(tag), notes }))
-    .sort((a, b) => byParts(a.parts, b.parts))
-    .map(({ path, parts, notes }) => ({
-      path,
-      name: parts.at(-1) ?? '',
-      depth: parts.length - 1,
-      notes,
-    }))
+  return treeRows(
+    tags.map(({ tag, notes }) => ({ path: tag, notes })),
+    segmentsOf,
+  )
 }
 
 /** A tag with an empty segment, such as `a//b`, is not nested. */
@@ -149,36 +144,29 @@ function withParents(tags: readonly string[]): Iterable<string> {
   return new Map(paths.map((path) => [folded(path), path])).values()
 }
 
-/** A notebook in the sidebar. `notes` includes those of nested notebooks. */
-export interface NotebookRow {
-  readonly notebook: string
-  /** The last segment of the notebook's path. */
-  readonly name: string
-  readonly depth: number
-  readonly notes: number
-}
-
 /** The notebooks in tree order, including parents that have no notes of their own. */
-export function notebookRows(
-  counts: SidebarCounts,
-  empty: readonly string[],
-): readonly NotebookRow[] {
-  const notebooks = new Map<string, { notebook: string; notes: number }>()
+export function notebookRows(counts: SidebarCounts, empty: readonly string[]): readonly TreeRow[] {
+  const notebooks = new Map<string, { path: string; notes: number }>()
   const named = [...counts.notebooks, ...empty.map((name) => ({ name, notes: 0 }))]
   for (const { name, notes } of named) {
     const parts = name.split('/')
     for (let depth = 1; depth <= parts.length; depth++) {
       const notebook = parts.slice(0, depth).join('/')
-      const row = notebooks.get(folded(notebook)) ?? { notebook, notes: 0 }
+      const row = notebooks.get(folded(notebook)) ?? { path: notebook, notes: 0 }
       notebooks.set(folded(notebook), { ...row, notes: row.notes + notes })
     }
   }
-  return [...notebooks.values()]
-    .map(({ notebook, notes }) => {
-      const parts = notebook.split('/')
-      return { notebook, name: parts.at(-1) ?? '', depth: parts.length - 1, notes }
-    })
-    .sort((a, b) => byParts(a.notebook.split('/'), b.notebook.split('/')))
+  return treeRows([...notebooks.values()], (path) => path.split('/'))
+}
+
+function treeRows(
+  rows: readonly Pick<TreeRow, 'path' | 'notes'>[],
+  split: (path: string) => readonly string[],
+): readonly TreeRow[] {
+  return rows
+    .map((row) => ({ row, parts: split(row.path) }))
+    .sort((a, b) => byParts(a.parts, b.parts))
+    .map(({ row, parts }) => ({ ...row, name: parts.at(-1) ?? '', depth: parts.length - 1 }))
 }
 
 function byParts(one: readonly string[], other: readonly string[]): number {

@@ -6,6 +6,7 @@ import { hasQuery, queryLengthMax } from '../../../src-shared/notes/query.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
+import { useCommands } from '../window-context.ts'
 import { type Filter, sidebarCountsOf } from './browse.ts'
 import { NoteList, titleOf } from './note-list.tsx'
 import { SortButton } from './sort-button.tsx'
@@ -14,13 +15,13 @@ import './list-pane.css'
 interface ListPaneProps {
   /** Layout buttons shown before the title. */
   readonly before: ReactNode
-  readonly newKeys: string | null
   readonly searchField: Ref<HTMLInputElement>
   readonly onChosen: () => void
 }
 
 /** The middle pane: title, search field and list of notes. */
-export function ListPane({ before, newKeys, searchField, onChosen }: ListPaneProps) {
+export function ListPane({ before, searchField, onChosen }: ListPaneProps) {
+  const { keysOf } = useCommands()
   const notes = useNotes()
   const { filter } = useStore(notes.browse)
   const hasTrash = useSelected(notes.store, ({ byId }) => sidebarCountsOf(byId).trash > 0)
@@ -32,7 +33,7 @@ export function ListPane({ before, newKeys, searchField, onChosen }: ListPanePro
         <SortButton />
         <IconButton
           label={t('New note')}
-          keys={newKeys}
+          keys={keysOf('note.new')}
           onClick={() => {
             notes.newNote()
             onChosen()
@@ -109,13 +110,10 @@ function foundText({ total: count, isComplete }: SearchResult, filter: Filter): 
       ? t('{count, plural, one {# note} other {# notes}}', { count })
       : t('At least {count, plural, one {# note} other {# notes}}', { count })
   }
-  const position = titleOf(filter)
+  const place = titleOf(filter)
   return isComplete
-    ? t('{count, plural, one {# note} other {# notes}} in “{place}”', { count, place: position })
-    : t('At least {count, plural, one {# note} other {# notes}} in “{place}”', {
-        count,
-        place: position,
-      })
+    ? t('{count, plural, one {# note} other {# notes}} in “{place}”', { count, place })
+    : t('At least {count, plural, one {# note} other {# notes}} in “{place}”', { count, place })
 }
 
 /** Shows the number of hits, and a button for the hits outside the current filter. */

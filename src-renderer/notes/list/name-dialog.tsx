@@ -1,8 +1,7 @@
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions } from '../../ui/dialog.tsx'
-import { first } from '../../ui/first-focus.ts'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
 import { notebookProblem, tagProblem } from '../name-problems.ts'
 import { type Notes, useNotes } from '../notes.ts'
@@ -27,9 +26,9 @@ export function NameDialog() {
   return naming === null ? null : <NameField key={openDialog} naming={naming} />
 }
 
-function namingOf({ browse, organise, searches }: Notes, asked: string | null): Naming | null {
+function namingOf({ browse, organise, searches }: Notes, dialog: string | null): Naming | null {
   const { filter, query } = browse.get()
-  if (asked === 'save-search') {
+  if (dialog === 'save-search') {
     const old = searches.active()
     return {
       title: old === undefined ? t('Save this search') : t('Rename this saved search'),
@@ -49,12 +48,12 @@ function namingOf({ browse, organise, searches }: Notes, asked: string | null): 
     label: t('Name (use / to nest notebooks)'),
     validate: notebookProblem,
   }
-  if (asked === 'new-notebook') {
+  if (dialog === 'new-notebook') {
     const name = notebook === '' ? '' : `${notebook}/`
     const done = organise.addNotebook
     return { title: t('New notebook'), ...ofNotebook, name, confirmLabel: 'create', done }
   }
-  if (asked === 'rename-notebook' && notebook !== '') {
+  if (dialog === 'rename-notebook' && notebook !== '') {
     const done = (name: string) => void organise.renameNotebook(notebook, name)
     return {
       title: t('Rename this notebook'),
@@ -64,7 +63,7 @@ function namingOf({ browse, organise, searches }: Notes, asked: string | null): 
       done,
     }
   }
-  if (asked === 'rename-tag' && filter.kind === 'tag') {
+  if (dialog === 'rename-tag' && filter.kind === 'tag') {
     const { tag } = filter
     const done = (name: string) => void organise.renameTag(tag, name)
     const named = {
@@ -93,13 +92,13 @@ export function NameField({ naming }: { readonly naming: Naming }) {
   const [typed, setTyped] = useState(naming.name)
   const close = () => notes.openDialog.set(null)
   const name = (naming.clean ?? cleanPath)(typed)
-  const wrong = name === '' ? t('Enter a name.') : validate(name)
+  const problem = name === '' ? t('Enter a name.') : validate(name)
   return (
     <Dialog title={title} onClose={close}>
       <form
         onSubmit={(event) => {
           event.preventDefault()
-          if (wrong !== null) return
+          if (problem !== null) return
           close()
           if (name !== naming.name || confirmLabel !== 'rename') done(name)
         }}
@@ -121,11 +120,11 @@ export function NameField({ naming }: { readonly naming: Naming }) {
               onChange={(event) => setTyped(event.target.value)}
             />
           </label>
-          {typed === '' || wrong === null ? null : <p role="alert">{wrong}</p>}
+          {typed === '' || problem === null ? null : <p role="alert">{problem}</p>}
         </div>
         <DialogActions>
           <Button onClick={close}>{t('Cancel')}</Button>
-          <Button variant="main" type="submit" blocked={wrong}>
+          <Button variant="main" type="submit" blocked={problem}>
             {{ save: t('Save'), create: t('Create'), rename: t('Rename') }[confirmLabel]}
           </Button>
         </DialogActions>

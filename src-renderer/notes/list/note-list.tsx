@@ -3,6 +3,7 @@ import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
+import { rowForKey } from '../../ui/keys.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
@@ -17,6 +18,8 @@ import './note-list.css'
 const rowHeight = 80
 /** The value of aria-setsize for an unknown size. */
 const unknownSize = -1
+/** How far Page Up and Page Down move. */
+const pageRows = 8
 /** The list loads more hits this many rows before its end. */
 const rowsAhead = 20
 
@@ -82,16 +85,15 @@ export function NoteList({ onChosen }: NoteListProps) {
       return notes.workspace.detach(where)
     }
     if (picking.key(event, rows)) return
-    const to = target(event.key, at, rows.length)
-    if (to === null || event.ctrlKey || event.metaKey || event.altKey) return
+    const to = rowForKey(event.key, at, rows.length, pageRows)
+    const isEnter = event.key === 'Enter' && at >= 0
+    if ((to === undefined && !isEnter) || event.ctrlKey || event.metaKey || event.altKey) return
     event.preventDefault()
-    if (to === 'in') {
-      onChosen()
-      notes.focusText()
-    } else {
-      const row = rows[to]
-      if (row !== undefined) notes.open(row.note.id)
-    }
+    const row = to === undefined ? undefined : rows[to]
+    if (row !== undefined) notes.open(row.note.id)
+    if (!isEnter) return
+    onChosen()
+    notes.focusText()
   }
   return (
     <div
@@ -149,46 +151,16 @@ function rowId(id: string | null): string {
   return `note-${id}`
 }
 
-const page = 8
-
-/** The row that a key selects, starting from `at`. `in`: focus the editor. */
-function target(key: string, at: number, rows: number): number | 'in' | null {
-  const last = rows - 1
-  switch (key) {
-    case 'ArrowDown':
-      return Math.min(at + 1, last)
-    case 'ArrowUp':
-      return Math.max(at - 1, 0)
-    case 'PageDown':
-      return Math.min(at + page, last)
-    case 'PageUp':
-      return Math.max(at - page, 0)
-    case 'Home':
-      return 0
-    case 'End':
-      return last
-    case 'Enter':
-      return at >= 0 ? 'in' : null
-    default:
-      return null
-  }
+export function titleOf(filter: Filter): string {
+  if (filter.kind === 'notebook') return escapeBidi(filter.notebook)
+  return filter.kind === 'tag' ? `#${escapeBidi(filter.tag)}` : filterTitles[filter.kind]
 }
 
-export function titleOf(filter: Filter): string {
-  switch (filter.kind) {
-    case 'all':
-      return t('All notes')
-    case 'pinned':
-      return t('Pinned')
-    case 'trash':
-      return t('Trash')
-    case 'review':
-      return t('Conflicts')
-    case 'notebook':
-      return escapeBidi(filter.notebook)
-    case 'tag':
-      return `#${escapeBidi(filter.tag)}`
-  }
+const filterTitles = {
+  all: t('All notes'),
+  pinned: t('Pinned'),
+  trash: t('Trash'),
+  review: t('Conflicts'),
 }
 
 function FreshRow() {

@@ -8,6 +8,7 @@ import { escapeBidi } from '../../ui/number-format.ts'
 import { exactTime, relativeTime } from '../../ui/time.ts'
 import { Badge } from '../badge.tsx'
 import { useNotes } from '../notes.ts'
+import { displayTitle } from '../workspace/open-button.tsx'
 import { middleButton } from '../workspace/open-options.ts'
 import type { Row } from './browse.ts'
 import { dragNotes, dragOut } from './drag-out.ts'
@@ -68,10 +69,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         <span className="note-row-title" dir="auto">
           {note.icon === null ? null : <bdi>{note.icon}</bdi>}
           {note.icon === null ? null : ' '}
-          <Marked
-            text={note.title === '' ? t('Empty note') : escapeBidi(note.title)}
-            highlights={highlights}
-          />
+          {highlighted(displayTitle(note.title), highlights)}
         </span>
         {note.reviews === 0 ? null : (
           <GitMerge size={13} aria-label={t('Has conflicts')} className="note-row-pin" />
@@ -79,7 +77,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         {note.pinned ? <Pin size={13} aria-label={t('Pinned')} className="note-row-pin" /> : null}
       </span>
       <span className="note-row-preview" dir="auto">
-        <Marked text={escapeBidi(hit?.excerpt || note.preview)} highlights={highlights} />
+        {highlighted(escapeBidi(hit?.excerpt || note.preview), highlights)}
       </span>
       <span className="note-row-foot">
         <time dateTime={time} title={exactTime(time)}>
@@ -97,13 +95,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
 })
 
 /** Highlights the search terms in the text. */
-function Marked({
-  text,
-  highlights,
-}: {
-  readonly text: string
-  readonly highlights: readonly RegExp[]
-}) {
+function highlighted(text: string, highlights: readonly RegExp[]): ReactNode[] {
   const parts: ReactNode[] = []
   let at = 0
   for (const { from, to } of matchesOf(highlights, text)) {

@@ -15,28 +15,25 @@ export function NotebookPicker() {
   const notes = useNotes()
   const { byId } = useStore(notes.store)
   const ids = notes.organise.chosen()
-  const lieIn = new Set(ids.map((id) => byId.get(id)?.notebook ?? null))
+  const current = new Set(ids.map((id) => byId.get(id)?.notebook ?? null))
   const empty = useStore(notes.organise.empty)
   const choices = (typed: string): readonly PickerItem[] => {
     const entered = typed.trim()
-    const all = notebookRows(sidebarCountsOf(byId), empty).map(({ notebook: name, notes }) => ({
-      name,
-      notes,
-    }))
-    const found = all.filter(({ name }) => name.toLowerCase().includes(entered.toLowerCase()))
-    const known: PickerItem[] = found.map(({ name, notes: number }) => ({
+    const all = notebookRows(sidebarCountsOf(byId), empty)
+    const found = all.filter(({ path: name }) => name.toLowerCase().includes(entered.toLowerCase()))
+    const known: PickerItem[] = found.map(({ path: name, notes: number }) => ({
       key: `${named}${name}`,
       label: escapeBidi(name),
       hint:
-        lieIn.size === 1 && lieIn.has(name)
+        current.size === 1 && current.has(name)
           ? t('Current notebook')
           : t('{count, plural, one {# note} other {# notes}}', { count: number }),
     }))
     const out: PickerItem[] =
-      (lieIn.size === 1 && lieIn.has(null)) || entered !== ''
+      (current.size === 1 && current.has(null)) || entered !== ''
         ? []
         : [{ key: noneKey, label: t('No notebook') }]
-    const isNew = entered !== '' && !all.some(({ name }) => isSameName(name, entered))
+    const isNew = entered !== '' && !all.some(({ path: name }) => isSameName(name, entered))
     const made = {
       key: makeKey,
       label: t('New notebook “{name}”', { name: entered }),

@@ -5,8 +5,9 @@ import { type FieldName, fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isInNotebook, isSameName, type Scope, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
-import { storedArray, tryToStore } from '../../ui/storage.ts'
+import { storedArray } from '../../ui/storage.ts'
 import { createStore, type Readable, type Store } from '../../ui/store.ts'
+import { createStored } from '../../ui/stored.ts'
 import type { NotesStore } from '../notes-store.ts'
 import type { BrowseStore } from './browse-store.ts'
 
@@ -35,21 +36,17 @@ const key = 'quire.notebooks'
 
 export function createOrganise(store: NotesStore, browse: BrowseStore, notices: Notices): Organise {
   const picked = createStore<ReadonlySet<NoteId>>(new Set())
-  const empty = createStore<readonly string[]>(remembered())
+  const empty = createStored(key, { read: storedNames })
   const notesOf = (ids: readonly NoteId[]): readonly NoteSummary[] =>
     ids.flatMap((id) => store.get().byId.get(id) ?? [])
   const every = (): readonly NoteSummary[] => [...store.get().byId.values()]
-  const save = (names: readonly string[]): void => {
-    empty.set([...new Set(names)])
-    tryToStore(localStorage, key, JSON.stringify(empty.get()))
-  }
+  const save = (names: readonly string[]): void => empty.set([...new Set(names)])
 
   /** `scope`: the filter to show afterwards, if the edits remove the current notebook or tag. */
   const action = async (edits: readonly NoteEdit[], done: string, scope?: Scope): Promise<void> => {
     const before = edits.map((edit) => undoing(edit, store.get().byId.get(edit.id)))
     const [was, names] = [browse.get().filter, empty.get()]
-    const error = edits.length === 0 ? null : await store.editAll(edits)
-    if (error !== null) return notices.notify(error)
+    if (edits.length > 0 && !notices.report(await store.editAll(edits))) return
     if (scope !== undefined) browse.show(scope)
     notices.notify(
       done,
@@ -57,7 +54,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
         save(names)
         if (scope !== undefined) browse.show(was)
         if (before.length === 0) return
-        void store.editAll(before).then((again) => again !== null && notices.notify(again))
+        void store.editAll(before).then(notices.report)
       }),
     )
   }
@@ -66,19 +63,17 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     const { what, from, to } = change
     const renamed = (name: string) => renamedName(name, change, isSameName)
     const [was, names, notes] = [browse.get().filter, empty.get(), every()]
-    const error = await store.renameAll(change)
-    if (error !== null) return notices.notify(error)
+    if (!notices.report(await store.renameAll(change))) return
     if (what === 'notebook') save(names.map(renamed))
     browse.show(what === 'tag' ? { kind: 'tag', tag: to } : { kind: 'notebook', notebook: to })
     const undo = async (): Promise<void> => {
       save(names)
       browse.show(was)
-      const unrestored = what === 'tag' ? await store.restoreInlineTags() : null
-      if (unrestored !== null) return notices.notify(unrestored)
+      if (what === 'tag' && !notices.report(await store.restoreInlineTags())) return
       const again = isMerge(notes, change)
         ? await store.editAll(notes.flatMap((note) => unrenaming(note, what, renamed)))
         : await store.renameAll({ what, from: to, to: from })
-      if (again !== null) notices.notify(again)
+      notices.report(again)
     }
     notices.notify(
       t('Renamed “{from}” to “{to}”.', { from, to }),
@@ -237,6 +232,6 @@ function untagging({ add, remove }: TagsEdit, before: readonly string[]): TagsEd
   }
 }
 
-function remembered(): readonly string[] {
+function storedNames(): readonly string[] {
   return storedArray(globalThis.localStorage, key).filter((name) => typeof name === 'string')
 }

@@ -1,7 +1,7 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
 import type { Readable } from '../../ui/store.ts'
-import { createStoredList } from '../../ui/stored-list.ts'
+import { createStoredList } from '../../ui/stored.ts'
 import { type Filter, sameFilter } from './browse.ts'
 import type { BrowseStore } from './browse-store.ts'
 

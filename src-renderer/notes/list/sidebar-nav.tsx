@@ -9,7 +9,7 @@ import {
   Search,
   Trash2,
 } from 'lucide-react'
-import { type ReactNode, useMemo, useRef } from 'react'
+import { type ReactNode, useRef } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
@@ -17,7 +17,7 @@ import { folded, isSameName } from '../../../src-shared/notes/scope.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
-import { createStoredList } from '../../ui/stored-list.ts'
+import { createStoredList } from '../../ui/stored.ts'
 import { useNotes } from '../notes.ts'
 import { type Filter, notebookRows, sameFilter, sidebarCountsOf, tagRowsOf } from './browse.ts'
 import { draggedNotes, isNotes } from './drag-out.ts'
@@ -42,9 +42,7 @@ export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps)
   const { filter } = useStore(notes.browse)
   const { phase, byId } = useStore(notes.store)
   const counts = sidebarCountsOf(byId)
-  const notebooks = notebookRows(counts, useStore(organise.empty)).map((row) => {
-    return { ...row, path: row.notebook }
-  })
+  const notebooks = notebookRows(counts, useStore(organise.empty))
   const saved = useStore(searches)
   const activeSearch = searches.active()
   const branches = useBranches()
@@ -152,19 +150,17 @@ export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps)
   )
 }
 
+const collapsedRows = createStoredList('quire.collapsed', (value) => typeof value === 'string')
+
 /** Turns a tree into its visible rows. What is collapsed is remembered on this device. */
 function useBranches() {
-  const list = useMemo(
-    () => createStoredList('quire.collapsed', (value) => typeof value === 'string'),
-    [],
-  )
-  const collapsed = useStore(list)
+  const collapsed = useStore(collapsedRows)
   return (kind: 'notebook' | 'tag', rows: readonly TreeRow[]) =>
     visibleRows(rows, (path) => collapsed.includes(`${kind}:${path}`)).map((row) => {
       const { path, name, depth, notes: number, isOpen } = row
       const key = `${kind}:${folded(path)}`
       const toggle = () =>
-        list.set(isOpen ? [...collapsed, key] : collapsed.filter((each) => each !== key))
+        collapsedRows.set(isOpen ? [...collapsed, key] : collapsed.filter((each) => each !== key))
       const branch = isOpen === null ? undefined : { isOpen, toggle }
       return { path, label: escapeBidi(path), name: escapeBidi(name), depth, number, branch }
     })

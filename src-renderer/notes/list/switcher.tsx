@@ -1,4 +1,3 @@
-import { useEffect, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
@@ -8,6 +7,7 @@ import { escapeBidi } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { relativeTime, useNow } from '../../ui/time.ts'
+import { useLoaded } from '../../ui/use-loaded.ts'
 import { useNotes } from '../notes.ts'
 import { displayTitle } from '../workspace/open-button.tsx'
 import { whereFor } from '../workspace/open-options.ts'
@@ -24,14 +24,12 @@ let lastAliases: Aliases = new Map()
 
 function useAliases(): Aliases {
   const { device } = useNotes()
-  const [aliases, setAliases] = useState(lastAliases)
-  useEffect(() => {
-    device.call('links/aliases', null).then((notes) => {
-      lastAliases = new Map(notes.map(({ id, names }) => [id, names]))
-      setAliases(lastAliases)
-    }, unlessLost)
-  }, [device])
-  return aliases
+  const load = async (): Promise<Aliases> => {
+    const notes = await device.call('links/aliases', null)
+    lastAliases = new Map(notes.map(({ id, names }) => [id, names]))
+    return lastAliases
+  }
+  return useLoaded(() => load().catch(unlessLost), []) ?? lastAliases
 }
 
 /** The notes that match the typed text, best first. */
@@ -82,14 +80,8 @@ export function Switcher({ onClose, onChosen }: SwitcherProps) {
   const choices = (typed: string): readonly PickerItem[] => {
     const found = named(typed)
     if (typed.trim() === '') return found
-    return [
-      ...found,
-      {
-        key: createKey,
-        label: t('New note “{title}”', { title: typed.trim() }),
-        hint: t('Create'),
-      },
-    ]
+    const label = t('New note “{title}”', { title: typed.trim() })
+    return [...found, { key: createKey, label, hint: t('Create') }]
   }
   return (
     <Picker

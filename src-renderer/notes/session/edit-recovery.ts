@@ -1,8 +1,8 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/contract.ts'
-import { LostConnection, type WindowBridge } from '../../bridge.ts'
-import type { Notices } from '../../ui/announce.ts'
+import { unlessLost, type WindowBridge, whenConnected } from '../../bridge.ts'
+import type { NoticeAction, Notices } from '../../ui/announce.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import type { NoteSession } from './session.ts'
 import { randomHex, type Sessions } from './sessions.ts'
@@ -16,7 +16,7 @@ export interface EditRecovery {
   /** Stores all unconfirmed edits immediately, because the page may be about to unload. False if some could not be stored. */
   now(): boolean
   /** The name of another device for which this tab still stores unsent edits, or null. */
-  readonly strangers: Readable<string | null>
+  readonly otherDevice: Readable<string | null>
 }
 
 interface Ports {
@@ -34,7 +34,7 @@ interface Ports {
  */
 export function preserveUnsentEdits(ports: Ports): EditRecovery {
   const { bridge, sessions, editStorage, status, notices } = ports
-  const strangers = createStore<string | null>(null)
+  const otherDevice = createStore<string | null>(null)
   /** For each author with stored edits: the id of the note to create if the original note is deleted. */
   const rescues = new Map<string, NoteId>()
   const rescuing = new Set<NoteSession>()
@@ -42,6 +42,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
   /** The install that this page is connected to. Never changes once set. */
   let install: string | null = null
 
+  const showAction = (id: NoteId): NoticeAction => ({ label: t('Show'), run: () => ports.open(id) })
   const rescueOf = (author: string): NoteId => {
     const rescue = rescues.get(author) ?? randomHex(16)
     rescues.set(author, rescue)
@@ -86,16 +87,13 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     try {
       const made = await bridge.call('notes/create', { id, body: session.text })
       if (!made.ok) return
-      session.letGo()
+      session.discardUnsent()
       notices.notify(
         t('This note was deleted on another device. Your changes were saved as a new note.'),
-        {
-          label: t('Show'),
-          run: () => ports.open(id),
-        },
+        showAction(id),
       )
     } catch (error) {
-      if (!(error instanceof LostConnection)) throw error // the next poll retries
+      unlessLost(error) // the next poll retries
     } finally {
       rescuing.delete(session)
     }
@@ -106,26 +104,16 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     const session = sessions.restore(edits)
     await nothingUnsent(session)
     if (session.status.get().phase === 'gone') return
-    notices.notify(t('Your unsaved changes were recovered and saved.'), {
-      label: t('Show'),
-      run: () => ports.open(edits.note),
-    })
+    notices.notify(t('Your unsaved changes were recovered and saved.'), showAction(edits.note))
   }
-  const reconcile = async (): Promise<void> => {
-    if (install !== null || bridge.connection.get().kind !== 'open') return
+  whenConnected(bridge, async () => {
+    if (install !== null) return
     const alive = await bridge.call('status/alive', null)
     if (install !== null) return
     install = alive.install
     const all = editStorage.all()
     for (const edits of all) if (edits.install === install) void resend(edits)
-    strangers.set(all.find((edits) => edits.install !== install)?.device ?? null)
-  }
-  const scheduleReconcile = (): void => {
-    reconcile().catch((error: unknown) => {
-      if (!(error instanceof LostConnection)) throw error // retried on reconnect
-    })
-  }
-  bridge.connection.subscribe(scheduleReconcile)
-  scheduleReconcile()
-  return { now: () => save(Number.NEGATIVE_INFINITY), strangers }
+    otherDevice.set(all.find((edits) => edits.install !== install)?.device ?? null)
+  })
+  return { now: () => save(Number.NEGATIVE_INFINITY), otherDevice }
 }

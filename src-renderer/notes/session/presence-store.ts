@@ -1,6 +1,6 @@
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type { Presence } from '../../../src-shared/ipc/contract.ts'
-import { unlessLost, type WindowBridge } from '../../bridge.ts'
+import { unlessLost, type WindowBridge, whenConnected } from '../../bridge.ts'
 import { listed } from '../../ui/number-format.ts'
 import { createMapOf, createStore, type Readable } from '../../ui/store.ts'
 
@@ -9,7 +9,7 @@ export interface PresenceStore extends Readable<Presence> {
   readonly open: Readable<ReadonlyMap<string, string>>
   /** Reports this window's note and cursors within `withinMs`. Only the latest position is sent. */
   report(where: () => Calls['presence/tell']['params'], withinMs?: number): void
-  turn(on: boolean): void
+  setSharing(on: boolean): void
 }
 
 /** Throttles reports to the main process, in ms: the cursor moves with every key, and a delay is harmless. */
@@ -35,14 +35,14 @@ export function createPresence(bridge: WindowBridge): PresenceStore {
     dueAt = at
     timer = setTimeout(report, ms)
   }
-  const follow = (): void => {
-    if (bridge.connection.get().kind !== 'open') return store.merge({ present: [] })
-    bridge.call('presence/get', null).then(store.set).catch(unlessLost)
-    reportWithin(reportGapMs)
-  }
   bridge.subscribe('presence', store.set)
-  bridge.connection.subscribe(follow)
-  follow()
+  bridge.connection.subscribe(() => {
+    if (bridge.connection.get().kind !== 'open') store.merge({ present: [] })
+  })
+  whenConnected(bridge, () => {
+    reportWithin(reportGapMs)
+    return bridge.call('presence/get', null).then(store.set)
+  })
 
   return {
     get: store.get,
@@ -52,9 +52,7 @@ export function createPresence(bridge: WindowBridge): PresenceStore {
       where = reported
       reportWithin(withinMs)
     },
-    turn: (on) => {
-      bridge.call('presence/turn', { on }).then(store.set).catch(unlessLost)
-    },
+    setSharing: (on) => void bridge.call('presence/turn', { on }).then(store.set, unlessLost),
   }
 }
 

@@ -13,10 +13,14 @@ export interface SessionStatus {
   readonly unsent: number
   /** Since when unsent edits have been waiting, by `performance.now`; null if there are none. */
   readonly since: number | null
-  /** Why the main process refuses edits; null while it accepts them. */
+  /** Why the main process rejects edits; null while it accepts them. */
   readonly problem: string | null
   /** Who last changed the text from outside this window, and when (ms). */
-  readonly foreign: { readonly author: string; readonly at: number } | null
+  readonly remoteEdit: { readonly author: string; readonly at: number } | null
+}
+
+export function isDeleted({ phase }: SessionStatus): boolean {
+  return phase === 'gone' || phase === 'missing'
 }
 
 export interface SessionPorts {

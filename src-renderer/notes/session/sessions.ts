@@ -1,10 +1,11 @@
 import type { Extension } from '@codemirror/state'
 import { toHex } from '../../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { LostConnection, type WindowBridge } from '../../bridge.ts'
+import { after, type WindowBridge, whenConnected } from '../../bridge.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { NoteSession } from './session.ts'
 import type { SessionPorts, UnsentEdits } from './session-ports.ts'
+import { isDeleted } from './session-ports.ts'
 
 /** How many sessions stay cached, with their undo history and selection, when the user switches notes. */
 export const cachedSessionsMax = 12
@@ -31,30 +32,28 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   /** In the order of their last use, the newest last. A draft joins when it becomes a note. */
   const cached = new Map<NoteId, NoteSession>()
   /** Drafts and sessions outside the cache, kept while they have unsent edits. */
-  const loose = new Set<NoteSession>()
+  const uncached = new Set<NoteSession>()
   let retained: readonly NoteSession[] = []
   const unsent = createStore(0)
-  let localName: string | null = null
-  const fetchDeviceName = async (): Promise<void> => {
-    localName = (await bridge.call('status/alive', null)).window
-  }
+  let windowAuthor: string | null = null
 
-  const all = (): readonly NoteSession[] => [...cached.values(), ...loose]
+  const all = (): readonly NoteSession[] => [...cached.values(), ...uncached]
   const count = (): void => {
     unsent.set(all().reduce((sum, session) => sum + session.status.get().unsent, 0))
   }
-  const ports = (created: (id: NoteId) => void): SessionPorts => ({
+  const ports = (created: (id: NoteId) => void = () => {}): SessionPorts => ({
     call: bridge.call,
     author: randomHex(12), // unique across all windows and devices
-    window: () => localName,
+    window: () => windowAuthor,
     draftId: randomHex(16),
     extensions,
-    after: (ms, call) => {
-      const timer = setTimeout(call, ms)
-      return () => clearTimeout(timer)
-    },
+    after,
     created,
   })
+  const counted = (session: NoteSession): NoteSession => {
+    session.status.subscribe(count)
+    return session
+  }
   const close = (id: NoteId): void => {
     if (all().some((session) => session.id === id)) return
     void bridge.call('notes/close', { id }).catch(() => {
@@ -62,10 +61,10 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
     })
   }
   const isInUse = (session: NoteSession): boolean =>
-    isHolding(session) || retained.includes(session)
+    hasUnsent(session) || retained.includes(session)
   const cache = (id: NoteId, session: NoteSession): void => {
     const before = cached.get(id)
-    if (before !== undefined && before !== session && isInUse(before)) loose.add(before)
+    if (before !== undefined && before !== session && isInUse(before)) uncached.add(before)
     cached.delete(id)
     cached.set(id, session)
     for (const [oldId, old] of cached) {
@@ -75,82 +74,64 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
       close(oldId)
     }
   }
-  const tidy = (): void => {
-    for (const session of loose) {
+  const dropUnused = (): void => {
+    for (const session of uncached) {
       if (isInUse(session)) continue
-      loose.delete(session)
+      uncached.delete(session)
       if (session.id !== null) close(session.id)
     }
   }
 
   bridge.subscribe('note', (steps) => {
     cached.get(steps.id)?.receive(steps)
-    for (const session of loose) session.receive(steps)
+    for (const session of uncached) session.receive(steps)
   })
-  const greet = (): void => {
-    if (bridge.connection.get().kind !== 'open') return
-    fetchDeviceName().catch((error: unknown) => {
-      if (!(error instanceof LostConnection)) throw error // the next connection has another name
-    })
-  }
-  greet()
-  bridge.connection.subscribe(() => {
-    greet()
-    if (bridge.connection.get().kind !== 'open') return
-    tidy()
+  whenConnected(bridge, async () => {
+    windowAuthor = (await bridge.call('status/alive', null)).window
+  })
+  whenConnected(bridge, () => {
+    dropUnused()
     for (const session of all()) connect(session)
   })
 
   return {
     unsent,
-    unconfirmed: () => all().filter(isHolding),
+    unconfirmed: () => all().filter(hasUnsent),
     open: (id) => {
       const known = cached.get(id)
-      if (known !== undefined && !isOver(known)) {
+      if (known !== undefined && !isDeleted(known.status.get())) {
         cache(id, known)
         return known
       }
-      const session = new NoteSession(
-        ports(() => {}),
-        id,
-      )
-      session.status.subscribe(count)
+      const session = counted(new NoteSession(ports(), id))
       cache(id, session)
       connect(session)
       return session
     },
     second: (id) => {
-      const session = new NoteSession(
-        ports(() => {}),
-        id,
-      )
-      session.status.subscribe(count)
-      loose.add(session)
+      const session = counted(new NoteSession(ports(), id))
+      uncached.add(session)
       connect(session)
       return session
     },
     retain: (used) => {
       retained = used
-      tidy()
+      dropUnused()
     },
     draft: (created) => {
-      const session = new NoteSession(
-        ports((id) => {
-          loose.delete(session)
-          cache(id, session)
-          created(id)
-        }),
-        null,
-      )
-      session.status.subscribe(count)
-      loose.add(session)
+      const onCreated = (id: NoteId): void => {
+        uncached.delete(session)
+        cache(id, session)
+        created(id)
+      }
+      const session = counted(new NoteSession(ports(onCreated), null))
+      uncached.add(session)
       return session
     },
     restore: (edits) => {
       const { author, note } = edits
-      const session = NoteSession.restored({ ...ports(() => {}), author, draftId: note }, edits)
-      session.status.subscribe(count)
-      loose.add(session)
+      const session = counted(NoteSession.restored({ ...ports(), author, draftId: note }, edits))
+      uncached.add(session)
       count()
       void session.resume()
       return session
@@ -168,16 +149,10 @@ function connect(session: NoteSession): void {
   void session.openEarly()
 }
 
-function isHolding(session: NoteSession): boolean {
+function hasUnsent(session: NoteSession): boolean {
   return session.status.get().unsent > 0
 }
 
-function isOver(session: NoteSession): boolean {
-  const { phase } = session.status.get()
-  return phase === 'gone' || phase === 'missing'
-}
-
 export function randomHex(bytes: number): string {
-  const random = crypto.getRandomValues(new Uint8Array(bytes))
-  return toHex(random)
+  return toHex(crypto.getRandomValues(new Uint8Array(bytes)))
 }

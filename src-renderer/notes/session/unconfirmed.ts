@@ -3,8 +3,8 @@ import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/contract.ts'
 import type { Unconfirmed } from '../../../src-shared/ipc/desktop.ts'
-import type { WindowBridge } from '../../bridge.ts'
-import { createStore, type Readable } from '../../ui/store.ts'
+import type { Connection, WindowBridge } from '../../bridge.ts'
+import { createStore, type Readable, when } from '../../ui/store.ts'
 import { settledMs } from '../../ui/use-settled.ts'
 import type { NoteSession } from './session.ts'
 import type { Sessions } from './sessions.ts'
@@ -96,15 +96,7 @@ export function followUnconfirmed({
 
 /** Resolves when all of the session's edits are durable. */
 export function nothingUnsent({ status }: NoteSession): Promise<void> {
-  return new Promise((resolve) => {
-    const poll = (): void => {
-      if (status.get().unsent > 0) return
-      stop()
-      resolve()
-    }
-    const stop = status.subscribe(poll)
-    poll()
-  })
+  return new Promise((resolve) => when(status, () => status.get().unsent === 0, resolve))
 }
 
 export function ageOf({ status }: NoteSession): number {
@@ -123,7 +115,7 @@ const diskStateLabels: Readonly<Record<Status['diagnostics']['disk'], string>> =
 }
 
 function reasonOf(
-  connection: ReturnType<WindowBridge['connection']['get']>['kind'],
+  connection: Connection['kind'],
   status: Status | null,
   sessions: readonly NoteSession[],
 ): Reason {
@@ -145,18 +137,14 @@ function reasonOf(
   if (status.trouble !== null) {
     return { label: diskStateLabels[disk], reason: fieldText(status, 'trouble') ?? '' }
   }
-  const problem = sessions.find((session) => session.status.get().problem !== null)
-  if (problem !== undefined) {
-    return {
-      label: t('Not saved yet: the change was rejected'),
-      reason: problem.status.get().problem ?? '',
-    }
-  }
+  const [problem] = sessions.flatMap((session) => session.status.get().problem ?? [])
+  if (problem !== undefined)
+    return { label: t('Not saved yet: the change was rejected'), reason: problem }
   return { label: diskStateLabels.busy, reason: t('Waiting for this device’s disk.') }
 }
 
-function isSame(one: NotSaved | null, other: NotSaved | null): boolean {
-  if (one === null || other === null) return one === other
+function isSame(one: NotSaved, other: NotSaved | null): boolean {
+  if (other === null) return false
   const areNotes =
     one.notes.size === other.notes.size && [...one.notes].every((id) => other.notes.has(id))
   return areNotes && one.reason === other.reason && one.label === other.label

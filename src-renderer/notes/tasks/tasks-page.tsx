@@ -2,14 +2,15 @@ import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily-calls.ts'
-import { Button, classes } from '../../ui/button.tsx'
+import { classes, ShowMore } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
-import { createStoredChoice } from '../../ui/stored-choice.ts'
+import { createStoredChoice } from '../../ui/stored.ts'
 import { useNow } from '../../ui/time.ts'
 import { useNotes } from '../notes.ts'
+import { useReadOnlyReason } from '../window-context.ts'
 import { displayTitle, OpenButton } from '../workspace/open-button.tsx'
 import { whereFor } from '../workspace/open-options.ts'
 import { groupTasks, type Period, periodOf, taskId } from './task-groups.ts'
@@ -37,14 +38,8 @@ const dayFormat = new Intl.DateTimeFormat(dateLocale, {
 })
 const yearFormat = new Intl.DateTimeFormat(dateLocale, { dateStyle: 'medium' })
 
-interface TasksPageProps {
-  readonly before: ReactNode
-  /** Why nothing can be ticked; null if it can. */
-  readonly closed: string | null
-}
-
 /** The open tasks of all notes. Up and Down go from task to task, Space ticks, Enter opens the note. */
-export function TasksPage({ before, closed }: TasksPageProps) {
+export function TasksPage({ before }: { readonly before: ReactNode }) {
   const by = useStore(grouping)
   const [limit, setLimit] = useState(pageSize)
   const tasks = useTasks({ by, limit })
@@ -85,33 +80,26 @@ export function TasksPage({ before, closed }: TasksPageProps) {
             </h3>
             <ul>
               {own.map((task) => (
-                <TaskRow
-                  key={taskId(task)}
-                  {...{ task, tasks, today, closed }}
-                  namesNote={by === 'due'}
-                />
+                <TaskRow key={taskId(task)} {...{ task, tasks, today }} namesNote={by === 'due'} />
               ))}
             </ul>
           </section>
         ))}
-        {more > 0 ? (
-          <Button variant="quiet" onClick={() => setLimit(limit + pageSize)}>
-            {t('Show more ({count, number})', { count: more })}
-          </Button>
-        ) : null}
+        <ShowMore count={more} onClick={() => setLimit(limit + pageSize)} />
       </div>
     </>
   )
 }
 
-interface TaskRowProps extends Pick<TasksPageProps, 'closed'> {
+interface TaskRowProps {
   readonly task: ListedTask
   readonly tasks: Tasks
   readonly today: string
   readonly namesNote: boolean
 }
 
-function TaskRow({ task, tasks, today, closed, namesNote }: TaskRowProps) {
+function TaskRow({ task, tasks, today, namesNote }: TaskRowProps) {
+  const readOnlyReason = useReadOnlyReason()
   const notes = useNotes()
   const { noteId, text, due } = task
   const isDone = tasks.isDone(task)
@@ -124,9 +112,7 @@ function TaskRow({ task, tasks, today, closed, namesNote }: TaskRowProps) {
           type="checkbox"
           aria-label={escapeBidi(text)}
           checked={isDone}
-          onChange={() =>
-            closed === null ? void tasks.tick(task, !isDone) : notes.notices.notify(closed)
-          }
+          onChange={() => notes.notices.report(readOnlyReason) && void tasks.tick(task, !isDone)}
           onKeyDown={(event) => {
             if (event.key !== 'Enter') return
             event.preventDefault()

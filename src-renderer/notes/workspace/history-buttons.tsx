@@ -1,16 +1,12 @@
 import { ArrowLeft, ArrowRight } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { useNotes } from '../notes.ts'
+import { useCommands } from '../window-context.ts'
 import type { Tab } from './tabs.ts'
 
-interface HistoryButtonsProps {
-  readonly tab: Tab
-  readonly keysOf: (command: CommandId) => string | null
-}
-
-export function HistoryButtons({ tab, keysOf }: HistoryButtonsProps) {
+export function HistoryButtons({ tab }: { readonly tab: Tab }) {
+  const { keysOf } = useCommands()
   const { workspace } = useNotes()
   return (
     <div className="history-buttons">

@@ -1,7 +1,7 @@
 /** Keeps the tabs for a reload (sessionStorage) and for the next start (localStorage). */
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { freshPage, noteInHash } from '../../../src-shared/ipc/note-address.ts'
-import { tryToStore } from '../../ui/storage.ts'
+import { fieldsOf, parseJson, tryToStore } from '../../ui/storage.ts'
 import {
   activePage,
   activeTab,
@@ -113,14 +113,10 @@ export function serialiseTabs({ panes, active }: Tabs): string {
 
 /** Null if nothing usable is stored. */
 export function parseTabs(text: string | null): Tabs | null {
-  try {
-    const stored = fieldsOf(JSON.parse(text ?? 'null'))
-    const panes = listOf(stored.panes).slice(0, 2).flatMap(parsePane)
-    const active = panes[Number(stored.active)] ?? panes[0]
-    return active === undefined ? null : { panes, active: active.key }
-  } catch {
-    return null // corrupt value: start with one tab
-  }
+  const stored = fieldsOf(parseJson(text))
+  const panes = listOf(stored.panes).slice(0, 2).flatMap(parsePane)
+  const active = panes[Number(stored.active)] ?? panes[0]
+  return active === undefined ? null : { panes, active: active.key }
 }
 
 function parsePane(value: unknown): readonly Pane[] {
@@ -155,10 +151,6 @@ function isId(value: unknown): value is NoteId {
 
 function isOffset(value: unknown): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 0
-}
-
-function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
 }
 
 function listOf(value: unknown): readonly unknown[] {

@@ -1,13 +1,13 @@
 import { Plus, X } from 'lucide-react'
 import { type DragEvent, type KeyboardEvent, useEffect, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected } from '../../ui/store.ts'
 import { draggedNotes, isNotes } from '../list/drag-out.ts'
 import { useNotes } from '../notes.ts'
 import type { NotesStoreState } from '../notes-store.ts'
+import { useCommands } from '../window-context.ts'
 import { middleButton } from './open-options.ts'
 import { activeTab, type Page, type Pane, type Tab } from './tabs.ts'
 
@@ -19,13 +19,9 @@ export function tabId({ key }: Tab): string {
   return `tab-${key}`
 }
 
-interface TabBarProps {
-  readonly pane: Pane
-  readonly keysOf: (command: CommandId) => string | null
-}
-
 /** Arrow keys select a tab, with Shift they move it; Delete closes it. Tabs and notes can be dropped on the bar. */
-export function TabBar({ pane, keysOf }: TabBarProps) {
+export function TabBar({ pane }: { readonly pane: Pane }) {
+  const { keysOf } = useCommands()
   const notes = useNotes()
   const { workspace } = notes
   const { tabs } = pane
@@ -63,7 +59,7 @@ export function TabBar({ pane, keysOf }: TabBarProps) {
     <div className="tab-bar" onDragOver={over} onDrop={drop}>
       <div className="tab-list" role="tablist" aria-label={t('Tabs')} onKeyDown={keys}>
         {tabs.map((tab) => (
-          <TabButton key={tab.key} tab={tab} isSelected={tab.key === pane.active} keysOf={keysOf} />
+          <TabButton key={tab.key} tab={tab} isSelected={tab.key === pane.active} />
         ))}
       </div>
       <IconButton
@@ -77,12 +73,8 @@ export function TabBar({ pane, keysOf }: TabBarProps) {
   )
 }
 
-interface TabButtonProps extends Pick<TabBarProps, 'keysOf'> {
-  readonly tab: Tab
-  readonly isSelected: boolean
-}
-
-function TabButton({ tab, isSelected, keysOf }: TabButtonProps) {
+function TabButton({ tab, isSelected }: { readonly tab: Tab; readonly isSelected: boolean }) {
+  const { keysOf } = useCommands()
   const { workspace, store } = useNotes()
   const title = useSelected(store, (shown) => escapeBidi(pageTitle(tab.page, shown)))
   const box = useRef<HTMLDivElement>(null)

@@ -13,7 +13,7 @@ import { activeTab, allTabs, type Page, type Pane } from './tabs.ts'
 import './workspace.css'
 
 /** The main area: one or two panes, each with its tabs. */
-export function WorkspaceView(props: NotePaneProps) {
+export function WorkspaceView({ before }: NotePaneProps) {
   const state = useStore(useNotes().workspace)
   const hasTabs = allTabs(state).length > 1
   const isSplit = state.panes.length > 1
@@ -24,9 +24,8 @@ export function WorkspaceView(props: NotePaneProps) {
           at === 0 ? null : <PaneSplitter key="splitter" />,
           <PaneView
             key={pane.key}
-            {...props}
             {...{ pane, hasTabs }}
-            before={at === 0 ? props.before : null}
+            before={at === 0 ? before : null}
             name={!isSplit ? null : at === 0 ? t('First pane') : t('Second pane')}
             isActive={pane.key === state.active}
           />,
@@ -56,7 +55,7 @@ function PaneView({ pane, name, isActive, hasTabs, ...props }: PaneViewProps) {
   const before: ReactNode = (
     <>
       {props.before}
-      {tab.page.kind === 'empty' ? null : <HistoryButtons tab={tab} keysOf={props.keysOf} />}
+      {tab.page.kind === 'empty' ? null : <HistoryButtons tab={tab} />}
     </>
   )
   return (
@@ -68,12 +67,12 @@ function PaneView({ pane, name, isActive, hasTabs, ...props }: PaneViewProps) {
         onFocusCapture={activate}
         onDropCapture={activate}
       >
-        {hasTabs ? <TabBar pane={pane} keysOf={props.keysOf} /> : null}
+        {hasTabs ? <TabBar pane={pane} /> : null}
         <div
           className="workspace-page"
           {...(hasTabs ? { role: 'tabpanel', 'aria-labelledby': tabId(tab) } : {})}
         >
-          <PageView {...props} page={tab.page} before={before} />
+          <PageView page={tab.page} before={before} />
         </div>
       </section>
     </NotesContext>
@@ -84,10 +83,9 @@ const GraphPage = lazy(async () => ({
   default: (await import('../graph/graph-page.tsx')).GraphPage,
 }))
 
-function PageView({ page, ...props }: NotePaneProps & { readonly page: Page }) {
-  const { before, closed } = props
-  if (page.kind === 'tasks') return <TasksPage before={before} closed={closed} />
-  if (page.kind !== 'graph') return <NotePane {...props} />
+function PageView({ page, before }: NotePaneProps & { readonly page: Page }) {
+  if (page.kind === 'tasks') return <TasksPage before={before} />
+  if (page.kind !== 'graph') return <NotePane before={before} />
   return (
     <Suspense fallback={<header className="pane-bar page-bar">{before}</header>}>
       <GraphPage key={page.around} around={page.around} before={before} />

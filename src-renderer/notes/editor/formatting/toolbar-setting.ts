@@ -1,3 +1,3 @@
-import { createStoredFlag } from '../../../ui/stored-flag.ts'
+import { createStoredFlag } from '../../../ui/stored.ts'
 
 export const hidesToolbar = createStoredFlag('quire.no-toolbar')
