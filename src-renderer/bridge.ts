@@ -17,11 +17,17 @@ import type {
 } from '../src-shared/ipc/desktop.ts'
 import { noteHash } from '../src-shared/ipc/note-address.ts'
 import { startHeartbeat } from './process-check.ts'
-import { type Connection, LostConnection, type SocketLike, socketBridge } from './socket-bridge.ts'
+import {
+  type Connection,
+  LostConnection,
+  type SocketLike,
+  socketBridge,
+  unlessLost,
+} from './socket-bridge.ts'
 import { tryToStore } from './ui/storage.ts'
 import { createStore, type Readable } from './ui/store.ts'
 
-export { type Connection, LostConnection } from './socket-bridge.ts'
+export { type Connection, LostConnection, unlessLost } from './socket-bridge.ts'
 
 /** The device API, plus the operations that differ between the desktop app and a browser. */
 export interface WindowBridge extends Bridge {
@@ -131,7 +137,7 @@ function browserBridge(): WindowBridge {
   const filesAt = `/files/${filesKey}/`
   const bridge = socketBridge(token, {
     connect: (given) => openSocket(given, filesKey),
-    acceptsToken: (given) => acceptsToken(given),
+    acceptsToken,
     after,
     now: () => performance.now(),
     random: () => Math.random(),
@@ -337,9 +343,4 @@ export function whenConnected(
   const unsubscribe = connection.subscribe(loadIfOpen)
   loadIfOpen()
   return unsubscribe
-}
-
-/** For calls that are made again after a reconnect: rethrows every error but a lost connection. */
-export function unlessLost(error: unknown): undefined {
-  if (!(error instanceof LostConnection)) throw error
 }

@@ -20,6 +20,11 @@ export class LostConnection extends Error {
   override readonly name = 'LostConnection'
 }
 
+/** For calls that are made again after a reconnect: rethrows every error but a lost connection. */
+export function unlessLost(error: unknown): undefined {
+  if (!(error instanceof LostConnection)) throw error
+}
+
 /** The main process rejected the call as invalid: a bug in the window, or a version mismatch. */
 export class CallProblem extends TextError {
   override readonly name = 'CallProblem'
@@ -116,9 +121,7 @@ class ReconnectingBridge implements SocketBridge {
     const listeners = this.#listeners.get(name) ?? new Set()
     this.#listeners.set(name, listeners)
     listeners.add(listener)
-    return () => {
-      listeners.delete(listener)
-    }
+    return () => void listeners.delete(listener)
   }
 
   connect(): void {
@@ -127,11 +130,8 @@ class ReconnectingBridge implements SocketBridge {
     if (this.#token === null) return this.connection.set({ kind: 'locked' })
     const socket = this.#ports.connect(this.#token)
     this.#socket = socket
-    socket.onopen = () => {
-      this.#opened(socket).catch((error: unknown) => {
-        if (!(error instanceof LostConnection)) throw error // closed already: the next socket retries
-      })
-    }
+    // If it has closed already, the next socket retries.
+    socket.onopen = () => void this.#opened(socket).catch(unlessLost)
     socket.onmessage = (event) => this.#onMessage(event.data)
     socket.onclose = () => void this.#closed(socket)
   }

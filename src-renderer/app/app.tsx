@@ -27,7 +27,7 @@ import { keepFocus } from '../ui/keep-focus.ts'
 import { NoticeBar } from '../ui/notice.tsx'
 import { createStore, useStore } from '../ui/store.ts'
 import type { WindowParts } from './command-actions.ts'
-import { createActions, disabledReason, type Overlay } from './command-actions.ts'
+import { createActions, currentLabel, disabledReason, type Overlay } from './command-actions.ts'
 import { ContextMenu } from './context-menu.tsx'
 import { FirstRun } from './first-run.tsx'
 import { keysIn, listenForBackAndForward, listenForKeys } from './keys.ts'
@@ -144,6 +144,7 @@ function useCommandTable(parts: WindowParts): Commands {
   return useMemo(
     () => ({
       run,
+      labelOf: (command) => currentLabel(command, parts),
       keysOf: keysIn(bridge.shell, changes),
       disabledReason: (command) => disabledReason(command, parts),
     }),

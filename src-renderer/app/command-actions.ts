@@ -1,6 +1,6 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { type CommandId, neededBy } from '../../src-shared/ipc/commands.ts'
+import { type CommandId, labelOf, neededBy } from '../../src-shared/ipc/commands.ts'
 import { bulkConfirmMin } from '../../src-shared/ipc/contract.ts'
 import { noteLink } from '../../src-shared/ipc/note-link.ts'
 import type { WindowBridge } from '../bridge.ts'
@@ -135,6 +135,15 @@ export function createActions(parts: WindowParts): Actions {
     'status.details': () => overlay.set('details'),
   }
   return actions
+}
+
+export function currentLabel(command: CommandId, { notes }: WindowParts): string {
+  if (command !== 'note.pin') return t(labelOf(command))
+  const ids = notes.organise.chosen()
+  const count = Math.max(1, ids.length)
+  return ids.length > 0 && ids.every((id) => notes.store.get().byId.get(id)?.pinned)
+    ? t('{count, plural, one {Unpin note} other {Unpin notes}}', { count })
+    : t('{count, plural, one {Pin note} other {Pin notes}}', { count })
 }
 
 /** Why the command cannot run now; null if it can. */

@@ -40,7 +40,7 @@ const ofOneNote: ReadonlySet<CommandId> = new Set([
 
 export function ContextMenu() {
   const notes = useNotes()
-  const { run, keysOf, disabledReason } = useCommands()
+  const { run, labelOf, keysOf, disabledReason } = useCommands()
   const menu = useStore(notes.menu)
   const picked = useStore(notes.organise.picked)
   if (menu === null) return null
@@ -48,7 +48,7 @@ export function ContextMenu() {
   const items = commands
     .filter(({ id }) => about[menu.about].includes(id) && !(isSeveral && ofOneNote.has(id)))
     .filter(({ id }) => disabledReason(id) === null)
-    .map(({ id, label }) => ({ key: id, label: t(label), keys: keysOf(id) }))
+    .map(({ id }) => ({ key: id, label: labelOf(id), keys: keysOf(id) }))
   return (
     <Menu
       label={

@@ -45,7 +45,7 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
   )
   return (
     <main ref={frame} className={classes('panes', mode)}>
-      <h1 className="unseen">Quire</h1>
+      <h1 className="visually-hidden">Quire</h1>
       <section
         className={classes('pane', 'sidebar', isOver && 'is-over')}
         data-pane="sidebar"

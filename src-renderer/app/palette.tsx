@@ -17,17 +17,17 @@ interface PaletteProps {
 
 /** Lists all commands and, once the user types, matching notes too: users look for both here. */
 export function Palette({ onClose, onNote }: PaletteProps) {
-  const { run, keysOf, disabledReason } = useCommands()
+  const { run, labelOf, keysOf, disabledReason } = useCommands()
   const notes = useNotes()
   const named = useNoteChoices(notesMax)
   const choices = (typed: string): readonly PickerItem[] => {
     const terms = typed.toLowerCase().split(/\s+/)
     const found = commands
       .filter(({ id }) => id !== 'app.commands')
-      .map(({ id, label }) => ({ id, label: t(label), english: label }))
+      .map(({ id, label }) => ({ id, label: labelOf(id), english: label }))
       // The manual names commands in English, so those names find them in every language.
       .filter(({ label, english }) =>
-        terms.every((word) => `${label} ${english}`.toLowerCase().includes(word)),
+        terms.every((word) => `${label} ${t(english)} ${english}`.toLowerCase().includes(word)),
       )
       .map(({ id, label }) => ({
         key: id,

@@ -9,7 +9,7 @@ import {
   Waypoints,
 } from 'lucide-react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { type CommandId, labelOf } from '../../src-shared/ipc/commands.ts'
+import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import { BackupLine, MirrorLine } from '../backup/backup-line.tsx'
 import { SidebarNav } from '../notes/list/sidebar-nav.tsx'
 import { SidebarRow } from '../notes/list/sidebar-row.tsx'
@@ -24,10 +24,10 @@ import type { Layout } from './layout-store.ts'
 import './sidebar.css'
 
 export function Sidebar({ layout }: { readonly layout: Layout }) {
-  const { run, keysOf } = useCommands()
+  const { run, labelOf, keysOf } = useCommands()
   const { mode, screen } = useStore(layout)
   const { unconfirmed } = useNotes()
-  const imports = importCommands.map((id) => ({ key: id, label: t(labelOf(id)), keys: keysOf(id) }))
+  const imports = importCommands.map((id) => ({ key: id, label: labelOf(id), keys: keysOf(id) }))
   return (
     <>
       <header className="pane-bar sidebar-bar">

@@ -16,7 +16,7 @@ const addressPattern = /^(\[[0-9a-fA-F:.]+(%[\w.-]+)?\]|[\w.-]+):\d{1,5}$/
 /** The user picks the new device or types its address, then enters the code that it shows. */
 export function AddDevice({ blocked }: { readonly blocked: string | null }) {
   return (
-    <section className="devices-part">
+    <section className="devices-section">
       <h3>{t('Add a device')}</h3>
       <p>
         {richText(
@@ -104,8 +104,8 @@ function NearbyLine({ device, blocked, purpose, onPick }: NearbyLineProps) {
   const isWaiting = device.state === 'waiting'
   return (
     <li className="nearby-line">
-      <MonitorSmartphone size={18} aria-hidden className="nearby-sign" />
-      <span className="nearby-words">
+      <MonitorSmartphone size={18} aria-hidden className="nearby-icon" />
+      <span className="nearby-body">
         <span className="nearby-name">{device.name}</span>
         <span className="nearby-state">
           {isWaiting

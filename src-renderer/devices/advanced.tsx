@@ -22,7 +22,7 @@ export function Advanced() {
       ? t('This is the only device, so there is nothing to recover.')
       : t('Enough devices are online, so recovery isn’t needed. Remove a lost device instead.')
   return (
-    <details className="devices-part advanced">
+    <details className="devices-section advanced">
       <summary>
         <ChevronRight size={15} aria-hidden className="advanced-arrow" /> {t('Advanced')}
       </summary>

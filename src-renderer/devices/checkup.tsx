@@ -26,7 +26,7 @@ export function Checkup() {
     setBusy(false)
   }
   return (
-    <section className="devices-part">
+    <section className="devices-section">
       <h3>{t('Troubleshoot connection')}</h3>
       <p>{t('Find out why a device doesn’t appear or is shown as offline.')}</p>
       <div role="status" aria-live="polite">
@@ -56,10 +56,10 @@ function FindingLine({ finding }: { readonly finding: Finding }) {
   const { Icon, label } = results[state]
   return (
     <li className="finding">
-      <Icon size={17} aria-hidden className={`finding-sign is-${state}`} />
+      <Icon size={17} aria-hidden className={`finding-icon is-${state}`} />
       <span>
-        <span className="finding-what">{fieldText(finding, 'what')}</span>
-        <span className="unseen">{label}: </span>
+        <span className="finding-title">{fieldText(finding, 'what')}</span>
+        <span className="visually-hidden">{label}: </span>
         <span className="finding-detail">{fieldText(finding, 'detail')}</span>
       </span>
     </li>

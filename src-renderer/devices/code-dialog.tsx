@@ -122,7 +122,7 @@ function CatchingUp({ id, onClose }: { readonly id: DeviceId; readonly onClose: 
     >
       <div className="dialog-body" role="status" aria-live="polite">
         {isDone ? (
-          <p className="arrived">
+          <p className="success">
             <CircleCheck size={18} aria-hidden />{' '}
             {t('It has all your notes and will stay in sync.')}
           </p>

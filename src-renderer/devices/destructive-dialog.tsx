@@ -47,7 +47,7 @@ export function DestructiveDialog(props: DestructiveDialogProps) {
       <form onSubmit={(event) => void submit(event)}>
         <div className="dialog-body" role="status" aria-live="polite">
           {isDone ? (
-            <p className="drastic-done">{result.value}</p>
+            <p className="destructive-result">{result.value}</p>
           ) : (
             <ConsequenceList of={consequences} />
           )}

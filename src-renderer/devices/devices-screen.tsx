@@ -37,14 +37,14 @@ export function DevicesScreen({ before }: DevicesScreenProps) {
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
       <section className="devices" tabIndex={0} aria-label={t('Devices')}>
-        <div className="devices-inside">
+        <div className="devices-content">
           {isRemoved ? (
             <RemovedPart sentence={fieldText(status, 'sentence')} />
           ) : (
             <>
               <p className="devices-lead">{introText(status, members)}</p>
               {blocked === null || status === null ? null : (
-                <p className="devices-why" role="status">
+                <p className="devices-blocked" role="status">
                   {t('You can’t add, rename or remove devices right now. {reason}', {
                     reason: blocked,
                   })}
@@ -93,7 +93,7 @@ function RemovedDevices({ status }: { readonly status: Status | null }) {
   const removed = status?.members.filter(({ removed, name }) => removed && !present.has(name)) ?? []
   if (removed.length === 0) return null
   return (
-    <section className="devices-part">
+    <section className="devices-section">
       <h3>{t('Removed')}</h3>
       <ul className="removed-list">
         {removed.map((member) => (

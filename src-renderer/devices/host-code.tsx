@@ -21,10 +21,10 @@ export function HostCode({ blocked }: { readonly blocked: string | null }) {
   }
   if (pairing?.isHost && pairing.state === 'asking') {
     return (
-      <div className="own-code" role="status">
-        <p className="own-code-who">{fieldText(pairing, 'detail')}</p>
+      <div className="pairing-code" role="status">
+        <p className="pairing-code-status">{fieldText(pairing, 'detail')}</p>
         <p>{t('It will get a copy of all your notes.')}</p>
-        <p className="own-code-answers">
+        <p className="pairing-code-actions">
           <Button onClick={() => devices.respondToPairing(false)}>{t('Cancel')}</Button>
           <Button variant="main" onClick={() => devices.respondToPairing(true)}>
             {t('Add device')}

@@ -6,6 +6,7 @@ import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import { formatJoinProgress } from '../../src-shared/ipc/join-progress.ts'
 import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
+import { useScrollIntoView } from '../ui/use-scroll-into-view.ts'
 import { JoinByCode } from './add-device.tsx'
 import { useDevices } from './devices-store.ts'
 import { PairingCode, PairingEnded } from './pairing-code.tsx'
@@ -46,11 +47,13 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
   const [problem, setProblem] = useState<string | null>(null)
   const open = async (): Promise<void> => setProblem(await devices.showCode('open'))
   // An earlier success is not shown if the device has since been removed or left alone.
-  if (pairing?.state === 'joined' && reason === null) {
+  const isJoined = pairing?.state === 'joined' && reason === null
+  const confirmation = useScrollIntoView<HTMLElement>(isJoined)
+  if (isJoined) {
     return (
-      <section className="devices-part">
+      <section className="devices-section" ref={confirmation}>
         <h3>{t('Joined')}</h3>
-        <p className="arrived" role="status">
+        <p className="success" role="status">
           <CircleCheck size={18} aria-hidden />{' '}
           {fieldText(pairing, 'detail') ?? t('This device has joined.')}
         </p>
@@ -63,7 +66,7 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
   if (reason === null && !isOpen) return null
   const { title, label } = invitations[reason ?? 'alone']
   return (
-    <section className="devices-part">
+    <section className="devices-section">
       <h3>{title}</h3>
       {pairing?.state === 'joining' ? <JoinProgress pairing={pairing} /> : null}
       {pairing?.state === 'waiting' ? (
@@ -92,8 +95,8 @@ function JoinProgress({ pairing }: { readonly pairing: PairingState }) {
   const message =
     progress === null ? t('Looking for your other devices…') : formatJoinProgress(progress)
   return (
-    <div className="own-code is-arriving">
-      <p className="own-code-who" role="status">
+    <div className="pairing-code is-joining">
+      <p className="pairing-code-status" role="status">
         {fieldText(pairing, 'detail') ?? t('Code accepted. Syncing your notes…')}
       </p>
       <SyncProgress
@@ -101,7 +104,7 @@ function JoinProgress({ pairing }: { readonly pairing: PairingState }) {
         done={progress?.done}
         total={progress?.total ?? 1}
       />
-      <p className="own-code-more">{message}</p>
+      <p className="pairing-code-meta">{message}</p>
     </div>
   )
 }

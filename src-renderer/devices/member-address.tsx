@@ -23,7 +23,7 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
   }
   return (
     <>
-      <p className="member-card-place" title={member.addresses.join(', ')}>
+      <p className="member-card-address" title={member.addresses.join(', ')}>
         {lastAddress === undefined
           ? null
           : isOnline
@@ -32,7 +32,7 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
         {isOnline || state !== 'idle' ? null : (
           <button
             type="button"
-            className="member-card-elsewhere"
+            className="member-card-change-address"
             onClick={() => setState('typing')}
           >
             {lastAddress === undefined ? t('Enter address') : t('Change address')}

@@ -39,7 +39,7 @@ export function MemberCard({ member, notes }: MemberCardProps) {
   return (
     <li className="member-card">
       <Dot isCatchingUp={isBehind} online={member.online} isSelf={member.isSelf} />
-      <div className="member-card-words">
+      <div className="member-card-body">
         {state === 'renaming' ? (
           <InlineForm
             aria-label={t('New name for {name}', { name: member.name })}
@@ -54,7 +54,7 @@ export function MemberCard({ member, notes }: MemberCardProps) {
           <p className="member-card-name">
             {member.name}
             {member.isSelf ? <span> {t('this device')}</span> : null}
-            {member.isLeader && !isAlone ? <span className="leads">{t('Leader')}</span> : null}
+            {member.isLeader && !isAlone ? <span className="is-leader">{t('Leader')}</span> : null}
             {member.role === 'learner' && !isBehind ? (
               <span className="copy" title={learnerExplanation}>
                 {t('Non-voting')}
@@ -73,7 +73,7 @@ export function MemberCard({ member, notes }: MemberCardProps) {
         ) : null}
         <Problem text={problem} />
       </div>
-      <div className="member-card-acts" hidden={state === 'renaming'}>
+      <div className="member-card-actions" hidden={state === 'renaming'}>
         {member.isLeader ? null : (
           <IconButton
             label={t('Make {name} the leader', { name: member.name })}

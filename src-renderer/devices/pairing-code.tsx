@@ -6,6 +6,7 @@ import { needsAdministrator } from '../../src-shared/ipc/firewall.ts'
 import { Button } from '../ui/button.tsx'
 import { richText } from '../ui/rich-text.tsx'
 import { useSeconds } from '../ui/time.ts'
+import { useScrollIntoView } from '../ui/use-scroll-into-view.ts'
 import { useDevices } from './devices-store.ts'
 
 interface PairingCodeProps {
@@ -20,23 +21,26 @@ const otherAddressesMax = 2
 /** Shows the pairing code, and this device's addresses in case discovery fails. */
 export function PairingCode({ pairing, children }: PairingCodeProps) {
   const devices = useDevices()
+  const box = useScrollIntoView<HTMLDivElement>(pairing.detail)
   const now = useSeconds()
   const code = pairing.code ?? ''
   const left = Math.max(0, Math.floor((Date.parse(pairing.expiresAt ?? '') - now) / 1000))
   const others = pairing.otherAddresses?.slice(0, otherAddressesMax) ?? []
   return (
-    <div className="own-code">
-      <p className="own-code-digits">
+    <div className="pairing-code" ref={box}>
+      <p className="pairing-code-digits">
         <span aria-hidden="true">{grouped(code)}</span>
-        <span className="unseen">{t('Code: {digits}', { digits: [...code].join(' ') })}</span>
+        <span className="visually-hidden">
+          {t('Code: {digits}', { digits: [...code].join(' ') })}
+        </span>
       </p>
       <p role="status">{children}</p>
       {pairing.detail === null ? null : (
-        <p className="own-code-detail" role="status">
+        <p className="pairing-code-detail" role="status">
           {fieldText(pairing, 'detail')}
         </p>
       )}
-      <p className="own-code-more">
+      <p className="pairing-code-meta">
         {Number.isNaN(left) ? null : <span>{t('{time} left', { time: minutes(left) })} · </span>}
         {pairing.address === null ? null : (
           <span>{t('Address: {address}', { address: pairing.address })}</span>
@@ -46,7 +50,7 @@ export function PairingCode({ pairing, children }: PairingCodeProps) {
         ))}
       </p>
       {pairing.opening === undefined ? null : (
-        <p className="own-code-opening">
+        <p className="pairing-code-firewall">
           {needsAdministrator(pairing.opening)
             ? richText(
                 'If a firewall blocks the other device, run this in Command Prompt as administrator: {command}',

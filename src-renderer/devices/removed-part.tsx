@@ -23,7 +23,7 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
     <>
       <p className="devices-lead">{sentence}</p>
       {unsent.length === 0 ? null : (
-        <section className="devices-part">
+        <section className="devices-section">
           <h3>{t('Unsynced edits')}</h3>
           <p>
             {t('They will sync when you add this device again. You can also read or export them.')}
@@ -43,16 +43,18 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
         </section>
       )}
       <JoinerCode reason="removed" />
-      <section className="devices-part">
-        <h3>{t('Erase this device')}</h3>
-        <p>{t('Delete all notes from this device, for example before you give it away.')}</p>
-        <Button onClick={() => setErasing(true)}>{t('Erase this device…')}</Button>
+      <section className="devices-section">
+        <h3>{t('Delete notes from this device')}</h3>
+        <p>
+          {t('Do this before you give the device away, for example. Only Quire’s data is deleted.')}
+        </p>
+        <Button onClick={() => setErasing(true)}>{t('Delete notes…')}</Button>
       </section>
       {isErasing ? (
         <DestructiveDialog
-          title={t('Erase this device?')}
-          confirmLabel={t('Erase')}
-          busy={t('Erasing…')}
+          title={t('Delete all notes from this device?')}
+          confirmLabel={t('Delete notes')}
+          busy={t('Deleting…')}
           preview={() => call('devices/erasing', null)}
           run={erase}
           onClose={() => setErasing(false)}

@@ -33,7 +33,7 @@ export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
     setVoterLimit(null)
   }
   return (
-    <section className="devices-part">
+    <section className="devices-section">
       <h3>{t('Voting devices')}</h3>
       <p>
         {fieldText(voting, 'sentence')}{' '}

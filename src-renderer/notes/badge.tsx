@@ -103,7 +103,7 @@ export function Badge({ note, now, full = false }: BadgeProps) {
   if (notSaved !== null) return <NotSavedBadge notSaved={notSaved} full={full} />
   const waits = isWaitingLong(note, now)
   return (
-    <span className={classes('badge', settled.state, waits && 'waits')}>
+    <span className={classes('badge', settled.state, waits && 'is-overdue')}>
       <BadgeIcon durability={settled} waits={waits} />
       <span>{durabilityLabel(settled)}</span>
     </span>

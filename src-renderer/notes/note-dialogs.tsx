@@ -1,3 +1,4 @@
+import type { ComponentProps } from 'react'
 import { useState } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
@@ -17,6 +18,7 @@ import { titleOf } from './list/note-list.tsx'
 import { NotebookPicker } from './list/notebook-picker.tsx'
 import { TagPicker } from './list/tag-picker.tsx'
 import { type Notes, useNotes } from './notes.ts'
+import { displayTitle } from './workspace/open-button.tsx'
 import './note-dialogs.css'
 
 export function NoteDialogs() {
@@ -41,24 +43,26 @@ export function NoteDialogs() {
   )
 }
 
+function ConfirmDeletion(props: Omit<ComponentProps<typeof Confirm>, 'destroys' | 'onClose'>) {
+  const { openDialog } = useNotes()
+  return <Confirm {...props} destroys onClose={() => openDialog.set(null)} />
+}
+
 function PurgeDialog({ notes }: { readonly notes: Notes }) {
   const { byId } = useStore(notes.store)
   const ids = notes.organise.chosen()
   const orphans = useOrphanedFiles(notes, ids)
   const note = byId.get(ids[0] ?? '')
   if (note === undefined) return null
-  const close = () => notes.openDialog.set(null)
   const count = ids.length
-  const title = note.title === '' ? t('Empty note') : escapeBidi(note.title)
+  const title = displayTitle(note.title)
   return (
-    <Confirm
+    <ConfirmDeletion
       title={t(
         '{count, plural, one {Permanently delete this note?} other {Permanently delete # notes?}}',
         { count },
       )}
       confirmLabel={t('Delete permanently')}
-      destroys
-      onClose={close}
       onConfirm={() => void notes.purge(ids).then(orphans.purge)}
     >
       <p>
@@ -67,7 +71,7 @@ function PurgeDialog({ notes }: { readonly notes: Notes }) {
           : t('The selected notes will be deleted from all your devices. This can’t be undone.')}
       </p>
       {orphans.offer}
-    </Confirm>
+    </ConfirmDeletion>
   )
 }
 
@@ -109,15 +113,12 @@ function TrashListedDialog({ notes }: { readonly notes: Notes }) {
   const { filter } = useStore(notes.browse)
   const picked = useStore(notes.organise.picked)
   const ids = notes.visibleIds()
-  const close = () => notes.openDialog.set(null)
   return (
-    <Confirm
+    <ConfirmDeletion
       title={t('Move {count, plural, one {# note} other {# notes}} to Trash?', {
         count: ids.length,
       })}
       confirmLabel={t('Move to Trash')}
-      destroys
-      onClose={close}
       onConfirm={() => void notes.trashAll(ids)}
     >
       <p>
@@ -130,7 +131,7 @@ function TrashListedDialog({ notes }: { readonly notes: Notes }) {
               { list: titleOf(filter) },
             )}
       </p>
-    </Confirm>
+    </ConfirmDeletion>
   )
 }
 
@@ -138,16 +139,13 @@ function EmptyTrashDialog({ notes }: { readonly notes: Notes }) {
   const { byId } = useStore(notes.store)
   const ids = [...byId.values()].filter((note) => note.trashed).map((note) => note.id)
   const orphans = useOrphanedFiles(notes, ids)
-  const close = () => notes.openDialog.set(null)
   return (
-    <Confirm
+    <ConfirmDeletion
       title={t('Empty Trash?')}
       confirmLabel={t('Delete {count, plural, one {# note} other {# notes}} permanently', {
         count: ids.length,
       })}
-      destroys
       blocked={ids.length === 0 ? t('Trash is empty.') : null}
-      onClose={close}
       onConfirm={() => void notes.purge(ids).then(orphans.purge)}
     >
       <p>
@@ -157,7 +155,7 @@ function EmptyTrashDialog({ notes }: { readonly notes: Notes }) {
         )}
       </p>
       {orphans.offer}
-    </Confirm>
+    </ConfirmDeletion>
   )
 }
 

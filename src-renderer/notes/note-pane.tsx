@@ -121,7 +121,7 @@ function Edited({ note, session }: SessionProps & { readonly note: NoteSummary }
   if (remoteEdit !== null && !isOtherPane && now - remoteEdit.at < remoteEditMs) {
     const name = nameOf(remoteEdit.author)
     return (
-      <span className="note-foreign">
+      <span className="note-remote-edit">
         <FilePen size={13} aria-hidden />
         {name === null
           ? t('Being edited elsewhere')

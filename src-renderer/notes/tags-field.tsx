@@ -60,7 +60,7 @@ export function TagsField({
             {isWritable ? (
               <button
                 type="button"
-                className="tag-off"
+                className="tag-remove"
                 aria-label={t('Remove tag {tag}', { tag: escapeBidi(tag) })}
                 title={t('Remove tag')}
                 onClick={() => void edit([], [tag])}

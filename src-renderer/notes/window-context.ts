@@ -7,6 +7,8 @@ import { useNotes } from './notes.ts'
 
 export interface Commands {
   run(command: CommandId): void
+  /** The label for the current selection: that of a toggle says what it would do. */
+  labelOf(command: CommandId): string
   /** The shortcut as menus and tooltips show it. */
   keysOf(command: CommandId): string | null
   /** Why the command cannot run now; null if it can. */

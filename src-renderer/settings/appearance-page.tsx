@@ -25,7 +25,7 @@ export function AppearancePage() {
         value={size}
         onChange={(next) => appearance.merge({ size: next })}
       />
-      <p className="looks-sample">{t('This is how the text of your notes will look.')}</p>
+      <p className="appearance-sample">{t('This is how the text of your notes will look.')}</p>
     </>
   )
 }

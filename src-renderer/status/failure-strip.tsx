@@ -40,16 +40,16 @@ export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
       (otherName === null ? null : otherDeviceMessage(otherName)))
   const advice = message === null && status !== null ? adviceOf(status) : null
   return (
-    <div className="trouble-place" role="status" aria-live="polite">
+    <div className="banner-area" role="status" aria-live="polite">
       {advice === null ? null : (
-        <div className="trouble caution">
+        <div className="banner is-advice">
           <advice.Icon size={17} aria-hidden />
           <p>{advice.text}</p>
           <Button onClick={() => model.dismiss(advice.kind)}>{t('OK')}</Button>
         </div>
       )}
       {message === null ? null : (
-        <div className="trouble">
+        <div className="banner">
           <CircleAlert size={17} aria-hidden />
           <p>{message}</p>
           {isLost ? <Button onClick={() => model.retryNow()}>{t('Try again')}</Button> : null}

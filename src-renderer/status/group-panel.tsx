@@ -119,9 +119,9 @@ function MemberLine({ member, total, unsent, now, onOpen }: MemberLineProps) {
           {member.isSelf ? <span className="member-self"> {t('this device')}</span> : null}
         </span>
         {unsent === null ? (
-          <span className="member-words">{memberLabel(member, total, now)}</span>
+          <span className="member-status">{memberLabel(member, total, now)}</span>
         ) : (
-          <span className="member-words is-waiting">
+          <span className="member-status is-waiting">
             {withLeader(unsentMessage(unsent, now), member)}
           </span>
         )}

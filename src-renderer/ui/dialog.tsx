@@ -57,8 +57,8 @@ export function Dialog({
         if (event.target === event.currentTarget) onClose()
       }}
     >
-      <div className="dialog-inside">
-        <header className={bare ? 'unseen' : 'dialog-head'}>
+      <div className="dialog-content">
+        <header className={bare ? 'visually-hidden' : 'dialog-head'}>
           <h2 id={heading}>{title}</h2>
           {bare ? null : (
             <IconButton label={t('Close')} keys={formatShortcut('Escape')} onClick={onClose}>

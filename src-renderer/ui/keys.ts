@@ -141,7 +141,13 @@ export function rowForKey(
   rows: number,
   pageRows?: number,
 ): number | undefined {
-  const paging = pageRows === undefined ? {} : { PageDown: at + pageRows, PageUp: at - pageRows }
-  const row = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows - 1, ...paging }[key]
-  return row === undefined ? undefined : Math.max(0, Math.min(rows - 1, row))
+  const steps: Readonly<Record<string, number | undefined>> = {
+    ArrowDown: 1,
+    ArrowUp: -1,
+    PageDown: pageRows,
+    PageUp: pageRows && -pageRows,
+  }
+  const step = steps[key]
+  if (step !== undefined) return Math.max(0, Math.min(rows - 1, at + step))
+  return { Home: 0, End: rows - 1 }[key]
 }

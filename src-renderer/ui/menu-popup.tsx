@@ -23,7 +23,7 @@ export function MenuPopup({ label, at, items, onChoose, onClose }: MenuProps) {
       <Menu.Root open modal={false} onOpenChange={(isOpen) => isOpen || onClose()}>
         <Menu.Portal container={container}>
           <Menu.Positioner
-            className="menu-place"
+            className="menu-positioner"
             anchor={anchor}
             align="start"
             positionMethod="fixed"

@@ -16,7 +16,7 @@ export function NoticeBar({ notices }: { readonly notices: Notices }) {
   useEffect(() => listenForUndo(notices, notice), [notices, notice])
   useEffect(() => (notice === null ? undefined : clearLater(notices)), [notices, notice])
   return (
-    <div className="notice-place" role="status" aria-live="polite">
+    <div className="notice-area" role="status" aria-live="polite">
       {notice === null ? null : (
         <div className="notice" key={notice.id}>
           <span className="notice-text">{notice.text}</span>

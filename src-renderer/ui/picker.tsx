@@ -1,14 +1,7 @@
-import {
-  type KeyboardEvent,
-  type MouseEvent,
-  type ReactNode,
-  useEffect,
-  useId,
-  useRef,
-  useState,
-} from 'react'
+import { type KeyboardEvent, type MouseEvent, type ReactNode, useId, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { Dialog, first } from './dialog.tsx'
+import { useScrollIntoView } from './use-scroll-into-view.ts'
 import './picker.css'
 
 export interface PickerItem {
@@ -35,19 +28,16 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
   const [typed, setTyped] = useState('')
   const [active, setActive] = useState<number | null>(null)
   const id = useId()
-  const list = useRef<HTMLDivElement>(null)
   const visible = choices(typed)
   // Until the user moves, the first choice that can be taken is selected; -1: there is none.
   const at =
     active === null
       ? visible.findIndex(({ blocked }) => !blocked)
       : Math.min(active, visible.length - 1)
-  useEffect(() => {
-    list.current?.children[at]?.scrollIntoView({ block: 'nearest' })
-  }, [at])
+  const activeRow = useScrollIntoView<HTMLDivElement>(at)
 
   const choose = (choice: PickerItem | undefined, event: Choosing): void => {
-    if (choice === undefined || (choice.blocked ?? null) !== null) return
+    if (choice === undefined || choice.blocked) return
     // Close synchronously, so that the dialog restores the focus before the chosen action moves it.
     flushSync(onClose)
     onChoose(choice.key, typed, event)
@@ -83,16 +73,17 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
         }}
         onKeyDown={keys}
       />
-      <div className="picker-list" role="listbox" id={`${id}-list`} aria-label={title} ref={list}>
+      <div className="picker-list" role="listbox" id={`${id}-list`} aria-label={title}>
         {visible.map((choice, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the field above has the keys, as a combobox does.
           // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the field; aria-activedescendant points here.
           <div
             key={choice.key}
+            ref={index === at ? activeRow : null}
             role="option"
             id={`${id}-${index}`}
             aria-selected={index === at}
-            aria-disabled={(choice.blocked ?? null) !== null}
+            aria-disabled={Boolean(choice.blocked)}
             className="picker-choice"
             title={choice.blocked ?? undefined}
             onMouseMove={() => setActive(index)}
@@ -100,12 +91,12 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
           >
             <span className="picker-label">{choice.label}</span>
             {choice.blocked || choice.hint !== undefined ? (
-              <span className="picker-aside">{choice.blocked || choice.hint}</span>
+              <span className="picker-hint">{choice.blocked || choice.hint}</span>
             ) : null}
           </div>
         ))}
       </div>
-      {visible.length === 0 ? <p className="picker-nothing">{nothing(typed)}</p> : null}
+      {visible.length === 0 ? <p className="picker-empty">{nothing(typed)}</p> : null}
     </Dialog>
   )
 }

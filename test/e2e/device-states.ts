@@ -217,7 +217,7 @@ export const deviceStates: readonly State[] = [
     },
     go: async (page) => {
       await devices(page)
-      await page.getByRole('button', { name: 'Erase this device…' }).click()
+      await page.getByRole('button', { name: 'Delete notes…' }).click()
       await page.getByText('2 unsynced edits').waitFor()
     },
   },

@@ -162,12 +162,12 @@ test('the list reaches every file, filters by name, and saves only what is here'
 
 test('the notice of an addition that was cut off can be dismissed', async ({ page }) => {
   main.setStatus({ loss: 'Adding “a.png” was cut off.' })
-  await expect(page.locator('.trouble')).toContainText('OK')
+  await expect(page.locator('.banner')).toContainText('OK')
   await page.getByRole('button', { name: 'OK', exact: true }).click()
-  await expect(page.locator('.trouble')).toHaveCount(0)
+  await expect(page.locator('.banner')).toHaveCount(0)
   expect(main.received).toContainEqual({ call: 'status/dismiss', ask: 'loss' })
   main.setStatus({ loss: 'Adding “b.png” was cut off.' })
-  await expect(page.locator('.trouble')).toContainText('b.png')
+  await expect(page.locator('.banner')).toContainText('b.png')
 })
 
 test('bidi control characters in file names are shown as symbols', async ({ page }) => {

@@ -9,11 +9,11 @@ test('the window says which notes were not deleted, until that is dismissed', as
     await page.goto(main.open)
     await expect(page.getByRole('option', { name: /Chapter/ })).toBeVisible()
     main.setStatus({ keptNotes: [{ id: 'ab'.repeat(16), title: 'Chapter', trashed: true }] })
-    await expect(page.locator('.trouble')).toContainText(
+    await expect(page.locator('.banner')).toContainText(
       '“Chapter” wasn’t deleted because it was changed on another device. It is still in Trash.',
     )
     await page.getByRole('button', { name: 'OK', exact: true }).click()
-    await expect(page.locator('.trouble')).toHaveCount(0)
+    await expect(page.locator('.banner')).toHaveCount(0)
     expect(main.received).toContainEqual({ call: 'status/dismiss', ask: 'keptNotes' })
   } finally {
     await main.close()

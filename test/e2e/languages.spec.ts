@@ -68,7 +68,8 @@ function overflowing(page: Page) {
     const found = [...root.querySelectorAll('button, label, legend, h1, h2, h3, p, [role=tab]')]
       .filter(
         (element) =>
-          element.checkVisibility({ visibilityProperty: true }) && !element.closest('.unseen'),
+          element.checkVisibility({ visibilityProperty: true }) &&
+          !element.closest('.visually-hidden'),
       )
       .filter((element) => {
         const { left, right } = element.getBoundingClientRect()

@@ -51,7 +51,7 @@ async function pair(joiner: Device, member: Device): Promise<void> {
   const there = pageOf(joiner)
   await there.getByRole('button', { name: 'Manage devices' }).click()
   await there.getByRole('button', { name: 'Show a code', exact: true }).click()
-  const digits = there.locator('.own-code-digits [aria-hidden]')
+  const digits = there.locator('.pairing-code-digits [aria-hidden]')
   await expect(digits).toHaveText(/^\d{3} \d{3}$/)
   const code = (await digits.textContent()) ?? ''
   const here = pageOf(member)
@@ -214,8 +214,8 @@ test('the removed device says so, shows its notes still, is erased, and comes ba
   const there = pageOf(nas)
   await there.getByRole('button', { name: 'Manage devices' }).click()
   await expect(there.locator('.devices-lead')).toContainText('Laptop removed this device.')
-  await there.getByRole('button', { name: 'Erase this device…' }).click()
-  await confirm(there, 'NAS', 'Erase')
+  await there.getByRole('button', { name: 'Delete notes…' }).click()
+  await confirm(there, 'NAS', 'Delete notes')
   await expect(there.getByRole('heading', { name: 'Join your other devices' })).toBeVisible({
     timeout: 15_000,
   })

@@ -232,7 +232,7 @@ test('notebooks and tags collapse by mouse and keys, and a notebook is dragged i
   await expect(place(page, /^coast/)).toBeFocused()
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.press('ArrowLeft')
-  await place(page, /^Work/).locator('.place-toggle').click()
+  await place(page, /^Work/).locator('.nav-item-toggle').click()
   await page.reload()
   await expect(place(page, /^Work/)).toHaveAttribute('aria-expanded', 'false')
   await expect(place(page, /^(coast|Q1)/)).toHaveCount(0)

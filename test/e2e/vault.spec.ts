@@ -212,7 +212,7 @@ test('the notice of an export names a file that this device lacks', async ({ pag
 test('every note shows its own pictures', async ({ page }) => {
   const shown = () =>
     page
-      .locator('.shown-picture img')
+      .locator('.embedded-picture img')
       .evaluateAll((all: HTMLImageElement[]) => all.map((each) => each.naturalWidth))
   for (const { title, widths } of notes) {
     await openNote(page, title)

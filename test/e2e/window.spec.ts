@@ -324,7 +324,7 @@ test('tags without room are counted, also the first one, and all are shown when 
   page,
 }) => {
   const tags = ['alphabet of trees', 'birds of the north', 'cake', 'dunes']
-  main.notes.add({ body: 'word', tags })
+  main.notes.add({ body: 'word', tags, notebook: 'Walks through the northern woods' })
   await page.setViewportSize({ width: 930, height: 700 })
   await page.goto(main.open)
   const tag = (name: string) => page.locator('.tags').getByRole('button', { name: `#${name}` })
@@ -332,7 +332,7 @@ test('tags without room are counted, also the first one, and all are shown when 
   for (const name of tags) await expect(tag(name)).toBeInViewport({ ratio: 1 })
   await page.getByRole('button', { name: 'Less' }).click()
   await expect(tag('cake')).toBeHidden()
-  await page.setViewportSize({ width: 1600, height: 700 })
+  await page.setViewportSize({ width: 1900, height: 700 })
   await expect(tag('cake')).toBeVisible()
 })
 

@@ -194,7 +194,7 @@ function detailsOf(
     [msg('Voters'), voters.join(', ')],
     [msg('Learners'), learners.join(', ') || 'none'],
     [msg('Peer address'), peerAddress],
-    [msg('Data directory'), dataDir],
+    [msg('Data folder'), dataDir],
     [msg('Notices'), member.notices().join(' ') || 'none'],
   ]
   return details.map(([label, value]) => ({ label, value }))

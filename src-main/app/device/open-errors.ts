@@ -28,7 +28,7 @@ export function partMissing(missing: string, present: string): DeviceOpenError {
     'damaged',
     message(
       'start.part-missing',
-      '{missing} is missing, but {present} is there. Restore the data directory from a backup, or start with an empty one and add this device to its group again.',
+      '{missing} is missing, but {present} is there. Restore the data folder from a backup, or start with an empty one and add this device to its group again.',
       { missing, present },
     ),
   )
@@ -38,10 +38,10 @@ export function inUse(dataDir: string, pid: number | null): DeviceOpenError {
   return userError(
     'in-use',
     pid === null
-      ? message('start.in-use', 'The data directory {dataDir} is in use by another process.', {
+      ? message('start.in-use', 'The data folder {dataDir} is in use by another process.', {
           dataDir,
         })
-      : message('start.in-use-by', 'The data directory {dataDir} is in use by process {pid}.', {
+      : message('start.in-use-by', 'The data folder {dataDir} is in use by process {pid}.', {
           dataDir,
           pid,
         }),
@@ -51,7 +51,7 @@ export function inUse(dataDir: string, pid: number | null): DeviceOpenError {
 export function unusable(dataDir: string, error: unknown): DeviceOpenError {
   return userError(
     'disk',
-    message('start.unusable', 'The data directory {dataDir} can’t be used: {cause}.', {
+    message('start.unusable', 'The data folder {dataDir} can’t be used: {cause}.', {
       dataDir,
       cause: causeOf(error),
     }),

@@ -113,7 +113,7 @@ export class FileWidget extends WidgetType {
     })
     picture.addEventListener('error', () => this.#ports.store.failed(file))
     picture.src = url
-    const enlarge = element('button', 'shown-picture', picture)
+    const enlarge = element('button', 'embedded-picture', picture)
     enlarge.type = 'button'
     enlarge.title = t('Enlarge')
     enlarge.addEventListener('mousedown', (event) => event.preventDefault())
@@ -160,7 +160,7 @@ export function card(name: string, label: string): HTMLElement {
 }
 
 function player(kind: 'sound' | 'film', url: string, file: FileInfo): HTMLElement {
-  const media = element(kind === 'sound' ? 'audio' : 'video', 'shown-media')
+  const media = element(kind === 'sound' ? 'audio' : 'video', 'embedded-media')
   media.controls = true
   media.preload = 'metadata'
   media.src = url

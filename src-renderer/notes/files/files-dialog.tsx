@@ -166,7 +166,7 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
           <span>{t('and {count, number} more', { count: file.notes.length - notesMax })}</span>
         ) : null}
       </div>
-      <div className="file-row-acts">
+      <div className="file-row-actions">
         {file.isHere ? <Button onClick={() => notes.files.save(file)}>{t('Save…')}</Button> : null}
         {file.isTrashed ? (
           <>

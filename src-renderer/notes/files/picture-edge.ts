@@ -2,6 +2,7 @@ import { syntaxTree } from '@codemirror/language'
 import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { element } from '../editor/preview/widgets.ts'
 import { sizedTo } from './file-links.ts'
 
 /** Minimum width of a resized picture, in CSS pixels. */
@@ -17,8 +18,7 @@ export function pictureEdge(
   picture: HTMLImageElement,
   source: () => { readonly from: number; readonly to: number } | null,
 ): HTMLElement {
-  const handle = document.createElement('span')
-  handle.className = 'picture-edge'
+  const handle = element('span', 'picture-edge')
   handle.tabIndex = 0
   handle.setAttribute('role', 'slider')
   handle.setAttribute('aria-label', t('Image width'))

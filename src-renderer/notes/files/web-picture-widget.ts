@@ -63,8 +63,7 @@ export class WebPictureWidget extends WidgetType {
 
   #show(box: HTMLElement, view: EditorView): void {
     const { link, alt, width } = this.#found
-    const picture = document.createElement('img')
-    picture.className = 'web-picture'
+    const picture = element('img', 'web-picture')
     void this.#ports.store.webUrl(link).then((url) => picture.setAttribute('src', url))
     picture.alt = alt === '' ? t('Image from {host}', { host: this.#host }) : alt
     if (width !== null) picture.width = width

@@ -42,7 +42,7 @@ export function ChosenVersion(props: ChosenVersionProps) {
           <VersionSlider {...{ versionGroup, version, nameOf, onChoose }} />
         )}
         <fieldset className="history-compare">
-          <legend className="unseen">{t('Compare this version')}</legend>
+          <legend className="visually-hidden">{t('Compare this version')}</legend>
           <Button aria-pressed={!isAgainstNow} onClick={() => compareNow(false)}>
             {t('Show changes')}
           </Button>
@@ -103,7 +103,7 @@ function WhatChanged({ note, versionGroup, version }: WhatChangedProps) {
   const before = useText(note, versionGroup.oldest.rev - 1)
   const after = useText(note, version.rev)
   if (after === null || before === null) return null
-  if (!after.ok) return <p className="history-aside">{after.error}</p>
+  if (!after.ok) return <p className="history-hint">{after.error}</p>
   // If the earlier text is unavailable, show the version without a diff.
   const known = before.ok ? before.value : after.value
   return <VersionText before={known} after={after.value} nonce={nonce} />
@@ -116,10 +116,10 @@ function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
   useStore(session.edits)
   const then = useText(note, version.rev)
   if (then === null) return null
-  if (!then.ok) return <p className="history-aside">{then.error}</p>
+  if (!then.ok) return <p className="history-hint">{then.error}</p>
   const now = session.text
   if (now === then.value)
-    return <p className="history-aside">{t('This is the same as the current version.')}</p>
+    return <p className="history-hint">{t('This is the same as the current version.')}</p>
   return (
     <VersionText
       before={then.value}

@@ -67,13 +67,11 @@ export function HistoryDialog({ note, session, onClose }: HistoryDialogProps) {
               </Button>
             )}
             {isComplete ? null : (
-              <p className="history-aside">
-                {t('Older versions are on devices that are offline.')}
-              </p>
+              <p className="history-hint">{t('Older versions are on devices that are offline.')}</p>
             )}
           </div>
           <div className="history-text">
-            {problem === null ? null : <p className="history-aside">{problem}</p>}
+            {problem === null ? null : <p className="history-hint">{problem}</p>}
             {versionGroup === undefined || version === undefined ? null : (
               <ChosenVersion
                 {...{ session, versionGroup, version, blocked, nameOf }}
@@ -84,7 +82,7 @@ export function HistoryDialog({ note, session, onClose }: HistoryDialogProps) {
           </div>
         </div>
         <DialogActions>
-          <p className="history-kept">{retentionSentence(kept)}</p>
+          <p className="history-retention">{retentionSentence(kept)}</p>
           <Button
             variant="quiet"
             blocked={forgettingBlocked(versionGroup, kept, readOnlyReason)}

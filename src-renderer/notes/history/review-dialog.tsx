@@ -108,7 +108,7 @@ interface SidesProps extends Names {
 function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
   if (review.kind === 'title') {
     return (
-      <div className="review-place is-title">
+      <div className="review-conflict is-title">
         <div className="review-option">
           <Side name={mine} text={escapeBidi(review.title ?? '')} />
         </div>
@@ -128,7 +128,7 @@ function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
     )
   }
   return (
-    <ol className="review-places">
+    <ol className="review-conflicts">
       {review.places.map((conflict, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: places have no other name, and never change their order.
         <li key={at}>
@@ -163,8 +163,8 @@ function ConflictChooser(props: ConflictChooserProps) {
     </label>
   )
   return (
-    <fieldset className="review-place">
-      <legend className="unseen">{t('Conflict {number}', { number })}</legend>
+    <fieldset className="review-conflict">
+      <legend className="visually-hidden">{t('Conflict {number}', { number })}</legend>
       {option('mine', mine, conflict.mine)}
       {option('theirs', theirs, conflict.theirs)}
       {option('both', t('Both (current text)'), conflict.now)}
@@ -209,7 +209,7 @@ function Side({ name, text, before = '', after = '' }: SideProps) {
   return (
     <span className="review-side">
       <span className="review-name">{name}</span>
-      <span className="review-words">
+      <span className="review-text">
         {before}
         {before + text + after === '' ? <i>{t('Empty')}</i> : <mark>{shortened(text)}</mark>}
         {after}

@@ -1,10 +1,11 @@
-import { type KeyboardEvent, useEffect, useId, useRef } from 'react'
+import { type KeyboardEvent, useId } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { classes } from '../../ui/button.tsx'
 import { first } from '../../ui/dialog.tsx'
 import { rowForKey } from '../../ui/keys.ts'
 import { listed } from '../../ui/number-format.ts'
 import { clockTime, exactTime, relativeTimePhrase } from '../../ui/time.ts'
+import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
 import type { NameOf } from '../window-context.ts'
 import type { VersionGroup } from './version-groups.ts'
 
@@ -22,10 +23,7 @@ interface VersionGroupListProps {
 export function VersionGroupList(props: VersionGroupListProps) {
   const { versionGroups, chosen, newest, now, nameOf, onChoose } = props
   const id = useId()
-  const list = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    list.current?.children[chosen]?.scrollIntoView({ block: 'nearest' })
-  }, [chosen])
+  const chosenRow = useScrollIntoView<HTMLDivElement>(chosen)
   const keys = (event: KeyboardEvent): void => {
     const next = rowForKey(event.key, chosen, versionGroups.length)
     if (next === undefined) return
@@ -34,7 +32,6 @@ export function VersionGroupList(props: VersionGroupListProps) {
   }
   return (
     <div
-      ref={list}
       role="listbox"
       aria-label={t('Versions')}
       aria-activedescendant={versionGroups.length === 0 ? undefined : `${id}-${chosen}`}
@@ -50,6 +47,7 @@ export function VersionGroupList(props: VersionGroupListProps) {
           // biome-ignore lint/a11y/useFocusableInteractive: the focus stays on the list; aria-activedescendant points here.
           <div
             key={versionGroup.newest.rev}
+            ref={at === chosen ? chosenRow : null}
             id={`${id}-${at}`}
             role="option"
             aria-selected={at === chosen}

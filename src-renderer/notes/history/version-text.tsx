@@ -83,7 +83,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
   return (
     <>
       {isCompared ? null : (
-        <p className="history-aside">{t('There are too many changes to highlight.')}</p>
+        <p className="history-hint">{t('There are too many changes to highlight.')}</p>
       )}
       <div className="version-text" ref={container} />
     </>

@@ -13,7 +13,7 @@ export interface BrowseState {
   readonly query: string
   /** The latest search result; kept until the next one arrives. */
   readonly found: SearchResult
-  /** The answer whose counts are shown. It lags while hits are being counted, so that the number does not jump twice. */
+  /** The result whose counts are shown. It lags while hits are being counted, so that the number does not jump twice. */
   readonly counted: SearchResult
   /** The query that produced `found` under the current filter. */
   readonly resultQuery: string
@@ -29,7 +29,7 @@ export interface BrowseStore extends Readable<BrowseState> {
   search(query: string): void
   /** Lets the device load its texts and build its index while the user is about to type. */
   prepare(): void
-  /** Resolves when the current query is answered. */
+  /** Resolves when the current query has its result. */
   answer(): Promise<void>
   /** Loads the next page of hits. */
   more(): void
@@ -62,7 +62,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   let timer: ReturnType<typeof setTimeout> | undefined
   let pending: Promise<void> | null = null
   let isDue = false
-  /** Once all hits are asked for, no shorter answer to the same query replaces them. */
+  /** Once all hits are asked for, no shorter result to the same query replaces them. */
   let limitMin = 0
 
   const search = async (limit: number, isCounted: boolean): Promise<void> => {
@@ -96,7 +96,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       )
     }, delayMs)
   }
-  // One question at a time: of the letters typed meanwhile, only the last is searched for.
+  // One request at a time: of the letters typed meanwhile, only the last is searched for.
   const searchWhileDue = async (): Promise<void> => {
     try {
       while (isDue) {

@@ -52,9 +52,7 @@ const plainRows = new WeakMap<NoteSummary, Row<NoteSummary>>()
 
 /** Cached per summary, so that unchanged rows do not render again. */
 function plainRow(note: NoteSummary): Row<NoteSummary> {
-  const known = plainRows.get(note)
-  if (known !== undefined) return known
-  const row = { note, hit: null }
+  const row = plainRows.get(note) ?? { note, hit: null }
   plainRows.set(note, row)
   return row
 }

@@ -81,7 +81,7 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
   }
   return (
     <div className="search" ref={box}>
-      <Search size={15} aria-hidden className="search-sign" />
+      <Search size={15} aria-hidden className="search-icon" />
       <input
         ref={field}
         type="search"
@@ -124,7 +124,7 @@ function FoundWhere() {
   if (resultQuery === '' || !hasQuery(query)) return null
   const { elsewhere } = counted
   return (
-    <div className="found-where">
+    <div className="search-summary">
       <span role="status">{foundText(counted, filter)}</span>
       {elsewhere === 0 ? null : (
         <Button variant="plain" onClick={() => notes.browse.show({ kind: 'all' })}>

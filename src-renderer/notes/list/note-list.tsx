@@ -122,7 +122,7 @@ export function NoteList({ onChosen }: NoteListProps) {
           return (
             <div
               key={item.key}
-              className="note-list-place"
+              className="note-list-slot"
               role="presentation"
               style={{ transform: `translateY(${item.start}px)` }}
             >
@@ -165,7 +165,7 @@ const filterTitles = {
 
 function FreshRow() {
   return (
-    <div className="note-row is-current is-fresh" role="option" aria-selected="true" tabIndex={-1}>
+    <div className="note-row is-current is-draft" role="option" aria-selected="true" tabIndex={-1}>
       <span className="note-row-head">
         <span className="note-row-title">{t('New note')}</span>
       </span>
@@ -177,7 +177,7 @@ function FreshRow() {
 function Loading() {
   return (
     <div className="note-list is-loading" aria-busy="true">
-      <p className="unseen">{t('Loading notes…')}</p>
+      <p className="visually-hidden">{t('Loading notes…')}</p>
       {['a', 'b', 'c', 'd', 'e'].map((key) => (
         <div key={key} className="note-row-ghost" />
       ))}
@@ -194,11 +194,11 @@ interface NothingProps {
 
 function Nothing({ filter, query, isSearching, found }: NothingProps) {
   const isSearch = hasQuery(query)
-  if (isSearch && isSearching) return <div className="note-list-nothing" role="status" />
+  if (isSearch && isSearching) return <div className="note-list-empty" role="status" />
   const [head, more] = isSearch ? foundNothing(query, filter, found) : emptyMessage(filter)
   return (
-    <div className="note-list-nothing" role="status">
-      <p className="note-list-nothing-head">{head}</p>
+    <div className="note-list-empty" role="status">
+      <p className="note-list-empty-title">{head}</p>
       <p>{more}</p>
     </div>
   )

@@ -73,7 +73,7 @@ export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps)
   }
   const trash = forNotes((ids) => notes.trashAll(ids))
   return (
-    <nav className="places" aria-label={t('Notes')}>
+    <nav className="sidebar-nav" aria-label={t('Notes')}>
       <ul>
         {item({ kind: 'all' }, { label: t('All notes'), icon: NotebookText, number: counts.all })}
         {item({ kind: 'pinned' }, { label: t('Pinned'), icon: Pin, number: counts.pinned })}
@@ -133,7 +133,7 @@ export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps)
         })}
       </ul>
       {notebooks.length > 0 || phase === 'loading' ? null : (
-        <p className="places-none">{t('No notebooks yet')}</p>
+        <p className="nav-empty">{t('No notebooks yet')}</p>
       )}
       {counts.tags.length === 0 ? null : (
         <>
@@ -215,7 +215,7 @@ interface HeadingProps {
 function Heading({ label, target, children }: HeadingProps) {
   const { isOver, ...dropping } = useDrop(target)
   return (
-    <div className={classes('places-heading', isOver && 'is-over')} {...dropping}>
+    <div className={classes('nav-heading', isOver && 'is-over')} {...dropping}>
       <h2 className="side-heading">{label}</h2>
       {children}
     </div>

@@ -38,7 +38,7 @@ export function SidebarRow(props: SidebarRowProps) {
     <li>
       <button
         type="button"
-        className={classes('place', `depth-${Math.min(depth, indentMax)}`, isOver && 'is-over')}
+        className={classes('nav-item', `depth-${Math.min(depth, indentMax)}`, isOver && 'is-over')}
         title={label}
         data-depth={depth}
         aria-current={props.isCurrent ? 'page' : undefined}
@@ -47,7 +47,7 @@ export function SidebarRow(props: SidebarRowProps) {
         draggable={onDrag !== undefined}
         onDragStart={({ dataTransfer }) => onDrag?.(dataTransfer)}
         onClick={({ target }) =>
-          (target as Element).closest('.place-toggle') === null ? onShow() : branch?.toggle()
+          (target as Element).closest('.nav-item-toggle') === null ? onShow() : branch?.toggle()
         }
         onKeyDown={(event) => moveByKey(event, branch)}
         onContextMenu={(event) => {
@@ -58,12 +58,7 @@ export function SidebarRow(props: SidebarRowProps) {
         }}
         {...dropping}
       >
-        <SidebarRowLabel
-          icon={icon}
-          label={name ?? label}
-          number={number}
-          isOpen={branch?.isOpen}
-        />
+        <RowLabel icon={icon} label={name ?? label} number={number} isOpen={branch?.isOpen} />
       </button>
     </li>
   )
@@ -97,7 +92,7 @@ function moveByKey(event: KeyboardEvent<HTMLElement>, branch: SidebarRowProps['b
     branch.toggle()
     return
   }
-  const rows = [...(row.closest('nav')?.querySelectorAll<HTMLElement>('.place') ?? [])]
+  const rows = [...(row.closest('nav')?.querySelectorAll<HTMLElement>('.nav-item') ?? [])]
   const at = rows.indexOf(row)
   const isParent = (other: HTMLElement) => Number(other.dataset.depth) < Number(row.dataset.depth)
   const next = {
@@ -111,7 +106,7 @@ function moveByKey(event: KeyboardEvent<HTMLElement>, branch: SidebarRowProps['b
   next?.focus()
 }
 
-interface SidebarRowLabelProps {
+interface RowLabelProps {
   readonly icon: LucideIcon
   readonly label: string
   readonly number: number
@@ -119,19 +114,19 @@ interface SidebarRowLabelProps {
 }
 
 /** Memoised, because the notes change with every keystroke but the counts rarely do. */
-const SidebarRowLabel = memo(function SidebarRowLabel(props: SidebarRowLabelProps) {
+const RowLabel = memo(function RowLabel(props: RowLabelProps) {
   const { icon: Icon, label, number, isOpen } = props
   return (
     <>
       {isOpen === undefined ? (
         <Icon size={15} aria-hidden />
       ) : (
-        <span className="place-toggle" title={isOpen ? t('Collapse') : t('Expand')} aria-hidden>
+        <span className="nav-item-toggle" title={isOpen ? t('Collapse') : t('Expand')} aria-hidden>
           <ChevronRight size={15} />
         </span>
       )}
-      <span className="place-name">{label}</span>
-      <span className="place-count">{number === 0 ? '' : formatNumber(number)}</span>
+      <span className="nav-item-name">{label}</span>
+      <span className="nav-item-count">{number === 0 ? '' : formatNumber(number)}</span>
     </>
   )
 })

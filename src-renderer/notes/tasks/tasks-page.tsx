@@ -154,7 +154,7 @@ function moveByKey(event: KeyboardEvent<HTMLElement>): void {
 
 function NoTasks() {
   return (
-    <div className="page-nothing">
+    <div className="page-empty">
       <p>{t('No open tasks.')}</p>
       <p>
         {richText('Type {example} in any note to see it here.', {
