@@ -86,7 +86,7 @@ function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteS
       <NoteStrip session={session} note={note} />
       {note !== undefined && showsHistory ? (
         <HistoryDialog
-          key={note.id}
+          key={`history-${note.id}`}
           {...{ note, session }}
           onClose={() => notes.openDialog.set(null)}
         />
