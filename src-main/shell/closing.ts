@@ -22,11 +22,11 @@ export function shouldAskToKeepRunning({ keepsRunning, others, hasKeys }: Closin
 }
 
 /** What closing the last window does, or the question to ask the user while the window is still open. */
-export function closingOf(standing: ClosingState): Closing | Question<Closing> {
-  const { keepsRunning, hasTray, others, unsent } = standing
+export function closingOf(state: ClosingState): Closing | Question<Closing> {
+  const { keepsRunning, hasTray, others, unsent } = state
   const away = hasTray ? 'hide' : 'minimise'
   if (keepsRunning === 'yes') return away
-  if (!shouldAskToKeepRunning(standing)) return unsent === 0 ? 'quit' : quitQuestion(unsent)
+  if (!shouldAskToKeepRunning(state)) return unsent === 0 ? 'quit' : quitQuestion(unsent)
   const reason =
     others > 0
       ? t('Your devices sync only while Quire is running. You can change this in Settings.')

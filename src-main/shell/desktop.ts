@@ -7,7 +7,7 @@ import { publishChannel } from '../serve/private-channel.ts'
 import type { StartRequest } from './arguments.ts'
 import { closingOf, quitQuestion, shouldAskToKeepRunning } from './closing.ts'
 import type { SettingsFile } from './desktop-settings.ts'
-import { HandingOver, lossQuestion } from './handing-over.ts'
+import { Flushing, lossQuestion } from './flushing.ts'
 import { sendEvent, serveIpc, servePreferences, windowName } from './ipc.ts'
 import { isOpenedAtLogin } from './login-item.ts'
 import { forgetPages, prepareSession } from './pages.ts'
@@ -39,7 +39,7 @@ export class DesktopApp {
   readonly #windows: Windows
   readonly #preferences: Preferences
   readonly #tray: TrayIcon
-  readonly #handingOver = new HandingOver()
+  readonly #flushing = new Flushing()
   /** Quitting waits for an answer from the user or from the windows. */
   #isLeaving = false
   #ending: Promise<void> | null = null
@@ -55,7 +55,7 @@ export class DesktopApp {
       preload: join(built, 'preload.cjs'),
       icon: join(built, 'icons/icon.png'),
       mayCloseLast: (window) => this.#mayCloseLast(window),
-      mayClose: (window) => this.#isHandedOver([window]),
+      mayClose: (window) => this.#flushEdits([window]),
       remembered: () => settings.get().windows,
       changed: (placements) => settings.change({ windows: placements }),
       opened: (window) => {
@@ -81,7 +81,7 @@ export class DesktopApp {
     })
     serveIpc(device, {
       openNote: (note) => this.#windows.openNote(note),
-      left: (contentsId, unconfirmed) => this.#handingOver.left(contentsId, unconfirmed),
+      left: (contentsId, unconfirmed) => this.#flushing.left(contentsId, unconfirmed),
       erased: () => forgetPages(),
     })
     device.subscribe((event) => {
@@ -123,18 +123,18 @@ export class DesktopApp {
 
   /** Whether Electron may quit now. If not, starts the shutdown, which calls `app.quit` again when it is done. */
   mayQuit(): boolean {
-    if (!this.#hasLeft) void this.#leave({ isAgreed: false })
+    if (!this.#hasLeft) void this.#leave({ isConfirmed: false })
     return this.#hasLeft
   }
 
-  /** `isAgreed`: the user was already warned about edits that only this device has. */
-  async #leave({ isAgreed }: { readonly isAgreed: boolean }): Promise<void> {
+  /** `isConfirmed`: the user was already warned about edits that only this device has. */
+  async #leave({ isConfirmed }: { readonly isConfirmed: boolean }): Promise<void> {
     if (this.#isLeaving || this.#ending !== null) return
     this.#isLeaving = true
-    const unsent = isAgreed ? 0 : (await this.#standing()).unsent
+    const unsent = isConfirmed ? 0 : (await this.#groupState()).unsent
     const choice =
       unsent === 0 ? 'quit' : await showQuestion(quitQuestion(unsent), this.#windows.front)
-    if (choice === 'quit' && (await this.#isHandedOver(this.#windows.all))) await this.#end()
+    if (choice === 'quit' && (await this.#flushEdits(this.#windows.all))) await this.#end()
     this.#isLeaving = false
   }
 
@@ -142,18 +142,18 @@ export class DesktopApp {
   #shutDown(event?: Electron.Event): void {
     event?.preventDefault() // the system then waits a few seconds for us
     this.#shuttingDown ??= Promise.race([
-      this.#handingOver.of(this.#windows.all),
+      this.#flushing.of(this.#windows.all),
       wait(shutdownMsMax, null, { ref: false }),
     ]).then(() => this.#end())
   }
 
   /** Flushes the windows' edits. False: some are still unsaved and the user chose to stay. */
-  async #isHandedOver(windows: readonly BrowserWindow[]): Promise<boolean> {
+  async #flushEdits(windows: readonly BrowserWindow[]): Promise<boolean> {
     for (;;) {
-      const left = await this.#handingOver.of(windows)
+      const left = await this.#flushing.of(windows)
       if (left === null) return true
       const question = new AbortController()
-      this.#handingOver.onLateReply = () => question.abort()
+      this.#flushing.onLateReply = () => question.abort()
       const choice = await showQuestion(lossQuestion(left), windows[0], question.signal)
       if (choice !== 'wait' && !question.signal.aborted) return choice === 'lose'
     }
@@ -180,23 +180,23 @@ export class DesktopApp {
     await device.close().catch((error: Error) => device.log.error(`shell: ${error.message}`))
   }
 
-  async #standing(): Promise<{ readonly others: number; readonly unsent: number }> {
+  async #groupState(): Promise<{ readonly others: number; readonly unsent: number }> {
     const { outbox, members } = await this.#ports.device.status()
-    const here = members.filter(({ removed }) => !removed).length
-    return { others: here - 1, unsent: here > 1 ? outbox.pending : 0 }
+    const count = members.filter(({ removed }) => !removed).length
+    return { others: count - 1, unsent: count > 1 ? outbox.pending : 0 }
   }
 
   async #mayCloseLast(window: BrowserWindow): Promise<boolean> {
     if (platform === 'darwin') return true
     const { keepsRunning, quickNoteKeys: hasKeys } = this.#ports.settings.get()
     const hasTray = await isTrayVisible(platform)
-    const standing = { ...(await this.#standing()), keepsRunning, hasKeys, hasTray }
-    const closing = closingOf(standing)
+    const state = { ...(await this.#groupState()), keepsRunning, hasKeys, hasTray }
+    const closing = closingOf(state)
     const choice = typeof closing === 'string' ? closing : await showQuestion(closing, window)
     if (choice === 'stay') return false
-    if (shouldAskToKeepRunning(standing))
+    if (shouldAskToKeepRunning(state))
       await this.#preferences.turn('keepsRunning', choice !== 'quit')
-    if (choice === 'quit') void this.#leave({ isAgreed: true })
+    if (choice === 'quit') void this.#leave({ isConfirmed: true })
     if (choice === 'minimise') window.minimize()
     return choice === 'hide'
   }

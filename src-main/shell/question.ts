@@ -7,13 +7,13 @@ import {
 } from 'electron'
 import { t } from '../../src-shared/i18n/translate.ts'
 
-/** A message box whose answers are names instead of button indices. */
+/** A message box whose choices are names instead of button indices. */
 export interface Question<Choice extends string> {
   readonly type?: MessageBoxOptions['type']
   readonly message: string
   readonly detail: string
   /** The buttons, in order. */
-  readonly choices: readonly (readonly [label: string, answer: Choice])[]
+  readonly choices: readonly (readonly [label: string, choice: Choice])[]
   /** For the Enter key. */
   readonly usual: Choice
   /** For the Escape key and a dialog that is closed. */
@@ -28,7 +28,7 @@ export function notice(message: string, detail: string): Question<'ok'> {
 export async function showQuestion<Choice extends string>(
   question: Question<Choice>,
   window?: BrowserWindow | null,
-  /** Aborting closes the dialog with the `cancel` answer. */
+  /** Aborting closes the dialog with the `cancel` choice. */
   signal?: AbortSignal,
 ): Promise<Choice> {
   const { type = 'question', message, detail, choices, usual, cancel } = question

@@ -10,7 +10,7 @@ export const responseMsMax = 5_000
 const stuck = (): Unconfirmed => ({ notes: 1, why: t('The window isn’t responding.') })
 
 /** Asks pages to flush their edits before they close, and collects what is still not durable. */
-export class HandingOver {
+export class Flushing {
   readonly #waiting = new Map<number, (unconfirmed: Unconfirmed) => void>()
   /** Called when a page replies after its timeout. */
   onLateReply: () => void = () => undefined
