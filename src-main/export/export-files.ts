@@ -3,6 +3,7 @@ import { addressOf, type FileRecord, sourceOf } from '../../src-shared/files/fil
 import { type FileMatch, FileNames, linksIn } from '../../src-shared/files/links.ts'
 import { joinedPath } from '../../src-shared/markdown/paths.ts'
 import { manifestName, portablePath } from '../../src-shared/notes/file-names.ts'
+import { folderOf } from '../../src-shared/notes/file-path.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type ExportedNote, type ExportPath, foldersOf, originPath } from './export-paths.ts'
 
@@ -34,10 +35,7 @@ export function exportFiles(
     for (const { link, path: written, file } of filesIn(note, names)) {
       if (hasOriginalPaths(path, note, file) || (isImported(file) && names.isUniqueName(link)))
         continue
-      const location = joinedPath(
-        path.slice(0, Math.max(0, path.lastIndexOf('/'))),
-        written.normalize(),
-      )
+      const location = joinedPath(folderOf(path), written.normalize())
       if (location !== null) locations.put(location, file)
     }
   }

@@ -80,20 +80,20 @@ export const titleBytesMax = 200
  */
 export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath<N>[] {
   const sorted = Array.from(notes, (note) => ({ note, since: sinceOf(note) }))
-    .sort(bySeniority)
+    .sort((a, b) => compareLength(a.since, b.since) || compareLength(a.note.id, b.note.id))
     .map(({ note }) => note)
   const folders = new Set(sorted.flatMap((note) => foldersOf(preferredPath(note)).map(folded)))
-  const taken = new UsedPaths()
+  const used = new UsedPaths()
   const paths: ExportPath<N>[] = []
   const late: { preferred: string; note: N }[] = []
   for (const note of sorted) {
     const preferred = preferredPath(note)
-    const isOwn = preferred === originalPath(note) && !folders.has(folded(preferred))
-    if (isOwn && taken.add(preferred)) paths.push({ path: preferred, note })
+    const isOriginal = preferred === originalPath(note) && !folders.has(folded(preferred))
+    if (isOriginal && used.add(preferred)) paths.push({ path: preferred, note })
     else late.push({ preferred, note })
   }
-  for (const folder of folders) taken.add(folder)
-  for (const { preferred, note } of late) paths.push({ path: taken.numbered(preferred), note })
+  for (const folder of folders) used.add(folder)
+  for (const { preferred, note } of late) paths.push({ path: used.numbered(preferred), note })
   return paths.sort((a, b) => compareLength(a.path, b.path))
 }
 
@@ -105,11 +105,11 @@ function originalPath(note: NamedNote): string | null {
 
 function preferredPath(note: NamedNote): string {
   const path = originPath(note)
-  const own = path?.slice(path.lastIndexOf('/') + 1)
-  const isTitled = own === undefined || note.names?.[renamedField] === true
+  const importedName = path?.slice(path.lastIndexOf('/') + 1)
+  const isTitled = importedName === undefined || note.names?.[renamedField] === true
   const name = isTitled
-    ? fileNameOf(note) + (splitNoteEnding(own ?? '').ending || '.md')
-    : portableName(own)
+    ? fileNameOf(note) + (splitNoteEnding(importedName ?? '').ending || '.md')
+    : portableName(importedName)
   const original = originalPath(note)
   if (original !== null)
     return [...original.split('/').slice(0, -1).map(portableName), name].join('/')
@@ -126,11 +126,11 @@ export function originPath({ origin }: Pick<Note, 'origin'>): string | null {
 
 /** A portable file name made from the note's title, or "Untitled". Without extension. */
 export function fileNameOf({ title, body }: Pick<Note, 'title' | 'body'>): string {
-  const words = (title ?? derivedTitle(body))
+  const clean = (title ?? derivedTitle(body))
     .replace(/[/\\:*?"<>|\p{Cc}\u200b\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]+/gu, ' ')
     .replace(/\s+/gu, ' ')
   // Windows drops spaces and dots at the end, and a dot at the start hides a file elsewhere.
-  const name = withinBytes(words, titleBytesMax).replace(/^[ .]+|[ .]+$/g, '')
+  const name = withinBytes(clean, titleBytesMax).replace(/^[ .]+|[ .]+$/g, '')
   return name === '' ? 'Untitled' : avoidReservedName(name)
 }
 
@@ -139,13 +139,6 @@ function sinceOf(note: NamedNote): string {
   const { names, notebook, title, body, origin } = note
   const fields = withField(names, { field: 'notebook', value: notebook })
   return namesOf({ ...note, fields, title: title ?? derivedTitle(body, origin?.path) }).since
-}
-
-type Dated = { readonly note: NamedNote; readonly since: string }
-
-function bySeniority(a: Dated, b: Dated): number {
-  if (a.since !== b.since) return a.since < b.since ? -1 : 1
-  return compareLength(a.note.id, b.note.id)
 }
 
 export function foldersOf(path: string): string[] {

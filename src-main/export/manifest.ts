@@ -1,8 +1,7 @@
 import { z } from 'zod'
-import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
 import { isWallTime, readJson, writeJson } from '../../src-shared/base/json.ts'
 import { linkLengthMax } from '../../src-shared/files/links.ts'
-import { tagsSchema } from '../../src-shared/ipc/schemas.ts'
+import { noteIdSchema, tagsSchema } from '../../src-shared/ipc/schemas.ts'
 import { formerNamesMax, nameFieldsIn } from '../../src-shared/links/note-names.ts'
 import { type FieldValues, fieldsWithDefaults } from '../../src-shared/notes/fields.ts'
 import { type FieldMap, readFieldMap } from '../../src-shared/notes/replicated/field-map.ts'
@@ -21,7 +20,7 @@ const time = z.string().refine(isWallTime)
 const entrySchema = z.object({
   /** Path inside the export, with `/`. */
   path: z.string().max(pathLengthMax),
-  id: z.string().refine(isNoteId),
+  id: noteIdSchema,
   /** The revision of the exported text; 0 if the text was not committed. */
   rev: z.int().min(0),
   /** SHA-256 (hex) of that text. */
@@ -61,7 +60,7 @@ const manifestSchema = z.object({
   files: z.array(z.unknown()).optional(),
 })
 
-export type ManifestEntry = z.infer<typeof entrySchema> & FieldValues & { readonly id: NoteId }
+export type ManifestEntry = z.infer<typeof entrySchema> & FieldValues
 
 export type ManifestFile = z.infer<typeof fileSchema>
 
@@ -86,9 +85,7 @@ export function readManifest(bytes: Uint8Array): Manifest | null {
   if (!read.success) return null
   const entries = read.data.notes.flatMap((each) => {
     const entry = entrySchema.safeParse(each).data
-    return entry === undefined
-      ? []
-      : { ...entry, ...fieldsWithDefaults(each as Readonly<Record<string, unknown>>) }
+    return entry === undefined ? [] : { ...entry, ...fieldsWithDefaults(Object(each)) }
   })
   const files = (read.data.files ?? []).flatMap((each) => fileSchema.safeParse(each).data ?? [])
   return {

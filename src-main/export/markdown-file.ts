@@ -48,14 +48,10 @@ export function decodedMarkdown(bytes: Uint8Array): Outcome<MarkdownText, Messag
   }
   // Only the first byte order mark was removed; a second one is text.
   const text = fromUtf8(body)
-  return text === null
-    ? fail(
-        message(
-          'import.unknown-encoding',
-          'It is not text in UTF-8 or another supported encoding.',
-        ),
-      )
-    : ok({ text, bom })
+  if (text !== null) return ok({ text, bom })
+  return fail(
+    message('import.unknown-encoding', 'It is not text in UTF-8 or another supported encoding.'),
+  )
 }
 
 /** The inverse of `decodedMarkdown`. */

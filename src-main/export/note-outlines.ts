@@ -33,16 +33,13 @@ export function* exportedNotes(
   const toExported = named === null ? exportedNote : chosenNote
   for (const id of named ?? source.ids()) {
     const note = source.note(id)
-    const exported = toExported(
-      id,
-      note === undefined ? null : asLoaded(note),
-      source.pending(id) ?? null,
-    )
+    const loaded = note === undefined ? null : asLoaded(note)
+    const exported = toExported(id, loaded, source.pending(id) ?? null)
     if (exported !== null) yield exported
   }
 }
 
-/** Captures the note as it is now. The function gives it with its text, or null if it is in the trash or gone. */
+/** Captures the note as it is now. The function gives it with its text, or null if it is in the trash or purged. */
 export function capture(source: NoteSource, id: NoteId): () => Promise<ExportedNote | null> {
   const [note = null, pending = null] = [source.note(id), source.pending(id)]
   return async () =>

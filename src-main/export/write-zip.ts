@@ -19,7 +19,7 @@ const noFiles: FilesOut = {
   stream: () => Readable.from([]),
 }
 
-/** Streams the notes and their attachments as a zip, with backpressure: only one piece is in memory at a time. */
+/** Streams the notes and their attachments as a zip, with backpressure: only one chunk is in memory at a time. */
 export async function* zipOfNotes(
   notes: Iterable<ExportedNote>,
   files: FilesOut = noFiles,
@@ -74,10 +74,8 @@ async function fill(zip: ZipFile, { notes, files, whole, isOver }: Filling): Pro
     zip.addReadStreamLazy(path, options, (ready) => ready(null, Readable.from(files.stream(file))))
   }
   // The manifest comes last, because `entries` is filled while the texts are written.
-  const mtime = paths.reduce(
-    (latest, { note }) => (timeOf(note.updatedAt) > latest ? timeOf(note.updatedAt) : latest),
-    new Date(earliestTime),
-  )
+  const times = paths.map(({ note }) => timeOf(note.updatedAt))
+  const mtime = times.reduce((a, b) => (b > a ? b : a), new Date(earliestTime))
   zip.addReadStreamLazy(manifestName, { mtime, mode: 0o100644 }, (ready) => {
     ready(null, Readable.from([manifestOf(entries, manifestFiles)]))
   })

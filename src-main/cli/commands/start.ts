@@ -76,17 +76,17 @@ export const open: Command<DeviceFlags & Record<'browser' | 'quickNote' | 'backg
       if (running !== null && headless === null) {
         throw new CommandError('The desktop app is already running. Open it from its icon.')
       }
-      const shown = (url: string): string => (options.quietToken ? url.replace(/#.*/, '') : url)
+      const announce = (url: string, ...more: string[]): void => {
+        const open = options.quietToken ? url.replace(/#.*/, '') : url
+        out.result({ open }, [`Quire is running at ${open}`, ...more])
+      }
       if (headless !== null) {
         const url = `${headless.api}/#token=${headless.token}`
-        out.result({ open: shown(url) }, [`Quire is running at ${shown(url)}`])
+        announce(url)
         return openBrowser(url, env)
       }
       return runDevice(context, flags, (url) => {
-        out.result({ open: shown(url) }, [
-          `Quire is running at ${shown(url)}`,
-          'Press Ctrl+C to stop.',
-        ])
+        announce(url, 'Press Ctrl+C to stop.')
         void openBrowser(url, env)
       })
     },
@@ -128,7 +128,7 @@ async function openDesktop(
   executable: string,
   context: Context,
   flags: DeviceFlags,
-  own: readonly string[],
+  desktopArgs: readonly string[],
 ): Promise<void> {
   const given = Object.entries(serveFlagsOf(context, flags)).flatMap(([name, value]) => {
     if (name === 'data-dir' && !context.isDataDirGiven) return []
@@ -136,7 +136,12 @@ async function openDesktop(
   })
   const { cwd } = context
   const env = { ...context.env, INIT_CWD: cwd }
-  const child = spawn(executable, [...given, ...own], { cwd, env, detached: true, stdio: 'ignore' })
+  const child = spawn(executable, [...given, ...desktopArgs], {
+    cwd,
+    env,
+    detached: true,
+    stdio: 'ignore',
+  })
   await once(child, 'spawn').catch((error: NodeJS.ErrnoException) => {
     throw new CommandError(`Couldn’t start ${executable} (${error.code}). Try: quire --browser`)
   })
