@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { Outcome } from '../base/outcome.ts'
 import type { Translatable } from '../i18n/fields.ts'
 
-/** A refusal in words for a person: what happened, what was kept, what to do. */
+/** An error for the user: what happened, what was kept, what to do. */
 export interface CallError extends Translatable<'message' | 'warning'> {
   readonly kind: string
   readonly message: string
@@ -13,7 +13,7 @@ export interface CallError extends Translatable<'message' | 'warning'> {
 
 export interface Call<Params, Result> {
   readonly params: z.ZodType<Params>
-  /** True: the response is an Outcome, and a malformed request is refused. False: a malformed request is a bug in the window. */
+  /** True: the response is an Outcome, and a malformed request is rejected. False: a malformed request is a bug in the window. */
   readonly mayFail: boolean
   /** Carries the type only; never set. */
   readonly result?: Result

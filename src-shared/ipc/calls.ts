@@ -4,9 +4,8 @@
  */
 
 import { z } from 'zod'
-import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../base/ids.ts'
+import type { DeviceId, NoteId } from '../base/ids.ts'
 import { fileBytesMax, filePathLengthMax } from '../files/file.ts'
-import { addressLengthMax } from '../members/member.ts'
 import { queryLengthMax } from '../notes/query.ts'
 import {
   bodyBytesMax,
@@ -14,53 +13,56 @@ import {
   notebookLengthMax,
   pathLengthMax,
   tagLengthMax,
-  titleLengthMax,
 } from '../notes/replicated/limits.ts'
 import { backupCalls } from './backup-calls.ts'
 import { type Call, call } from './call.ts'
-import type {
-  AddedFile,
-  CallError,
-  Consequences,
-  DestructiveAction,
-  DoctorReport,
-  EventName,
-  Events,
-  FileInfo,
-  FirstRow,
-  HistoryPage,
-  ImportReport,
-  ListedFile,
-  Nearby,
-  NoteSummary,
-  OpenedNote,
-  PairingState,
-  Presence,
-  Reached,
-  Review,
-  SearchResult,
-  Status,
-  StepBatch,
-  Unsent,
-  VersionWithText,
-  WindowId,
+import {
+  type AddedFile,
+  type CallError,
+  type Consequences,
+  type DestructiveAction,
+  type DoctorReport,
+  type EventName,
+  type Events,
+  type FileInfo,
+  type FirstRow,
+  type HistoryPage,
+  type ImportReport,
+  type ListedFile,
+  type Nearby,
+  type NoteSummary,
+  type OpenedNote,
+  type PairingState,
+  type Presence,
+  type Reached,
+  type Review,
+  type SearchResult,
+  type Status,
+  type StepBatch,
+  searchLimitMax,
+  type Unsent,
+  type VersionWithText,
+  type WindowId,
 } from './contract.ts'
-import { searchLimitMax } from './contract.ts'
 import { dailyCalls } from './daily-calls.ts'
 import type { ImportPreview, ImportProgress, ImportUndone } from './imports.ts'
 import { linkCalls } from './link-calls.ts'
 import {
+  addressSchema,
   authorLengthMax,
   changesSchema,
   choiceSchema,
   chosenNotesSchema,
-  codeLengthMax,
+  codeSchema,
   confirmSchema,
   conflictChoicesSchema,
   cursorsPerReportMax,
+  deviceIdSchema as deviceId,
   deviceNameSchema,
   importFilesPerRequestMax,
   linksPerRequestMax,
+  noteIdSchema as noteId,
+  noteMetadata,
   notesPerRequestMax,
   reviewSchema,
   someFields,
@@ -68,19 +70,20 @@ import {
   stepsPerPushMax,
   tagsSchema,
   timeSchema,
+  titleSchema as title,
+  trimmedAddressSchema,
   votersSchema,
+  welcomeSchema,
 } from './schemas.ts'
 
-const noteId = z.string().refine(isNoteId)
-const deviceId = z.string().refine(isDeviceId)
 const nothing = z.null()
-const title = z.string().max(titleLengthMax)
-/** The limit is in UTF-8 bytes. A UTF-16 unit takes at least one byte, so this first check refuses no valid text. */
+/** The limit is in UTF-8 bytes. A UTF-16 unit takes at least one byte, so this first check rejects no valid text. */
 const body = z.string().max(bodyBytesMax)
-const importRun = z.strictObject({
-  run: z.string().min(1).max(authorLengthMax),
-  source: sourceSchema,
-})
+const run = z.string().min(1).max(authorLengthMax)
+const importRun = z.strictObject({ run, source: sourceSchema })
+const path = z.string().min(1).max(pathLengthMax)
+/** A link to a file, or the address of an image on the web. */
+const fileLink = z.string().max(2 * filePathLengthMax)
 /** One chunk of an upload that is too large for one call. Chunks are sent in order. */
 const chunk = {
   /** Byte offset of the chunk. */
@@ -104,15 +107,14 @@ const noteEdit = z.strictObject({
 })
 const noteIds = z.strictObject({ ids: z.array(noteId).max(notesPerRequestMax) })
 const version = z.int().min(0)
-const cursors = z
-  .array(
-    z.strictObject({
-      anchor: z.int().min(0).max(mergedBodyBytesMax),
-      head: z.int().min(0).max(mergedBodyBytesMax),
-    }),
-  )
-  .max(cursorsPerReportMax)
-
+const offset = z.int().min(0).max(mergedBodyBytesMax)
+const cursors = z.array(z.strictObject({ anchor: offset, head: offset })).max(cursorsPerReportMax)
+const step = z.strictObject({
+  author: z.string().min(1).max(authorLengthMax),
+  changes: changesSchema,
+})
+const importedFile = z.strictObject({ path, bytes: z.base64(), modifiedAt: timeSchema.optional() })
+const importedPart = importedFile.extend({ source: sourceSchema, ...chunk })
 const oneNote = z.strictObject({ id: noteId })
 const oneDevice = z.strictObject({ id: deviceId })
 
@@ -122,7 +124,7 @@ export const calls = {
   ...dailyCalls,
   'status/get': call(nothing).returns<Status>(),
   /**
-   * Answered at once, so that a window can detect a stuck main process. `install` identifies this install and never changes, even
+   * Responds at once, so that a window can detect a stuck main process. `install` identifies this install and never changes, even
    * in another group. `window` identifies the caller; it is the author id of text steps made for it (an import, a review).
    */
   'status/alive': call(nothing).returns<{ install: string; window: WindowId }>(),
@@ -143,20 +145,9 @@ export const calls = {
    * `behind`: the window must apply the steps in `missed` and try again.
    */
   'notes/push': call(
-    z.strictObject({
-      id: noteId,
-      version,
-      steps: z
-        .array(
-          z.strictObject({
-            author: z.string().min(1).max(authorLengthMax),
-            changes: changesSchema,
-          }),
-        )
-        .max(stepsPerPushMax),
-    }),
+    z.strictObject({ id: noteId, version, steps: z.array(step).max(stepsPerPushMax) }),
   ).tries<{ version: number }, CallError | { kind: 'behind'; missed: StepBatch }>(),
-  /** Answers when all that was typed into the note until now is durable: for a window that lost the answer to a push. */
+  /** Answers when all that was typed into the note until now is durable: for a window that lost the response to a push. */
   'notes/kept': call(oneNote).tries<null>(),
   /** For a window that lost events: everything since its version, or null when that is no longer known (open it again). */
   'notes/pull': call(z.strictObject({ id: noteId, version })).returns<StepBatch | null>(),
@@ -165,10 +156,7 @@ export const calls = {
       id: noteId.optional(),
       title: title.optional(),
       body: body.optional(),
-      tags: tagsSchema.optional(),
-      ...someFields,
-      createdAt: timeSchema.optional(),
-      updatedAt: timeSchema.optional(),
+      ...noteMetadata,
     }),
   ).tries<{ id: NoteId }>(),
   'notes/edit': call(noteEdit).tries<null>(),
@@ -196,7 +184,7 @@ export const calls = {
   /** Every device forgets the versions before this one, for ever. */
   'notes/forget': call(z.strictObject({ id: noteId, before: version })).tries<null>(),
   'notes/reviews': call(oneNote).tries<readonly Review[]>(),
-  /** `places`: one choice for each place, in order; absent: `as` holds for all. */
+  /** `places`: one choice for each conflict, in order; absent: `as` holds for all. */
   'notes/resolve': call(
     z.strictObject({
       id: noteId,
@@ -217,24 +205,15 @@ export const calls = {
   /** Hands over files of any format, in order; a large one in chunks. `isFirst` starts a run and discards the window's last. */
   'imports/add': call(
     z.strictObject({
-      run: importRun.shape.run,
+      run,
       isFirst: z.boolean(),
-      parts: z
-        .array(
-          z.strictObject({
-            source: sourceSchema,
-            path: z.string().min(1).max(pathLengthMax),
-            modifiedAt: timeSchema.optional(),
-            ...chunk,
-          }),
-        )
-        .max(importFilesPerRequestMax),
+      parts: z.array(importedPart).max(importFilesPerRequestMax),
     }),
   ).tries<null>(),
   /** Reads the run's files without changing anything. May be repeated: with `confirmed` after `to-confirm`, or with a code page. */
   'imports/preview': call(
     z.strictObject({
-      run: importRun.shape.run,
+      run,
       language: z.string().max(64),
       codePage: z.string().max(64).optional(),
       confirmed: z.boolean().optional(),
@@ -246,53 +225,29 @@ export const calls = {
   'imports/cancel': call(nothing).returns<null>(),
   'imports/undo': call(z.strictObject({ id: z.string().max(64) })).tries<ImportUndone>(),
   'files/import': call(
-    importRun.extend({
-      files: z
-        .array(
-          z.strictObject({
-            path: z.string().min(1).max(pathLengthMax),
-            bytes: z.base64(),
-            modifiedAt: timeSchema.optional(),
-          }),
-        )
-        .max(importFilesPerRequestMax),
-    }),
+    importRun.extend({ files: z.array(importedFile).max(importFilesPerRequestMax) }),
   ).tries<ImportReport>(),
   /**
-   * A zip in base64 chunks, in order. Null: send the next chunk. A zip that expands to far more than its size is refused as
+   * A zip in base64 chunks, in order. Null: send the next chunk. A zip that expands to far more than its size is rejected as
    * `to-confirm`, and accepted when it is sent again with `confirmed`.
    */
   'files/zip': call(
     importRun.extend({ ...chunk, confirmed: z.boolean().optional() }),
   ).tries<ImportReport | null>(),
-  /** An imported picture or attachment that is too large for one call, in chunks. Null: send the next chunk. */
-  'files/attach': call(
-    importRun.extend({ path: z.string().min(1).max(pathLengthMax), ...chunk }),
-  ).tries<ImportReport | null>(),
+  /** An imported attachment that is too large for one call, in chunks. Null: send the next chunk. */
+  'files/attach': call(importRun.extend({ path, ...chunk })).tries<ImportReport | null>(),
   /** A file for a note, in chunks. Null: send the next chunk. The last response waits until bytes and name are durable here. */
   'files/add': call(
-    z.strictObject({
-      run: z.string().min(1).max(authorLengthMax),
-      note: noteId,
-      name: z.string().max(filePathLengthMax),
-      ...chunk,
-    }),
+    z.strictObject({ run, note: noteId, name: z.string().max(filePathLengthMax), ...chunk }),
   ).tries<AddedFile | null>(),
   /** Resolves each link to a file, in order; null where there is none. */
   'files/look': call(
-    z.strictObject({
-      note: noteId,
-      links: z.array(z.string().max(2 * filePathLengthMax)).max(linksPerRequestMax),
-    }),
+    z.strictObject({ note: noteId, links: z.array(fileLink).max(linksPerRequestMax) }),
   ).returns<readonly (FileInfo | null)[]>(),
-  /** Allows this web picture to be loaded through the device. */
-  'files/want': call(
-    z.strictObject({ address: z.string().max(2 * filePathLengthMax) }),
-  ).returns<null>(),
-  /** Downloads a picture from the web and adds it as a file of the note. */
-  'files/keep': call(
-    z.strictObject({ note: noteId, address: z.string().max(2 * filePathLengthMax) }),
-  ).tries<AddedFile>(),
+  /** Allows this web image to be loaded through the device. */
+  'files/want': call(z.strictObject({ address: fileLink })).returns<null>(),
+  /** Downloads an image from the web and adds it as a file of the note. */
+  'files/keep': call(z.strictObject({ note: noteId, address: fileLink })).tries<AddedFile>(),
   /** The files that an export of these notes (null: all) would lack, because they are not on this device. */
   'files/missing': call(z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })).returns<
     readonly string[]
@@ -316,15 +271,11 @@ export const calls = {
   'presence/turn': call(z.strictObject({ on: z.boolean() })).returns<Presence>(),
   'devices/nearby': call(nothing).returns<readonly Nearby[]>(),
   'devices/add': call(
-    z.strictObject({
-      address: z.string().min(1).max(addressLengthMax),
-      code: z.string().trim().min(1).max(codeLengthMax),
-      bring: z.boolean(),
-    }),
+    z.strictObject({ address: addressSchema, code: codeSchema, bring: z.boolean() }),
   ).tries<{ id: DeviceId }>(),
   /** Tries to reach a member at this address. `detail` describes the result. */
   'devices/reach': call(
-    z.strictObject({ id: deviceId, address: z.string().trim().min(1).max(addressLengthMax) }),
+    z.strictObject({ id: deviceId, address: trimmedAddressSchema }),
   ).tries<Reached>(),
   'devices/rename': call(z.strictObject({ id: deviceId, name: deviceNameSchema })).tries<null>(),
   /** The consequences of removing a device, shown before the user confirms. */
@@ -355,7 +306,7 @@ export const calls = {
   /** A member shows the code, and the new device types it. */
   'pairing/host': call(nothing).tries<PairingState>(),
   /** Accepts or rejects the device that asks to join. */
-  'pairing/answer': call(z.strictObject({ welcome: z.boolean() })).returns<PairingState>(),
+  'pairing/answer': call(welcomeSchema).returns<PairingState>(),
 } as const
 
 type Table = typeof calls

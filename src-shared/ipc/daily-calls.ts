@@ -1,8 +1,9 @@
 /** The calls for daily notes and tasks, and their types. */
 import { z } from 'zod'
-import { isNoteId, type NoteId } from '../base/ids.ts'
+import type { NoteId } from '../base/ids.ts'
 import { isDate, isTimeOfDay } from '../daily/local-time.ts'
 import { call } from './call.ts'
+import { noteIdSchema } from './schemas.ts'
 
 export interface DailyNote {
   readonly id: NoteId
@@ -51,8 +52,8 @@ export const dailyCalls = {
   'tasks/list': call(
     z.strictObject({ by: z.enum(['note', 'due']), limit: z.int().min(1).max(tasksLimitMax) }),
   ).returns<TaskPage>(),
-  /** Refused if the task was reworded or removed since it was listed. */
+  /** Fails if the task was reworded or removed since it was listed. */
   'tasks/tick': call(
-    z.strictObject({ id: z.string().refine(isNoteId), key: z.string().max(64), done: z.boolean() }),
+    z.strictObject({ id: noteIdSchema, key: z.string().max(64), done: z.boolean() }),
   ).tries<null>(),
 } as const

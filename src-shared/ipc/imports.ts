@@ -52,3 +52,34 @@ export interface ImportUndone {
   /** The paths of notes that were left as they are, with the reason. */
   readonly kept: readonly ReportLine[]
 }
+
+export interface ImportReport {
+  /** Number of created or changed notes. */
+  readonly imported: number
+  readonly unchanged: number
+  readonly refused: readonly ReportLine[]
+  /** What was imported, but not quite as it was. */
+  readonly warnings?: readonly ReportLine[]
+  /** These four are absent from the reports on single batches of files. `id` is for undo. */
+  readonly id?: string
+  readonly formats?: readonly ImportFormat[]
+  readonly codePage?: CodePageGuess | null
+  readonly isCancelled?: boolean
+  /** File paths, by result. */
+  readonly files: {
+    readonly created: readonly string[]
+    readonly changed: readonly string[]
+    readonly unchanged: readonly string[]
+    /** Pictures and attachments, new ones and those that were here already. */
+    readonly attached: readonly string[]
+    /** Notes from the other app's trash. They are not counted in `imported`. */
+    readonly trashed?: readonly string[]
+  }
+}
+
+/** Identifies an import, which may span several calls. */
+export interface ImportRun {
+  readonly run: string
+  /** Name of the folder or zip; "" for single files. */
+  readonly source: string
+}

@@ -1,10 +1,11 @@
 /** The calls about links and renames. All wait until the link index is current, and leave out the trash. */
 import { z } from 'zod'
-import { isNoteId, type NoteId } from '../base/ids.ts'
+import type { NoteId } from '../base/ids.ts'
+import { queryLengthMax } from '../notes/query.ts'
 import { pathLengthMax, titleLengthMax } from '../notes/replicated/limits.ts'
 import { call } from './call.ts'
 import type { LinkedNote, LinkGraph, LinkingNotes, NameMatch, Renamed, TagCount } from './links.ts'
-import { linksPerRequestMax, queryLengthMax } from './schemas.ts'
+import { noteIdSchema as id, linksPerRequestMax } from './schemas.ts'
 
 export const graphDepthMax = 3
 export const paragraphLengthMax = 20_000
@@ -12,7 +13,6 @@ export const nameMatchesMax = 1_000
 /** A notebook and a name. */
 export const linkNameLengthMax = 2 * pathLengthMax
 
-const id = z.string().refine(isNoteId)
 const offset = z.int().min(0)
 const someNotes = z.strictObject({ id, limit: z.int().min(0) })
 const link = z.strictObject({

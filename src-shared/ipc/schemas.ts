@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { isNoteId } from '../base/ids.ts'
+import { isDeviceId, isNoteId } from '../base/ids.ts'
 import { filePathLengthMax, isHash } from '../files/file.ts'
 import { addressLengthMax, deviceNameLengthMax } from '../members/member.ts'
 import {
@@ -19,8 +19,6 @@ import {
   titleLengthMax,
 } from '../notes/replicated/limits.ts'
 
-export { queryLengthMax } from '../notes/query.ts'
-
 /**
  * Request schemas and limits, for windows and the local API. They check only the structure; the handlers check the meaning (that
  * a note exists, that changes fit).
@@ -35,10 +33,15 @@ export const codeLengthMax = 32
 export const cursorsPerReportMax = 100
 export const confirmLengthMax = 256
 /** Exported for the local API, which has its own schemas for the same requests. */
-export const addressInputLengthMax = addressLengthMax
-export const titleInputLengthMax = titleLengthMax
 export { bodyBytesMax, fieldsIn, mergedBodyBytesMax }
 
+export const noteIdSchema = z.string().refine(isNoteId)
+export const deviceIdSchema = z.string().refine(isDeviceId)
+export const titleSchema = z.string().max(titleLengthMax)
+export const addressSchema = z.string().min(1).max(addressLengthMax)
+export const trimmedAddressSchema = z.string().trim().pipe(addressSchema)
+export const codeSchema = z.string().trim().min(1).max(codeLengthMax)
+export const welcomeSchema = z.strictObject({ welcome: z.boolean() })
 export const tagsSchema = z.array(z.string().min(1).max(tagLengthMax)).max(tagsMax)
 const fieldSchemas: { readonly [N in FieldName]: z.ZodType<FieldValues[N]> } = Object.assign(
   {},
@@ -54,6 +57,13 @@ export const sourceSchema = z.string().max(pathLengthMax)
 export const timeSchema = z.iso
   .datetime({ offset: true })
   .transform((written) => new Date(written).toISOString())
+/** What a request may set on a note, besides its title and text. */
+export const noteMetadata = {
+  tags: tagsSchema.optional(),
+  ...someFields,
+  createdAt: timeSchema.optional(),
+  updatedAt: timeSchema.optional(),
+}
 export const deviceNameSchema = z.string().trim().min(1).max(deviceNameLengthMax)
 
 /** A file that the window asks the shell to save or open. */
@@ -65,13 +75,13 @@ export const outsideFileSchema = z.strictObject({
 /** The notes of a partial export, without duplicates. */
 export const chosenNotesSchema = z.strictObject({
   ids: z
-    .array(z.string().refine(isNoteId))
+    .array(noteIdSchema)
     .min(1)
     .max(notesPerRequestMax)
     .transform((ids) => [...new Set(ids)]),
 })
 
-/** Must be the device's name. The handler checks that, so that its refusal can state the expected text. */
+/** Must be the device's name. The handler checks that, so that its error can state the expected text. */
 export const confirmSchema = z.strictObject({ confirm: z.string().max(confirmLengthMax) })
 
 /** How many devices may vote. */

@@ -1,17 +1,19 @@
 import { afterEach, expect, test } from 'vitest'
-import type { Handlers } from '../../src-main/app/device/window-handlers.ts'
-import { handlers, MalformedRequest } from '../../src-main/app/device/window-handlers.ts'
+import {
+  type Handlers,
+  handlers,
+  MalformedRequest,
+} from '../../src-main/app/device/window-handlers.ts'
 import { type CallName, calls as table } from '../../src-shared/ipc/calls.ts'
 import { searchLimitMax } from '../../src-shared/ipc/contract.ts'
 import {
   bodyBytesMax,
   codeLengthMax,
   notesPerRequestMax,
-  queryLengthMax,
   stepsPerPushMax,
-  titleInputLengthMax,
 } from '../../src-shared/ipc/schemas.ts'
-import { tagLengthMax } from '../../src-shared/notes/replicated/limits.ts'
+import { queryLengthMax } from '../../src-shared/notes/query.ts'
+import { tagLengthMax, titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { Household, until } from './support/devices.ts'
 
 let house = new Household()
@@ -67,7 +69,7 @@ test('invalid parameters return an error value from calls that have an error res
     ['notes/open', null],
     ['notes/open', { id: 'x' }],
     ['notes/open', { id: noteId, more: 1 }],
-    ['notes/create', { title: 'x'.repeat(titleInputLengthMax + 1) }],
+    ['notes/create', { title: 'x'.repeat(titleLengthMax + 1) }],
     ['notes/create', { body: 7 }],
     ['notes/create', { body: 'x'.repeat(bodyBytesMax + 1) }],
     ['notes/edit', { id: noteId, tags: ['x'.repeat(1_000)] }],
@@ -108,7 +110,7 @@ test('invalid parameters reject calls that have no error result', async () => {
 
 test('values exactly at a limit are accepted', async () => {
   const calls = await opened()
-  const title = await calls['notes/create']({ title: 'x'.repeat(titleInputLengthMax) }, 'w')
+  const title = await calls['notes/create']({ title: 'x'.repeat(titleLengthMax) }, 'w')
   expect(title.ok).toBe(true)
   const steps = Array.from({ length: stepsPerPushMax }, () => ({ author: 'w', changes: [] }))
   const push = await calls['notes/push']({ id: noteId, version: 0, steps }, 'w')

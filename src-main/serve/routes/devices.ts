@@ -3,11 +3,14 @@ import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/contract.ts'
 import { keptNotesMessage } from '../../../src-shared/ipc/kept-notes.ts'
 import {
-  addressInputLengthMax,
-  codeLengthMax,
+  addressSchema,
+  codeSchema,
   confirmSchema,
+  deviceIdSchema,
   deviceNameSchema,
+  trimmedAddressSchema,
   votersSchema,
+  welcomeSchema,
 } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { metricsText, metricsType } from '../metrics.ts'
@@ -18,19 +21,18 @@ import { json, unwrap } from '../responses.ts'
 /** Not strict: a script may pass on the joiner's whole response to POST /v1/pairing. */
 const addSchema = z
   .object({
-    ref: z.string().min(1).max(addressInputLengthMax).optional(),
-    address: z.string().min(1).max(addressInputLengthMax).optional(),
-    code: z.string().trim().min(1).max(codeLengthMax),
+    ref: addressSchema.optional(),
+    address: addressSchema.optional(),
+    code: codeSchema,
     notes: z.literal('bring').optional(),
   })
   .refine(({ ref, address }) => (ref === undefined) !== (address === undefined), {
     message: 'either ref or address is needed',
   })
 const renameSchema = z.strictObject({ name: deviceNameSchema })
-const reachSchema = z.strictObject({ address: z.string().trim().min(1).max(addressInputLengthMax) })
-const welcomeSchema = z.strictObject({ welcome: z.boolean() })
-const replaceSchema = z.strictObject({ by: z.string().refine(isDeviceId) })
-const oneDeviceSchema = z.strictObject({ deviceId: z.string().refine(isDeviceId) })
+const reachSchema = z.strictObject({ address: trimmedAddressSchema })
+const replaceSchema = z.strictObject({ by: deviceIdSchema })
+const oneDeviceSchema = z.strictObject({ deviceId: deviceIdSchema })
 
 const microsecondsPerSecond = 1_000_000
 

@@ -1,10 +1,10 @@
 import { z } from 'zod'
-import { titleInputLengthMax } from '../../../src-shared/ipc/schemas.ts'
+import { titleSchema } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { type Api, bodyOf, noteIdOf, waitOf } from '../request.ts'
 import { json, unwrap } from '../responses.ts'
 
-const renameSchema = z.strictObject({ name: z.string().trim().min(1).max(titleInputLengthMax) })
+const renameSchema = z.strictObject({ name: z.string().trim().min(1).pipe(titleSchema) })
 
 export function linkRoutes(app: Api, { links }: Device): void {
   app.get('/v1/notes/:id/links', async (c) => json(unwrap(await links.of(noteIdOf(c)))))

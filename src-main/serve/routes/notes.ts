@@ -5,10 +5,9 @@ import {
   changesSchema,
   fieldsIn,
   mergedBodyBytesMax,
+  noteMetadata,
   someFields,
-  tagsSchema,
-  timeSchema,
-  titleInputLengthMax,
+  titleSchema,
 } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { listLimitDefault, listLimitMax, type NoteDetail } from '../../notes/reading/note-list.ts'
@@ -26,17 +25,10 @@ import {
 import { json, unwrap, written } from '../responses.ts'
 import { fileToJson } from './attachments.ts'
 
-const title = z.string().max(titleInputLengthMax)
 /** Only bounds parsing. The device checks the real limit in UTF-8 bytes, which results in 413. */
 const body = z.string().max(2 * mergedBodyBytesMax)
 
-const edits = {
-  title: title.nullable().optional(),
-  tags: tagsSchema.optional(),
-  ...someFields,
-  createdAt: timeSchema.optional(),
-  updatedAt: timeSchema.optional(),
-}
+const edits = { title: titleSchema.nullable().optional(), ...noteMetadata }
 const createSchema = z.strictObject({
   id: z.string().refine(isNoteId, '32 hexadecimal digits').optional(),
   body: body.optional(),

@@ -1,0 +1,35 @@
+/** Attachments, as windows and the local API see them. */
+import type { NoteId } from '../base/ids.ts'
+
+/** A picture or an attachment, and which devices hold it. */
+export interface FileInfo {
+  /** The import source, if any, and the path in it. This is the file's address in the local API. */
+  readonly path: string
+  /** SHA-256 of its bytes, hex. */
+  readonly hash: string
+  readonly size: number
+  /** Media type, detected from the bytes. */
+  readonly type: string
+  readonly isTrashed: boolean
+  /** Its bytes are on this device. */
+  readonly isHere: boolean
+  /** `holders` of the `members` have reported that they hold the bytes; `on` lists their names. */
+  readonly holders: number
+  readonly members: number
+  readonly on: readonly string[]
+  /** Only if no holder is known: the device on which the file was added. */
+  readonly addedOn?: string
+}
+
+/** A file and the notes that link to it, including trashed notes. */
+export interface ListedFile extends FileInfo {
+  readonly notes: readonly NoteId[]
+}
+
+/** The data needed to link to a file that was just added. */
+export interface AddedFile {
+  /** Escaped for use as a Markdown link target. */
+  readonly link: string
+  readonly name: string
+  readonly type: string
+}
