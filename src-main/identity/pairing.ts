@@ -1,3 +1,30 @@
+/**
+ * Adding a device by code: the joiner shows six digits, a person types them on a member. This file has the types that both
+ * sides share; pairing-window.ts is the joiner, pair-with.ts the member, pairing-message.ts the messages.
+ *
+ *   member                              joiner
+ *   try {share}            ->                       counted before anything is answered, across connections
+ *                          <-  share {share}
+ *   proof {proof}          ->                       wrong: refused, and the third time the code is burnt
+ *                          <-  welcome {proof, joiner}
+ *   (asks the leader whether a change can commit; may abandon, and the code is still good)
+ *   confirm {host}         ->                       the code is spent
+ *                          <-  confirmed
+ *   (the leader commits the addition)
+ *   invitation {cluster…}  ->                       starts its new membership; forgets it when nothing comes for a minute
+ *                          <-  joined
+ *
+ * A device that is already in the member's group and only lost contact gets `linked {host}` instead of `confirm`.
+ *
+ * Where a firewall keeps the member out, the member shows the code and the joiner types it. Up to `welcome` all is the same;
+ * then the member sends no invitation until its user has agreed:
+ *
+ *   joiner                            member
+ *   ask-in {joiner}      ->                       the code is spent; a person is asked
+ *                          <-  invitation {cluster…}, or linked, or refused
+ *   joined                 ->
+ */
+
 import { z } from 'zod'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import type { Text, Translatable, UserError } from '../../src-shared/i18n/fields.ts'

@@ -1,3 +1,5 @@
+/** Converts a history file of release 7101224. Chains hash the encoded commands, so they are computed anew. */
+
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readIfThere } from '../disk/durable.ts'

@@ -1,3 +1,5 @@
+/** Reads the pending edits of release 7101224. Its outbox has today's frames, with other updates in them. */
+
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type {

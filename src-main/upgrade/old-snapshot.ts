@@ -1,3 +1,5 @@
+/** Reads the snapshot records of release 7101224. They are framed as today's; a note's header differs. */
+
 import { z } from 'zod'
 import { parseJson } from '../../src-shared/base/json.ts'
 import { fromUtf8 } from '../../src-shared/base/utf8.ts'

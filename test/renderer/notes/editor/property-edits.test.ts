@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import {
   addItem,
-  type Change,
   convert,
   removeItem,
   removeProperty,
@@ -19,7 +18,7 @@ function open(yaml: string, lineEnd = '\n') {
   const all = readProperties(
     `---\nfirst:  1 # stays\n${yaml}\nlast: 'z'\n---\nText`.replaceAll('\n', lineEnd),
   )!
-  const after = ({ from, to, insert }: Change) => {
+  const after = ({ from, to, insert }) => {
     const text = all.source.slice(0, from) + insert + all.source.slice(to)
     expect(text.split(lineEnd).join('')).not.toMatch(/[\r\n]/)
     const [, middle] =
