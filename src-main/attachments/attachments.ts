@@ -1,7 +1,7 @@
 /** The attachments of one membership: their names in the log, which devices hold their bytes, and which links refer to them. */
 import { folded } from '../../src-shared/base/fold.ts'
 import type { DeviceId, NoteId } from '../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../src-shared/base/outcome.ts'
 import type { FileResult } from '../../src-shared/files/command.ts'
 import { addressOf, type FileRecord, fileKey, type NamedFile } from '../../src-shared/files/file.ts'
 import { FileNames, type LinkHome } from '../../src-shared/files/links.ts'
@@ -12,7 +12,7 @@ import { nameOf } from '../../src-shared/notes/file-path.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
 import type { Peers } from '../net/peer-requests.ts'
-import type { ApiError } from '../requests/errors.ts'
+import type { ApiError, Result } from '../requests/errors.ts'
 import { addError, notCommitted } from './errors.ts'
 import type { FilesOut } from './exported-files.ts'
 import { Fetcher, type FetcherPorts } from './fetcher.ts'
@@ -191,10 +191,6 @@ export class Attachments {
     return record === undefined || record.state === 'purged' ? null : record
   }
 
-  record(file: Pick<NamedFile, 'source' | 'path'>): FileRecord | null {
-    return this.at(addressOf(file))
-  }
-
   info(record: FileRecord): FileInfo {
     const members = this.#ports.memberIds()
     const holders = members.filter((id) => this.#holders.has(id, record))
@@ -240,10 +236,7 @@ export class Attachments {
   }
 
   /** Stores a file under the given path, or under a similar path if that one is taken. Resolves when bytes and name are durable here. */
-  async put(
-    named: Pick<NamedFile, 'source' | 'path'>,
-    bytes: ByteSource,
-  ): Promise<Outcome<NamedFile, ApiError>> {
+  async put(named: Pick<NamedFile, 'source' | 'path'>, bytes: ByteSource): Result<NamedFile> {
     const content = await this.store(named.path, bytes)
     if (!content.ok) return content
     try {
@@ -272,7 +265,7 @@ export class Attachments {
   }
 
   /** Stores bytes without a name. The caller must call `named` after naming them, or after deciding not to. */
-  async store(name: string, bytes: ByteSource): Promise<Outcome<Content, ApiError>> {
+  async store(name: string, bytes: ByteSource): Result<Content> {
     const added = await this.#ports.contents.add(name, bytes)
     if (!added.ok) return fail(addError(name, added.error))
     const error = this.#ports.writeBlocker() // the bytes may have taken minutes to arrive
@@ -290,7 +283,7 @@ export class Attachments {
     }
   }
 
-  async mark(record: FileRecord, as: FileRecord['state']): Promise<Outcome<null, ApiError>> {
+  async mark(record: FileRecord, as: FileRecord['state']): Result<null> {
     const mark = () => this.naming.mark(record, as)
     const isMarked = await (as === 'purged' ? this.#purges.byUser(record, mark) : mark())
     return isMarked ? ok(null) : fail(notCommitted)

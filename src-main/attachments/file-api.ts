@@ -1,11 +1,10 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord, validatePath } from '../../src-shared/files/file.ts'
 import { FileNames, type LinkHome, linksIn, linkTo } from '../../src-shared/files/links.ts'
-import { userError } from '../../src-shared/i18n/fields.ts'
 import type { AddedFile, FileInfo, ListedFile, WindowId } from '../../src-shared/ipc/contract.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import { isLoaded } from '../../src-shared/notes/evicted-text.ts'
@@ -17,7 +16,7 @@ import { textsBefore } from '../history/storage/note-history.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
-import type { ApiError } from '../requests/errors.ts'
+import { failWith, type Result } from '../requests/errors.ts'
 import { type UploadChunk, Uploads } from '../requests/uploads.ts'
 import type { Wait } from '../requests/wait.ts'
 import type { StateMachine } from '../state/machine.ts'
@@ -84,7 +83,7 @@ export class FileApi {
   }
 
   /** Returns null while more chunks are expected. */
-  addChunk(chunk: AttachmentChunk, window: WindowId): Promise<Outcome<AddedFile | null, ApiError>> {
+  addChunk(chunk: AttachmentChunk, window: WindowId): Result<AddedFile | null> {
     return this.#uploads.add(chunk, window)
   }
 
@@ -145,7 +144,7 @@ export class FileApi {
     return Object.fromEntries(unused)
   }
 
-  async open(address: string): Promise<Outcome<OpenedFile, ApiError>> {
+  async open(address: string): Result<OpenedFile> {
     const { attachments } = await this.#parts()
     const record = attachments.at(address)
     if (record === null) return fail(noSuchFile)
@@ -159,12 +158,12 @@ export class FileApi {
   }
 
   /** Fetches a web picture without storing it. Call only at the user's request. */
-  fromWeb(address: string): Promise<Outcome<WebImage, ApiError>> {
+  fromWeb(address: string): Result<WebImage> {
     return webPicture(address, { proxyFor: this.#proxyFor })
   }
 
   /** Fetches a web picture and stores it as an attachment of the note. */
-  async saveFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, ApiError>> {
+  async saveFromWeb(note: NoteId, address: string): Result<AddedFile> {
     const picture = await this.fromWeb(address)
     return picture.ok ? this.#add(note, picture.value.name, picture.value.bytes) : picture
   }
@@ -179,21 +178,20 @@ export class FileApi {
   }
 
   /** Stores under this name, or under a similar one if different content already has it. */
-  async put(address: string, bytes: ByteSource, wait: Wait): Promise<Outcome<PutFile, ApiError>> {
+  async put(address: string, bytes: ByteSource, wait: Wait): Result<PutFile> {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
     const problem = validatePath(address)
-    if (problem !== null)
-      return fail(userError('malformed', `This file name can’t be used: ${problem}.`))
+    if (problem !== null) return failWith('malformed', `This file name can’t be used: ${problem}.`)
     const { attachments, conditions } = member
     const before = attachments.committedAt(address)
     if (before === null && portablePath(address) !== address) {
       const message = `Some systems reserve or refuse this name. Use “${portablePath(address)}”, for example.`
-      return fail({ kind: 'malformed', message })
+      return failWith('malformed', message)
     }
-    const named = before ?? { source: '', path: address }
-    const added = await attachments.put({ source: named.source, path: named.path }, bytes)
+    const named = { source: before?.source ?? '', path: before?.path ?? address }
+    const added = await attachments.put(named, bytes)
     if (!added.ok) return added
     const path = addressOf(added.value)
     const isSame = before?.hash === added.value.hash && addressOf(before) === path
@@ -208,7 +206,7 @@ export class FileApi {
   }
 
   /** Trashes, restores or purges a file. */
-  async mark(address: string, as: FileRecord['state']): Promise<Outcome<FileInfo, ApiError>> {
+  async mark(address: string, as: FileRecord['state']): Result<FileInfo> {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
@@ -219,7 +217,7 @@ export class FileApi {
   }
 
   /** Stores a file under a free name in the note's folder. The caller may write the link only when this has resolved. */
-  async #add(note: NoteId, name: string, bytes: ByteSource): Promise<Outcome<AddedFile, ApiError>> {
+  async #add(note: NoteId, name: string, bytes: ByteSource): Result<AddedFile> {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)

@@ -112,7 +112,7 @@ export class Naming {
   }
 
   /** The name's status: assigned to this content, free, assigned to it but trashed, or taken by different content. */
-  standing(file: NamedFile): 'has' | 'free' | 'trashed' | 'taken' {
+  statusOf(file: NamedFile): 'has' | 'free' | 'trashed' | 'taken' {
     const key = fileKey(file)
     const waiting = this.pending.find((each) => fileKey(each) === key)
     if (waiting !== undefined) return waiting.hash === file.hash ? 'has' : 'taken'
@@ -191,7 +191,7 @@ export class Naming {
     const at = requested.path.lastIndexOf('/') + 1
     const folder = requested.path.slice(0, at)
     const named = (name: string): NamedFile => ({ ...requested, path: folder + name })
-    const isTaken = (name: string) => !['has', 'free'].includes(this.standing(named(name)))
+    const isTaken = (name: string) => !['has', 'free'].includes(this.statusOf(named(name)))
     return named(numbered(like(requested.path.slice(at)), isTaken))
   }
 

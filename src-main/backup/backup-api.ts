@@ -25,7 +25,7 @@ import type { Written } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import { migrateFiles } from '../pairing/migration/migrate-attachments.ts'
 import type { Replica } from '../replica/replica.ts'
-import { type ApiError, notNow } from '../requests/errors.ts'
+import { type ApiError, notNow, type Result } from '../requests/errors.ts'
 import type { StateMachine } from '../state/machine.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
 import { BackupError, explained } from './errors.ts'
@@ -43,8 +43,6 @@ export interface BackupParts {
   readonly attachments: Pick<Attachments, 'naming' | 'read' | 'stream' | 'store' | 'named'>
   writes(): Writes
 }
-
-type Result<T> = Promise<Outcome<T, ApiError>>
 
 const saved = { ms: 0 }
 

@@ -2,7 +2,7 @@ import { isAbsolute, resolve } from 'node:path'
 import { z } from 'zod'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { readJson, writeJson } from '../../src-shared/base/json.ts'
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, type Text, textField } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../src-shared/ipc/backup-calls.ts'
@@ -10,7 +10,7 @@ import { mirrorDir } from '../data-dir/layout.ts'
 import type { Disk } from '../disk/disk.ts'
 import { makeDurableDir, readSmallFile, removeForGood, replaceFile } from '../disk/durable.ts'
 import { isWithin } from '../host/paths.ts'
-import { type ApiError, notNow } from '../requests/errors.ts'
+import { failWith, type Result } from '../requests/errors.ts'
 import { MirrorError, MirrorFolder } from './folder.ts'
 import { Mirror, messageOf } from './mirror.ts'
 import type { MirroredNotes, MirrorParts } from './mirrored-notes.ts'
@@ -76,13 +76,13 @@ export class MirrorApi {
   }
 
   /** Null turns the mirror off. The old folder keeps its files. */
-  choose(folder: string | null): Promise<Outcome<MirrorStatus | null, ApiError>> {
+  choose(folder: string | null): Result<MirrorStatus | null> {
     const choosing = this.#turn.then(() => this.#choose(folder))
     this.#turn = choosing.catch(() => undefined)
     return choosing.then(
       () => ok(this.status),
       (error: unknown) =>
-        fail(notNow(messageOf(error, folder ?? message('mirror.name', 'The mirror')))),
+        failWith('not-now', messageOf(error, folder ?? message('mirror.name', 'The mirror'))),
     )
   }
 

@@ -13,7 +13,7 @@ import type { ExportedNote } from '../export/export-paths.ts'
 import { decodedMarkdown, type MarkdownText } from '../export/markdown-file.ts'
 import { capture, type NoteSource } from '../export/note-outlines.ts'
 import { validMetadata } from '../import/apply/note-metadata.ts'
-import { decodeText, wideEncodingOf } from '../import/text/encoding.ts'
+import { decodeText, systemLanguage, wideEncodingOf } from '../import/text/encoding.ts'
 import { datesOf, frontMatterMetadataOf } from '../import/text/front-matter-metadata.ts'
 import type { Renames } from '../links/renames.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
@@ -50,7 +50,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     decode(bytes: Uint8Array): MarkdownText {
       const utf8 = decodedMarkdown(bytes)
       if (utf8.ok && wideEncodingOf(bytes) === null) return utf8.value
-      const other = decodeText(bytes, Intl.DateTimeFormat().resolvedOptions().locale)
+      const other = decodeText(bytes, systemLanguage())
       if (other?.encoding) return { text: other.text, bom: false }
       if (utf8.ok) return utf8.value
       throw new MirrorError(utf8.error)

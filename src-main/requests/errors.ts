@@ -31,6 +31,9 @@ export interface ApiError extends CallError {
   readonly kind: ApiErrorKind
 }
 
+/** The result of a call that may fail. */
+export type Result<T> = Promise<Outcome<T, ApiError>>
+
 export const noSuchNote: ApiError = userError(
   'not-found',
   message('note.not-found', 'This note doesn’t exist.'),

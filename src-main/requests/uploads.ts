@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
-import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../src-shared/base/outcome.ts'
 import type { WindowId } from '../../src-shared/ipc/contract.ts'
-import type { ApiError } from './errors.ts'
+import type { ApiError, Result } from './errors.ts'
 
 export interface UploadChunk {
   /** Id of the upload, chosen by the window. */
@@ -15,13 +15,13 @@ export interface UploadChunk {
 interface Upload<T> {
   readonly window: WindowId
   readonly stream: PassThrough
-  readonly result: Promise<Outcome<T, ApiError>>
+  readonly result: Result<T>
   received: number
 }
 
 interface UploadsPorts<P extends UploadChunk, T> {
   /** `first`: the first chunk, which carries the metadata. */
-  consume(bytes: AsyncIterable<Uint8Array>, first: P, by: WindowId): Promise<Outcome<T, ApiError>>
+  consume(bytes: AsyncIterable<Uint8Array>, first: P, by: WindowId): Result<T>
   /** At this limit, a new upload aborts the oldest one. */
   readonly atOnceMax: number
   /** The error for a chunk of an aborted or unknown upload. */
@@ -38,7 +38,7 @@ export class Uploads<P extends UploadChunk, T> {
   }
 
   /** Returns null until the last chunk has arrived or the upload has failed. */
-  async add(chunk: P, window: WindowId): Promise<Outcome<T | null, ApiError>> {
+  async add(chunk: P, window: WindowId): Result<T | null> {
     const { run, from, bytes } = chunk
     const before = this.#uploads.get(run)
     if (from !== (before?.received ?? 0)) return fail(this.#ports.givenUp)

@@ -5,11 +5,11 @@ import { once } from 'node:events'
 import { type ClientRequest, get as getPlain, type IncomingMessage } from 'node:http'
 import { get as getSecure } from 'node:https'
 import { isIP } from 'node:net'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { kindBytes, mediaKindOf, typeOf } from '../../../src-shared/files/media.ts'
-import { causeOf, sentences, TextError, userError } from '../../../src-shared/i18n/fields.ts'
+import { causeOf, sentences, TextError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import type { ApiError } from '../../requests/errors.ts'
+import { type ApiError, failWith, type Result } from '../../requests/errors.ts'
 import { type AddressScope, scopeOf } from './address-scope.ts'
 import {
   getThroughProxy,
@@ -49,7 +49,7 @@ export interface WebImage {
 export async function webPicture(
   address: string,
   given: Partial<WebImageOptions> = {},
-): Promise<Outcome<WebImage, ApiError>> {
+): Result<WebImage> {
   const options = { ...defaults, ...given }
   const deadline = AbortSignal.timeout(options.totalMsMax)
   const limits = { signal: deadline, timeout: options.silentMsMax }
@@ -175,7 +175,7 @@ async function responseTo(
 }
 
 /** Detects the type from the first bytes, as for every other file, and accepts only pictures. */
-async function imageIn(url: URL, response: IncomingMessage): Promise<Outcome<WebImage, ApiError>> {
+async function imageIn(url: URL, response: IncomingMessage): Result<WebImage> {
   const chunks: AsyncIterator<Buffer> = response[Symbol.asyncIterator]()
   let head = Buffer.alloc(0)
   try {
@@ -228,11 +228,7 @@ function decoded(name: string): string {
   }
 }
 
-function fetchFailure(cause: Message): { readonly ok: false; readonly error: ApiError } {
-  return fail(
-    userError(
-      'not-now',
-      sentences(message('web-image.failed', 'Couldn’t download the image.'), cause),
-    ),
-  )
+function fetchFailure(cause: Message): Outcome<never, ApiError> {
+  const failed = message('web-image.failed', 'Couldn’t download the image.')
+  return failWith('not-now', sentences(failed, cause))
 }

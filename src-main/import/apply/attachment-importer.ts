@@ -1,5 +1,11 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { fileKey, type NamedFile, sourceOf, validatePath } from '../../../src-shared/files/file.ts'
+import {
+  addressOf,
+  fileKey,
+  type NamedFile,
+  sourceOf,
+  validatePath,
+} from '../../../src-shared/files/file.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Attachments } from '../../attachments/attachments.ts'
@@ -30,21 +36,21 @@ export class AttachmentImporter {
     const file = { source: sourceOf(named.source), path: named.path, ...stored.value }
     // An export repeats a file that notes in several folders link to.
     if (this.#waiting.has(fileKey(file))) await this.settle()
-    const standing = this.#attachments.naming.standing(file)
-    if (standing === 'free') {
+    const status = this.#attachments.naming.statusOf(file)
+    if (status === 'free') {
       this.#waiting.set(fileKey(file), file)
       if (this.#waiting.size >= namesPerCommand) await this.settle()
       return ok(null)
     }
     this.#attachments.named(file.hash)
-    if (standing === 'has') return ok(null)
-    if (standing === 'taken') return fail(nameTakenReason)
-    const record = this.#attachments.record(file)
-    const back = record === null ? ok(null) : await this.#attachments.mark(record, 'active')
-    return back.ok ? back : fail(causeOf(back.error))
+    if (status === 'has') return ok(null)
+    if (status === 'taken') return fail(nameTakenReason)
+    const record = this.#attachments.at(addressOf(file))
+    const restored = record === null ? ok(null) : await this.#attachments.mark(record, 'active')
+    return restored.ok ? restored : fail(causeOf(restored.error))
   }
 
-  /** Resolves when the names of all files taken so far are durable. */
+  /** Resolves when the names of all files imported so far are durable. */
   async settle(): Promise<void> {
     const files = [...this.#waiting.values()]
     this.#waiting.clear()

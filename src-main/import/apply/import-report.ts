@@ -1,4 +1,4 @@
-import { readField, type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import type { ReportLine } from '../../../src-shared/ipc/imports.ts'
 import { displayPath } from '../rejected-file.ts'
@@ -13,9 +13,12 @@ export class Report {
   readonly refused: ReportLine[] = []
   readonly #warnings: ReportLine[] = []
 
+  reject(path: string, reason: Text): void {
+    this.refused.push(lineOf(path, reason))
+  }
+
   warn(path: string, reasons: readonly Text[]): void {
-    for (const reason of reasons)
-      this.#warnings.push({ path: displayPath(path), ...textField('reason', reason) })
+    for (const reason of reasons) this.#warnings.push(lineOf(path, reason))
   }
 
   add({ files, refused, warnings = [] }: ImportReport): void {
@@ -30,12 +33,13 @@ export class Report {
     return {
       imported: created.length + changed.length,
       unchanged: unchanged.length,
-      refused: this.refused.map((line) => ({
-        path: line.path,
-        ...textField('reason', readField(line, 'reason')),
-      })),
+      refused: this.refused,
       warnings: this.#warnings,
       files: { created, changed, unchanged, attached, trashed },
     }
   }
+}
+
+function lineOf(path: string, reason: Text): ReportLine {
+  return { path: displayPath(path), ...textField('reason', reason) }
 }

@@ -30,7 +30,7 @@ export interface UndoPorts {
 }
 
 const undoneAtOnceMax = 256
-/** An undo is durable on this device when it answers, and does not wait for the group. */
+/** An undo is durable on this device when it resolves, and does not wait for the group. */
 const wait = { ms: 0 }
 
 /** Takes an import back by ordinary edits. It purges nothing, and leaves the attachments, which the trashed notes still use. */
@@ -87,13 +87,8 @@ export class ImportUndo {
     return written.ok ? null : causeOf(written.error)
   }
 
-  async #revert({
-    id,
-    before,
-    after,
-    base,
-    file,
-  }: ImportedChange & { kind: 'changed' }): Promise<Text | null> {
+  async #revert(change: ImportedChange & { kind: 'changed' }): Promise<Text | null> {
+    const { id, before, after, base, file } = change
     const merge = (from: string, text: string) =>
       this.#ports.writes.importFile(id, { ...file, base: from, text, hash: textHash(text) }, wait)
     let written = await merge(after, before)

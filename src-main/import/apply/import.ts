@@ -1,36 +1,27 @@
 import { randomUUID } from 'node:crypto'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { userError } from '../../../src-shared/i18n/fields.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/contract.ts'
-import type {
-  CodePageGuess,
-  ImportFormat,
-  ImportPreview,
-  ImportUndone,
-} from '../../../src-shared/ipc/imports.ts'
+import type { ImportPreview, ImportUndone } from '../../../src-shared/ipc/imports.ts'
 import { folderOf } from '../../../src-shared/notes/file-path.ts'
 import type { Disk } from '../../disk/disk.ts'
-import type { ApiError } from '../../requests/errors.ts'
+import { failWith, type Result } from '../../requests/errors.ts'
 import { Scratch } from '../containers/scratch.ts'
 import type { ImportItem, SourceFile } from '../importer.ts'
 import { type OpenedImport, openImport, spool } from '../open-import.ts'
+import { systemLanguage } from '../text/encoding.ts'
 import { AttachmentImporter } from './attachment-importer.ts'
-import type { ImportParts } from './existing-notes.ts'
-import { knownNotes, textOf } from './existing-notes.ts'
+import { type ImportParts, knownNotes, textOf } from './existing-notes.ts'
 import { Report } from './import-report.ts'
 import { type ImportedChange, ImportUndo } from './import-undo.ts'
 import { type ImporterPorts, NoteImporter } from './note-importer.ts'
-import { type ImportControl, StagedImports } from './staged-imports.ts'
+import { type ImportControl, type OpenedImports, StagedImports } from './staged-imports.ts'
 
-export interface ZipFrom {
+export interface UploadFrom {
   /** The zip's file name, or "". */
   readonly source: string
-  /** The user confirmed the import after a `to-confirm` refusal (the zip unpacks to far more than its size). */
+  /** The user confirmed the import after a `to-confirm` error (the zip unpacks to far more than its size). */
   readonly isConfirmed: boolean
-}
-
-export interface UploadFrom extends ZipFrom {
   /** The file's name. */
   readonly name?: string
   /** The user's; that of the system by default. */
@@ -52,11 +43,7 @@ export class Importing {
   >()
   #scratches = 0
   /** The latest multi-part import. Its parts share one index of the existing notes. */
-  #last: {
-    readonly run: string
-    readonly member: ImportParts
-    readonly importer: NoteImporter
-  } | null = null
+  #last: { run: string; member: ImportParts; importer: NoteImporter } | null = null
 
   constructor(parts: () => Promise<ImportParts>, disk: Disk) {
     this.#parts = parts
@@ -73,7 +60,7 @@ export class Importing {
     bytes: AsyncIterable<Uint8Array>,
     from: UploadFrom,
     by?: WindowId,
-  ): Promise<Outcome<ImportReport, ApiError>> {
+  ): Result<ImportReport> {
     const { source, name = '', isConfirmed, language = systemLanguage(), codePage = null } = from
     const member = await this.#member()
     if (!member.ok) return member
@@ -81,30 +68,26 @@ export class Importing {
     try {
       const range = await spool(scratch, bytes)
       if (!range.ok) return range
-      const opened = await openImport(
-        scratch,
-        { kind: 'file', source, name, range: range.value },
-        { isConfirmed, language, codePage },
-      )
+      const file = { kind: 'file', source, name, range: range.value } as const
+      const opened = await openImport(scratch, file, { isConfirmed, language, codePage })
       if (!opened.ok) return opened
-      return await this.#run([opened.value], language, { done: 0, isCancelled: false }, by)
+      const imports = { opened: [opened.value], language }
+      return await this.#run(imports, { done: 0, isCancelled: false }, by)
     } finally {
       await scratch.remove()
     }
   }
 
-  async undo(id: string): Promise<Outcome<ImportUndone, ApiError>> {
+  async undo(id: string): Result<ImportUndone> {
     const member = await this.#member()
     if (!member.ok) return member
     const undoable = this.#undoable.get(id)
     if (undoable?.member !== member.value) {
-      return fail(
-        userError(
-          'not-found',
-          message(
-            'import.undo-expired',
-            'This import was already undone, or Quire has restarted since.',
-          ),
+      return failWith(
+        'not-found',
+        message(
+          'import.undo-expired',
+          'This import was already undone, or Quire has restarted since.',
         ),
       )
     }
@@ -113,33 +96,25 @@ export class Importing {
   }
 
   /** Imports Markdown files and attachments at once, without a preview. */
-  async files(
-    run: ImportRun,
-    files: readonly SourceFile[],
-    by?: WindowId,
-  ): Promise<Outcome<ImportReport, ApiError>> {
-    const importer = await this.#importerOf(run, by)
-    if (!importer.ok) return importer
-    return ok(await importer.value.import(files.map((file) => ({ kind: 'file', file }))))
+  files(run: ImportRun, files: readonly SourceFile[], by?: WindowId): Result<ImportReport> {
+    const items = files.map((file) => ({ kind: 'file', file }) as const)
+    return this.#importPart(run, items, by)
   }
 
   /** Streams one attachment of a multi-part import that is too large for a single message. */
-  async attachment(
-    { run, source, path }: ImportRun & { readonly path: string },
+  attachment(
+    { path, ...run }: ImportRun & { readonly path: string },
     bytes: AsyncIterable<Uint8Array>,
     by?: WindowId,
-  ): Promise<Outcome<ImportReport, ApiError>> {
-    const importer = await this.#importerOf({ run, source }, by)
-    if (!importer.ok) return importer
-    return ok(await importer.value.import([{ kind: 'attachment', file: { path, bytes } }]))
+  ): Result<ImportReport> {
+    return this.#importPart(run, [{ kind: 'attachment', file: { path, bytes } }], by)
   }
 
   async #run(
-    opened: readonly OpenedImport[],
-    language: string,
+    { opened, language }: OpenedImports,
     control: ImportControl,
     by?: WindowId,
-  ): Promise<Outcome<ImportReport, ApiError>> {
+  ): Result<ImportReport> {
     const found = await this.#member()
     if (!found.ok) return found
     const member = found.value
@@ -161,10 +136,9 @@ export class Importing {
 
   /** The import itself, with ports that write nothing. */
   async #preview(
-    opened: readonly OpenedImport[],
-    language: string,
+    { opened, language }: OpenedImports,
     control: ImportControl,
-  ): Promise<Outcome<ImportPreview, ApiError>> {
+  ): Result<ImportPreview> {
     const member = await this.#member()
     if (!member.ok) return member
     const written = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
@@ -187,25 +161,23 @@ export class Importing {
     })
   }
 
-  /** The intake shared by all parts of one import. */
-  async #importerOf(
+  /** All parts of one import share an importer. */
+  async #importPart(
     { run, source }: ImportRun,
+    items: readonly ImportItem[],
     by?: WindowId,
-  ): Promise<Outcome<NoteImporter, ApiError>> {
+  ): Result<ImportReport> {
     const found = await this.#member()
     if (!found.ok) return found
     const member = found.value
     if (this.#last?.run !== run || this.#last.member !== member) {
-      this.#last = {
-        run,
-        member,
-        importer: new NoteImporter(this.#ports(member, systemLanguage(), by), source),
-      }
+      const importer = new NoteImporter(this.#ports(member, systemLanguage(), by), source)
+      this.#last = { run, member, importer }
     }
-    return ok(this.#last.importer)
+    return ok(await this.#last.importer.import(items))
   }
 
-  async #member(): Promise<Outcome<ImportParts, ApiError>> {
+  async #member(): Result<ImportParts> {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
     return error === null ? ok(member) : fail(error)
@@ -235,10 +207,6 @@ export class Importing {
   }
 }
 
-function systemLanguage(): string {
-  return Intl.DateTimeFormat().resolvedOptions().locale
-}
-
 /** `ports` is called for each export, so that it sees the notes of those before it. */
 async function importAll(
   opened: readonly OpenedImport[],
@@ -262,10 +230,7 @@ async function importAll(
   return { report: report.summary, changes: changes.flat() }
 }
 
-function describe(opened: readonly OpenedImport[]): {
-  formats: ImportFormat[]
-  codePage: CodePageGuess | null
-} {
+function describe(opened: readonly OpenedImport[]): Pick<ImportPreview, 'formats' | 'codePage'> {
   const formats = new Map(
     opened.flatMap(({ formats }) => formats).map((each) => [each.format, each]),
   )

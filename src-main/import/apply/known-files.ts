@@ -65,11 +65,11 @@ export class KnownFiles {
     const alone = composed(path)
     const exported = entry === null ? undefined : this.#notes.get(entry.id)
     const below = this.#byPath.get(name) ?? []
-    const isTaken = ({ origin }: KnownNote) => origin?.imported.text === hash
+    const isImported = ({ origin }: KnownNote) => origin?.imported.text === hash
     const others = [
       ...(this.#byName.get(name) ?? []),
       ...(this.#byName.get(alone) ?? []),
-      ...(source === '' && below.length > 1 ? below.filter(isTaken) : below),
+      ...(source === '' && below.length > 1 ? below.filter(isImported) : below),
       ...[this.#byCurrentPath.get(alone) ?? []].flat(),
     ]
     // If both Unicode forms of the path exist, prefer the exact match.
@@ -121,10 +121,10 @@ export async function sameNote(
   for (const note of known.candidates(file)) {
     const { id, origin } = note
     const path = note.path === file.path ? (origin?.path ?? file.path) : file.path
-    const shown = await texts.text(id)
-    if (shown === null) continue
+    const current = await texts.text(id)
+    if (current === null) continue
     const isRecorded = origin === null || isAsImported(file, origin)
-    if (shown === file.text) return { id, path, isChanged: false, isRecorded }
+    if (current === file.text) return { id, path, isChanged: false, isRecorded }
     const isExported = file.entry?.id === id || file.keyedId === id
     // A note written in Quire matches only by title. With different text, the file is a different note.
     if (origin === null && !isExported) continue
@@ -132,7 +132,7 @@ export async function sameNote(
       return { id, path, isChanged: false, isRecorded }
     const base = await baseOf(file, note, texts)
     if (base === file.text) return { id, path, isChanged: false, isRecorded: true }
-    if (changed === null && (isExported || resembles(base ?? shown, file.text))) {
+    if (changed === null && (isExported || resembles(base ?? current, file.text))) {
       changed = { id, path, isChanged: true, base }
     }
   }

@@ -31,7 +31,7 @@ import {
 import { decodedMarkdown, kindOfFile, type MarkdownText } from '../../export/markdown-file.ts'
 import type { Writes } from '../../notes/writes/writes.ts'
 import type { ImportedNote, ImportItem, SourceAttachment, SourceFile } from '../importer.ts'
-import { displayPath, rejectedFile } from '../rejected-file.ts'
+import { displayPath } from '../rejected-file.ts'
 import { convertedFrom, decodeText, wideEncodingOf } from '../text/encoding.ts'
 import { datesOf } from '../text/front-matter-metadata.ts'
 import type { AttachmentImporter } from './attachment-importer.ts'
@@ -99,7 +99,7 @@ export class NoteImporter {
     let freed = (): void => undefined
     try {
       for await (const item of items) {
-        if (item.kind === 'refused') report.refused.push(item)
+        if (item.kind === 'refused') report.reject(item.path, readField(item, 'reason'))
         else if (item.kind === 'warning') report.warn(item.path, [readField(item, 'reason')])
         else if (item.kind !== 'note' && isLeftOut(item.file.path)) continue
         // Attachments share one reader, so each must finish before the next starts.
@@ -145,7 +145,7 @@ export class NoteImporter {
     if (kind === 'attachment') return this.#attachment({ path: given, bytes: [bytes] }, report)
     const path = this.#checked(given, report)
     if (path === null) return
-    if (kind !== 'note') return void report.refused.push(rejectedFile(path, kind.reason))
+    if (kind !== 'note') return void report.reject(path, kind.reason)
     const offload = offloadFor(this.#ports.offload, bytes.length)
     const utf8 = await offload.run(decodedMarkdown, bytes)
     const entry = this.#manifest.notes.get(path) ?? null
@@ -153,7 +153,7 @@ export class NoteImporter {
     const isOther = !utf8.ok || (entry === null && wideEncodingOf(bytes) !== null)
     const other = isOther ? decodeText(bytes, this.#ports.language) : null
     const decoded = other?.encoding ? ok({ text: other.text, bom: false }) : utf8
-    if (!decoded.ok) return void report.refused.push(rejectedFile(path, decoded.error))
+    if (!decoded.ok) return void report.reject(path, decoded.error)
     if (other?.encoding) report.warn(path, [convertedFrom(other.encoding)])
     const written = entry === null ? decoded.value : asExported(decoded.value, entry)
     const hash = await offload.run(textHash, written.text)
@@ -167,15 +167,11 @@ export class NoteImporter {
     if (keyedId === null) return void report.unchanged.push(displayPath(path))
     const { title, tags, text, warnings } = validMetadata(note)
     const hash = await offloadFor(this.#ports.offload, text.length).run(textHash, text)
-    const converted = { ...note, title, tags, warnings }
-    await this.#text(
-      { source, path, text, bom: false, hash, entry: null, keyedId },
-      report,
-      converted,
-    )
+    const file = { source, path, text, bom: false, hash, entry: null, keyedId }
+    await this.#text(file, report, { ...note, title, tags, warnings })
   }
 
-  /** The normalised path; null if it was refused. */
+  /** The normalised path; null if it was rejected. */
   #checked(given: string, report: Report): string | null {
     const checked = checkedName(given)
     const error = !checked.ok
@@ -183,7 +179,7 @@ export class NoteImporter {
       : this.#seen.has(checked.value)
         ? message('import.duplicate', 'It appears twice. Only the first was imported.')
         : null
-    if (error !== null) report.refused.push(rejectedFile(given, error))
+    if (error !== null) report.reject(given, error)
     if (!checked.ok || error !== null) return null
     this.#seen.add(checked.value)
     return checked.value
@@ -197,9 +193,9 @@ export class NoteImporter {
     const path = this.#checked(given, report)
     if (path === null) return
     const named = this.#manifest.files.get(path) ?? { source, path }
-    const taken = await this.#ports.files.import({ path, bytes }, named)
-    if (taken.ok) report.attached.push(displayPath(path))
-    else report.refused.push(rejectedFile(path, taken.error))
+    const imported = await this.#ports.files.import({ path, bytes }, named)
+    if (imported.ok) report.attached.push(displayPath(path))
+    else report.reject(path, imported.error)
   }
 
   async #text(file: KnownFile, report: Report, converted?: Converted): Promise<void> {
@@ -207,12 +203,12 @@ export class NoteImporter {
     const same = await sameNote(file, this.#known, this.#ports)
     if (same !== null) {
       const written = await this.#change(file, same)
-      if (!written.ok) report.refused.push(rejectedFile(path, causeOf(written.error)))
+      if (!written.ok) report.reject(path, causeOf(written.error))
       else (same.isChanged ? report.changed : report.unchanged).push(displayPath(path))
       return
     }
     const created = await this.#create(file, report, converted)
-    if (!created.ok) return void report.refused.push(rejectedFile(path, causeOf(created.error)))
+    if (!created.ok) return void report.reject(path, causeOf(created.error))
     const { id } = created.value
     const isTrashed =
       converted?.trashed &&
@@ -230,22 +226,12 @@ export class NoteImporter {
     const { source, path } = origin ?? { source: file.source, path: same.path }
     const base = same.isChanged ? same.base : text
     const before = same.isChanged ? await this.#ports.text(id) : null
-    const written = await this.#ports.writes.importFile(
-      id,
-      { base, text, hash, bom, source, path },
-      this.#wait(),
-    )
+    const from = { source, path, bom }
+    const imported = { ...from, base, text, hash }
+    const written = await this.#ports.writes.importFile(id, imported, this.#wait())
     if (written.ok && before !== null) {
       const after = before === base ? text : ((await this.#ports.text(id)) ?? text)
-      this.changes.push({
-        kind: 'changed',
-        id,
-        path: file.path,
-        before,
-        after,
-        base,
-        file: { source, path, bom },
-      })
+      this.changes.push({ kind: 'changed', id, path: file.path, before, after, base, file: from })
     }
     return written
   }
@@ -263,15 +249,9 @@ export class NoteImporter {
       const note = { title, body: text, tags, fields, origin, createdAt, updatedAt }
       return this.#ports.writes.create(note, this.#wait(), id)
     }
-    const {
-      title,
-      tags = [],
-      pinned = false,
-      createdAt = null,
-      updatedAt = null,
-      warnings,
-    } = converted ?? metadataIn(file)
-    report.warn(path, warnings)
+    const metadata = converted ?? metadataIn(file)
+    const { title, tags = [], pinned = false, createdAt = null, updatedAt = null } = metadata
+    report.warn(path, metadata.warnings)
     const note = {
       // A title that follows from the text or the file's name stays derived.
       title: title === null || title === derivedTitle(text, path) ? null : title,

@@ -1,9 +1,9 @@
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { causeOf, userError } from '../../../src-shared/i18n/fields.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportReport, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { ImportPreview, ImportProgress } from '../../../src-shared/ipc/imports.ts'
-import type { ApiError } from '../../requests/errors.ts'
+import { type ApiError, failWith, notNow, type Result } from '../../requests/errors.ts'
 import type { Scratch } from '../containers/scratch.ts'
 import type { UnpackOptions } from '../containers/unpacking.ts'
 import { type ChosenFile, type OpenedImport, openImport, uploadsOf } from '../open-import.ts'
@@ -25,19 +25,16 @@ export interface ImportControl {
   isCancelled: boolean
 }
 
+/** The exports that were chosen together, and the user's language. */
+export interface OpenedImports {
+  readonly opened: readonly OpenedImport[]
+  readonly language: string
+}
+
 export interface StagingPorts {
   newScratch(): Scratch
-  preview(
-    opened: readonly OpenedImport[],
-    language: string,
-    control: ImportControl,
-  ): Promise<Outcome<ImportPreview, ApiError>>
-  run(
-    opened: readonly OpenedImport[],
-    language: string,
-    control: ImportControl,
-    by: WindowId,
-  ): Promise<Outcome<ImportReport, ApiError>>
+  preview(imports: OpenedImports, control: ImportControl): Result<ImportPreview>
+  run(imports: OpenedImports, control: ImportControl, by: WindowId): Result<ImportReport>
 }
 
 interface Staged extends ImportControl {
@@ -47,7 +44,7 @@ interface Staged extends ImportControl {
   /** Where the file that is arriving starts, and where the last chunk ended. */
   start: number
   end: number
-  previewed: { readonly opened: readonly OpenedImport[]; readonly language: string } | null
+  previewed: OpenedImports | null
   total: number
   step: 'adding' | 'previewing' | 'importing' | null
 }
@@ -65,12 +62,7 @@ export class StagedImports {
   }
 
   /** `isFirst` starts a run. After a lost connection, the rest of a folder is thus never taken for all of it. */
-  add(
-    window: WindowId,
-    run: string,
-    isFirst: boolean,
-    parts: readonly StagedPart[],
-  ): Promise<Outcome<null, ApiError>> {
+  add(window: WindowId, run: string, isFirst: boolean, parts: readonly StagedPart[]): Result<null> {
     if (isFirst) {
       this.windowClosed(window)
       const scratch = this.#ports.newScratch()
@@ -89,15 +81,11 @@ export class StagedImports {
     }
     return this.#step(window, run, 'adding', async (staged) => {
       if (staged.files.length + parts.length > stagedFilesMax)
-        return fail(
-          userError(
-            'too-large',
-            message(
-              'import.too-many-files',
-              'You can import at most {max, number} files at once.',
-              { max: stagedFilesMax },
-            ),
-          ),
+        return failWith(
+          'too-large',
+          message('import.too-many-files', 'You can import at most {max, number} files at once.', {
+            max: stagedFilesMax,
+          }),
         )
       staged.scratch.rewind(staged.end)
       staged.previewed = null
@@ -113,46 +101,42 @@ export class StagedImports {
   }
 
   /** May be repeated with other options. */
-  preview(
-    window: WindowId,
-    run: string,
-    options: UnpackOptions,
-  ): Promise<Outcome<ImportPreview, ApiError>> {
+  preview(window: WindowId, run: string, options: UnpackOptions): Result<ImportPreview> {
     return this.#step(window, run, 'previewing', async (staged) => {
       const { scratch } = staged
       scratch.rewind(staged.end)
       staged.previewed = null
       const all = scratch.since(0)
       const opened: OpenedImport[] = []
-      for (const upload of uploadsOf(
-        staged.files.map((file) => ({ ...file, range: all.slice(file.start, file.end) })),
-      )) {
+      const files = staged.files.map((file) => ({
+        ...file,
+        range: all.slice(file.start, file.end),
+      }))
+      for (const upload of uploadsOf(files)) {
         const one = await openImport(scratch, upload, options)
         if (!one.ok && upload.kind === 'file') {
-          return fail(
-            userError(
-              one.error.kind,
-              message('import.file-error', '{name}: {cause}', {
-                name: upload.name,
-                cause: causeOf(one.error),
-              }),
-            ),
+          const { name } = upload
+          const cause = causeOf(one.error)
+          return failWith(
+            one.error.kind,
+            message('import.file-error', '{name}: {cause}', { name, cause }),
           )
         }
         if (!one.ok) return one
         opened.push(one.value)
       }
-      const preview = await this.#ports.preview(opened, options.language, staged)
-      staged.previewed = { opened, language: options.language }
+      const imports = { opened, language: options.language }
+      const preview = await this.#ports.preview(imports, staged)
+      staged.previewed = imports
       staged.total = staged.done
       return preview
     })
   }
 
-  start(window: WindowId, run: string): Promise<Outcome<ImportReport, ApiError>> {
+  start(window: WindowId, run: string): Result<ImportReport> {
     return this.#step(window, run, 'importing', async (staged) => {
       if (staged.previewed === null) return fail(interrupted)
-      return this.#ports.run(staged.previewed.opened, staged.previewed.language, staged, window)
+      return this.#ports.run(staged.previewed, staged, window)
     })
   }
 
@@ -180,8 +164,8 @@ export class StagedImports {
     window: WindowId,
     run: string,
     step: Staged['step'],
-    work: (staged: Staged) => Promise<Outcome<T, ApiError>>,
-  ): Promise<Outcome<T, ApiError>> {
+    work: (staged: Staged) => Result<T>,
+  ): Result<T> {
     const staged = this.#staged.get(window)
     if (staged?.run !== run || staged.step !== null) return fail(interrupted)
     staged.step = step
@@ -204,7 +188,6 @@ function discard({ scratch }: Staged): Promise<unknown> {
   return scratch.remove().catch(() => undefined)
 }
 
-const interrupted: ApiError = userError(
-  'not-now',
+const interrupted: ApiError = notNow(
   message('import.interrupted', 'The import was interrupted. Choose the files again.'),
 )

@@ -102,3 +102,8 @@ export function convertedFrom(encoding: string): Message {
     encoding,
   })
 }
+
+/** The language for guessing an encoding where the user's is not known. */
+export function systemLanguage(): string {
+  return Intl.DateTimeFormat().resolvedOptions().locale
+}

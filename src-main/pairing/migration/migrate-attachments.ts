@@ -32,9 +32,9 @@ export async function migrateFiles(from: FilesFrom, to: FilesTo, since: Since): 
   const renamed = new Map<string, NamedFile>()
   const free: NamedFile[] = []
   for (const file of filesOf(from, to, since)) {
-    const standing = naming.standing(file)
-    if (standing === 'free') free.push(file)
-    if (standing === 'taken' || standing === 'trashed') {
+    const status = naming.statusOf(file)
+    if (status === 'free') free.push(file)
+    if (status === 'taken' || status === 'trashed') {
       renamed.set(addressOf(file), await naming.name(file))
     }
   }
