@@ -6,26 +6,17 @@ import { message } from '../../src-shared/i18n/message.ts'
 import type { Calls } from '../../src-shared/ipc/calls.ts'
 import type { TaskPage, TasksRequest } from '../../src-shared/ipc/daily-calls.ts'
 import { notesWithOpenTasks } from '../links/link-queries.ts'
-import type { Links } from '../links/links.ts'
 import { withTextEdits } from '../links/text-edits.ts'
-import type { Documents } from '../notes/editing/documents.ts'
-import type { NotesView } from '../notes/reading/notes-view.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
-import type { Writes } from '../notes/writes/writes.ts'
-import type { ApiError } from '../requests/errors.ts'
-import { notNow } from '../requests/errors.ts'
+import { type ApiError, notNow } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
 import { tickEdits } from '../tasks/note-tasks.ts'
 import { TaskList } from '../tasks/task-list.ts'
 import { type DailyPorts, type OpenedDay, openDailyNote } from './daily-note.ts'
 
 /** What daily notes and tasks need of the current membership. */
-export interface DailyParts {
+export interface DailyParts extends DailyPorts {
   readonly clock: Clock
-  readonly view: Pick<NotesView, 'all' | 'summary'>
-  readonly documents: Pick<Documents, 'isGiven'>
-  readonly links: Pick<Links, 'index' | 'notes' | 'slices'>
-  writes(): Writes
 }
 
 /** The API for daily notes and tasks. */
@@ -43,18 +34,8 @@ export class DailyApi {
     wait: Wait,
   ): Promise<Outcome<OpenedDay, ApiError>> {
     const member = await this.#parts()
-    const { clock, view, documents, links } = member
-    const writes = member.writes()
-    const ports: DailyPorts = {
-      all: () => view.all(),
-      note: (id) => view.summary(id),
-      isGiven: (id) => documents.isGiven(id),
-      text: async (id) => links.notes.text(id),
-      create: (id, note) => writes.createOnce(note, wait, id),
-      restore: (id) => writes.editMetadata(id, { kind: 'restore' }, wait),
-    }
-    const now = localTimeOf(new Date(clock.wall()))
-    return openDailyNote(ports, { date: day.date ?? now.date, time: day.time ?? now.time })
+    const now = localTimeOf(new Date(member.clock.wall()))
+    return openDailyNote(member, { date: day.date ?? now.date, time: day.time ?? now.time }, wait)
   }
 
   async tasks(request: TasksRequest): Promise<TaskPage> {

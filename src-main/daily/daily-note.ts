@@ -5,27 +5,23 @@ import type { LocalTime } from '../../src-shared/daily/local-time.ts'
 import { fillTemplate, isDailyTemplate, isTemplate } from '../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import type { DailyNote } from '../../src-shared/ipc/daily-calls.ts'
-import type { Creation } from '../../src-shared/notes/editing/opening.ts'
 import { templateMark } from '../../src-shared/notes/editing/template-creation.ts'
 import { tagsMax } from '../../src-shared/notes/replicated/limits.ts'
 import { sha256Hex } from '../../src-shared/notes/replicated/sha256.ts'
 import { isInNotebook } from '../../src-shared/notes/scope.ts'
+import type { Links } from '../links/links.ts'
+import type { Documents } from '../notes/editing/documents.ts'
+import type { NotesView } from '../notes/reading/notes-view.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
+import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
-
-type Listed = Pick<NoteSummary, 'id' | 'title' | 'notebook' | 'tags' | 'trashed'>
-type Writing = Promise<Outcome<Written, ApiError>>
+import type { Wait } from '../requests/wait.ts'
 
 export interface DailyPorts {
-  all(): readonly Listed[]
-  /** Null: there is no such note. */
-  note(id: NoteId): Listed | null
-  /** Whether a note has this id, or had it and was purged. */
-  isGiven(id: NoteId): boolean
-  text(id: NoteId): Promise<string | null>
-  /** Must take the id before it first yields, and do nothing if the id is taken. */
-  create(id: NoteId, note: Omit<Creation, 'at'>): Writing
-  restore(id: NoteId): Writing
+  readonly view: Pick<NotesView, 'all' | 'summary'>
+  readonly documents: Pick<Documents, 'isGiven'>
+  readonly links: Pick<Links, 'index' | 'notes' | 'slices'>
+  writes(): Writes
 }
 
 export interface OpenedDay extends DailyNote {
@@ -43,41 +39,39 @@ export function dailyNoteId(date: string, attempt: number): NoteId {
 export async function openDailyNote(
   ports: DailyPorts,
   now: LocalTime,
+  wait: Wait,
 ): Promise<Outcome<OpenedDay, ApiError>> {
+  const { view, documents, links } = ports
   const { date } = now
   let attempt = 0
-  const isPurged = (id: NoteId): boolean => ports.isGiven(id) && ports.note(id) === null
+  const isPurged = (id: NoteId): boolean => documents.isGiven(id) && view.summary(id) === null
   while (isPurged(dailyNoteId(date, attempt))) attempt++
   const id = dailyNoteId(date, attempt)
-  const own = ports.note(id)
+  const own = view.summary(id)
   if (own?.trashed === false) return ok({ id, date, state: 'found', written: null })
 
-  const notes = ports.all()
+  const notes = view.all()
   // An imported vault has daily notes with other ids.
   const named = first(notes.filter((note) => isNamedAfter(note, date)))
   if (named !== undefined) return ok({ id: named.id, date, state: 'found', written: null })
   const template = first(notes.filter(isDailyTemplate))
-  const text = own !== null || template === undefined ? null : await ports.text(template.id)
+  const text = own !== null || template === undefined ? null : await links.notes.text(template.id)
   const body = fillTemplate(text ?? '', { ...now, title: date })
-  const state = own !== null ? 'restored' : ports.isGiven(id) ? 'found' : 'created'
+  const state = own !== null ? 'restored' : documents.isGiven(id) ? 'found' : 'created'
+  const tags = template?.tags.slice(0, tagsMax) ?? []
+  const fields = { notebook: dailyNotebook, ...templateMark(body) }
   const written = await (state === 'restored'
-    ? ports.restore(id)
-    : ports.create(id, {
-        title: date,
-        body,
-        tags: template?.tags.slice(0, tagsMax) ?? [],
-        fields: { notebook: dailyNotebook, ...templateMark(body) },
-        origin: null,
-      }))
+    ? ports.writes().editMetadata(id, { kind: 'restore' }, wait)
+    : ports.writes().createOnce({ title: date, body, tags, fields, origin: null }, wait, id))
   return written.ok ? ok({ id, date, state, written: written.value }) : written
 }
 
-function isNamedAfter(note: Listed, date: string): boolean {
+function isNamedAfter(note: NoteSummary, date: string): boolean {
   return note.title === date && !note.trashed && !isTemplate(note)
 }
 
 /** The same choice on every device. */
-function first(notes: readonly Listed[]): Listed | undefined {
-  const rank = ({ notebook }: Listed): number => Number(!isInNotebook(notebook, dailyNotebook))
+function first(notes: readonly NoteSummary[]): NoteSummary | undefined {
+  const rank = ({ notebook }: NoteSummary): number => Number(!isInNotebook(notebook, dailyNotebook))
   return notes.toSorted((a, b) => rank(a) - rank(b) || (a.id < b.id ? -1 : 1))[0]
 }

@@ -2,16 +2,11 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { LinkedNote, LinkGraph, NameMatch, TagCount } from '../../src-shared/ipc/links.ts'
 import { wikiLinkTo } from '../../src-shared/links/link-spelling.ts'
-import {
-  exactRank,
-  keepBest,
-  nameRanker,
-  pathRank,
-  searchForm,
-} from '../../src-shared/links/name-ranking.ts'
+import { exactRank, nameRanker, pathRank, searchForm } from '../../src-shared/links/name-ranking.ts'
 import type { LinkBase, LinkName } from '../../src-shared/links/name-table.ts'
 import { unpackLink } from '../../src-shared/links/note-links.ts'
 import { type NoteNames, pathOf } from '../../src-shared/links/note-names.ts'
+import { keepBest } from '../../src-shared/notes/list-order.ts'
 import { folded } from '../../src-shared/notes/scope.ts'
 import type { IndexedNote, LinkIndex } from './link-index.ts'
 

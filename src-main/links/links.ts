@@ -2,12 +2,11 @@
 
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
-import type { DeviceId, NoteId } from '../../src-shared/base/ids.ts'
-import { newNoteId } from '../../src-shared/base/ids.ts'
+import { type DeviceId, type NoteId, newNoteId } from '../../src-shared/base/ids.ts'
 import type { Offload } from '../../src-shared/base/offload.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import type { LinksChanged } from '../../src-shared/ipc/links.ts'
-import { splitEnding } from '../../src-shared/links/note-names.ts'
+import { splitNoteEnding } from '../../src-shared/notes/file-names.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import type { LocalMember } from '../cluster/local-member.ts'
 import type { NotesByIndex } from '../cluster/replication/notes-by-index.ts'
@@ -78,7 +77,7 @@ export function createLinks(member: LinksPorts): Links {
     load: (note) => texts.whole(note),
   })
   const index = new LinkIndex({ notes, clock, offload, retagged, failed: warn })
-  const isCommitted = (id: NoteId) => (documents.get(id)?.pending.commands.length ?? 0) === 0
+  const isCommitted = (id: NoteId) => documents.pending(id) === null
   const ports: RenamesPorts = {
     index,
     notes,
@@ -92,7 +91,7 @@ export function createLinks(member: LinksPorts): Links {
     writeBlocker: () => member.self.writeBlocker(),
     indexOf: (id) => member.byIndex.indexOf(id),
     isFile: (link, origin) =>
-      splitEnding(link.path).ending === '' &&
+      splitNoteEnding(link.path).ending === '' &&
       member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
     write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
     retag: (change) => member.renames.rename({ what: 'tag', ...change }, { ms: 0 }),

@@ -27,19 +27,15 @@ export interface NoteReader {
 
 export interface NoteReaderPorts {
   state(): NotesState
-  readonly documents: Pick<Documents, 'get' | 'uncreated'>
+  readonly documents: Pick<Documents, 'pending' | 'uncreated'>
   load(note: EvictedNote): Promise<Note>
 }
 
 export function createNoteReader({ state, documents, load }: NoteReaderPorts): NoteReader {
-  const pending = (id: NoteId): Document | null => {
-    const document = documents.get(id)
-    return document !== undefined && document.pending.commands.length > 0 ? document : null
-  }
   return {
     ids: () => [...state().notes.keys(), ...Array.from(documents.uncreated(), (d) => d.noteId)],
     note: (id) => {
-      const document = pending(id)
+      const document = documents.pending(id)
       if (document !== null) return readDocument(document)
       const note = state().notes.get(id)
       if (note === undefined) return null
@@ -47,7 +43,7 @@ export function createNoteReader({ state, documents, load }: NoteReaderPorts): N
       return readNote(id, { ...note, displayTitle: note.body.head.title }, null, note.rev)
     },
     text: (id) => {
-      const document = pending(id)
+      const document = documents.pending(id)
       if (document !== null) return document.text
       const note = state().notes.get(id)
       if (note === undefined) return null

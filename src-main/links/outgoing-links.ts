@@ -2,9 +2,9 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { offloadFor } from '../../src-shared/base/offload.ts'
 import { anchorOf, detached, linkNameOf } from '../../src-shared/links/note-links.ts'
-import { splitEnding } from '../../src-shared/links/note-names.ts'
 import { sentenceAround } from '../../src-shared/links/sentences.ts'
 import { linksOf, type MarkdownLink } from '../../src-shared/markdown/links.ts'
+import { splitNoteEnding } from '../../src-shared/notes/file-names.ts'
 import { type BacklinkPorts, findBacklinks } from './backlinks.ts'
 import { baseOf } from './link-queries.ts'
 
@@ -58,7 +58,7 @@ export async function listLinks(
   const links = found.flatMap((link): ListedLink | [] => {
     const name = linkNameOf(link)
     const noteId = (name && index.names.resolve(baseOf(index, id), name)?.note.id) ?? null
-    const isNote = noteId !== null && (link.path === '' || splitEnding(link.path).ending !== '')
+    const isNote = noteId !== null && (link.path === '' || splitNoteEnding(link.path).ending !== '')
     const file = link.isExternal || isNote || link.kind === 'html' ? null : locations.file(link)
     const source = { text: text.slice(link.from, link.to) }
     const embed = link.isEmbed

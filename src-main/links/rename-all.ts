@@ -16,7 +16,7 @@ import type { Links } from './links.ts'
 export interface RenameParts {
   readonly renames: Pick<Renames, 'rename' | 'isRenaming'>
   readonly links: Pick<Links, 'index' | 'tags' | 'renames'>
-  readonly documents: Pick<Documents, 'get'>
+  readonly documents: Pick<Documents, 'pending'>
   readonly machine: Pick<StateMachine, 'index'>
   readonly conditions: ConditionWaiter
 }
@@ -76,7 +76,6 @@ async function appliedAt(
   wait: Wait,
 ): Promise<number | null> {
   const { renames, conditions, documents, machine } = parts
-  const isPending = (id: NoteId) => (documents.get(id)?.pending.commands.length ?? 0) > 0
-  const isApplied = () => !renames.isRenaming && !ids.some(isPending)
+  const isApplied = () => !renames.isRenaming && ids.every((id) => documents.pending(id) === null)
   return (await conditions.until(isApplied, wait.ms)) ? machine.index : null
 }

@@ -26,6 +26,7 @@ import { type FieldSetting, withField } from '../../src-shared/notes/replicated/
 import type { Origin } from '../../src-shared/notes/replicated/note.ts'
 import { isSameName } from '../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../src-shared/notes/title.ts'
+import { settingEdit } from '../notes/writes/metadata-edit.ts'
 import type { LinkIndex } from './link-index.ts'
 import type { Slices } from './link-queries.ts'
 import type { NoteReader, ReadNote } from './note-reader.ts'
@@ -42,11 +43,14 @@ export interface NameRequest {
   readonly text?: string
 }
 
+type NameEdit = Extract<MetadataEdit, { kind: 'title' | 'set' }>
+
 export interface NameChange {
   readonly id: NoteId
   readonly from: NotePath
   readonly to: NotePath
-  readonly wishes: readonly Extract<MetadataEdit, { kind: 'title' | 'set' }>[]
+  /** The edits; the journal stores this name. */
+  readonly wishes: readonly NameEdit[]
   /** The other notes that are known to have the new path. */
   readonly rivals: readonly NoteId[]
 }
@@ -159,13 +163,8 @@ function changeOf(step: Step, names: NameTable, isFew: boolean): NameChange {
   // Links to `Plan (2)` must still find it when the first of that name has gone.
   const number = sharing.indexOf(note.id) + 1
   if (number > 1) records.push({ ...after, name: `${after.name} (${number})` })
-  const sets = [...remembering(note.fields, records), ...settings]
-  const edits: NameChange['wishes'] = [
-    ...sets.map((setting) => ({ kind: 'set' as const, ...setting })),
-    ...(request.naming === undefined
-      ? []
-      : [{ kind: 'title' as const, title: request.naming.title }]),
-  ]
+  const edits: NameEdit[] = [...remembering(note.fields, records), ...settings].map(settingEdit)
+  if (request.naming !== undefined) edits.push({ kind: 'title', title: request.naming.title })
   const path = ({ folder, name }: NotePath) => ({ folder, name })
   return { id: note.id, from: path(before), to: path(after), wishes: edits, rivals }
 }

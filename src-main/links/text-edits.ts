@@ -3,10 +3,9 @@ import { ok } from '../../src-shared/base/outcome.ts'
 import { type NoteNames, namesOf, remembering } from '../../src-shared/links/note-names.ts'
 import { disjointEdits, type Edit as TextEdit } from '../../src-shared/markdown/edits.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
-import type { MetadataEdit } from '../../src-shared/notes/editing/metadata-edits.ts'
 import { normalise, type Section } from '../../src-shared/notes/replicated/splice.ts'
 import { pushed } from '../notes/writes/based-edit.ts'
-import { withMetadataEdits } from '../notes/writes/metadata-edit.ts'
+import { settingEdit, withMetadataEdits } from '../notes/writes/metadata-edit.ts'
 import type { Edited } from '../notes/writes/planned-edit.ts'
 import type { LinkIndex } from './link-index.ts'
 import { type NoteReader, readDocument } from './note-reader.ts'
@@ -58,15 +57,11 @@ export function withFormerName(
   const names = [namesOf(was), { ...namesOf(is), since: at }] as const
   if (names[0].name === names[1].name) return after
   if (was.explicitTitle === is.explicitTitle && !mayBeLinked(ports, names)) return after
-  const edits: MetadataEdit[] = remembering(is.fields, names).map((each) => ({
-    kind: 'set',
-    ...each,
-  }))
   // Every setting counts as an edit, which must not replace a date that the write has given.
-  const recorded = withMetadataEdits(
-    after,
-    [...edits, { kind: 'dates', updatedAt: is.updatedAt }],
-    at,
-  )
+  const edits = [
+    ...remembering(is.fields, names).map(settingEdit),
+    { kind: 'dates', updatedAt: is.updatedAt } as const,
+  ]
+  const recorded = withMetadataEdits(after, edits, at)
   return recorded.ok ? recorded.value : after
 }

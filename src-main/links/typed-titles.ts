@@ -11,7 +11,7 @@ import { namesOf, remembering } from '../../src-shared/links/note-names.ts'
 import type { Edit as TextEdit } from '../../src-shared/markdown/edits.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
 import { startBehindTitle } from '../../src-shared/notes/title.ts'
-import { withMetadataEdits } from '../notes/writes/metadata-edit.ts'
+import { settingEdit, withMetadataEdits } from '../notes/writes/metadata-edit.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { readDocument } from './note-reader.ts'
 import type { NameRequest, Precedents } from './rename-plan.ts'
@@ -61,10 +61,7 @@ export class TypedTitles {
     const names = namesOf(was)
     if (!mayBeLinked(this.#ports, [names])) return
     // Other devices see each keystroke at once, and so does this one after a crash.
-    const edits = remembering(was.fields, [names]).map((each) => ({
-      kind: 'set' as const,
-      ...each,
-    }))
+    const edits = remembering(was.fields, [names]).map(settingEdit)
     this.#ports
       .write(id, (document, at) => withMetadataEdits(document, edits, at))
       .catch(this.#ports.warn)

@@ -9,11 +9,12 @@ import { linksOf, type MarkdownLink } from '../markdown/links.ts'
 import { fileNameOf } from '../markdown/paths.ts'
 import type { Span } from '../markdown/span.ts'
 import { tagsOf } from '../markdown/tags.ts'
+import { splitNoteEnding } from '../notes/file-names.ts'
 import { folded } from '../notes/scope.ts'
 import { destinationSource, labelSource, pathLink, reaches, spelled } from './link-spelling.ts'
 import type { LinkBase, LinkName, NameTable } from './name-table.ts'
 import { linkNameOf } from './note-links.ts'
-import { type NoteNames, splitEnding } from './note-names.ts'
+import type { NoteNames } from './note-names.ts'
 
 /** The parts of a link that a repair may change, as source text. A tag's path is its name. */
 export type Written = readonly [form: LinkName['form'] | 'tag', path: string, label: string | null]
@@ -163,7 +164,7 @@ function respelled(
   const source = (path: string) =>
     quoted(form === 'wiki' ? path : destinationSource(path, link.isAngled))
   const isBare = folded(name.name).endsWith(folded(old.name))
-  const ending = isBare ? '' : splitEnding(name.name).ending
+  const ending = isBare ? '' : splitNoteEnding(name.name).ending
   const file = spelled(form, note.name) + ending
   const folderOf = (path: string) => path.slice(0, path.length - fileNameOf(path).length)
   const isRight = (path: string) => reaches(view.names, view.from, { form, name: path }, note)

@@ -41,22 +41,3 @@ function hasInOrder(name: string, letters: readonly string[]): boolean {
   }
   return true
 }
-
-/** Adds an item to a sorted list of the best `limit` items. */
-export function keepBest<T>(
-  best: T[],
-  item: T,
-  limit: number,
-  compare: (a: T, b: T) => number,
-): void {
-  const last = best[limit - 1]
-  if (last !== undefined && compare(item, last) >= 0) return
-  let [low, high] = [0, best.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (compare(best[middle] as T, item) <= 0) low = middle + 1
-    else high = middle
-  }
-  best.splice(low, 0, item)
-  if (best.length > limit) best.pop()
-}

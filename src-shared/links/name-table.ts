@@ -2,14 +2,9 @@
 import type { NoteId } from '../base/ids.ts'
 import { noteInLink } from '../ipc/note-link.ts'
 import { fileNameOf, pathRanking } from '../markdown/paths.ts'
+import { splitNoteEnding } from '../notes/file-names.ts'
 import { folded } from '../notes/scope.ts'
-import {
-  fileSpelling,
-  type NoteNames,
-  type NotePath,
-  splitEnding,
-  wikiSpelling,
-} from './note-names.ts'
+import { fileSpelling, type NoteNames, type NotePath, wikiSpelling } from './note-names.ts'
 
 /** A link's target without heading, block and label. A Markdown link's is percent-decoded. */
 export interface LinkName {
@@ -127,7 +122,7 @@ export class NameTable {
     const name = folded(link.name)
     const entry = this.#find(from, link.form, name)
     if (entry !== null) return { note: entry.note, by: entry.kind }
-    const { stem, ending } = splitEnding(name)
+    const { stem, ending } = splitNoteEnding(name)
     const [, plain, number] = numbered.exec(stem) ?? []
     const first = plain === undefined ? null : this.#find(from, link.form, plain + ending)
     const sharing = first === null ? [] : this.#sharing(fullPath(first.note, first.note.ending))

@@ -7,7 +7,7 @@ import { isWallTime } from '../base/json.ts'
 import { sourceOf } from '../files/file.ts'
 import { fileNameOf } from '../markdown/paths.ts'
 import { fieldsWithDefaults } from '../notes/fields.ts'
-import { notebookOfPath, noteEndings } from '../notes/file-names.ts'
+import { notebookOfPath, splitNoteEnding } from '../notes/file-names.ts'
 import { type FieldMap, type FieldSetting, withField } from '../notes/replicated/field-map.ts'
 import { textHash } from '../notes/replicated/forgetting.ts'
 import type { Note } from '../notes/replicated/note.ts'
@@ -57,7 +57,7 @@ const none: readonly never[] = []
 
 export function namesOf(note: NamingInfo, aliases: readonly string[] = none): NoteNames {
   const { id, origin, fields, title, createdAt } = note
-  const file = origin === null ? null : splitEnding(fileNameOf(origin.path))
+  const file = origin === null ? null : splitNoteEnding(fileNameOf(origin.path))
   const isFileNamed = file !== null && fields[renamedField] !== true
   const path = {
     folder: fieldsWithDefaults(fields).notebook ?? '',
@@ -86,12 +86,6 @@ export function pathOf({ folder, name }: NotePath): string {
 
 export function isSamePath(one: NotePath, other: NotePath): boolean {
   return one.folder === other.folder && one.name === other.name
-}
-
-export function splitEnding(file: string): { readonly stem: string; readonly ending: string } {
-  const lower = file.toLowerCase()
-  const at = file.length - (noteEndings.find((each) => lower.endsWith(each))?.length ?? 0)
-  return { stem: file.slice(0, at), ending: file.slice(at) }
 }
 
 /** The name without the characters that would end a wiki link or start its heading or label. */
@@ -132,7 +126,7 @@ export function remembering(
 export function namedSince(fields: FieldMap, file: string, since: string): FieldMap {
   const path = {
     folder: fieldsWithDefaults(fields).notebook ?? '',
-    name: splitEnding(fileNameOf(file)).stem,
+    name: splitNoteEnding(fileNameOf(file)).stem,
   }
   return remembering(fields, [{ ...path, since }]).reduce(withField, fields)
 }

@@ -25,15 +25,28 @@ export function inListOrder(a: ListPosition, b: ListPosition): number {
 
 /** The first `firstRowsMax` rows in list order, without trashed notes. */
 export function topOf<P extends ListPosition & { readonly trashed: boolean }>(
-  places: Iterable<P>,
+  rows: Iterable<P>,
 ): P[] {
   const top: P[] = []
-  for (const position of places) {
-    const last = top[firstRowsMax - 1]
-    if (position.trashed || (last !== undefined && inListOrder(last, position) < 0)) continue
-    const above = top.findLastIndex((other) => inListOrder(other, position) < 0)
-    top.splice(above + 1, 0, position)
-    top.length = Math.min(top.length, firstRowsMax)
-  }
+  for (const row of rows) if (!row.trashed) keepBest(top, row, firstRowsMax, inListOrder)
   return top
+}
+
+/** Adds an item to a sorted list of the best `limit` items. */
+export function keepBest<T>(
+  best: T[],
+  item: T,
+  limit: number,
+  compare: (a: T, b: T) => number,
+): void {
+  const last = best[limit - 1]
+  if (last !== undefined && compare(item, last) >= 0) return
+  let [low, high] = [0, best.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (compare(best[middle] as T, item) <= 0) low = middle + 1
+    else high = middle
+  }
+  best.splice(low, 0, item)
+  if (best.length > limit) best.pop()
 }

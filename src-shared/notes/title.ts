@@ -1,8 +1,10 @@
 /** Derives a note's title and preview. Reads only the start of the text, because a note may have a million lines. */
 import { applyEdits, spansBefore } from '../markdown/edits.ts'
 import { type FrontMatter, frontMatterOf, textUnder } from '../markdown/front-matter.ts'
+import { fileNameOf } from '../markdown/paths.ts'
 import { markupOf, plainTextOf } from '../markdown/plain-text.ts'
 import { simplePlainText } from '../markdown/simple-text.ts'
+import { splitNoteEnding } from './file-names.ts'
 import { titleLengthMax } from './replicated/limits.ts'
 import type { Note } from './replicated/note.ts'
 import { isInsidePair } from './replicated/splice.ts'
@@ -14,7 +16,7 @@ const scanLengthMax = 20_000
 const firstScanLength = 192
 /** The same in the source, which has more marks where it needs the parser. */
 const firstParseLength = 288
-/** How much further a look goes to reach the end of a line or a comment. */
+/** How much further a scan goes to reach the end of a line or a comment. */
 const overhangMax = 2_048
 
 /** How a note is shown in a list. */
@@ -87,11 +89,9 @@ export function plainLine(text: string): string {
   return onOneLine(plainTextOf(text))
 }
 
-const textFile = /\.(?:md|markdown|mdown|mkd|txt)$/i
-
 function namedTitle(matter: FrontMatter | null, path: string | null): string | null {
   const written = matter === null ? null : textUnder(matter, 'title')
-  const file = path?.slice(path.lastIndexOf('/') + 1).replace(textFile, '') ?? ''
+  const file = splitNoteEnding(fileNameOf(path ?? '')).stem
   const names = [written ?? '', file].map((name) => cut(onOneLine(name), titleLengthMax))
   return names.find((name) => name !== '') ?? null
 }
@@ -117,7 +117,7 @@ function* beginnings(text: string, start: number): Generator<string> {
   }
 }
 
-/** A look ends with a line, and behind a comment that it has opened, so that it cuts no construct in two. */
+/** A scan ends with a line, and behind a comment that it has opened, so that it cuts no construct in two. */
 function endOfScan(text: string, start: number, length: number): number {
   if (start + length >= text.length) return text.length
   const seen = text.slice(start, start + length)

@@ -1,8 +1,7 @@
 /**
  * The notes being edited on this device: one document each, shared by all editors. Every change has three steps: the pure model
  * applies it, the windows are notified, and the proposer saves and sends it.
- *
- * Over 300 lines: these are all the ways in which this device changes a note. log-follower.ts takes what the group changes.
+ * log-follower.ts handles what the group changes.
  */
 
 import { assert } from '../../../src-shared/base/assert.ts'
@@ -18,11 +17,7 @@ import {
 } from '../../../src-shared/notes/editing/document.ts'
 import { type Former, inherited } from '../../../src-shared/notes/editing/inherit.ts'
 import { applyMetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
-import {
-  type Creation,
-  createDocument,
-  openDocument,
-} from '../../../src-shared/notes/editing/opening.ts'
+import { type Creation, createDocument } from '../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { inOtherLog, withSeen } from '../../../src-shared/notes/editing/preconditions.ts'
 import { bury } from '../../../src-shared/notes/editing/rejected-commands.ts'
@@ -34,8 +29,7 @@ import {
 import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { LogFollower } from './log-follower.ts'
 import { lastSeqOf, type OpenNote } from './open-note.ts'
-import type { DocumentsPorts } from './open-notes.ts'
-import { OpenNotes } from './open-notes.ts'
+import { type DocumentsPorts, OpenNotes } from './open-notes.ts'
 import { WriteOrder } from './write-order.ts'
 
 /** The first keystroke is sent at once; those that follow within this time become one command. */
@@ -69,14 +63,10 @@ export class Documents {
   /** Reopens the notes that the outbox held at startup. */
   resume(pending: readonly PendingNote[]): void {
     for (const each of pending) {
-      const note = this.#notes.committedNote(each.noteId)
       const { noteId } = each
       // An older app did not record what it had seen, and knew of no rename.
-      const opening = { noteId, client: this.#ports.client, note, pending: withSeen(each, note, 0) }
-      const open = this.#notes.add(
-        openDocument({ ...opening, version: this.#notes.nextVersion() }),
-        each,
-      )
+      const seen = withSeen(each, this.#notes.committedNote(noteId), 0)
+      const open = this.#notes.add(this.#notes.documentOf(noteId, seen), each)
       open.made = [{ seq: lastSeqOf(open.document), at: Number.NEGATIVE_INFINITY }]
       if (this.#ports.state().purged.has(noteId)) this.#notes.bury(open)
       else this.#notes.moved(open, this.#notes.withoutOutdated(open))
@@ -91,6 +81,12 @@ export class Documents {
   /** Undefined unless the note is open or has pending commands. */
   get(id: NoteId): Document | undefined {
     return this.#notes.byId.get(id)?.document
+  }
+
+  /** Null unless the note has pending commands. */
+  pending(id: NoteId): Document | null {
+    const document = this.get(id)
+    return document !== undefined && document.pending.commands.length > 0 ? document : null
   }
 
   /** Whether a command of the note has been pending for `debounceMs`. */
@@ -151,7 +147,7 @@ export class Documents {
     }
     open.windows.add(window)
     this.#notes.setDocument(open, pushed.value)
-    this.#gather(open)
+    this.#saveKeystroke(open)
     return ok({ version: open.document.version })
   }
 
@@ -181,12 +177,7 @@ export class Documents {
     const noteId = isFree ? requested : newNoteId(this.#ports.random)
     const opening = { noteId, client: this.#ports.client, version: this.#notes.nextVersion() }
     const created = createDocument(opening, { ...note, at: this.#ports.clock.wall() })
-    if (!created.ok) return fail(created.error.reason)
-    const nothing = { ...created.value.pending, commands: [] }
-    const open = this.#notes.add(created.value, nothing)
-    open.durable = null
-    this.#ports.changed(noteId)
-    return ok(open)
+    return created.ok ? ok(this.#notes.addUnsaved(created.value)) : fail(created.error.reason)
   }
 
   /**
@@ -199,7 +190,7 @@ export class Documents {
     const opening = { noteId, client, version: this.#notes.nextVersion() }
     // A merge can leave more tags than a new note may have.
     const created = createDocument(opening, { ...note, tags: note.tags.slice(0, tagsMax) })
-    assert(created.ok, 'a note that was taken in once can be taken in again')
+    assert(created.ok, 'a note that was valid in its old group is valid here')
     if (state().purged.has(noteId)) {
       const rescued = bury(created.value)
       const open = rescued === null ? null : this.#notes.rescue(rescued)
@@ -211,11 +202,7 @@ export class Documents {
         ? applyMetadataEdit(created.value, { kind: 'trash' }, note.at)
         : created
     const { pending } = trashed.ok ? trashed.value : created.value
-    const document = openDocument({ ...opening, note: known, pending })
-    const open = this.#notes.add(document, { ...pending, commands: [] })
-    open.durable = null
-    this.#ports.changed(noteId)
-    await proposer.save(open)
+    await proposer.save(this.#notes.addUnsaved(this.#notes.documentOf(noteId, pending)))
   }
 
   /**
@@ -232,22 +219,9 @@ export class Documents {
 
   /** Takes a whole queue of commands for a note that is not open. Resolves when it is durable. */
   enqueue(pending: PendingNote): Promise<void> {
-    const { client, proposer } = this.#ports
-    const { noteId } = pending
-    const opening = {
-      noteId,
-      client,
-      note: this.#notes.committedNote(noteId),
-      version: this.#notes.nextVersion(),
-    }
-    const open = this.#notes.add(openDocument({ ...opening, pending }), {
-      ...pending,
-      commands: [],
-    })
+    const open = this.#notes.addUnsaved(this.#notes.documentOf(pending.noteId, pending))
     open.document = this.#notes.withoutOutdated(open)
-    open.durable = null
-    this.#ports.changed(noteId)
-    return proposer.save(open)
+    return this.#ports.proposer.save(open)
   }
 
   /** Takes a local edit. Resolves when it is durable; rejects if the write fails. */
@@ -305,7 +279,7 @@ export class Documents {
   }
 
   /** Sends the first keystroke at once and batches the next ones. Saving is never delayed. */
-  #gather(open: OpenNote): void {
+  #saveKeystroke(open: OpenNote): void {
     const { clock, proposer } = this.#ports
     const wait = open.savedAt + burstMs - clock.now()
     const isBurst = open.stopBurst !== null || wait > 0

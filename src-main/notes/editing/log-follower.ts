@@ -7,8 +7,7 @@ import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.t
 import type { AppliedChange } from '../../../src-shared/notes/replicated/note.ts'
 import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
 import type { LongMerges, Merging } from './long-merges.ts'
-import type { OpenNote } from './open-note.ts'
-import { renumberWaiters, settleAppliedWaiters, settleWaiters } from './open-note.ts'
+import { type OpenNote, renumberWaiters, settleAppliedWaiters, settleWaiters } from './open-note.ts'
 import type { DocumentsPorts, OpenNotes } from './open-notes.ts'
 
 /** Brings the open notes up to date with what the group has applied, and merges their pending edits with it. */

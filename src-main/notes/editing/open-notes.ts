@@ -10,12 +10,10 @@ import { bury } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { withdrawOutdated } from '../../../src-shared/notes/editing/withdrawal.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
-import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
-import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
+import { loadedNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import type { GroupContact } from './group-contact.ts'
 import type { LongMerges } from './long-merges.ts'
-import type { OpenNote } from './open-note.ts'
-import { isIdle, newlyOpen, noteWhenMade, settleWaiters } from './open-note.ts'
+import { isIdle, newlyOpen, noteWhenMade, type OpenNote, settleWaiters } from './open-note.ts'
 import type { Proposer } from './proposer.ts'
 
 export interface DocumentsPorts {
@@ -69,10 +67,7 @@ export class OpenNotes {
   find(id: NoteId): OpenNote | null {
     const known = this.#open.get(id)
     if (known !== undefined) return known
-    const note = this.committedNote(id)
-    if (note === null) return null
-    const opening = { noteId: id, client: this.#ports.client, note, pending: null }
-    return this.add(openDocument({ version: this.nextVersion(), ...opening }), null)
+    return this.committedNote(id) === null ? null : this.add(this.documentOf(id, null), null)
   }
 
   letGo(open: OpenNote): void {
@@ -122,6 +117,21 @@ export class OpenNotes {
     return open
   }
 
+  /** Adds a document whose commands the outbox does not hold yet. */
+  addUnsaved(document: Document): OpenNote {
+    const open = this.add(document, null)
+    open.handed = { ...document.pending, commands: [] }
+    this.#ports.changed(document.noteId)
+    return open
+  }
+
+  /** A document of the note as it is applied here, with these commands on top. */
+  documentOf(noteId: NoteId, pending: PendingNote | null): Document {
+    const { client } = this.#ports
+    const note = this.committedNote(noteId)
+    return openDocument({ noteId, client, note, pending, version: this.nextVersion() })
+  }
+
   moved(open: OpenNote, document: Document): void {
     this.setDocument(open, document)
     this.#ports.proposer.moved(open)
@@ -148,11 +158,7 @@ export class OpenNotes {
   rescue(pending: PendingNote): OpenNote | null {
     const { noteId } = pending
     if (this.#open.has(noteId) || this.#ports.state().notes.has(noteId)) return null
-    const opening = { noteId, client: this.#ports.client, note: null, pending }
-    const document = openDocument({ ...opening, version: this.nextVersion() })
-    const open = this.add(document, { ...pending, commands: [] })
-    open.durable = null
-    this.#ports.changed(noteId)
+    const open = this.addUnsaved(this.documentOf(noteId, pending))
     this.#ports.proposer.moved(open)
     return open
   }

@@ -75,18 +75,19 @@ export class PresenceExchange {
   /** In order of last update. */
   readonly #local = new Map<WindowId, NotePresence>()
   readonly #peerPresence = new Map<DeviceId, PeerPresence>()
-  readonly #speaking = new Set<DeviceId>()
-  readonly #owed = new Set<DeviceId>()
+  readonly #inFlight = new Set<DeviceId>()
+  readonly #unsent = new Set<DeviceId>()
   readonly #stopClock: () => void
-  #stopGap: (() => void) | null = null
+  readonly #sending: Coalesced
   readonly #moved: Coalesced
-  #spokeAt = Number.NEGATIVE_INFINITY
+  #sentAt = Number.NEGATIVE_INFINITY
   #isClosed = false
 
   constructor(ports: PresencePorts) {
     this.#ports = ports
     ports.peers.on(presenceRequest, schema, (report, from) => this.#onPeerPresence(from, report))
     this.#stopClock = ports.clock.every(1_000, () => this.#expire())
+    this.#sending = new Coalesced(ports.clock, presenceGapMs, () => this.#send())
     this.#moved = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
   }
 
@@ -101,7 +102,7 @@ export class PresenceExchange {
     if (where !== null && committed !== null)
       this.#local.set(window, { note: where.id, ...committed })
     else if (!wasThere) return
-    this.#speakSoon()
+    this.#sendSoon()
   }
 
   #onPeerPresence(from: DeviceId, report: z.infer<typeof schema>): PeerReply {
@@ -142,62 +143,52 @@ export class PresenceExchange {
   /** A member that connects gets our presence at once; one that disconnects has its presence dropped. */
   onConnectionChange(id: DeviceId, online: boolean): void {
     if (online) {
-      if (this.#local.size > 0) this.#speakSoon()
+      if (this.#local.size > 0) this.#sendSoon()
     } else if (this.#peerPresence.delete(id)) this.#ports.changed()
   }
 
   /** The setting changed. Turning it off sends an empty presence and drops the presence received. */
   turned(): void {
     if (!this.#ports.isOn()) this.#peerPresence.clear()
-    this.#speakSoon()
+    this.#sendSoon()
     this.#ports.changed()
   }
 
   close(): void {
     this.#isClosed = true
     this.#stopClock()
-    this.#stopGap?.()
+    this.#sending.close()
     this.#moved.close()
   }
 
   #expire(): void {
     const now = this.#ports.clock.now()
-    let isLess = false
+    let hasExpired = false
     for (const [id, { at }] of this.#peerPresence) {
-      if (now - at >= presenceExpireMs) isLess = this.#peerPresence.delete(id) || isLess
+      if (now - at >= presenceExpireMs) hasExpired = this.#peerPresence.delete(id) || hasExpired
     }
-    if (isLess) this.#ports.changed()
-    const isDue = now - this.#spokeAt >= presenceRenewMs
-    if (isDue && this.#local.size > 0 && this.#ports.isOn()) this.#speakSoon()
+    if (hasExpired) this.#ports.changed()
+    const isDue = now - this.#sentAt >= presenceRenewMs
+    if (isDue && this.#local.size > 0 && this.#ports.isOn()) this.#sendSoon()
   }
 
-  #speakSoon(): void {
-    for (const id of this.#ports.peers.online()) this.#owed.add(id)
-    this.#schedule()
+  #sendSoon(): void {
+    for (const id of this.#ports.peers.online()) this.#unsent.add(id)
+    this.#sending.request()
   }
 
-  #schedule(): void {
-    if (this.#isClosed || this.#stopGap !== null) return
-    const { clock } = this.#ports
-    const wait = Math.max(0, this.#spokeAt + presenceGapMs - clock.now())
-    this.#stopGap = clock.after(wait, () => {
-      this.#stopGap = null
-      this.#speak()
-    })
-  }
-
-  #speak(): void {
-    const owed = [...this.#owed].filter((id) => !this.#speaking.has(id))
-    if (owed.length === 0) return
-    this.#spokeAt = this.#ports.clock.now()
+  #send(): void {
+    const due = [...this.#unsent].filter((id) => !this.#inFlight.has(id))
+    if (due.length === 0) return
+    this.#sentAt = this.#ports.clock.now()
     const body = { places: this.#ports.isOn() ? this.#localPresence() : [] }
-    for (const id of owed) {
-      this.#owed.delete(id)
-      this.#speaking.add(id)
+    for (const id of due) {
+      this.#unsent.delete(id)
+      this.#inFlight.add(id)
       // A failure needs no retry: the renewal repeats the message before it expires.
       void this.#ports.peers.request(id, presenceRequest, body, responseTimeoutMs).then(() => {
-        this.#speaking.delete(id)
-        if (this.#owed.has(id)) this.#schedule()
+        this.#inFlight.delete(id)
+        if (this.#unsent.has(id)) this.#sending.request()
       })
     }
   }

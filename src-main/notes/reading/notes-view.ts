@@ -1,7 +1,4 @@
-/**
- * The notes as this device shows them: the applied state with the pending commands on top. Over 300 lines, because list, page
- * and search must combine the two in the same way.
- */
+/** The notes as this device shows them: the applied state with the pending commands on top. */
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
@@ -94,21 +91,19 @@ export class NotesView {
   /** Null: there is no such note (any more). */
   summary(id: NoteId, group = this.#ports.group()): NoteSummary | null {
     const note = this.#ports.state().notes.get(id) ?? null
-    const document = this.#ports.documents.get(id)
-    const pending = document?.pending.commands.length ?? 0
+    const document = this.#ports.documents.pending(id)
     const summary =
-      document !== undefined && pending > 0
-        ? this.#draftSummary(document, group)
-        : note && this.#noteSummary(note, group)
+      document === null
+        ? note && this.#noteSummary(note, group)
+        : this.#draftSummary(document, group)
     const inlineTags = this.#ports.inlineTags(id)
     return summary === null || inlineTags.length === 0 ? summary : { ...summary, inlineTags }
   }
 
   /** What was set on a note, with pending edits. Unlike a summary, it does not parse the text. Null: there is no such note. */
   metadata(id: NoteId): NoteMetadata | null {
-    const document = this.#ports.documents.get(id)
-    if (document === undefined || document.pending.commands.length === 0)
-      return this.#ports.state().notes.get(id) ?? null
+    const document = this.#ports.documents.pending(id)
+    if (document === null) return this.#ports.state().notes.get(id) ?? null
     const draft = draftOfDocument(document)
     return draft?.purged ? null : draft
   }
@@ -120,13 +115,8 @@ export class NotesView {
 
   /** As a window shows them, newest first by `updatedAt`, then by id. */
   all(): NoteSummary[] {
-    const summaries: NoteSummary[] = []
     const group = { ...this.#ports.group(), debounced: this.#ports.debounced }
-    for (const id of this.#ids()) {
-      const summary = this.summary(id, group)
-      if (summary !== null) summaries.push(summary)
-    }
-    return summaries.sort(byAge)
+    return [...this.#ids()].flatMap((id) => this.summary(id, group) ?? []).sort(byAge)
   }
 
   /** The top of the list as a window shows it first, of these notes or of all: pinned ones, then the newest. */
@@ -169,11 +159,11 @@ export class NotesView {
     // Title, preview and durability are worked out for the notes of this page alone: there may be ten thousand others.
     const group = this.#ports.group()
     const notes: NoteSummary[] = []
-    const places =
+    const keys =
       conditions.length > 0
         ? this.searchIndex.matches(conditions, after, matches)
         : this.#listKeysAfter(after, matches)
-    for (const { id } of places) {
+    for (const { id } of keys) {
       const note = this.summary(id, group)
       if (note === null) continue
       if (notes.length === request.limit) return ok({ notes, cursor: cursorAfter(notes) })
@@ -186,9 +176,8 @@ export class NotesView {
   detail(id: NoteId): Omit<NoteDetail, 'files'> | null {
     const summary = this.summary(id)
     if (summary === null) return null
-    const body = this.#textOf(id)
-    const document = this.#ports.documents.get(id)
-    const draft = summary.pending > 0 ? (document?.text ?? null) : null
+    const body = loadedNote(this.#ports.state(), id)?.body ?? ''
+    const draft = this.#ports.documents.pending(id)?.text ?? null
     return { summary, body, draft, pending: summary.pending }
   }
 
@@ -222,16 +211,12 @@ export class NotesView {
     }
   }
 
-  #textOf(id: NoteId): string {
-    return loadedNote(this.#ports.state(), id)?.body ?? ''
-  }
-
   #noteSummary(note: HeldNote, group: NotesGroup): NoteSummary {
     const { id, rev, index, title, tags, trashed, fields, createdAt, updatedAt } = note
     const head = this.#head(note)
     const durability = this.#durability(id, { index, pending: 0 }, group)
-    const places = { tags, trashed, ...fieldsWithDefaults(fields) }
-    const metadata = { id, rev, index, ...places, createdAt, updatedAt, durability }
+    const filing = { tags, trashed, ...fieldsWithDefaults(fields) }
+    const metadata = { id, rev, index, ...filing, createdAt, updatedAt, durability }
     return {
       ...metadata,
       ...head,

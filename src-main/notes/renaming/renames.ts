@@ -1,6 +1,5 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
-import { type DeviceId, type NoteId, newEpoch } from '../../../src-shared/base/ids.ts'
+import { type NoteId, newEpoch } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
@@ -13,26 +12,19 @@ import { validateTag } from '../../../src-shared/notes/replicated/command-check.
 import { encodeRename } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { isSoleMember, usesFormat2 } from '../../../src-shared/notes/replicated/format.ts'
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
-import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
-import type { ApiError } from '../../requests/errors.ts'
-import { notNow } from '../../requests/errors.ts'
+import { type ApiError, notNow } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../editing/documents.ts'
 import { resendMs } from '../editing/proposer.ts'
 import { StoredList, type StoredListPorts } from '../stored-list.ts'
 import { doesNotFit } from '../writes/metadata-edit.ts'
-import type { Writes } from '../writes/writes.ts'
 import { LateArrivals, type LateArrivalsPorts } from './late-arrivals.ts'
 import { type RenameJob, renameJobSchema, renameJobsMax } from './rename-job.ts'
 
 export interface RenamesPorts extends StoredListPorts, LateArrivalsPorts {
-  readonly selfId: DeviceId
-  readonly clock: Clock
   readonly random: Random
   readonly conditions: ConditionWaiter
   readonly documents: Pick<Documents, 'get' | 'withPending'>
-  readonly writes: Pick<Writes, 'change'>
-  state(): NotesState
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
   isLed(): boolean
@@ -130,7 +122,7 @@ export class Renames {
       ...{ id, what, from, to, at: clock.wall(), seen: state().renames.at(-1)?.index ?? 0 },
       ...{ stage: 'moving', checked: applied(), visibleAt: null, knownSince: {} },
     }
-    // The oldest are dropped, and those are being watched: `whyNot` limits the others.
+    // The oldest are dropped, and those are being watched: `#renameBlocker` limits the others.
     if (!(await this.#jobs.update((jobs) => [...jobs, job].slice(-2 * renameJobsMax)))) {
       return fail(
         userError(

@@ -1,7 +1,6 @@
-import { validationMessage } from '../../../src-main/requests/validation-message.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
-import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import { type Document, scriptAuthor } from '../../../src-shared/notes/editing/document.ts'
@@ -24,6 +23,7 @@ import {
   weightOf,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import type { ApiError } from '../../requests/errors.ts'
+import { doesNotFit } from './metadata-edit.ts'
 import type { Edited, PlannedEdit } from './planned-edit.ts'
 
 /**
@@ -89,9 +89,8 @@ export function planText(
   request: { readonly baseRev: number | null; readonly body: string; readonly isLive: IsLive },
 ): Planned {
   const { baseRev, body, isLive } = request
-  if (!fitsInBytes(body, mergedBodyBytesMax)) return fail(tooLarge)
-  const error = validateText(body)
-  if (error !== null) return reject('does-not-fit', validationMessage(error))
+  const error = validateBody(body)
+  if (error !== null) return fail(error)
   let since: SinceBase | null = null
   if (baseRev !== null) {
     const base = textAt(document.note, baseRev)
@@ -100,6 +99,12 @@ export function planText(
   }
   const length = Math.max(body.length, document.text.length)
   return ok({ work: rebased, args: [document.text, body, since], length, finish: pushed })
+}
+
+export function validateBody(body: string): ApiError | null {
+  if (!fitsInBytes(body, mergedBodyBytesMax)) return tooLarge
+  const error = validateText(body)
+  return error === null ? null : doesNotFit(error)
 }
 
 /** Null if the screen shows the base. */
@@ -135,7 +140,7 @@ export function pushed(document: Document, edit: Rebased, at: string): Edited {
   if (after.ok) return after
   if (after.error.kind === 'too-large') return fail(tooLarge)
   const reason = after.error.kind === 'refused' ? after.error.reason : after.error.kind
-  return reject('does-not-fit', validationMessage(reason))
+  return fail(doesNotFit(reason))
 }
 
 function baseUnknown(document: Document, baseRev: number): Outcome<never, ApiError> {
@@ -149,9 +154,6 @@ function baseUnknown(document: Document, baseRev: number): Outcome<never, ApiErr
   )
 }
 
-function reject(
-  kind: ApiError['kind'],
-  text: Text,
-): { readonly ok: false; readonly error: ApiError } {
+function reject(kind: ApiError['kind'], text: string): Outcome<never, ApiError> {
   return fail(userError(kind, text))
 }

@@ -1,6 +1,5 @@
 /** Edits of everything but a note's text. */
 
-import { validationMessage } from '../../../src-main/requests/validation-message.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import type { TagsEdit } from '../../../src-shared/ipc/contract.ts'
@@ -10,12 +9,13 @@ import {
   type MetadataEdit,
 } from '../../../src-shared/notes/editing/metadata-edits.ts'
 import { settingsOf } from '../../../src-shared/notes/fields.ts'
-import type { ApiError } from '../../requests/errors.ts'
-import { noSuchNote } from '../../requests/errors.ts'
+import type { FieldSetting } from '../../../src-shared/notes/replicated/field-map.ts'
+import { type ApiError, noSuchNote } from '../../requests/errors.ts'
+import { validationMessage } from '../../requests/validation-message.ts'
 import type { Edited } from './planned-edit.ts'
 import type { EditNote } from './write-requests.ts'
 
-/** Atomic: if one wish is refused, none is applied. */
+/** Atomic: if one edit is refused, none is applied. */
 export function withMetadataEdits(
   document: Document,
   edits: readonly MetadataEdit[],
@@ -34,12 +34,12 @@ export function withMetadataEdits(
 export function metadataEditsOf(document: Document, request: EditNote): readonly MetadataEdit[] {
   const edits: MetadataEdit[] = []
   if (request.title !== undefined) edits.push({ kind: 'title', title: request.title })
-  for (const setting of settingsOf(request)) edits.push({ kind: 'set', ...setting })
+  edits.push(...settingsOf(request).map(settingEdit))
   if (request.tags !== undefined) {
     const edit = 'add' in request.tags ? request.tags : retagged(document, request.tags)
     edits.push({ kind: 'tags', ...edit })
   }
-  // Dates come last, because every other wish sets `updatedAt` to now.
+  // Dates come last, because every other edit sets `updatedAt` to now.
   const { createdAt, updatedAt } = request
   if ((createdAt ?? updatedAt) !== undefined) {
     const dates = {
@@ -49,6 +49,10 @@ export function metadataEditsOf(document: Document, request: EditNote): readonly
     edits.push({ kind: 'dates', ...dates })
   }
   return edits
+}
+
+export function settingEdit(setting: FieldSetting): MetadataEdit & { kind: 'set' } {
+  return { kind: 'set', ...setting }
 }
 
 function retagged(document: Document, after: readonly string[]): TagsEdit {

@@ -1,14 +1,12 @@
 /** Edits that name no revision, and so also work on a note with pending edits or after many changes. */
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import { trimConflictRecord } from '../../../src-shared/notes/editing/merge-offline.ts'
 import { revAfter, withoutSides } from '../../../src-shared/notes/editing/queue.ts'
 import { type RebasedFile, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import { validateText } from '../../../src-shared/notes/replicated/command-check.ts'
-import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
-import { pushed, tooLarge } from './based-edit.ts'
+import { pushed, validateBody } from './based-edit.ts'
 import { doesNotFit } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
 
@@ -20,9 +18,8 @@ export interface TextMerge {
 
 /** Plans a three-way merge of `body` into the current text. Where both changed one passage, both versions are kept. */
 export function planMerge(document: Document, { base, body }: TextMerge, baseRev: number | null) {
-  if (!fitsInBytes(body, mergedBodyBytesMax)) return fail(tooLarge)
-  const error = validateText(body)
-  if (error !== null) return fail(doesNotFit(error))
+  const error = validateBody(body)
+  if (error !== null) return fail(error)
   const args: Parameters<typeof rebasedFile> = [document.text, { base, text: body }]
   const length = Math.max(body.length, document.text.length)
   return ok({ work: rebasedFile, args, length, finish: pushingMerge(baseRev) })

@@ -11,19 +11,23 @@ import type { Creation } from '../../../src-shared/notes/editing/opening.ts'
 import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
 import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
 import { DiskFailed } from '../../disk/disk.ts'
-import type { ApiError } from '../../requests/errors.ts'
-import { noSuchNote } from '../../requests/errors.ts'
+import { type ApiError, noSuchNote } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../editing/documents.ts'
-import type { Fate, OpenNote, Waiter } from '../editing/open-note.ts'
+import { type Fate, lastSeqOf, type OpenNote, type Waiter } from '../editing/open-note.ts'
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
 import { doesNotFit, metadataEditsOf, withMetadataEdits } from './metadata-edit.ts'
 import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
 import { notPurged, notSaved, unreadable } from './write-errors.ts'
-import type { ChangeText, EditNote, PutText, Written } from './write-requests.ts'
-import { reviewedElsewhere } from './write-requests.ts'
+import {
+  type ChangeText,
+  type EditNote,
+  type PutText,
+  reviewedElsewhere,
+  type Written,
+} from './write-requests.ts'
 
 export interface WritesPorts {
   readonly documents: Documents
@@ -197,49 +201,39 @@ export class Writes {
     // A write that repeats a pending one waits for it: the group does not have it yet.
     if (isSame && document.pending.commands.length === 0) {
       documents.letGo(open)
-      return ok(standing(document))
+      const { noteId: id, note } = document
+      return ok({ state: 'applied', id, rev: note?.rev ?? 0, index: note?.index ?? 0 })
     }
-    const waiting = this.#wait(open, document)
+    let fate: Fate | null = null
+    let onSettled = (): void => undefined
+    const waiter: Waiter = {
+      seq: lastSeqOf(document),
+      settle: (result) => {
+        fate = result
+        onSettled()
+      },
+    }
+    // Without a command, the note was purged before it was ever sent.
+    if (waiter.seq === 0) fate = { kind: 'applied', rev: 0, index: 0 }
+    else open.waiters.add(waiter)
     try {
       await documents.edit(open, document)
     } catch {
-      open.waiters.delete(waiting.waiter)
+      open.waiters.delete(waiter)
       return fail(notSaved) // the proposer has reported the error
     }
-    const fate = await waiting.fate(wait.ms)
-    open.waiters.delete(waiting.waiter)
-    documents.letGo(open)
-    return writeResult(document, fate)
-  }
-
-  #wait(
-    open: OpenNote,
-    document: Document,
-  ): { readonly waiter: Waiter; fate(ms: number): Promise<Fate | null> } {
-    let known: Fate | null = null
-    let notify: (fate: Fate | null) => void = () => undefined
-    const seq = document.pending.commands.at(-1)?.seq ?? 0
-    const waiter: Waiter = {
-      seq,
-      settle: (fate) => {
-        known = fate
-        notify(fate)
-      },
-    }
-    if (seq === 0)
-      known = { kind: 'applied', rev: 0, index: 0 } // the note was purged before it was ever sent
-    else open.waiters.add(waiter)
-    const fate = (ms: number): Promise<Fate | null> => {
-      if (known !== null || ms <= 0) return Promise.resolve(known)
-      return new Promise((resolve) => {
-        const stopClock = this.#ports.clock.after(ms, () => resolve(null))
-        notify = (result) => {
+    if (fate === null && wait.ms > 0) {
+      await new Promise<void>((resolve) => {
+        const stopClock = this.#ports.clock.after(wait.ms, resolve)
+        onSettled = () => {
           stopClock()
-          resolve(result)
+          resolve()
         }
       })
     }
-    return { waiter, fate }
+    open.waiters.delete(waiter)
+    documents.letGo(open)
+    return writeResult(document, fate)
   }
 }
 
@@ -257,12 +251,6 @@ export function woken(
       return writeBlocker() ?? unreadable
     },
   )
-}
-
-/** The response to a write that changes nothing. */
-function standing(document: Document): Written {
-  const { noteId, note } = document
-  return { state: 'applied', id: noteId, rev: note?.rev ?? 0, index: note?.index ?? 0 }
 }
 
 function writeResult(document: Document, fate: Fate | null): Result {

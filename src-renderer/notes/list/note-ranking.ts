@@ -1,8 +1,8 @@
 /** Ranks notes by title and alias for the quick switcher. It runs in the window, so Enter never acts on an outdated list. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import { keepBest, nameRanker, searchForm } from '../../../src-shared/links/name-ranking.ts'
-import { byAge } from '../../../src-shared/notes/list-order.ts'
+import { nameRanker, searchForm } from '../../../src-shared/links/name-ranking.ts'
+import { byAge, keepBest } from '../../../src-shared/notes/list-order.ts'
 
 export interface RankedNote {
   readonly note: NoteSummary
