@@ -228,6 +228,23 @@ test('formulas and diagrams load when first met, and show source and preview und
   await expect(diagram).toHaveAttribute('src', /Flour/)
 })
 
+test('formulas below the screen are drawn without scrolling, and a wide one scrolls sideways', async ({
+  editor,
+  page,
+}) => {
+  const sums = Array.from({ length: 14 }, (_, at) => `$$\n\\sum_{i=0}^{${at}} i\n$$\n\n`).join('')
+  await editor.open(`Top\n\n$$\n${'a+'.repeat(90)}z\n$$\n\n${sums}End`)
+  const formulas = page.locator('.md-formula')
+  await expect(formulas.last()).not.toBeInViewport()
+  await expect(page.locator('.md-formula:not(:has(.katex))')).toHaveCount(0)
+  await expect(formulas.first()).toHaveAttribute('tabindex', '0')
+  expect(
+    await formulas.first().evaluate((box) => box.scrollWidth / box.clientWidth),
+  ).toBeGreaterThan(2)
+  await editor.content.press('Control+End')
+  await expect(editor.line('End')).toBeInViewport()
+})
+
 test('bad maths, a bad diagram and unsafe HTML show their source and leave the note whole', async ({
   editor,
   page,

@@ -33,28 +33,37 @@ const filePorts = Facet.define<EmbeddedFilesPorts, EmbeddedFilesPorts | undefine
 export function embeddedFiles(ports: EmbeddedFilesPorts): Extension {
   const redrawing = ViewPlugin.define((view) => ({
     update: ({ viewportMoved, transactions }) => {
-      if (viewportMoved || transactions.some(isRedrawRequested)) preloadAbove(view, ports)
+      if (viewportMoved || transactions.some(isRedrawRequested)) preloadAround(view, ports)
     },
     destroy: ports.store.subscribe(() => requestRedraw(view)),
   }))
   return [filePorts.of(ports), redrawing]
 }
 
-/** How far above the viewport pictures are loaded, in UTF-16 units, and how many at most. */
+/** How far beyond each end of the viewport pictures are loaded, in UTF-16 units, and how many at most. */
 const preloadLength = 4_000
-const preloadedMax = 8
+const preloadedMax = 12
 
-/** A picture that got its size only after it has scrolled in from above would push the text down. */
-function preloadAbove({ state, viewport }: EditorView, { store }: EmbeddedFilesPorts): void {
+function embedsBetween(state: EditorState, from: number, to: number): readonly SyntaxNode[] {
   const embeds: SyntaxNode[] = []
   syntaxTree(state).iterate({
-    from: Math.max(0, viewport.from - preloadLength),
-    to: viewport.from,
+    from,
+    to,
     enter: (cursor) => {
       if (cursor.name === 'Image' || cursor.name === 'WikiEmbed') embeds.push(cursor.node)
     },
   })
-  for (const embed of embeds.slice(-preloadedMax)) {
+  return embeds
+}
+
+/**
+ * A picture that got its size only after it has scrolled in from above would push the text down. One below that is not looked up
+ * yet would be drawn twice while the user scrolls.
+ */
+function preloadAround({ state, viewport }: EditorView, { store }: EmbeddedFilesPorts): void {
+  const above = embedsBetween(state, Math.max(0, viewport.from - preloadLength), viewport.from)
+  const below = embedsBetween(state, viewport.to, viewport.to + preloadLength)
+  for (const embed of [...above.slice(-preloadedMax), ...below.slice(0, preloadedMax)]) {
     const link = linkOf(state, embed)
     const file = link === null ? null : fileOf(state, link)
     const url =

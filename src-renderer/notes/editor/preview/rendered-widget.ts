@@ -1,6 +1,7 @@
 import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import type { BlockDraw } from './construct.ts'
+import { fillInTime } from './deferred-fill.ts'
 import { element, enterOnClick, PropsWidget } from './widgets.ts'
 
 /** How one kind of source becomes a picture of itself. */
@@ -39,7 +40,8 @@ export class RenderedWidget extends PropsWidget<RenderedProps> {
     if (offset === null) box.classList.add('md-preview')
     else enterOnClick(view, box, () => offset)
     if (this.props.renderer.usualHeight > 0) box.style.minHeight = `${this.estimatedHeight}px`
-    this.#fill(box, view)
+    if (offset === null || this.props.renderer.usualHeight < 0) this.#fill(box, view)
+    else fillInTime(view, box, () => this.#fill(box, view))
     return box
   }
 
