@@ -1,4 +1,4 @@
-import { syntaxTree } from '@codemirror/language'
+import { forceParsing, syntaxTree } from '@codemirror/language'
 import type { EditorView } from '@codemirror/view'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { asUndoGroup } from '../undo-groups.ts'
@@ -69,5 +69,7 @@ function toggle(view: EditorView, at: number): boolean {
   const [from, to] = [box.from + 1, box.to - 1]
   const insert = view.state.sliceDoc(from, to) === ' ' ? 'x' : ' '
   view.dispatch(asUndoGroup(view.state, { from, to, insert }, false))
+  // On a busy machine the parser would finish later, and the line that is drawn then would lose the focus.
+  forceParsing(view)
   return true
 }
