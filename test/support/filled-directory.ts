@@ -20,6 +20,8 @@ export interface Filling {
   /** In all: one for each note, the rest are edits. */
   readonly entries: number
   readonly charsPerNote: number
+  /** Leaves all entries in the log, as a device does that has not written their history yet. */
+  readonly hasNoSnapshot?: boolean
 }
 
 /** Entries on their way at once. */
@@ -51,6 +53,7 @@ export async function fillDirectory(dataDir: string, filling: Filling): Promise<
     nonce: random.bytes(8),
     confState,
     applied: 0,
+    ...(filling.hasNoSnapshot && { snapshotLimits: { entries: Infinity, bytes: Infinity } }),
   })
   replica.start()
   await reached(replica, 1)

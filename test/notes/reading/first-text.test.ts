@@ -4,7 +4,7 @@ import { withDisk } from '../../../src-main/host/node-disk.ts'
 import { copiedLengthMax, readOneText } from '../../../src-main/notes/reading/first-text.ts'
 import { snapshotBytes } from '../../../src-main/replica/snapshots.ts'
 import { applied, Household, value, wait } from '../../app/support/devices.ts'
-import { fillDirectory } from '../../support/filled-directory.ts'
+import { fillDirectory, noteIdAt } from '../../support/filled-directory.ts'
 
 const house = new Household()
 afterAll(() => house.close())
@@ -73,13 +73,14 @@ test('a text whose edits would copy more than `copiedLengthMax` waits for the fu
   })
 })
 
-test('every text waits for the full start while the log is longer than the snapshot threshold', async () => {
+test.each([
+  ['is served', 'below', 15, expect.stringMatching(/^# Note 0\n/)],
+  ['waits for the full start', 'above', 16, null],
+])('a text %s while the log is %s the snapshot threshold', async (_what, _where, notes, text) => {
   const dataDir = await house.newDir()
-  const device = await house.start('Laptop', dataDir)
-  const { id } = applied(await device.notes.create({ body: 'first' }, wait))
-  const bytes = Buffer.from('x'.repeat(snapshotBytes / 2_048))
-  const files = Array.from({ length: 2_048 }, (_, n) => ({ path: `${n}.md`, bytes }))
-  value(await device.transfer.importFiles({ run: '1', source: '' }, files))
-  await house.stop(device)
-  await withDisk(dataDir, async (disk) => expect(await readOneText(disk, device.id, id)).toBeNull())
+  const charsPerNote = snapshotBytes / 16
+  await fillDirectory(dataDir, { notes, entries: notes, charsPerNote, hasNoSnapshot: true })
+  await withDisk(dataDir, async (disk) =>
+    expect(await readOneText(disk, '1', noteIdAt(0))).toEqual(text),
+  )
 })
