@@ -80,16 +80,15 @@ export function addFileAt(world: World, member: Member): void {
   const { dice } = world
   const bytes = picture(dice.below(picturesMax))
   const name = dice.pick(names)
-  const home = { source: '', folder: '' }
   const hash = createHash('sha256').update(bytes).digest('hex')
   const asked = Symbol(name)
   world.added.waiting.set(asked, incarnation)
   process.attachments
-    .add(home, name, [bytes])
+    .put({ source: '', path: name }, [bytes])
     .then((added) => {
       if (!incarnation.isAlive || !added.ok) return
-      world.added.told(hash, member.id, added.value.name)
-      world.log(`${member.id} has added ${added.value.name}`)
+      world.added.told(hash, member.id, added.value.path)
+      world.log(`${member.id} has added ${added.value.path}`)
     })
     .catch((error: unknown) => {
       if (!(error instanceof DiskFailed))
