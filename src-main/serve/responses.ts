@@ -1,4 +1,3 @@
-import { ReadableStream as NodeReadableStream } from 'node:stream/web'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
 import type { ApiError } from '../requests/errors.ts'
@@ -25,7 +24,20 @@ export function written(result: Outcome<Written, ApiError>, status: 200 | 201 = 
   return json({ id, rev, index: write.index }, write.isRepeat ? 200 : status)
 }
 
-/** Wraps the bytes as a response body, with backpressure. */
+/**
+ * Wraps the bytes as a response body, with backpressure. Unlike `ReadableStream.from`, this reads the first chunk at once: a
+ * generator that has not started skips its `finally` when it is cancelled.
+ */
 export function streamed(bytes: AsyncIterable<Uint8Array>): ReadableStream<Uint8Array> {
-  return NodeReadableStream.from(bytes) as ReadableStream<Uint8Array>
+  const iterator = bytes[Symbol.asyncIterator]()
+  return new ReadableStream({
+    async pull(controller) {
+      const next = await iterator.next()
+      if (next.done) controller.close()
+      else controller.enqueue(next.value)
+    },
+    async cancel() {
+      await iterator.return?.()
+    },
+  })
 }
