@@ -64,7 +64,7 @@ async function renameNotebook(parts: RenameParts, change: NameChange, wait: Wait
     if (renamed.ok) notes = renamed.value.notes
     return renamed
   }
-  const moved = await parts.links.renames.change(moves, { write })
+  const moved = await parts.links.renames.change(moves, { write, moved: moves[0]?.id })
   if (!moved.ok) return moved
   return ok({ notes, index: await appliedAt(parts, [...notes, ...moved.value.updated], wait) })
 }

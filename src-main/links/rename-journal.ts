@@ -33,6 +33,7 @@ const metadataEditSchema = z.union([
 const schema = z.object({
   version: z.literal([1, version]),
   tag: z.object({ from: z.string(), to: z.string() }).optional(),
+  witness: z.object({ id, filing: z.string() }).optional(),
   changes: z.array(
     z.object({
       id,
@@ -82,10 +83,14 @@ export class RenameJournal {
     return entries
   }
 
-  async begin({ tag, changes, repairs }: RenamePlan): Promise<number> {
+  async begin({ tag, witness, changes, repairs }: RenamePlan): Promise<number> {
     const number = ++this.#last
     await makeDurableDir(this.#disk, renamesDir)
-    await replaceFile(this.#disk, begun(number), writeJson({ version, tag, changes, repairs }))
+    await replaceFile(
+      this.#disk,
+      begun(number),
+      writeJson({ version, tag, witness, changes, repairs }),
+    )
     return number
   }
 

@@ -60,6 +60,8 @@ export interface Repair {
   readonly rewrites: readonly LinkRewrite[]
   /** Saves a second parse if the text is still this one. */
   readonly ready?: { readonly text: string; readonly edits: readonly Edit[] }
+  /** Replaces `repairEdits`, which has to guess whether a text was rewritten already. Not used after a crash. */
+  editsOf?(text: string): readonly Edit[]
 }
 
 export interface TagChange {
@@ -70,6 +72,8 @@ export interface TagChange {
 export interface RenamePlan {
   /** Present if the repairs rename a tag. */
   readonly tag?: TagChange | undefined
+  /** A note that the rename of a tag or a notebook moves, with its `filingOf` before. It tells whether the rename has begun. */
+  readonly witness?: { readonly id: NoteId; readonly filing: string } | undefined
   readonly changes: readonly NameChange[]
   readonly repairs: readonly Repair[]
 }
@@ -124,6 +128,11 @@ export async function planRename(
       : { naming: { title: note.explicitTitle, isRenamed: note.fields[renamedField] === true } }),
   }))
   return { changes, repairs, undo }
+}
+
+/** A note's notebook and property tags, for comparison. */
+export function filingOf(note: ReadNote | null): string {
+  return JSON.stringify([note?.fields.notebook, note?.tags.toSorted()])
 }
 
 /** The repairs that take these back. */

@@ -11,9 +11,11 @@ import { isUnderTag } from '../../src-shared/notes/scope.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { withMetadataEdits } from '../notes/writes/metadata-edit.ts'
 import type { Edit } from '../notes/writes/planned-edit.ts'
+import { notSaved } from '../notes/writes/write-errors.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { JournalEntry, RenameJournal } from './rename-journal.ts'
 import {
+  filingOf,
   type NameChange,
   type PlanPorts,
   planRename,
@@ -78,14 +80,15 @@ export class RenameRunner {
     return result
   }
 
-  /** Call in turn. `write` makes the change itself, in place of the plan's notebooks. If it is refused, nothing else is done. */
-  async run(planned: RenamePlan, write?: () => Promise<Done>): Promise<Updated> {
-    const { journal, writeBlocker } = this.#ports
+  /** Call in turn. `write` makes the change itself, in place of the plan's notebooks. If it is refused, nothing else is done. `moved`: see `RenamePlan.witness`. */
+  async run(planned: RenamePlan, write?: () => Promise<Done>, moved?: NoteId): Promise<Updated> {
+    const { journal, notes, writeBlocker } = this.#ports
     const error = writeBlocker()
     if (error !== null) return fail(error)
     // What is kept holds no text.
     const plan = {
       ...planned,
+      witness: moved === undefined ? undefined : { id: moved, filing: filingOf(notes.note(moved)) },
       repairs: planned.repairs.map(({ id, rewrites }) => ({ id, rewrites })),
     }
     // Without the file a crash leaves some links unrepaired, and former names keep those working.
@@ -95,9 +98,10 @@ export class RenameRunner {
     const named = own.ok ? await this.#name(changes, write !== undefined) : own
     const updated = named.ok ? await this.#repair(planned.repairs) : named
     if (number === null) return updated
+    const isRefused = !own.ok && own.error !== notSaved
     if (updated.ok) await this.#saved({ number, plan, isSaved: false })
     // What the disk did not take is made at the next start.
-    else if (updated.error.kind !== 'stopped') await this.#onDisk(journal.end(number))
+    else if (isRefused || !isStopped(updated)) await this.#onDisk(journal.end(number))
     return updated
   }
 
@@ -122,10 +126,11 @@ export class RenameRunner {
     const updated: NoteId[] = []
     const slice = this.#ports.slices()
     const writing: Promise<Done>[] = []
-    for (const { id, rewrites, ready } of repairs) {
+    for (const { id, rewrites, ready, editsOf } of repairs) {
       const edit: Edit = (document, at) => {
         const { text } = document
-        const edits = ready?.text === text ? ready.edits : repairEdits(text, rewrites)
+        const edits =
+          ready?.text === text ? ready.edits : (editsOf?.(text) ?? repairEdits(text, rewrites))
         const after = withTextEdits(document, edits, at)
         if (!after.ok || after.value === document) return after
         updated.push(id)
@@ -135,22 +140,27 @@ export class RenameRunner {
       writing.push(this.#ports.write(id, edit))
       await slice()
     }
-    // A note that is gone or full keeps its link, which the former name serves.
-    for (const result of await Promise.all(writing)) {
-      if (!result.ok && result.error.kind === 'stopped') return result
-    }
-    return ok(updated)
+    const failures = (await Promise.all(writing)).filter((result) => !result.ok)
+    // A note that is full keeps its link, which the former name serves. A tag has no former name.
+    const isTag = repairs.some(({ rewrites }) => rewrites[0]?.before[0] === 'tag')
+    const missed = failures.find(({ error }) => isTag && error.kind !== 'not-found')
+    return failures.find(isStopped) ?? missed ?? ok(updated)
   }
 
   async #continue(entry: JournalEntry): Promise<void> {
     if (!entry.isSaved) {
-      const { changes, repairs, tag } = entry.plan
-      // The crash may have come before the properties were renamed. A rename within the tag's own tree must not be repeated.
+      const { changes, repairs, tag, witness } = entry.plan
+      // The rename was refused, or the crash came before it was saved: nothing has changed.
+      if (witness && witness.filing === filingOf(this.#ports.notes.note(witness.id))) {
+        await this.#onDisk(this.#ports.journal.end(entry.number))
+        return
+      }
+      // Without a witness, the properties may not be renamed yet. A rename within the tag's own tree must not be repeated.
       const isRepeatable = tag && !isUnderTag(tag.to, tag.from) && !isUnderTag(tag.from, tag.to)
-      if (isRepeatable && !(await this.#ports.retag(tag)).ok) return
+      if (!witness && isRepeatable && !(await this.#ports.retag(tag)).ok) return
       const isDue = ({ id, from, to }: NameChange) => this.#isAt(id, from) || this.#isAt(id, to)
       const named = await this.#name(changes.filter(isDue))
-      if (!named.ok || !(await this.#repair(repairs)).ok) return
+      if (!named.ok || isStopped(await this.#repair(repairs))) return
     }
     await this.#saved(entry)
   }
@@ -206,6 +216,10 @@ export class RenameRunner {
       return null
     })
   }
+}
+
+function isStopped(result: Done): boolean {
+  return !result.ok && result.error.kind === 'stopped'
 }
 
 function withoutNotebook(change: NameChange): NameChange {

@@ -22,6 +22,7 @@ type Result = Outcome<Renamed, ApiError>
 export interface RenameOptions extends Precedents {
   /** See `RenameRunner.run`. */
   write?(): Promise<Done>
+  readonly moved?: NoteId | undefined
   /** Replaces the usual undo, which reverses the requests. */
   undo?(requests: readonly NameRequest[], precedents: Precedents): Promise<Result>
 }
@@ -86,7 +87,7 @@ export class Renames {
 
   async #run(requests: readonly NameRequest[], options: RenameOptions): Promise<Result> {
     const { undo: reverse, ...plan } = await planRename(this.#ports, requests, options)
-    const updated = await this.#runner.run(plan, options.write)
+    const updated = await this.#runner.run(plan, options.write, options.moved)
     if (!updated.ok) return updated
     const preferred = undoing(plan.repairs)
     const isMove = reverse.every(({ notebook }) => notebook !== undefined)

@@ -3,9 +3,10 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
-import { isInlineTag, planTagRename } from '../../src-shared/links/inline-tags.ts'
+import { isInlineTag, planTagRename, tagEdits } from '../../src-shared/links/inline-tags.ts'
 import { detached } from '../../src-shared/links/note-links.ts'
-import { isUnderTag } from '../../src-shared/notes/scope.ts'
+import { renamedName } from '../../src-shared/notes/replicated/renaming.ts'
+import { isSameName, isUnderTag } from '../../src-shared/notes/scope.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { type PlanPorts, type Repair, type TagChange, undoing } from './rename-plan.ts'
 import type { Done, RenameRunner, Updated } from './rename-runner.ts'
@@ -51,13 +52,15 @@ export class TagRenames {
     if (ids.length === 0) return write()
     return this.#runner.inTurn(async () => {
       const slice = this.#ports.slices()
+      const editsOf = (text: string) => tagEdits(text, planTagRename(text, from, to))
       const repairs: Repair[] = []
       for (const id of ids) {
         const text = (await this.#ports.notes.text(id)) ?? ''
-        repairs.push({ id, rewrites: detached(planTagRename(text, from, to)) })
+        repairs.push({ id, rewrites: detached(planTagRename(text, from, to)), editsOf })
         await slice()
       }
-      const updated = await this.#runner.run({ tag: { from, to }, changes: [], repairs }, write)
+      const tag = { from, to }
+      const updated = await this.#runner.run({ tag, changes: [], repairs }, write, this.#moved(tag))
       if (updated.ok) this.#undo = undoing(repairs)
       return updated
     })
@@ -65,8 +68,19 @@ export class TagRenames {
 
   /** Restores the tags that the latest rename rewrote, in their own spelling. */
   undo(): Promise<Updated> {
-    const repairs = this.#undo
+    const repairs = this.#undo.map((repair) => ({
+      ...repair,
+      editsOf: (text: string) => tagEdits(text, repair.rewrites),
+    }))
     this.#undo = []
     return this.#runner.inTurn(() => this.#runner.run({ changes: [], repairs }))
+  }
+
+  /** A note whose property tags the rename changes. */
+  #moved(change: TagChange): NoteId | undefined {
+    const { index, notes } = this.#ports
+    const isRenamed = (tag: string) => renamedName(tag, change, isSameName) !== tag
+    const ids = [...index.all()].map(({ names }) => names.id)
+    return ids.find((id) => notes.note(id)?.tags.some(isRenamed))
   }
 }

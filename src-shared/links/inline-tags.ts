@@ -1,5 +1,6 @@
 /** Renames the `#tags` in a text. */
 
+import type { Edit } from '../markdown/edits.ts'
 import { tagsOf } from '../markdown/tags.ts'
 import { isUnderTag } from '../notes/scope.ts'
 import { type LinkRewrite, tagSitesOf } from './link-repair.ts'
@@ -21,5 +22,15 @@ export function planTagRename(text: string, from: string, to: string): readonly 
     if (!isRenamed && !isUnderTag(name, to)) return []
     const after = isRenamed ? [to, ...name.split('/').slice(depth)].join('/') : name
     return { before, after: ['tag', after, null], target: null, around }
+  })
+}
+
+/** Applies each rewrite to one tag, in order. Tags beyond those that the plan lists stay. */
+export function tagEdits(text: string, plan: readonly LinkRewrite[]): readonly Edit[] {
+  const waiting = [...plan]
+  return tagsOf(text).flatMap(({ name, from, to }) => {
+    const at = waiting.findIndex(({ before }) => before[1] === name)
+    const after = at < 0 ? name : (waiting.splice(at, 1)[0]?.after[1] ?? name)
+    return after === name ? [] : { from: from + 1, to, insert: after }
   })
 }

@@ -107,8 +107,9 @@ export function repairEdits(text: string, plan: readonly LinkRewrite[]): readonl
 
 function editsOf(sites: readonly Site[], plan: readonly LinkRewrite[]): readonly Edit[] {
   const rewrites = matched(sites, plan, 'before')
-  // A link that was copied meanwhile follows the last of its kind.
-  const last = new Map(plan.map((each) => [keyOf(each.before), each]))
+  // A link that was copied meanwhile follows the last of its kind. A further tag is the user's own.
+  const links = plan.filter(({ before }) => before[0] !== 'tag')
+  const last = new Map(links.map((each) => [keyOf(each.before), each]))
   return sites.flatMap((site) => {
     const { link, written } = site
     const [, path, label] = (rewrites.get(site) ?? last.get(keyOf(written)))?.after ?? written

@@ -1,6 +1,9 @@
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
+import { RenameJournal } from '../../src-main/links/rename-journal.ts'
+import { RenameRunner } from '../../src-main/links/rename-runner.ts'
+import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import { applied, Household, until, value, wait } from '../app/support/devices.ts'
 
 let house = new Household()
@@ -56,4 +59,86 @@ test('a tag rename stores its plan before it edits a text', async () => {
   expect(await device.links.text(id)).toBe('#p/x #p/x/x')
   // The folder is made for the first plan.
   expect(readdirSync(dir)).toContain('renames')
+})
+
+test.each([
+  ['tag', 'too-large', false],
+  ['tag', 'not-now', false],
+  ['tag', 'not-found', true],
+  ['wiki', 'too-large', true],
+])('a %s rewrite that fails with %s gives ok: %s', async (form, kind, isOk) => {
+  const runner = new RenameRunner({
+    journal: { begin: async () => null },
+    writeBlocker: () => null,
+    slices: () => async () => undefined,
+    write: async () => ({ ok: false, error: { kind } }),
+  })
+  const rewrites = [{ ...rewrite('a', 'b'), before: [form, 'a', null] }]
+  expect((await runner.run({ changes: [], repairs: [{ id: 'n', rewrites }] })).ok).toBe(isOk)
+})
+
+test('a rename that was refused, or not saved before a crash, changes nothing at the next start', async () => {
+  const dir = await house.newDir()
+  let device = await house.start('Laptop', dir)
+  const id = await create(device, { title: 'Note', body: '#a', tags: ['a'], notebook: 'Work' })
+  await create(device, { title: 'Home', body: '[[Work/Note]]' })
+  const journal = join(dir, 'renames')
+  const obstacle = join(dir, 'names/renames.json')
+  mkdirSync(obstacle, { recursive: true })
+  // Keeps the plans, as a crash would.
+  const end = vi.spyOn(RenameJournal.prototype, 'end')
+  const changes = [
+    { what: 'tag', from: 'a', to: 'b' },
+    { what: 'tag', from: 'a', to: 'a/b' },
+    { what: 'notebook', from: 'Work', to: 'Job' },
+  ]
+  expect((await device.notes.renameAll(changes[0], wait)).error.kind).toBe('stopped')
+  expect(readdirSync(journal)).toEqual([])
+  end.mockResolvedValue(undefined)
+  for (const change of changes) expect((await device.notes.renameAll(change, wait)).ok).toBe(false)
+  end.mockRestore()
+  expect(readdirSync(journal)).toHaveLength(3)
+  await house.stop(device)
+  rmSync(obstacle, { recursive: true })
+  device = await house.start('Laptop', dir)
+  await until('the plans to go', () => readdirSync(journal).length === 0)
+  expect(await device.links.text(id)).toBe('#a')
+  expect(await device.notes.summaries([id])).toMatchObject([{ tags: ['a'], notebook: 'Work' }])
+})
+
+test('a start rewrites the texts of a nested rename whose properties were renamed', async () => {
+  const dir = await house.newDir()
+  let device = await house.start('Laptop', dir)
+  const id = await create(device, { title: 'Note', body: '#a', tags: ['a/b'] })
+  await house.stop(device)
+  const plan = {
+    version: 2,
+    tag: { from: 'a', to: 'a/b' },
+    witness: { id, filing: '[null,["a"]]' },
+    changes: [],
+    repairs: [{ id, rewrites: [rewrite('a', 'a/b')] }],
+  }
+  mkdirSync(join(dir, 'renames'))
+  writeFileSync(join(dir, 'renames/1.json'), JSON.stringify(plan))
+  device = await house.start('Laptop', dir)
+  await until('the rename to end', () => readdirSync(join(dir, 'renames')).length === 0)
+  expect(await device.links.text(id)).toBe('#a/b')
+  expect(await device.notes.summaries([id])).toMatchObject([{ tags: ['a/b'] }])
+})
+
+test('undo of a tag merge restores the renamed tags in edited texts, and keeps new ones', async () => {
+  const device = await house.start('Laptop')
+  const cases = [
+    ['#a #b', '#b #b #b', '#a #b #b'],
+    ['#a #b', '#b', '#a'],
+    ['#a', '#b and #b', '#a and #b'],
+  ]
+  const ids = await Promise.all(cases.map(([body]) => create(device, { title: 'Note', body })))
+  value(await device.notes.renameAll({ what: 'tag', from: 'a', to: 'b' }, wait))
+  for (const [at, [, body]] of cases.entries()) {
+    value(await device.notes.putText(ids[at], { body, baseRev: null }, wait))
+  }
+  value(await device.links.undo(inlineTagsUndo))
+  const texts = await Promise.all(ids.map((id) => device.links.text(id)))
+  expect(texts).toEqual(cases.map(([, , undone]) => undone))
 })
