@@ -19,6 +19,7 @@ import type { Attachments } from '../attachments/attachments.ts'
 import { filesLinkedFrom } from '../export/export-files.ts'
 import type { History } from '../history/storage/history.ts'
 import type { Identity } from '../identity/identity.ts'
+import type { Links } from '../links/links.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
@@ -41,6 +42,7 @@ export interface BackupParts {
   readonly view: Pick<NotesView, 'summary'>
   readonly history: Pick<History, 'frames'>
   readonly attachments: Pick<Attachments, 'naming' | 'read' | 'stream' | 'store' | 'named'>
+  readonly links: Pick<Links, 'watchCreation'>
   writes(): Writes
 }
 
@@ -91,11 +93,15 @@ export class BackupApi {
           message('backup.no-note', 'This backup has no note {id}.', { id: unknown }),
         )
       const pending = new Map(backup.pending.map((each) => [each.noteId, each]))
+      const { links, view } = await this.#parts()
+      const missing = new Set(ids.filter((id) => view.summary(id) === null))
+      const created = links.watchCreation()
       const restored: RestoredNote[] = []
       for (const from of new Set(ids)) {
         const draft = draftOf(await backup.note(from), pending.get(from) ?? null) as NoteDraft
         restored.push({ from, id: await this.#restoreNote(backup, from, draft) })
       }
+      created(restored.filter(({ from }) => missing.has(from)).map(({ id }) => id))
       return restored
     })
     return outcomeOf(path, restoring)

@@ -15,7 +15,7 @@ import { capture, type NoteSource } from '../export/note-outlines.ts'
 import { validMetadata } from '../import/apply/note-metadata.ts'
 import { decodeText, systemLanguage, wideEncodingOf } from '../import/text/encoding.ts'
 import { datesOf, frontMatterMetadataOf } from '../import/text/front-matter-metadata.ts'
-import type { Renames } from '../links/renames.ts'
+import type { Links } from '../links/links.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
@@ -30,7 +30,7 @@ export interface MirrorParts {
   readonly source: NoteSource
   readonly attachments: Pick<Attachments, 'out' | 'put'>
   readonly view: Pick<NotesView, 'summary'>
-  readonly links: { readonly renames: Pick<Renames, 'change'> }
+  readonly links: Pick<Links, 'renames' | 'watchCreation'>
   writes(): Writes
 }
 
@@ -66,7 +66,10 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
         origin: { path, bom, imported: { source, text: textHash(text), rev: 1 } },
         ...datesOf(metadata, { modifiedAt }, clock.wall()),
       }
-      return accepted(await writes.create(note, saved)).id
+      const created = member.links.watchCreation()
+      const { id } = accepted(await writes.create(note, saved))
+      created([id])
+      return id
     },
     /** Merges the change from `base` to `text`, and takes the note out of the trash. False: it was deleted permanently. */
     async merge(id: NoteId, base: string, text: string): Promise<boolean> {

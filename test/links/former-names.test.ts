@@ -1,4 +1,6 @@
 /** Links that a rename did not rewrite, because an offline device wrote them under the old name. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { applied, Household, until, value, wait } from '../app/support/devices.ts'
 import { upload, zipOf } from '../import/exports.ts'
@@ -25,6 +27,56 @@ test.each([
       await reached(device, await idOf('Own'))
       expect(await device.links.text(await idOf('Own'))).toBe('[[Garden]]')
       return idOf('Garden')
+    },
+  ],
+  [
+    'an import in batches',
+    async (device) => {
+      const run = { run: 'one', source: 'Vault' }
+      for (const [path, text] of [
+        ['Own.md', '[[Garden]]'],
+        ['Garden.md', 'new'],
+      ]) {
+        const file = { path, bytes: Buffer.from(text), modifiedAt: null }
+        value(await device.transfer.importFiles(run, [file]))
+      }
+      const idOf = async (title) =>
+        (await device.notes.all()).find((note) => note.title === title).id
+      await reached(device, await idOf('Own'))
+      expect(await device.links.text(await idOf('Own'))).toBe('[[Garden]]')
+      return idOf('Garden')
+    },
+  ],
+  [
+    'a file in the mirror folder',
+    async (device) => {
+      const folder = await house.newDir()
+      value(await device.mirror.choose(folder))
+      writeFileSync(join(folder, 'Garden.md'), 'Garden')
+      const find = async () => (await device.notes.all()).find(({ title }) => title === 'Garden')
+      await until('the file to be read', async () => (await find()) !== undefined)
+      await until('the note to commit', async () => (await device.status()).outbox.pending === 0)
+      return (await find()).id
+    },
+  ],
+  [
+    'a note from the inbox',
+    async (device) => {
+      const id = await create(await house.start('Other'), { title: 'Only for its id' })
+      value(await device.notes.importText(id, 'Garden'))
+      await until('the note to commit', async () => (await device.status()).outbox.pending === 0)
+      return id
+    },
+  ],
+  [
+    'a note from a backup',
+    async (device) => {
+      const other = await house.start('Other')
+      const id = await create(other, { title: 'Garden' })
+      const { path } = value(await other.backup.create(await house.newDir()))
+      const [restored] = value(await device.backup.restore(path, [id]))
+      await until('the note to commit', async () => (await device.status()).outbox.pending === 0)
+      return restored.id
     },
   ],
   [

@@ -146,7 +146,9 @@ export class NotesApi {
     const isTaken = state.notes.has(id) || state.purged.has(id)
     if (isTaken || member.documents.get(id) !== undefined) return ok(null)
     const note = { title: null, body, tags: [], fields: {}, origin: null }
+    const created = member.links.watchCreation()
     await member.documents.migrate(id, { ...note, at: this.#ports.clock.wall() }, false)
+    created([id])
     return ok(null)
   }
 

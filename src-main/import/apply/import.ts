@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/contract.ts'
@@ -43,7 +44,13 @@ export class Importing {
   >()
   #scratches = 0
   /** The latest multi-part import. Its parts share one index of the existing notes. */
-  #last: { run: string; member: ImportParts; importer: NoteImporter } | null = null
+  #last: {
+    run: string
+    member: ImportParts
+    importer: NoteImporter
+    /** One watch for all parts, so that links within the import keep meaning its own notes. */
+    created(ids: readonly NoteId[]): void
+  } | null = null
 
   constructor(parts: () => Promise<ImportParts>, disk: Disk) {
     this.#parts = parts
@@ -121,7 +128,7 @@ export class Importing {
     const ports = () => this.#ports(member, language, by)
     const created = member.links.watchCreation()
     const { report, changes } = await importAll(opened, ports, control)
-    created(changes.filter(({ kind }) => kind === 'created').map(({ id }) => id))
+    created(createdIds(changes))
     const id = randomUUID()
     const undo = new ImportUndo(changes, {
       writes: member.writes(),
@@ -172,9 +179,13 @@ export class Importing {
     const member = found.value
     if (this.#last?.run !== run || this.#last.member !== member) {
       const importer = new NoteImporter(this.#ports(member, systemLanguage(), by), source)
-      this.#last = { run, member, importer }
+      this.#last = { run, member, importer, created: member.links.watchCreation() }
     }
-    return ok(await this.#last.importer.import(items))
+    const { importer, created } = this.#last
+    const known = importer.changes.length
+    const report = await importer.import(items)
+    created(createdIds(importer.changes.slice(known)))
+    return ok(report)
   }
 
   async #member(): Result<ImportParts> {
@@ -205,6 +216,10 @@ export class Importing {
       },
     }
   }
+}
+
+function createdIds(changes: readonly ImportedChange[]): readonly NoteId[] {
+  return changes.filter(({ kind }) => kind === 'created').map(({ id }) => id)
 }
 
 /** `ports` is called for each export, so that it sees the notes of those before it. */
