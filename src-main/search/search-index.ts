@@ -7,7 +7,7 @@ import { type Age, byAge } from '../../src-shared/notes/list-order.ts'
 import { type Condition, isFound } from '../../src-shared/notes/query.ts'
 import { type Signature, Signer } from '../../src-shared/notes/signature.ts'
 import { TextMemo } from '../../src-shared/notes/text-memo.ts'
-import { Candidates, passing, type SearchCandidate } from './search.ts'
+import { Candidates, passing, type SearchCandidate, search } from './search.ts'
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedLengthMax = 256 * 1024
@@ -17,6 +17,10 @@ export const indexQuietMs = 1_500
 export const indexWaitMsMax = 20_000
 /** Short, because a search that arrives meanwhile waits for the slice. */
 const signSliceMs = 4
+/** Fewer notes are searched quickly even by code that V8 has not compiled yet. */
+export const warmUpNotesMin = 1_000
+/** Searched once in idle time, so that the user's first searches run compiled code. */
+const warmUpQueries = ['e', 'n', 'in', 'te', 'ent', 'an de', '"in the"', 'er -on']
 
 export interface SearchIndexPorts {
   readonly clock: Clock
@@ -45,6 +49,7 @@ export class SearchIndex {
   #stopSigning: () => void = () => undefined
   readonly #timer: QuietTimer
   #isClosed = false
+  #isWarm = false
 
   constructor(ports: SearchIndexPorts) {
     this.#ports = ports
@@ -127,8 +132,23 @@ export class SearchIndex {
       while (this.#unsigned.length > 0 && clock.now() < end)
       this.#candidates = null
       if (this.#unsigned.length > 0) this.#signSoon()
-      else if (this.#rows !== null) this.#candidates = new Candidates(this.#rows)
+      else if (this.#rows !== null) this.#signed(new Candidates(this.#rows))
     })
+  }
+
+  #signed(candidates: Candidates): void {
+    this.#candidates = candidates
+    if (this.#isWarm || candidates.notes.length < warmUpNotesMin) return
+    this.#isWarm = true
+    void this.#warmUp(candidates)
+  }
+
+  async #warmUp(candidates: Candidates): Promise<void> {
+    const { clock } = this.#ports
+    for (const query of warmUpQueries) {
+      await new Promise<void>((resume) => clock.after(0, resume))
+      if (!this.#isClosed) await search(candidates, { query, limit: 50 }, clock)
+    }
   }
 }
 

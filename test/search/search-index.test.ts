@@ -6,6 +6,7 @@ import {
   indexWaitMsMax,
   SearchIndex,
   signedLengthMax,
+  warmUpNotesMin,
 } from '../../src-main/search/search-index.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { plainTextOf } from '../../src-shared/markdown/plain-text.ts'
@@ -214,6 +215,24 @@ test('the index is built when no note has changed for `indexQuietMs`, before any
   index.close()
   await pass(indexWaitMsMax)
   expect(reads.size).toBe(0)
+})
+
+test.each([
+  [warmUpNotesMin - 1, false],
+  [warmUpNotesMin, true],
+])('an index of %i notes runs searches of its own once it is built: %s', async (notes, isRun) => {
+  const texts = new Map(Array.from({ length: notes }, (_, n) => [`note${n}`, 'in the garden']))
+  const { index, clock, reads } = indexOf(texts)
+  index.start()
+  clock.advance(indexQuietMs)
+  await new Promise(setImmediate)
+  clock.advance(0)
+  expect(reads.size).toBe(notes)
+  reads.clear()
+  clock.advance(0)
+  await new Promise(setImmediate)
+  expect(reads.size > 0).toBe(isRun)
+  index.close()
 })
 
 test('the list of the API takes the same queries, up to `queryLengthMax`', async () => {

@@ -10,7 +10,7 @@ import { base64Of, importBatchBytes } from '../import/sending.ts'
 
 /** The window's cache of file metadata. The store's value is a counter that increases with every change. */
 export interface FilesView extends Readable<number> {
-  /** The file that a link refers to. Null: cached is none. Undefined: the lookup is pending. */
+  /** The file that a link refers to. Null: there is none. Undefined: the lookup is pending. */
   info(note: NoteId, link: string): FileInfo | null | undefined
   /** The URL of the file's content; null if loading it has failed. */
   url(file: FileInfo): string | null
