@@ -109,7 +109,7 @@ test('Japanese is composed beside marks and widgets, and a dead key too, while a
         selectionEnd: end,
       })
       await expect(editor.content).toContainText(part)
-      if (part === parts[0]) editor.main.notes.changeElsewhere(editor.id, 'other', 0, 0, '*a* ')
+      if (part === parts[0]) await editor.device.changeElsewhere(editor.id, 0, 0, '*a* ')
     }
     await keyboard.send('Input.insertText', { text })
     await nextFrames(page)
@@ -141,7 +141,7 @@ test('Arabic lines run from right to left whatever marks precede them, also besi
   await editor.enter('End')
   for (const letter of 'خبز') {
     await page.keyboard.insertText(letter)
-    editor.main.notes.changeElsewhere(editor.id, 'other', 0, 0, 'و')
+    await editor.device.changeElsewhere(editor.id, 0, 0, 'و')
   }
   await expect.poll(editor.saved).toMatch(/^وووTop\n[\s\S]*- \[ \] خبز$/)
   await editor.click('Quire')
@@ -192,9 +192,9 @@ test('a click below widgets lands in its line, and a box ticks its own task afte
   await editor.enter('Home')
   await page.keyboard.type('Mine ')
   await expect.poll(editor.saved).toContain('Mine Start')
-  editor.main.notes.changeElsewhere(editor.id, 'other', 0, 0, 'Theirs ')
+  await editor.device.changeElsewhere(editor.id, 0, 0, 'Theirs ')
   await expect(editor.content).toContainText('Theirs')
-  const before = editor.saved()
+  const before = await editor.saved()
   await page.getByRole('checkbox').last().click()
   await expect.poll(editor.saved).toBe(before.replace(/\[ \] Same$/, '[x] Same'))
 })

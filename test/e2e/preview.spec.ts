@@ -35,7 +35,7 @@ test('marks of headings, emphasis, escapes and comments show only at the cursor'
   await editor.expectLine('hint', 'A \\*star © aside hint under end')
   await editor.content.blur()
   await editor.expectLine('hint', 'A *star © aside hint under end')
-  expect(editor.saved()).toBe(body)
+  expect(await editor.saved()).toBe(body)
 })
 
 test('a swatch recolours a highlight, and a button copies code', async ({ editor, page }) => {
@@ -159,8 +159,8 @@ test('a picture is selected by the arrow keys and shows its source on Enter; oth
   const files = {
     'icon.svg': svgPicture(16, 16),
     'big one.svg': svgPicture(600, 200),
-    'a.pdf': { type: 'application/pdf', body: '%PDF-' },
-    'a.base': { type: 'application/octet-stream', body: 'views: []' },
+    'a.pdf': '%PDF-',
+    'a.base': 'views: []',
   }
   const body =
     'Press ![[icon.svg]] then go\n\n![[a.pdf#page=3]]\n![[a.base]]\n<p align="center"><img src="icon.svg" alt="inner"></p>\n\n![Big|300](big one.svg)'
@@ -299,7 +299,7 @@ test('source mode and the reading view are one key away, and are remembered', as
 }) => {
   const body =
     '# Title\n\nSome **bold** %%private%% $x$ ^id\n\n%%\nlong secret\n%%\n\n- [ ] Milk\n\n[site](https://a.example)'
-  editor.main.notes.add({ title: 'Other', body: 'An *other* note', age: 9 })
+  await editor.device.add({ title: 'Other', body: 'An *other* note', age: 9 })
   await editor.open(body)
   await editor.enter('End')
   await editor.press('Control+Shift+E')
@@ -335,7 +335,7 @@ test('source mode and the reading view are one key away, and are remembered', as
 
 test('a box in the trash does not tick', async ({ editor, page }) => {
   await editor.open('- [ ] Milk')
-  editor.main.notes.setTrashed([editor.id], true)
+  await editor.device.trash(editor.id)
   await page
     .getByRole('navigation')
     .getByRole('button', { name: /^Trash/ })
@@ -344,7 +344,7 @@ test('a box in the trash does not tick', async ({ editor, page }) => {
   await expect(page.getByText('This note is in Trash.')).toBeVisible()
   await page.getByRole('checkbox').click()
   await expect(page.getByRole('checkbox')).not.toBeChecked()
-  expect(editor.saved()).toBe('- [ ] Milk')
+  expect(await editor.saved()).toBe('- [ ] Milk')
 })
 
 test('axe finds no violation in any mode, light or dark', async ({ editor, page }) => {

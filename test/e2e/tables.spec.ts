@@ -27,7 +27,7 @@ test('a table is a grid in which each key changes only its cell', async ({ page,
   await press(page, 'End')
   await page.keyboard.type('s')
   await note.becomes(aligned.replace('Apple', 'Apples'))
-  note.insertElsewhere('Stock', 'A line above\n')
+  await note.insertElsewhere('Stock', 'A line above\n')
   await expect(page.locator('.cm-line', { hasText: 'A line above' })).toBeVisible()
   await page.keyboard.type(' a|b')
   await press(page, 'Shift+Enter')
@@ -175,7 +175,7 @@ test('a selection across cells empties them, and arrows follow wrapped lines', a
   await expect(page.locator('.cm-line').nth(1)).toHaveText('| --- | ---: |')
   await press(page, 'Control+e', 'Tab', 'Alt+Shift+ArrowDown')
   await expect(page.getByRole('row')).toHaveCount(4)
-  expect(note.text()).toBe(emptied)
+  expect(await note.text()).toBe(emptied)
 })
 
 test('a wide table scrolls to the cursor, and a long one is a grid to its end', async ({
@@ -227,7 +227,7 @@ test('a word is composed in an empty cell while another device types in the tabl
       selectionEnd: text.length,
     })
     await expect(page.getByRole('cell').last()).toContainText(text)
-    note.insertElsewhere('Pear', '+')
+    await note.insertElsewhere('Pear', '+')
   }
   await keyboard.send('Input.insertText', { text: '日本' })
   await note.becomes(fruit.replace('12', '日本').replace('Pear', '+++Pear'))

@@ -33,7 +33,7 @@ test('headings and lists fold by their arrow and by key, and the text stays', as
   await page.reload()
   await expect(line('Autumn')).toBeVisible()
   await expect(line('Harvest')).toHaveCount(0)
-  expect(note.text()).toBe(plan)
+  expect(await note.text()).toBe(plan)
 })
 
 test('the outline and the word count follow the text', async ({ page, note }) => {

@@ -1,70 +1,34 @@
-/** An editor on the fake device, for tests of how text is drawn. Every test also checks that the console stayed clean. */
-import { createHash } from 'node:crypto'
-import { test as base, expect, type Locator, type Page } from '@playwright/test'
-import { type FakeMain, startFakeMain } from './fake-main.ts'
-import { groups } from './worlds.ts'
+/** An editor on a real device, for tests of how text is drawn. Every test also checks that the console stayed clean. */
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test as base } from './device-fixture.ts'
+import type { TestDevice } from './test-device.ts'
 
-export interface SampleFile {
-  readonly type: string
-  readonly body: string | Buffer
-}
-
-export function svgPicture(width: number, height: number): SampleFile {
-  const body = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"><circle cx="50%" cy="50%" r="30%" fill="none" stroke="black"/></svg>`
-  return { type: 'image/svg+xml', body }
-}
-
-/** Gives the fake device these attachments, by name. */
-export async function serveFiles(
-  page: Page,
-  main: FakeMain,
-  files: Readonly<Record<string, SampleFile>>,
-): Promise<void> {
-  const hashOf = (name: string) => createHash('sha256').update(name).digest('hex')
-  main.answers['files/look'] = async ({ links }) =>
-    links.map((link) => {
-      const path = decodeURIComponent(link.replace(/^\[\[|#.*|\]\]$/g, ''))
-      const file = files[path]
-      if (file === undefined) return null
-      const held = { isTrashed: false, isHere: true, holders: 3, members: 3, on: ['Laptop'] }
-      return {
-        path,
-        hash: hashOf(path),
-        size: file.body.length,
-        type: file.type,
-        addedOn: 'Laptop',
-        ...held,
-      }
-    })
-  const byHash = new Map(Object.entries(files).map(([name, file]) => [hashOf(name), file]))
-  await page.route(/\/files\/.*\/[0-9a-f]{64}$/, (route) => {
-    const file = byHash.get(route.request().url().slice(-64))
-    return route.fulfill({ contentType: file?.type ?? '', body: file?.body ?? '' })
-  })
+export function svgPicture(width: number, height: number): string {
+  return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"><circle cx="50%" cy="50%" r="30%" fill="none" stroke="black"/></svg>`
 }
 
 export class EditorPage {
   readonly page: Page
-  readonly main: FakeMain
+  readonly device: TestDevice
   readonly content: Locator
   id = ''
 
-  constructor(page: Page, main: FakeMain) {
+  constructor(page: Page, device: TestDevice) {
     this.page = page
-    this.main = main
+    this.device = device
     this.content = page.locator('.cm-content')
   }
 
-  async open(body: string, files: Readonly<Record<string, SampleFile>> = {}): Promise<void> {
-    this.id = this.main.notes.add({ title: 'Sample', body })
-    await serveFiles(this.page, this.main, files)
-    await this.page.goto(this.main.open)
+  async open(body: string, files: Readonly<Record<string, string>> = {}): Promise<void> {
+    this.id = await this.device.add({ title: 'Sample', body })
+    for (const [path, content] of Object.entries(files)) await this.device.attach(path, content)
+    await this.page.goto(this.device.open)
     await expect(this.content).toBeVisible()
     await this.page.evaluate(() => document.fonts.ready)
   }
 
   /** The text that the device holds. */
-  readonly saved = (): string => this.main.notes.all.get(this.id)?.text.toString() ?? ''
+  readonly saved = (): Promise<string> => this.device.text(this.id)
 
   line(words: string | RegExp): Locator {
     return this.page.locator('.cm-line').filter({ hasText: words })
@@ -114,7 +78,7 @@ export class EditorPage {
 
   /** Types a bar, to show where the cursor is, and takes it back. */
   async expectCursor(around: string): Promise<void> {
-    const before = this.saved()
+    const before = await this.saved()
     await this.page.keyboard.type('¦')
     await expect.poll(this.saved).toContain(around.replace('|', '¦'))
     await this.press('Backspace')
@@ -123,19 +87,15 @@ export class EditorPage {
 }
 
 export const test = base.extend<{ editor: EditorPage }>({
-  editor: async ({ page }, use) => {
-    const main = await startFakeMain(groups.allHere)
-    const complaints: string[] = []
-    page.on('pageerror', (error) => complaints.push(String(error)))
-    page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()))
+  editor: async ({ page, device, consoleErrors }, use) => {
+    const foreignRequests: string[] = []
     page.on('request', (request) => {
       const address = request.url()
-      const isOwn = address.startsWith(new URL(main.open).origin) || address.startsWith('data:')
-      if (!isOwn) complaints.push(`requested ${address}`)
+      const isOwn = address.startsWith(new URL(device.open).origin) || address.startsWith('data:')
+      if (!isOwn) foreignRequests.push(address)
     })
-    await use(new EditorPage(page, main))
-    await page.close()
-    await main.close()
-    expect(complaints).toEqual([])
+    await use(new EditorPage(page, device))
+    expect(consoleErrors).toEqual([])
+    expect(foreignRequests).toEqual([])
   },
 })

@@ -1,52 +1,41 @@
 import AxeBuilder from '@axe-core/playwright'
-import { test as base, expect, type Page } from '@playwright/test'
-import { type FakeMain, startFakeMain } from './fake-main.ts'
-import { groups } from './worlds.ts'
+import { expect, type Page } from '@playwright/test'
+import { test as base } from './device-fixture.ts'
 
 export interface OpenNote {
-  readonly main: FakeMain
   /** Shows a new note with this text, and focuses the editor. */
   open(body: string): Promise<void>
   /** Waits until the device has this text. */
   becomes(text: string): Promise<void>
-  text(): string
-  /** Another device inserts text before the first occurrence of `before`. */
-  insertElsewhere(before: string, insert: string): void
+  text(): Promise<string>
+  /** Another window inserts text before the first occurrence of `before`. */
+  insertElsewhere(before: string, insert: string): Promise<void>
 }
 
 /** A test with one note in the editor. It fails if the page logs an error. */
 export const test = base.extend<{ note: OpenNote }>({
-  note: async ({ page }, use) => {
-    const main = await startFakeMain(groups.allHere)
+  note: async ({ page, device, consoleErrors }, use) => {
     page.setDefaultTimeout(45_000)
-    const errors: string[] = []
-    page.on('pageerror', (error) => errors.push(String(error)))
-    page.on('console', (message) => {
-      if (message.type() === 'error') errors.push(message.text())
-    })
     let id = ''
-    const text = () => String(main.notes.all.get(id)?.text)
+    const text = () => device.text(id)
     await use({
-      main,
       text,
       open: async (body) => {
         const isFirst = id === ''
         const before = isFirst ? null : await page.locator('.cm-content').elementHandle()
-        id = main.notes.add({ body })
-        if (isFirst) await page.goto(main.open)
+        id = await device.add({ body })
+        if (isFirst) await page.goto(device.open)
         else await page.evaluate((hash) => location.assign(hash), `#note=${id}`)
         await before?.waitForElementState('hidden')
         await page.locator('.cm-content[contenteditable="true"]').focus()
       },
       becomes: (expected) => expect.poll(text).toBe(expected),
-      insertElsewhere: (before, insert) => {
-        const at = text().indexOf(before)
-        main.notes.changeElsewhere(id, '22', at, at, insert)
+      insertElsewhere: async (before, insert) => {
+        const at = (await text()).indexOf(before)
+        await device.changeElsewhere(id, at, at, insert)
       },
     })
-    await page.close()
-    await main.close()
-    expect(errors).toEqual([])
+    expect(consoleErrors).toEqual([])
   },
 })
 
