@@ -1,28 +1,12 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { endedHangMs } from '../../src-renderer/notes/editor/hang-mark.ts'
-import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { groups } from './support/worlds.ts'
+import { test } from './support/device-fixture.ts'
 
 /** Texts that nobody writes on purpose: they open, they are edited, and they come back as they were. */
 
 test.describe.configure({ timeout: 60_000 })
 
-let main: FakeMain
-const complaints: string[] = []
-
-test.beforeEach(async ({ page }) => {
-  main = await startFakeMain(groups.allHere)
-  complaints.length = 0
-  page.on('pageerror', (error) => complaints.push(String(error)))
-})
-
-test.afterEach(async () => {
-  expect(complaints).toEqual([])
-  await main.close()
-})
-
 const text = (page: Page) => page.locator('.cm-content')
-const noteText = () => [...main.notes.all.values()][0]?.text.toString() ?? ''
 
 /** How long such a text may take until one can write in it, and until what was typed is there; with room for a busy machine. */
 const openMsMax = 15_000
@@ -41,41 +25,48 @@ const hard: readonly (readonly [string, string])[] = [
 for (const [name, body] of hard) {
   test(`${name}: it opens, is typed into at both ends, and is otherwise as it was`, async ({
     page,
+    device,
   }) => {
-    main.notes.add({ title: 'Hard', body })
-    await page.goto(main.open)
+    await device.add({ title: 'Hard', body })
+    await page.goto(device.open)
     await expect(text(page)).toBeVisible({ timeout: openMsMax })
     await text(page).click({ timeout: openMsMax })
     await page.keyboard.press('Control+Home')
     await page.keyboard.type('begin ')
-    await expect.poll(() => noteText().startsWith('begin '), { timeout: typeMsMax }).toBe(true)
+    await expect
+      .poll(async () => (await device.text()).startsWith('begin '), { timeout: typeMsMax })
+      .toBe(true)
     await page.keyboard.press('Control+End')
     await page.keyboard.type(' end')
-    await expect.poll(() => noteText().endsWith(' end'), { timeout: typeMsMax }).toBe(true)
-    expect(noteText() === `begin ${body} end`).toBe(true)
+    await expect
+      .poll(async () => (await device.text()).endsWith(' end'), { timeout: typeMsMax })
+      .toBe(true)
+    expect((await device.text()) === `begin ${body} end`).toBe(true)
     // However slow the machine is: at most one step back for each key.
-    for (let n = 0; n < 'begin  end'.length && noteText() !== body; n++) {
+    for (let n = 0; n < 'begin  end'.length && (await device.text()) !== body; n++) {
       await page.keyboard.press('Control+z')
       await page.waitForTimeout(50)
     }
-    await expect.poll(() => noteText() === body, { timeout: typeMsMax }).toBe(true)
+    await expect.poll(async () => (await device.text()) === body, { timeout: typeMsMax }).toBe(true)
   })
 }
 
 test('controls and marks of direction are shown as signs, so that none hides what is written', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ title: 'Hard', body: 'pay \u202e001\u202c now\u0000' })
-  await page.goto(main.open)
+  await device.add({ title: 'Hard', body: 'pay \u202e001\u202c now\u0000' })
+  await page.goto(device.open)
   await expect(page.locator('.cm-specialChar')).toHaveCount(3)
 })
 
 test('a very long line is shortened, and expands on request or when the cursor enters', async ({
   page,
+  device,
 }) => {
   const words = 'all on one line '.repeat(10_000)
-  main.notes.add({ title: 'Hard', body: `first ${words} middle ${words} last\n\nshort` })
-  await page.goto(main.open)
+  await device.add({ title: 'Hard', body: `first ${words} middle ${words} last\n\nshort` })
+  await page.goto(device.open)
   const shown = async () => (await text(page).innerText()).length
   await expect(text(page)).toContainText('first')
   await page.getByRole('button', { name: 'more characters' }).hover()
@@ -90,15 +81,16 @@ test('a very long line is shortened, and expands on request or when the cursor e
   await page.keyboard.press('Enter')
   await expect(text(page)).toContainText('middle')
   expect(await shown()).toBeLessThan(30_000)
-  expect(noteText()).toBe(`first ${words} middle ${words} last\n\nshort`)
+  expect(await device.text()).toBe(`first ${words} middle ${words} last\n\nshort`)
 })
 
 test('after a hang the window opens another note than the one that it hung on', async ({
   page,
+  device,
 }) => {
-  const heavy = main.notes.add({ title: 'Heavy', body: 'too much', age: 1 })
-  main.notes.add({ title: 'Light', body: 'a few words', age: 5 })
-  await page.goto(main.open)
+  const heavy = await device.add({ title: 'Heavy', body: 'too much', age: 1 })
+  await device.add({ title: 'Light', body: 'a few words', age: 5 })
+  await page.goto(device.open)
   await expect(text(page)).toContainText('too much')
   // As a window leaves it behind that never came back from its work.
   await page.evaluate((id) => localStorage.setItem('quire.busy.gone', `1 ${id}`), heavy)
@@ -108,10 +100,10 @@ test('after a hang the window opens another note than the one that it hung on', 
   await expect(text(page)).toContainText('too much')
 })
 
-test('a hang that ended counts too', async ({ page }) => {
-  main.notes.add({ title: 'Heavy', body: 'too much', age: 1 })
-  main.notes.add({ title: 'Light', body: 'a few words', age: 5 })
-  await page.goto(main.open)
+test('a hang that ended counts too', async ({ page, device }) => {
+  await device.add({ title: 'Heavy', body: 'too much', age: 1 })
+  await device.add({ title: 'Light', body: 'a few words', age: 5 })
+  await page.goto(device.open)
   await expect(text(page)).toContainText('too much')
   await page.evaluate((ms) => {
     setTimeout(() => {
@@ -125,8 +117,9 @@ test('a hang that ended counts too', async ({ page }) => {
 
 test('opening, typing, moving the cursor and scrolling each leave a mark until they are done', async ({
   page,
+  device,
 }) => {
-  const id = main.notes.add({ body: 'a line\n'.repeat(500) })
+  const id = await device.add({ body: 'a line\n'.repeat(500) })
   await page.addInitScript(() => {
     const { setItem } = Storage.prototype
     Storage.prototype.setItem = function (key, value) {
@@ -136,7 +129,7 @@ test('opening, typing, moving the cursor and scrolling each leave a mark until t
   })
   const isCalm = () => !Object.keys(localStorage).some((key) => key.startsWith('quire.busy.'))
   const actions = [
-    () => page.goto(main.open),
+    () => page.goto(device.open),
     () => text(page).click({ position: { x: 60, y: 200 } }),
     () => page.keyboard.type('x'),
     () => page.mouse.wheel(0, 2_000),

@@ -1,18 +1,13 @@
-import { expect, type Page, test } from '@playwright/test'
-import { fail, ok } from '../../src-shared/base/outcome.ts'
-import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { groups } from './support/worlds.ts'
+import { expect, type Page } from '@playwright/test'
+import { fail } from '../../src-shared/base/outcome.ts'
+import { test } from './support/device-fixture.ts'
+import { never } from './support/window-proxy.ts'
 
 /** Files and unsaved work in states that a real device rarely reaches: slow, refused, full, very many. */
 
-let main: FakeMain
-
 const text = (page: Page) => page.locator('.cm-content')
-const never = () => new Promise<never>(() => {})
 const asksOnLeaving = (page: Page) =>
   page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
-
-const body = () => [...main.notes.all.values()][0]?.text.toString()
 
 interface Brought {
   readonly names?: readonly string[]
@@ -26,8 +21,11 @@ function bring(
 ): Promise<void> {
   return text(page).evaluate(
     (target, { how, names, texts }) => {
+      const png = (name: string) =>
+        Uint8Array.from(`\x89PNG\r\n\x1a\n${name}`, (char) => char.charCodeAt(0))
       const data = new DataTransfer()
-      for (const name of names) data.items.add(new File(['bytes'], name))
+      for (const name of names)
+        data.items.add(new File([name.endsWith('.png') ? png(name) : 'bytes'], name))
       for (const [type, value] of Object.entries(texts)) data.setData(type, value)
       const { right, bottom } = target.getBoundingClientRect()
       const at = { clientX: right - 2, clientY: bottom - 2, bubbles: true, cancelable: true }
@@ -41,23 +39,23 @@ function bring(
   )
 }
 
-test.beforeEach(async ({ page }) => {
-  main = await startFakeMain(groups.allHere)
-  main.notes.add({ body: 'Soup\n' })
-  main.answers['files/add'] = async ({ name }) => {
+test.beforeEach(async ({ page, device }) => {
+  await device.add({ body: 'Soup\n' })
+  device.proxy.responses['files/add'] = async ({ name }) => {
     if (name.startsWith('slow')) return never()
     if (name.startsWith('bad')) return fail({ kind: 'stopped', message: `No room for ${name}.` })
-    return ok({ link: name, name, type: 'image/png' })
+    return undefined
   }
-  await page.goto(main.open)
+  await page.goto(device.open)
   await expect(text(page)).toContainText('Soup')
   await text(page).press('Control+End')
 })
 
-test.afterEach(() => main.close())
-
-test('leaving prompts at once when the tab cannot store unconfirmed edits', async ({ page }) => {
-  main.answers['notes/push'] = never
+test('leaving prompts at once when the tab cannot store unconfirmed edits', async ({
+  page,
+  device,
+}) => {
+  device.proxy.responses['notes/push'] = never
   await page.clock.setFixedTime(Date.now())
   await page.keyboard.type('a')
   expect(await asksOnLeaving(page)).toBe(false)
@@ -72,9 +70,9 @@ test('leaving prompts at once when the tab cannot store unconfirmed edits', asyn
   expect(await asksOnLeaving(page)).toBe(true)
 })
 
-test('leaving asks while a file is being added', async ({ page }) => {
+test('leaving asks while a file is being added', async ({ page, device }) => {
   await bring(page, 'paste', { names: ['a.png'] })
-  await expect.poll(body).toContain('a.png')
+  await expect.poll(device.text).toContain('a.png')
   await expect.poll(() => asksOnLeaving(page)).toBe(false)
   await bring(page, 'paste', { names: ['slow.png'] })
   expect(await asksOnLeaving(page)).toBe(true)
@@ -82,15 +80,19 @@ test('leaving asks while a file is being added', async ({ page }) => {
 
 test('each of several added files is linked when stored, and every rejection is shown', async ({
   page,
+  device,
 }) => {
   await bring(page, 'paste', { names: ['a.png', 'b.png', 'slow.png'] })
-  await expect.poll(body).toBe('Soup\n![](a.png)\n![](b.png)')
+  await expect.poll(device.text).toBe('Soup\n![](a.png)\n![](b.png)')
   await expect(page.getByText('Adding slow.png…')).toBeVisible()
   await bring(page, 'paste', { names: ['bad1', 'bad2'] })
   await expect(page.getByText('No room for bad1. No room for bad2.').first()).toBeVisible()
 })
 
-test('a pasted file wins over its name, path or URL, but not over other text', async ({ page }) => {
+test('a pasted file wins over its name, path or URL, but not over other text', async ({
+  page,
+  device,
+}) => {
   const beside = {
     'a.png': 'a.png',
     'b.png': 'C:\\My files\\b.png',
@@ -98,28 +100,29 @@ test('a pasted file wins over its name, path or URL, but not over other text', a
   }
   for (const [name, words] of Object.entries(beside)) {
     await bring(page, 'paste', { names: [name], texts: { 'text/plain': words } })
-    await expect.poll(body).toContain(`![](${name})`)
+    await expect.poll(device.text).toContain(`![](${name})`)
   }
   await bring(page, 'paste', { names: ['d.png'], texts: { 'text/plain': 'two cells' } })
-  await expect.poll(body).toContain('two cells')
+  await expect.poll(device.text).toContain('two cells')
 })
 
-test('a picture dragged from a web page becomes a web picture', async ({ page }) => {
+test('a picture dragged from a web page becomes a web picture', async ({ page, device }) => {
   await bring(page, 'drop', {
     texts: { 'text/html': '<a href="/"><img src="https://x.invalid/a(1)"></a>' },
   })
-  await expect.poll(body).toContain('![](https://x.invalid/a%281%29)')
+  await expect.poll(device.text).toContain('![](https://x.invalid/a%281%29)')
   await bring(page, 'drop', { texts: { 'text/uri-list': 'https://x.invalid/b.jpg?w=2' } })
-  await expect.poll(body).toContain('![](https://x.invalid/b.jpg?w=2)')
+  await expect.poll(device.text).toContain('![](https://x.invalid/b.jpg?w=2)')
 })
 
 test('a plain text among dropped pictures is imported, and the pictures are linked', async ({
   page,
+  device,
 }) => {
   await bring(page, 'drop', { names: ['a.png', 'list.txt'] })
-  await expect.poll(body).toContain('![](a.png)')
+  await expect.poll(device.text).toContain('![](a.png)')
   await expect
-    .poll(() => JSON.stringify(main.received.filter(({ call }) => call.includes('import'))))
+    .poll(() => JSON.stringify(device.proxy.requests('imports/add')))
     .toContain('list.txt')
 })
 
@@ -135,18 +138,21 @@ const info = {
   on: ['Laptop'],
 }
 
-test('a deleted file says so in the note', async ({ page }) => {
-  main.answers['files/look'] = async () => [{ ...info, isTrashed: true }]
+test('a deleted file says so in the note', async ({ page, device }) => {
+  await device.attach('a.pdf', '%PDF-')
+  // The file can be deleted once its name is committed.
+  await expect.poll(() => device.api.files.mark('a.pdf', 'trashed')).toMatchObject({ ok: true })
   await page.keyboard.insertText('![](a.pdf)\n')
   await expect(text(page)).toContainText('Deleted. You can restore it')
 })
 
 test('the list reaches every file, filters by name, and saves only what is here', async ({
   page,
+  device,
 }) => {
-  main.answers['files/list'] = async () => [
+  device.proxy.responses['files/list'] = async () => [
     ...Array.from({ length: 500 }, (_, at) => ({ ...info, path: `${at}.pdf`, notes: [] })),
-    { ...info, isHere: false, notes: [...main.notes.all.keys()] },
+    { ...info, isHere: false, notes: (await device.notes()).map(({ id }) => id) },
   ]
   await page.getByRole('navigation').getByRole('button', { name: 'Attachments' }).click()
   const rows = page.locator('.file-rows li')
@@ -160,17 +166,17 @@ test('the list reaches every file, filters by name, and saves only what is here'
   await expect(rows).not.toContainText('Save')
 })
 
-test('the notice of an addition that was cut off can be dismissed', async ({ page }) => {
-  main.setStatus({ loss: 'Adding “a.png” was cut off.' })
+test('the notice of an addition that was cut off can be dismissed', async ({ page, device }) => {
+  await device.proxy.setStatus({ loss: 'Adding “a.png” was cut off.' })
   await expect(page.locator('.banner')).toContainText('OK')
   await page.getByRole('button', { name: 'OK', exact: true }).click()
   await expect(page.locator('.banner')).toHaveCount(0)
-  expect(main.received).toContainEqual({ call: 'status/dismiss', ask: 'loss' })
-  main.setStatus({ loss: 'Adding “b.png” was cut off.' })
+  expect(device.proxy.requests('status/dismiss')).toEqual(['loss'])
+  await device.proxy.setStatus({ loss: 'Adding “b.png” was cut off.' })
   await expect(page.locator('.banner')).toContainText('b.png')
 })
 
-test('bidi control characters in file names are shown as symbols', async ({ page }) => {
+test('bidi control characters in file names are shown as symbols', async ({ page, device }) => {
   const turned = (name: string) => `${name}\u202egpj.exe`
   const shows = async (name: string) => {
     const shown = () =>
@@ -185,8 +191,8 @@ test('bidi control characters in file names are shown as symbols', async ({ page
     expect(await shown()).not.toContain('\u202e')
   }
   const body = '[Write](mailto:mira%E2%80%AEgpj.exe@example.org)\n'
-  main.notes.add({ title: turned('title'), tags: [turned('tag')], body })
-  main.answers['files/list'] = async () => [{ ...info, path: turned('file'), notes: [] }]
+  await device.add({ title: turned('title'), tags: [turned('tag')], body })
+  device.proxy.responses['files/list'] = async () => [{ ...info, path: turned('file'), notes: [] }]
   await page.reload()
   await page.getByRole('option', { name: 'title•' }).click()
   const title = page.getByRole('textbox', { name: 'Title' })

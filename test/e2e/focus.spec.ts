@@ -1,25 +1,11 @@
-import { expect, type Page, test } from '@playwright/test'
-import { giveHistory } from './support/fake-history.ts'
-import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { groups, mergedShopping, shoppingHistory, someNotes } from './support/worlds.ts'
+import { expect, type Page } from '@playwright/test'
+import { value } from '../app/support/devices.ts'
+import { test } from './support/device-fixture.ts'
+import { addTextConflict } from './support/sample-history.ts'
 
 /**
  * Whatever a command takes away, the focus goes to what takes its place: whoever works by keyboard goes on from there.
  */
-
-let main: FakeMain
-const complaints: string[] = []
-
-test.beforeEach(async ({ page }) => {
-  main = await startFakeMain(groups.allHere)
-  complaints.length = 0
-  page.on('pageerror', (error) => complaints.push(String(error)))
-})
-
-test.afterEach(async () => {
-  expect(complaints).toEqual([])
-  await main.close()
-})
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
@@ -37,9 +23,10 @@ async function command(page: Page, name: string): Promise<void> {
 
 test('focus is kept when notes are trashed, restored and purged, and when the trash is emptied', async ({
   page,
+  device,
 }) => {
-  for (const [age, body] of ['one', 'two', 'three'].entries()) main.notes.add({ body, age })
-  await page.goto(main.open)
+  await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age })))
+  await page.goto(device.open)
   await press(page, 'Move to Trash')
   await expect(page.locator('.cm-content')).toHaveText('two')
   await expect(button(page, 'Move to Trash')).toBeFocused()
@@ -67,9 +54,12 @@ test('focus is kept when notes are trashed, restored and purged, and when the tr
   await expect(page.locator('[data-pane="list"] :focus')).toBeVisible()
 })
 
-test('trashing the note being edited moves focus to the next note’s text', async ({ page }) => {
-  for (const [age, body] of ['one', 'two', 'three'].entries()) main.notes.add({ body, age })
-  await page.goto(main.open)
+test('trashing the note being edited moves focus to the next note’s text', async ({
+  page,
+  device,
+}) => {
+  await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age })))
+  await page.goto(device.open)
   for (const next of ['two', 'three']) {
     await page.locator('.cm-content').click()
     await command(page, 'Move to trash')
@@ -78,9 +68,9 @@ test('trashing the note being edited moves focus to the next note’s text', asy
   }
 })
 
-test('notes trashed faster than the list updates are not reopened', async ({ page }) => {
-  for (const [age, body] of ['one', 'two', 'three'].entries()) main.notes.add({ body, age })
-  await page.goto(main.open)
+test('notes trashed faster than the list updates are not reopened', async ({ page, device }) => {
+  await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age })))
+  await page.goto(device.open)
   await expect(page.locator('.cm-content')).toHaveText('one')
   await page.getByRole('listbox').focus()
   for (let n = 0; n < 3; n++) await page.keyboard.press('Control+Backspace')
@@ -88,10 +78,10 @@ test('notes trashed faster than the list updates are not reopened', async ({ pag
   await expect(page.getByText('No note selected')).toBeVisible()
 })
 
-test('focus is kept when a tag, a notebook or a search is removed', async ({ page }) => {
-  main.notes.add({ body: 'one', tags: ['a', 'b'], notebook: 'First' })
-  main.notes.add({ body: 'two', tags: ['c'], notebook: 'Second', age: 1 })
-  await page.goto(main.open)
+test('focus is kept when a tag, a notebook or a search is removed', async ({ page, device }) => {
+  await device.add({ body: 'one', tags: ['a', 'b'], notebook: 'First' })
+  await device.add({ body: 'two', tags: ['c'], notebook: 'Second', age: 1 })
+  await page.goto(device.open)
   await press(page, 'Remove tag a')
   await expect(button(page, 'Remove tag b')).toBeFocused()
   await page.keyboard.press('Enter')
@@ -119,11 +109,11 @@ test('focus is kept when a tag, a notebook or a search is removed', async ({ pag
   await expect(page.getByRole('searchbox')).toBeFocused()
 })
 
-test('focus is kept when a review, a notice, a code or a warning disappears', async ({ page }) => {
-  for (const note of someNotes) main.notes.add(note)
-  giveHistory(main, shoppingHistory, mergedShopping)
-  main.setStatus({ caution: 'The key lies open.' })
-  await page.goto(main.open)
+test('focus is kept when a review, a notice or a warning disappears', async ({ page, device }) => {
+  await device.addDevice('Desktop')
+  await addTextConflict(device)
+  await device.proxy.setStatus({ caution: 'The key lies open.' })
+  await page.goto(device.open)
   await press(page, 'Review')
   await press(page, 'Keep both')
   await expect(button(page, 'Review')).toHaveCount(0)
@@ -135,40 +125,47 @@ test('focus is kept when a review, a notice, a code or a warning disappears', as
   await press(page, /^OK$/)
   await expect(page.getByText('The key lies open.')).toHaveCount(0)
   await expect(page.locator('[data-pane] :focus')).toBeVisible()
+})
 
-  main.setStatus(groups.alone)
+test('focus is kept when a code or the notice of having joined disappears', async ({
+  page,
+  device,
+}) => {
+  await page.goto(device.open)
   await press(page, 'Manage devices')
   await press(page, /^Show a code$/)
   await press(page, 'Hide code')
   await expect(button(page, 'Hide code')).toHaveCount(0)
   await expect(button(page, /^Show a code$/)).toBeFocused()
   await page.keyboard.press('Enter')
-  main.setStatus(groups.allHere)
-  main.setPairing({ state: 'joined', detail: 'This device is in a group with Desktop now.' })
+  await button(page, 'Hide code').waitFor()
+  const { address, code } = await device.api.pairing.state()
+  const desktop = await device.startStranger('Desktop')
+  value(await desktop.pairing.add({ ref: null, address, code: code ?? '', bring: false }))
   await press(page, /^OK$/)
   await expect(button(page, /^OK$/)).toHaveCount(0)
   await expect(page.locator('[data-pane="main"] :focus')).toBeVisible()
 })
 
-test('focus moves to the next device when one is removed', async ({ page }) => {
-  await page.goto(main.open)
+test('focus moves to the next device when one is removed', async ({ page, device }) => {
+  await device.addDevice('Desktop')
+  await device.addDevice('ThinkPad')
+  await page.goto(device.open)
   await press(page, 'Manage devices')
   await press(page, /^Remove ThinkPad/)
-  main.answers['devices/remove'] = async () => {
-    const { members } = main.state.status
-    main.setStatus({ members: members.filter(({ name }) => name !== 'ThinkPad') })
-    return { ok: true, value: null }
-  }
   await press(page, /^Remove device$/)
   await expect(button(page, /^Remove ThinkPad/)).toHaveCount(0)
   await expect(page.locator('[data-pane="main"] :focus')).toBeVisible()
 })
 
-test('a notice goes by itself, but not while the focus is on its button', async ({ page }) => {
-  main.notes.add({ body: 'one' })
-  main.notes.add({ body: 'two', age: 1 })
+test('a notice goes by itself, but not while the focus is on its button', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'one' })
+  await device.add({ body: 'two', age: 1 })
   await page.clock.install()
-  await page.goto(main.open)
+  await page.goto(device.open)
   await press(page, 'Move to Trash')
   await button(page, 'Undo').focus()
   await page.clock.runFor(20_000)

@@ -1,36 +1,29 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { leftBehind } from '../../src-main/pairing/inviting.ts'
 import { upgradeMessage } from '../../src-main/upgrade/upgrade-notice.ts'
-import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { groups } from './support/worlds.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
+import { test } from './support/device-fixture.ts'
+import { groups, nearbyPi } from './support/group-statuses.ts'
 
-/** The screen of devices, in front of a main process that does what it is told. */
-
-let main: FakeMain
-
-test.beforeEach(async () => {
-  main = await startFakeMain(groups.allHere)
-})
-
-test.afterEach(() => main.close())
+/** The Devices screen in states that are overridden on a real device. members.spec.ts has the real groups. */
 
 test('adding a device by code reports a wrong code and asks about its existing notes', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: 'hello' })
-  main.state.nearby = [{ ref: 'a', name: 'Pi', address: '127.0.0.1:47111', state: 'waiting' }]
-  const asked: unknown[] = []
-  main.answers['devices/add'] = async (request) => {
-    asked.push(request)
+  await device.add({ body: 'hello' })
+  device.proxy.responses['devices/nearby'] = () => [nearbyPi]
+  await device.proxy.setStatus(groups.allHere)
+  device.proxy.responses['devices/add'] = async (request) => {
     if (request.code !== '1234567890') {
       return { ok: false, error: { kind: 'wrong-code', message: 'Not that code.' } }
     }
     if (!request.bring)
       return { ok: false, error: { kind: 'newcomer-has-notes', message: 'It has notes.' } }
-    main.setStatus(groups.catchingUp)
+    await device.proxy.setStatus(groups.catchingUp)
     return { ok: true, value: { id: '44' } }
   }
-  await page.goto(main.open)
+  await page.goto(device.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
   await page.getByRole('button', { name: 'Add…' }).click()
   await page.keyboard.type('000 000')
@@ -40,21 +33,22 @@ test('adding a device by code reports a wrong code and asks about its existing n
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Add and merge notes' }).click()
   await expect(page.getByRole('dialog').getByText('812 of 1,204 notes')).toBeVisible()
-  main.setStatus({
-    members: groups.catchingUp.members.map((member) => ({
-      ...member,
-      role: 'voter',
-      holds: 1_204,
-    })),
-  })
+  await device.proxy.setStatus(groups.caughtUp)
   await expect(page.getByRole('heading', { name: 'Pi in the cupboard was added' })).toBeVisible()
-  expect(asked.at(-1)).toEqual({ address: '127.0.0.1:47111', code: '1234567890', bring: true })
+  expect(device.proxy.requests('devices/add').at(-1)).toEqual({
+    address: '127.0.0.1:47111',
+    code: '1234567890',
+    bring: true,
+  })
 })
 
-test('a fourth device is shown as a non-voting copy that is up to date', async ({ page }) => {
-  main.notes.add({ body: 'hello' })
-  main.setStatus(groups.fourDevices)
-  await page.goto(main.open)
+test('a fourth device is shown as a non-voting copy that is up to date', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'hello' })
+  await device.proxy.setStatus(groups.fourDevices)
+  await page.goto(device.open)
   await expect(page.getByText('catching up')).toBeHidden()
   await page.getByRole('button', { name: 'Manage devices' }).click()
   const card = page.locator('.member-card', { hasText: 'Pi in the cupboard' })
@@ -66,76 +60,97 @@ test('a fourth device is shown as a non-voting copy that is up to date', async (
 
 test('with five devices the screen explains who votes, and the user can change it', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: 'hello' })
-  main.setStatus(groups.fiveDevices)
-  await page.goto(main.open)
+  await device.add({ body: 'hello' })
+  await device.proxy.setStatus(groups.fiveDevices)
+  device.proxy.responses['devices/vote'] = () => ok(null)
+  device.proxy.responses['devices/voters'] = async ({ most }) => {
+    await device.proxy.setStatus({ voting: { ...groups.fiveDevices.voting, most } })
+    return ok(null)
+  }
+  await page.goto(device.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
   await expect(page.getByText('Desktop votes because it is always on')).toBeVisible()
   await page.getByRole('button', { name: 'Make Pi in the cupboard a voting device' }).click()
-  await expect.poll(() => main.received).toContainEqual({ call: 'devices/vote', ask: { id: '44' } })
+  await expect.poll(() => device.proxy.requests('devices/vote')).toContainEqual({ id: '44' })
   const asleep = page.getByRole('button', { name: 'Make Old laptop a voting device' })
   await expect(asleep).toHaveAttribute('aria-disabled', 'true')
   const most = page.getByLabel('Number of voting devices')
   await most.selectOption('5')
-  await expect
-    .poll(() => main.received)
-    .toContainEqual({ call: 'devices/voters', ask: { most: 5 } })
+  await expect.poll(() => device.proxy.requests('devices/voters')).toContainEqual({ most: 5 })
   await expect(most).toHaveValue('5')
   // Who cannot be asked now is not asked.
-  main.setStatus({ cluster: { ...groups.fiveDevices.cluster, leaderId: null } })
+  await device.proxy.setStatus({ cluster: { ...groups.fiveDevices.cluster, leaderId: null } })
   await expect(most).toBeDisabled()
 })
 
 test('the unencrypted-key warning yields to errors and stays away once dismissed', async ({
   page,
+  device,
 }) => {
-  main.setStatus({ caution: 'This system has no key ring.', trouble: 'The disk is full.' })
-  await page.goto(main.open)
+  await device.proxy.setStatus({
+    caution: 'This system has no key ring.',
+    trouble: 'The disk is full.',
+  })
+  await page.goto(device.open)
   await expect(page.getByText('The disk is full.')).toBeVisible()
   await expect(page.getByText('no key ring')).toBeHidden()
-  main.setStatus({ trouble: null })
+  await device.proxy.setStatus({ trouble: null })
   await expect(page.getByText('no key ring')).toBeVisible()
   await page.getByRole('button', { name: 'OK', exact: true }).click()
   await expect(page.getByText('no key ring')).toBeHidden()
-  expect(main.received).toContainEqual({ call: 'status/dismiss', ask: 'caution' })
+  expect(device.proxy.requests('status/dismiss')).toEqual(['caution'])
 })
 
-test('a device that is being added shows how much of the notes is here', async ({ page }) => {
-  main.notes.add({ body: 'hello' })
-  main.setStatus(groups.alone)
-  await page.goto(main.open)
+test('a device that is being added shows how much of the notes is here', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'hello' })
+  await page.goto(device.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
   await page.getByRole('button', { name: 'Show a code', exact: true }).click()
-  main.setPairing({ state: 'joining', code: null, detail: 'Desktop is adding this device.' })
+  await expect(page.getByText('Hide code')).toBeVisible()
+  await device.proxy.setPairing({
+    state: 'joining',
+    code: null,
+    detail: 'Desktop is adding this device.',
+  })
   const bar = page.getByRole('progressbar', { name: 'Syncing your notes' })
   await expect(bar).not.toHaveAttribute('value')
-  main.setPairing({ progress: { unit: 'bytes', done: 12_300_000, total: 23_000_000 } })
+  await device.proxy.setPairing({
+    progress: { unit: 'bytes', done: 12_300_000, total: 23_000_000 },
+  })
   await expect(page.getByText('12.3 of 23.0 MB')).toBeVisible()
-  main.setPairing({ progress: { unit: 'changes', done: 1_204, total: 10_000 } })
+  await device.proxy.setPairing({ progress: { unit: 'changes', done: 1_204, total: 10_000 } })
   await expect(page.getByText('1,204 of 10,000 changes')).toBeVisible()
   await expect(bar).toHaveAttribute('value', '1204')
   await expect(page.getByText('Hide code')).toBeHidden()
-  main.setStatus(groups.allHere)
-  main.setPairing({ state: 'joined', detail: 'This device is in a group with Desktop now.' })
+  await device.proxy.setStatus(groups.allHere)
+  await device.proxy.setPairing({
+    state: 'joined',
+    detail: 'This device is in a group with Desktop now.',
+  })
   await expect(page.getByText('in a group with Desktop now')).toBeVisible()
   await expect(page.getByText('Already use Quire on another device')).toBeHidden()
-  main.setStatus(groups.removed)
+  await device.proxy.setStatus(groups.removed)
   await expect(page.getByRole('button', { name: 'Show a code', exact: true })).toBeVisible()
   await expect(page.getByText('in a group with Desktop now')).toBeHidden()
-  main.setStatus(groups.allHere)
+  await device.proxy.setStatus(groups.allHere)
   await page.getByRole('button', { name: 'OK', exact: true }).click()
   await expect(page.getByText('in a group with Desktop now')).toBeHidden()
 })
 
 test('the sidebar names the leader, and reports less safety in the same update as the device lines', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: 'hello' })
-  main.setStatus(groups.allHere)
-  await page.goto(main.open)
+  await device.add({ body: 'hello' })
+  await device.proxy.setStatus(groups.allHere)
+  await page.goto(device.open)
   await expect(page.locator('.member', { hasText: 'Leader' })).toContainText('Up to date · Leader')
-  main.setStatus(groups.oneAsleep)
+  await device.proxy.setStatus(groups.oneBehind)
   const panel = page.getByRole('region', { name: 'Your devices' })
   const firstWithOffline = await page.waitForFunction(
     (region) => {
@@ -149,24 +164,29 @@ test('the sidebar names the leader, and reports less safety in the same update a
 
 test('a removed device behind a firewall types the code of a member, and brings its notes', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: 'hello' })
-  main.state.nearby = [{ ref: 'a', name: 'Pi', address: '127.0.0.1:47111', state: 'waiting' }]
-  main.setStatus(groups.removed)
-  await page.goto(main.open)
+  await device.add({ body: 'hello' })
+  device.proxy.responses['devices/nearby'] = () => [nearbyPi]
+  device.proxy.responses['devices/add'] = () => ok({ id: '44' })
+  await device.proxy.setStatus(groups.removed)
+  await page.goto(device.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
   await page.getByRole('button', { name: 'Enter a code here instead' }).click()
   await page.getByRole('button', { name: 'Join…' }).click()
   await page.keyboard.type('123456')
   await page.keyboard.press('Enter')
   const request = { address: '127.0.0.1:47111', code: '123456', bring: true }
-  await expect.poll(() => main.received).toContainEqual({ call: 'devices/add', ask: request })
+  await expect.poll(() => device.proxy.requests('devices/add')).toContainEqual(request)
 })
 
-test('without a majority the actions that need one are greyed and say why', async ({ page }) => {
-  main.notes.add({ body: 'hello' })
-  main.setStatus(groups.noMajority)
-  await page.goto(main.open)
+test('without a majority the actions that need one are greyed and say why', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'hello' })
+  await device.proxy.setStatus(groups.noMajority)
+  await page.goto(device.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
   const rename = page.getByRole('button', { name: 'Rename Desktop' })
   await expect(rename).toHaveAttribute('aria-disabled', 'true')
@@ -175,27 +195,22 @@ test('without a majority the actions that need one are greyed and say why', asyn
 
 test('a converted device shows its notice until it is dismissed, and the dialog says what an older device leaves behind', async ({
   page,
+  device,
 }) => {
   const upgrade = upgradeMessage({ others: ['Desktop', 'Pi'], isDamaged: false }).text
   const warning =
     leftBehind({ id: '44', name: 'Pi', addresses: [], pin: '', hasNotes: true })?.text ?? ''
-  const dismissed: unknown[] = []
-  main.setStatus({ upgrade })
-  main.answers['status/dismiss'] = async (notice) => {
-    dismissed.push(notice)
-    main.setStatus({ upgrade: undefined })
-    return null
-  }
-  main.state.nearby = [{ ref: 'a', name: 'Pi', address: '127.0.0.1:47111', state: 'waiting' }]
-  main.answers['devices/add'] = async () => ({
+  await device.proxy.setStatus({ ...groups.allHere, upgrade })
+  device.proxy.responses['devices/nearby'] = () => [nearbyPi]
+  device.proxy.responses['devices/add'] = async () => ({
     ok: false,
     error: { kind: 'newcomer-has-notes', message: 'It has notes.', warning },
   })
-  await page.goto(main.open)
+  await page.goto(device.open)
   await expect(page.getByText('no longer syncs with Desktop and Pi')).toBeVisible()
   await page.getByRole('button', { name: 'OK', exact: true }).click()
   await expect(page.getByText(upgrade)).toBeHidden()
-  expect(dismissed).toEqual(['upgrade'])
+  expect(device.proxy.requests('status/dismiss')).toEqual(['upgrade'])
   await page.getByRole('button', { name: 'Manage devices' }).click()
   await page.getByRole('button', { name: 'Add…' }).click()
   await page.keyboard.type('000 000')

@@ -1,34 +1,25 @@
 import AxeBuilder from '@axe-core/playwright'
-import { expect, type Locator, type Page, test } from '@playwright/test'
-import { giveHistory } from './support/fake-history.ts'
-import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { Devices } from './support/real-members.ts'
-import { groups, mergedShopping, renamed, shoppingHistory } from './support/worlds.ts'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { reviewedElsewhere } from '../../src-main/notes/writes/write-requests.ts'
+import { fail } from '../../src-shared/base/outcome.ts'
+import { test } from './support/device-fixture.ts'
+import {
+  addHistory,
+  addTextConflict,
+  addTitleConflict,
+  shoppingHistory,
+  shoppingList,
+} from './support/sample-history.ts'
+import type { TestDevice } from './support/test-device.ts'
 
 /** Versions of a note, and merges that wait for a review, in the window. */
 
-let main: FakeMain
-const complaints: string[] = []
-
-test.beforeEach(async ({ page }) => {
-  main = await startFakeMain(groups.allHere)
-  complaints.length = 0
-  page.on('pageerror', (error) => complaints.push(String(error)))
-  page.on('console', (message) => {
-    if (message.type() === 'error') complaints.push(message.text())
-  })
-})
-
-test.afterEach(async () => {
-  await main.close()
-  expect(complaints).toEqual([])
-})
+test.afterEach(({ consoleErrors }) => expect(consoleErrors).toEqual([]))
 
 const versions = (page: Page) => page.getByRole('listbox', { name: 'Versions' })
-const asked = (call: string) => main.received.filter((each) => each.call === call)
 
-async function openHistory(page: Page): Promise<void> {
-  await page.goto(main.open)
+async function openHistory(page: Page, device: TestDevice): Promise<void> {
+  await page.goto(device.open)
   await page.locator('.cm-content').first().click()
   await page.keyboard.press('Control+Shift+h')
   await expect(versions(page)).toBeFocused()
@@ -42,23 +33,29 @@ async function goTo(page: Page, button: Locator): Promise<void> {
   }
 }
 
-const text = () => [...main.notes.all.values()][0]?.text.toString()
-
 test('by keyboard: open the history, pick a version, restore it and undo that', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: '# Saturday market' })
-  giveHistory(main, shoppingHistory, [])
-  await page.goto(main.open)
+  const now = Date.now()
+  await device.addDevice('Desktop')
+  await addHistory(device, shoppingHistory, now)
+  await page.clock.setFixedTime(now)
+  const before = await device.text()
+  await page.goto(device.open)
   await page.locator('.cm-content').first().click()
   await page.keyboard.press('Control+End')
-  await page.keyboard.type(', early')
+  await page.keyboard.type('early')
+  await expect.poll(device.text).toBe(`${before}early`)
+  await expect.poll(device.note).toMatchObject({ pending: 0 })
   await page.keyboard.press('Control+Shift+h')
   await expect(versions(page).getByRole('option')).toHaveText([
+    /^Current version.*Laptop, \d edits?$/,
     /^9 min ago.*Laptop, 1 edit$/,
     /^3 h ago.*Desktop, 1 edit$/,
     /Laptop, 2 edits$/,
   ])
+  await page.keyboard.press('ArrowDown')
   await expect(page.locator('.version-text')).toContainText('oat milk')
   await expect(page.locator('.cm-deletedChunk').first()).toContainText('milk')
   await page.keyboard.press('ArrowDown')
@@ -68,20 +65,24 @@ test('by keyboard: open the history, pick a version, restore it and undo that', 
   await page.keyboard.press('Enter')
   await expect(page.getByText('Restored the version saved 3 h ago.')).toBeVisible()
   await expect(versions(page)).toBeHidden()
-  await expect.poll(text).toBe(shoppingHistory[2]?.text)
+  await expect.poll(device.text).toBe(shoppingHistory[2]?.text)
   await page.locator('.cm-content').focus()
   await page.keyboard.press('Control+z')
-  await expect.poll(text).toBe('# Saturday market, early')
+  await expect.poll(device.text).toBe(`${before}early`)
   await page.keyboard.press('Control+z')
-  await expect.poll(text).toBe('# Saturday market')
+  await expect.poll(device.text).toBe(before)
 })
 
 test('the slider reaches each version of a group, compares it with the current one and restores part of it', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: '# Saturday market\n\n- eggs\n- candles\n' })
-  giveHistory(main, shoppingHistory, [])
-  await openHistory(page)
+  await device.addDevice('Desktop')
+  await addHistory(device, [
+    ...shoppingHistory,
+    { age: 0, by: 'Laptop', text: '# Saturday market\n\n- eggs\n- candles\n' },
+  ])
+  await openHistory(page, device)
   await page.keyboard.press('End')
   await expect(page.locator('.version-text')).toContainText('bread, if there is rye')
   const slider = page.getByRole('slider')
@@ -97,19 +98,22 @@ test('the slider reaches each version of a group, compares it with the current o
   expect(found.violations.map((violation) => violation.id)).toEqual([])
   await parts.last().press('Enter')
   await expect(parts).toHaveCount(1)
-  await expect.poll(text).toBe('# Saturday market\n\n- eggs\n- milk\n- bread, if there is rye\n')
+  await expect
+    .poll(device.text)
+    .toBe('# Saturday market\n\n- eggs\n- milk\n- bread, if there is rye\n')
   await page.keyboard.press('Escape')
   await page.locator('.cm-content').focus()
   await page.keyboard.press('Control+z')
-  await expect.poll(text).toBe('# Saturday market\n\n- eggs\n- candles\n')
+  await expect.poll(device.text).toBe('# Saturday market\n\n- eggs\n- candles\n')
 })
 
 test('by keyboard: the history shows what is retained, and deletes older versions after confirmation', async ({
   page,
+  device,
 }) => {
-  const id = main.notes.add({ body: '# Saturday market' })
-  giveHistory(main, shoppingHistory, [])
-  await openHistory(page)
+  await device.addDevice('Desktop')
+  const id = await addHistory(device, shoppingHistory)
+  await openHistory(page, device)
   await expect(page.getByText('All versions are kept on all your devices.')).toBeVisible()
   await page.keyboard.press('ArrowDown')
   const forget = page.getByRole('button', { name: 'Delete older versions…' })
@@ -123,12 +127,12 @@ test('by keyboard: the history shows what is retained, and deletes older version
   await page.keyboard.press('Escape')
   await expect(question).toBeHidden()
   await expect(forget).toBeFocused()
-  expect(asked('notes/forget')).toEqual([])
+  expect(device.proxy.requests('notes/forget')).toEqual([])
   await page.keyboard.press('Enter')
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
   await expect(page.getByText(/Deleted the versions from before .*\d\d:\d\d\./)).toBeVisible()
-  expect(asked('notes/forget')).toEqual([{ call: 'notes/forget', ask: { id, before: 3 } }])
+  expect(device.proxy.requests('notes/forget')).toEqual([{ id, before: 3 }])
   await expect(versions(page)).toBeHidden()
   await page.keyboard.press('Control+Shift+h')
   await expect(versions(page).getByRole('option')).toHaveCount(2)
@@ -137,55 +141,57 @@ test('by keyboard: the history shows what is retained, and deletes older version
   await expect(forget).toHaveAttribute('aria-disabled', 'true')
 })
 
-test('Escape closes the history and returns focus to the text', async ({ page }) => {
-  main.notes.add({ body: '# Saturday market' })
-  giveHistory(main, shoppingHistory, [])
-  await openHistory(page)
+test('Escape closes the history and returns focus to the text', async ({ page, device }) => {
+  await addHistory(device, shoppingHistory.slice(0, 2))
+  await openHistory(page, device)
   await page.keyboard.press('Escape')
   await expect(versions(page)).toBeHidden()
   await expect(page.locator('.cm-content')).toBeFocused()
 })
 
-test('an unavailable version shows a message, and the others still open', async ({ page }) => {
-  main.notes.add({ body: '# Saturday market' })
-  giveHistory(main, shoppingHistory, [])
+test('an unavailable version shows a message, and the others still open', async ({
+  page,
+  device,
+}) => {
+  await addHistory(device, shoppingHistory.slice(0, 2))
   const message = 'This version is on another device only, which is offline.'
-  main.answers['notes/version'] = async () => {
+  device.proxy.responses['notes/version'] = async () => {
     return { ok: false as const, error: { kind: 'not-now', message } }
   }
-  await openHistory(page)
+  await openHistory(page, device)
   await expect(page.getByText(message)).toBeVisible()
 })
 
 test('a conflict is announced, marked in the list, shown, and resolved by a choice', async ({
   page,
+  device,
 }) => {
-  const id = main.notes.add({ body: '# Saturday market' })
-  giveHistory(main, shoppingHistory, mergedShopping)
-  await page.goto(main.open)
+  await device.addDevice('Desktop')
+  const id = await addTextConflict(device)
+  await page.goto(device.open)
   await expect(page.getByText('2 conflicts between two devices.')).toBeVisible()
   const row = page.getByRole('option', { name: /Saturday market/ })
   await expect(row.getByLabel('Has conflicts')).toBeVisible()
   await page.getByRole('button', { name: 'Review' }).press('Enter')
   await expect(page.getByRole('button', { name: 'Keep both' })).toBeFocused()
-  await expect(page.getByText('oat milk, two bottles')).toBeVisible()
+  await expect(page.getByRole('dialog').getByText('oat milk, two bottles')).toBeVisible()
   const found = await new AxeBuilder({ page }).analyze()
   expect(found.violations.map((violation) => violation.id)).toEqual([])
   await page.getByRole('button', { name: 'Keep version from Desktop' }).press('Enter')
   await expect(page.getByText('2 conflicts between')).toBeHidden()
   await expect(row.getByLabel('Has conflicts')).toBeHidden()
-  expect(asked('notes/resolve')).toEqual([
-    { call: 'notes/resolve', ask: { id, review: '4', as: 'theirs' } },
-  ])
+  expect(device.proxy.requests('notes/resolve')).toEqual([{ id, review: '3', as: 'theirs' }])
+  expect(await device.text()).toBe(shoppingList('milk, two bottles', 'dark rye'))
 })
 
 test('each conflict has its own choice, a list navigates to it, and the notice is below the text', async ({
   page,
+  device,
 }) => {
-  const id = main.notes.add({ body: '# Saturday market' })
-  main.notes.add({ body: 'Nothing happened here' })
-  giveHistory(main, shoppingHistory, mergedShopping)
-  await page.goto(main.open)
+  await device.addDevice('Desktop')
+  const id = await addTextConflict(device)
+  await device.add({ body: 'Nothing happened here' })
+  await page.goto(device.open)
   await page.getByRole('button', { name: /^Conflicts/ }).click()
   await expect(page.getByRole('option')).toHaveCount(1)
   await page.getByRole('option').click()
@@ -200,14 +206,18 @@ test('each conflict has its own choice, a list navigates to it, and the notice i
   await page.getByRole('button', { name: 'Apply my choices' }).click()
   const places = ['mine', { text: 'as I want it' }]
   await expect
-    .poll(() => asked('notes/resolve'))
-    .toEqual([{ call: 'notes/resolve', ask: { id, review: '4', as: 'done', places } }])
+    .poll(() => device.proxy.requests('notes/resolve'))
+    .toEqual([{ id, review: '3', as: 'done', places }])
+  await expect.poll(device.text).toBe('# Saturday market\n\n- oat milk\n- eggs\nas I want it\n')
 })
 
-test('resolving a conflict by hand focuses the text and ends with Done', async ({ page }) => {
-  const id = main.notes.add({ body: '# Saturday market' })
-  giveHistory(main, shoppingHistory, mergedShopping)
-  await page.goto(main.open)
+test('resolving a conflict by hand focuses the text and ends with Done', async ({
+  page,
+  device,
+}) => {
+  await device.addDevice('Desktop')
+  const id = await addTextConflict(device)
+  await page.goto(device.open)
   await page.getByRole('button', { name: 'Review' }).click()
   await page.getByRole('button', { name: 'Edit manually' }).click()
   await expect(page.locator('.cm-content')).toBeFocused()
@@ -215,68 +225,63 @@ test('resolving a conflict by hand focuses the text and ends with Done', async (
   await page.keyboard.type(', my way')
   await page.getByRole('button', { name: 'Done' }).click()
   await expect(page.getByRole('button', { name: 'Done' })).toBeHidden()
-  expect(asked('notes/resolve')).toEqual([
-    { call: 'notes/resolve', ask: { id, review: '4', as: 'done' } },
-  ])
+  expect(device.proxy.requests('notes/resolve')).toEqual([{ id, review: '3', as: 'done' }])
 })
 
-test('a conflict already resolved elsewhere says so and offers no choice', async ({ page }) => {
-  main.notes.add({ body: '# Saturday market' })
-  giveHistory(main, shoppingHistory, mergedShopping)
-  const message = 'This was reviewed already, here or on another device.'
-  main.answers['notes/resolve'] = async () => {
-    return { ok: false as const, error: { kind: 'not-now', message } }
-  }
-  await page.goto(main.open)
+test('a conflict already resolved elsewhere says so and offers no choice', async ({
+  page,
+  device,
+}) => {
+  await device.addDevice('Desktop')
+  await addTextConflict(device)
+  device.proxy.responses['notes/resolve'] = () => fail(reviewedElsewhere)
+  await page.goto(device.open)
   await page.getByRole('button', { name: 'Review' }).click()
   await page.getByRole('button', { name: 'Keep both' }).click()
-  await expect(page.getByText(message)).toBeVisible()
+  await expect(page.getByText(reviewedElsewhere.message)).toBeVisible()
 })
 
-test('a title that lost a conflict can be restored', async ({ page }) => {
-  const id = main.notes.add({ body: 'dough', title: 'Sourdough, the version that works' })
-  giveHistory(main, shoppingHistory, renamed)
-  await page.goto(main.open)
+test('a title that lost a conflict can be restored', async ({ page, device }) => {
+  await device.addDevice('Desktop')
+  const { id, lost } = await addTitleConflict(device)
+  await page.goto(device.open)
   await expect(page.getByText('This note was renamed on two devices.')).toBeVisible()
   await page.getByRole('button', { name: 'Review' }).click()
-  await expect(page.getByText('Bread, once and for all')).toBeVisible()
+  await expect(page.getByRole('dialog').getByText(lost)).toBeVisible()
   await page.getByRole('button', { name: 'Keep the other version' }).click()
   await expect
-    .poll(() => asked('notes/resolve'))
-    .toEqual([{ call: 'notes/resolve', ask: { id, review: 'title', as: 'theirs' } }])
+    .poll(() => device.proxy.requests('notes/resolve'))
+    .toEqual([{ id, review: 'title', as: 'theirs' }])
+  await expect.poll(device.note).toMatchObject({ title: lost, reviews: 0 })
 })
 
-test('text typed on a real device appears in its history', async ({ page }) => {
-  const devices = new Devices()
-  try {
-    const device = await devices.start('Laptop')
-    await page.goto(device.open)
-    await page.locator('.cm-content').click()
-    await page.keyboard.type('One line.')
-    await expect(page.getByRole('option', { name: 'One line.' })).toBeVisible()
-    await page.keyboard.press('Control+Shift+h')
-    await expect(versions(page).getByRole('option')).toHaveCount(1)
-    await expect(versions(page)).toContainText('Current version')
-    await expect(versions(page)).toContainText('Laptop, ')
-    await expect(page.locator('.version-text')).toContainText('One line.')
-    const restore = page.getByRole('button', { name: 'Restore this version' })
-    await expect(restore).toHaveAttribute('aria-disabled', 'true')
-  } finally {
-    await devices.end()
-  }
+test('typed text appears in the history', async ({ page, device }) => {
+  await page.goto(device.open)
+  await page.locator('.cm-content').click()
+  await page.keyboard.type('One line.')
+  await expect(page.getByRole('option', { name: 'One line.' })).toBeVisible()
+  await page.keyboard.press('Control+Shift+h')
+  await expect(versions(page).getByRole('option')).toHaveCount(1)
+  await expect(versions(page)).toContainText('Current version')
+  await expect(versions(page)).toContainText('Laptop, ')
+  await expect(page.locator('.version-text')).toContainText('One line.')
+  const restore = page.getByRole('button', { name: 'Restore this version' })
+  await expect(restore).toHaveAttribute('aria-disabled', 'true')
 })
 
-test('the slider reaches every version of a group that is longer than a page', async ({ page }) => {
-  main.notes.add({ body: 'Long' })
+test('the slider reaches every version of a group that is longer than a page', async ({
+  page,
+  device,
+}) => {
   const history = Array.from({ length: 2_200 }, (_, at) => ({
     age: at < 1_000 ? 90 : 5,
-    deviceId: '11',
+    by: 'Laptop',
     text: `Long ${at}`,
   }))
-  giveHistory(main, history, [])
-  await openHistory(page)
+  await addHistory(device, history)
+  await openHistory(page, device)
   await expect(page.getByRole('slider')).toHaveAttribute('max', '1200')
-  expect(asked('notes/history')).toHaveLength(3)
+  expect(device.proxy.requests('notes/history')).toHaveLength(3)
   await page.keyboard.press('ArrowDown')
   await expect(page.getByRole('slider')).toHaveAttribute('max', '1000')
 })

@@ -1,7 +1,9 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
-import { giveHistory } from './support/fake-history.ts'
-import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { groups, mergedShopping, shoppingHistory, someNotes } from './support/worlds.ts'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { value } from '../app/support/devices.ts'
+import { test } from './support/device-fixture.ts'
+import { addTextConflict } from './support/sample-history.ts'
+import { someNotes } from './support/sample-library.ts'
+import type { TestDevice } from './support/test-device.ts'
 
 /**
  * What people do with Quire, each by keyboard alone and by mouse alone: the same controls, reached in either way. Letters are
@@ -44,84 +46,83 @@ function keyboard(page: Page): Hands {
   }
 }
 
-let main: FakeMain
-
-test.beforeEach(async () => {
-  main = await startFakeMain(groups.allHere)
-})
-
-test.afterEach(async () => {
-  await main.close()
-})
-
 const text = (page: Page) => page.locator('.cm-content')
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
-const notes = () => [...main.notes.all.values()]
 
-type Job = (page: Page, hands: Hands) => Promise<void>
+type Job = (page: Page, hands: Hands, device: TestDevice) => Promise<void>
 
 const jobs: Readonly<Record<string, Job>> = {
-  '1 write the first note': async (page, hands) => {
-    main.setStatus(groups.firstRun)
-    await page.goto(main.open)
+  '1 write the first note': async (page, hands, device) => {
+    await page.goto(device.open)
     await expect(text(page)).toBeFocused()
     await page.keyboard.type('Milk')
-    await expect.poll(() => notes()[0]?.text.toString()).toBe('Milk')
+    await expect.poll(device.text).toBe('Milk')
     await hands.press(page.getByRole('button', { name: 'New note', exact: true }))
     await expect(text(page)).toBeFocused()
     await page.keyboard.type('Eggs')
-    await expect.poll(() => notes().length).toBe(2)
+    await expect.poll(async () => (await device.notes()).length).toBe(2)
   },
-  '2 add a second machine': async (page, hands) => {
-    main.state.nearby = [{ ref: 'a', name: 'Pi', address: '127.0.0.1:4711', state: 'waiting' }]
-    await page.goto(main.open)
+  '2 add a second machine': async (page, hands, device) => {
+    const pi = await device.startStranger('Pi')
+    const { address } = value(await pi.pairing.open())
+    // Discovery is off in tests.
+    device.proxy.responses['devices/nearby'] = () => [
+      { ref: 'a', name: 'Pi', address: address ?? '', state: 'waiting' },
+    ]
+    await page.goto(device.open)
     await hands.press(button(page, 'Manage devices'))
     await hands.press(button(page, 'Add…'))
-    await page.keyboard.type('123456')
+    await page.keyboard.type((await pi.pairing.state()).code ?? '')
     await hands.press(page.getByRole('dialog').getByRole('button', { name: 'Add', exact: true }))
     await expect(page.getByRole('dialog')).toContainText(/catching up|was added/)
   },
-  '3 go on writing where another machine writes too': async (page, hands) => {
-    const id = main.notes.add({ body: 'one two' })
-    await page.goto(main.open)
+  '3 go on writing where another machine writes too': async (page, hands, device) => {
+    const id = await device.add({ body: 'one two' })
+    const desktop = await device.addDevice('Desktop')
+    await device.synced()
+    await page.goto(device.open)
     await hands.into(text(page))
-    main.notes.changeElsewhere(id, '22', 0, 0, 'zero ')
+    await desktop.changeElsewhere(id, 0, 0, 'zero ')
     await expect(text(page)).toHaveText('zero one two')
     await page.keyboard.type('x')
-    await expect.poll(() => notes()[0]?.text.toString()).toContain('x')
+    await expect.poll(device.text).toContain('x')
   },
-  '4 look at what was edited on two machines': async (page, hands) => {
-    for (const note of someNotes) main.notes.add(note)
-    giveHistory(main, shoppingHistory, mergedShopping)
-    await page.goto(main.open)
+  '4 look at what was edited on two machines': async (page, hands, device) => {
+    await device.addDevice('Desktop')
+    await device.addAll(someNotes)
+    await addTextConflict(device, { pinned: true })
+    await page.goto(device.open)
     await hands.press(page.getByRole('button', { name: 'Review', exact: true }))
     await expect(page.getByRole('dialog')).toBeVisible()
     await hands.press(page.getByRole('dialog').getByRole('button', { name: 'Close' }))
   },
-  '5 see where the notes are safe': async (page, hands) => {
-    main.notes.add({ body: 'hello' })
-    await page.goto(main.open)
+  '5 see where the notes are safe': async (page, hands, device) => {
+    await device.addDevice('Desktop')
+    await device.addDevice('ThinkPad')
+    await device.add({ body: 'hello' })
+    await page.goto(device.open)
     await expect(page.getByText('All notes are on all 3 devices.')).toBeVisible()
     await hands.press(button(page, /Laptop/))
     await expect(page.getByRole('dialog')).toBeVisible()
   },
-  '6 remove a machine that is lost': async (page, hands) => {
-    await page.goto(main.open)
+  '6 remove a machine that is lost': async (page, hands, device) => {
+    await device.addDevice('ThinkPad')
+    await page.goto(device.open)
     await hands.press(button(page, 'Manage devices'))
     await hands.press(button(page, /^Remove ThinkPad/))
     await expect(page.getByRole('dialog')).toContainText('ThinkPad')
   },
-  '7 add a box without a screen, by its address': async (page, hands) => {
-    await page.goto(main.open)
+  '7 add a box without a screen, by its address': async (page, hands, device) => {
+    await page.goto(device.open)
     await hands.press(button(page, 'Manage devices'))
     await hands.into(page.getByLabel(/Enter its address/))
     await page.keyboard.type('192.168.1.20:4711')
     await hands.press(button(page, 'Continue'))
     await expect(page.getByRole('dialog')).toContainText('Enter the code')
   },
-  '8 take everything out, and bring a folder in': async (page, hands) => {
-    main.notes.add({ body: 'hello' })
-    await page.goto(main.open)
+  '8 take everything out, and bring a folder in': async (page, hands, device) => {
+    await device.add({ body: 'hello' })
+    await page.goto(device.open)
     await hands.press(button(page, 'Export all notes'))
     await expect(page.getByText(/^Downloading as/)).toBeVisible()
     await hands.press(page.getByRole('button', { name: 'Import', exact: true }))
@@ -134,9 +135,9 @@ const jobs: Readonly<Record<string, Job>> = {
     })
     await expect(page.getByRole('heading', { name: 'Import complete' })).toBeVisible()
   },
-  '9 find a note again': async (page, hands) => {
-    for (const note of someNotes) main.notes.add(note)
-    await page.goto(main.open)
+  '9 find a note again': async (page, hands, device) => {
+    await device.addAll(someNotes)
+    await page.goto(device.open)
     await hands.into(page.getByRole('searchbox'))
     await page.keyboard.type('quince')
     const found = page.getByRole('option', { name: /Garden/ })
@@ -144,9 +145,9 @@ const jobs: Readonly<Record<string, Job>> = {
     hands === mouse ? await found.click() : await page.keyboard.press('Enter')
     await expect(text(page)).toContainText('quince')
   },
-  '10 put notes in order, and throw one away': async (page, hands) => {
-    for (const [age, body] of ['one', 'two', 'three'].entries()) main.notes.add({ body, age })
-    await page.goto(main.open)
+  '10 put notes in order, and throw one away': async (page, hands, device) => {
+    await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age })))
+    await page.goto(device.open)
     await hands.press(button(page, 'Add a notebook'))
     await page.keyboard.type('Letters')
     await hands.press(page.getByRole('button', { name: 'Create', exact: true }))
@@ -163,9 +164,11 @@ const jobs: Readonly<Record<string, Job>> = {
       await page.keyboard.type('Letters')
       await page.keyboard.press('Enter')
     }
-    await expect.poll(() => notes()[0]?.notebook).toBe('Letters')
+    await expect.poll(async () => (await device.note(0))?.notebook).toBe('Letters')
     await hands.press(button(page, 'Move to Trash'))
-    await expect.poll(() => notes().filter(({ trashed }) => trashed)).toHaveLength(1)
+    await expect
+      .poll(async () => (await device.notes()).filter(({ trashed }) => trashed))
+      .toHaveLength(1)
     // Whoever goes on by keyboard starts from what took its place, and not from nowhere.
     expect(await page.evaluate(() => document.activeElement?.tagName)).not.toBe('BODY')
   },
@@ -175,10 +178,10 @@ const jobs: Readonly<Record<string, Job>> = {
 test.setTimeout(180_000)
 
 for (const [name, job] of Object.entries(jobs)) {
-  test(`by mouse: ${name}`, async ({ page }) => {
-    await job(page, mouse)
+  test(`by mouse: ${name}`, async ({ page, device }) => {
+    await job(page, mouse, device)
   })
-  test(`by keyboard: ${name}`, async ({ page }) => {
-    await job(page, keyboard(page))
+  test(`by keyboard: ${name}`, async ({ page, device }) => {
+    await job(page, keyboard(page), device)
   })
 }

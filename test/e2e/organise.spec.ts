@@ -1,24 +1,8 @@
-import { expect, type Page, test } from '@playwright/test'
-import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { groups } from './support/worlds.ts'
+import { expect, type Page } from '@playwright/test'
+import { test } from './support/device-fixture.ts'
 
 /** Notebooks, tags, and several notes at once. */
 
-let main: FakeMain
-const complaints: string[] = []
-
-test.beforeEach(async ({ page }) => {
-  main = await startFakeMain(groups.allHere)
-  complaints.length = 0
-  page.on('pageerror', (error) => complaints.push(String(error)))
-})
-
-test.afterEach(async () => {
-  expect(complaints).toEqual([])
-  await main.close()
-})
-
-const notes = () => [...main.notes.all.values()]
 const places = (page: Page) => page.getByRole('navigation', { name: 'Notes' })
 const row = (page: Page, name: string) => page.getByRole('option', { name: new RegExp(name) })
 
@@ -28,10 +12,11 @@ async function choose(page: Page, item: string): Promise<void> {
 
 test('a notebook is created empty, accepts dropped notes, is renamed with its children, and is removed', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: 'Plum cake' })
-  main.notes.add({ body: 'Bread', age: 5, notebook: 'Kitchen/Baking', tags: ['food'] })
-  await page.goto(main.open)
+  await device.add({ body: 'Plum cake' })
+  await device.add({ body: 'Bread', age: 5, notebook: 'Kitchen/Baking', tags: ['food'] })
+  await page.goto(device.open)
   await page.getByRole('button', { name: 'Add a notebook' }).click()
   await page.getByLabel(/^Name/).fill('Letters')
   await page.keyboard.press('Enter')
@@ -40,13 +25,13 @@ test('a notebook is created empty, accepts dropped notes, is renamed with its ch
     .getByRole('button', { name: /^All notes/ })
     .click()
   await row(page, 'Plum cake').dragTo(places(page).getByRole('button', { name: 'Letters' }))
-  await expect.poll(() => notes()[0]?.notebook).toBe('Letters')
+  await expect.poll(async () => (await device.note(0))?.notebook).toBe('Letters')
   const food = places(page).getByRole('button', { name: /^food/ })
   await row(page, 'Plum cake').dragTo(food)
-  await expect.poll(() => notes()[0]?.tags).toEqual(['food'])
+  await expect.poll(async () => (await device.note(0))?.tags).toEqual(['food'])
   await row(page, 'Plum cake').dragTo(food)
   await expect(page.getByText('Already tagged “food”.')).toBeVisible()
-  expect(notes()[0]?.tags).toEqual(['food'])
+  expect((await device.note(0))?.tags).toEqual(['food'])
 
   await places(page)
     .getByRole('button', { name: /^Kitchen/ })
@@ -54,17 +39,17 @@ test('a notebook is created empty, accepts dropped notes, is renamed with its ch
   await choose(page, 'Rename this notebook…')
   await page.getByLabel(/^Name/).fill('House')
   await page.keyboard.press('Enter')
-  await expect.poll(() => notes()[1]?.notebook).toBe('House/Baking')
+  await expect.poll(async () => (await device.note(1))?.notebook).toBe('House/Baking')
   await expect(row(page, 'Bread')).toBeVisible()
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect.poll(() => notes()[1]?.notebook).toBe('Kitchen/Baking')
+  await expect.poll(async () => (await device.note(1))?.notebook).toBe('Kitchen/Baking')
   await expect(places(page).getByRole('button', { name: /^Kitchen/ })).toBeVisible()
 
   await places(page)
     .getByRole('button', { name: /^Baking/ })
     .click({ button: 'right' })
   await choose(page, 'Remove this notebook')
-  await expect.poll(() => notes()[1]?.notebook).toBe('Kitchen')
+  await expect.poll(async () => (await device.note(1))?.notebook).toBe('Kitchen')
 
   await places(page)
     .getByRole('button', { name: /^Kitchen/ })
@@ -77,9 +62,10 @@ test('a notebook is created empty, accepts dropped notes, is renamed with its ch
 
 test('several selected notes are tagged, moved, pinned, trashed and restored together', async ({
   page,
+  device,
 }) => {
-  for (const [age, body] of ['one', 'two', 'three', 'four'].entries()) main.notes.add({ body, age })
-  await page.goto(main.open)
+  await device.addAll(['one', 'two', 'three', 'four'].map((body, age) => ({ body, age })))
+  await page.goto(device.open)
   await row(page, 'one').click()
   await row(page, 'three').click({ modifiers: ['Shift'] })
   await row(page, 'two').click({ modifiers: ['ControlOrMeta'] })
@@ -87,35 +73,40 @@ test('several selected notes are tagged, moved, pinned, trashed and restored tog
   await choose(page, 'Edit tags')
   await page.getByRole('combobox', { name: 'Tag 2 notes' }).fill('Plan')
   await page.keyboard.press('Enter')
-  await expect.poll(() => notes().map(({ tags }) => tags.length)).toEqual([1, 0, 1, 0])
+  await expect
+    .poll(async () => (await device.notes()).map(({ tags }) => tags.length))
+    .toEqual([1, 0, 1, 0])
   await page.keyboard.press('Control+d')
-  await expect.poll(() => notes().map(({ pinned }) => pinned)).toEqual([true, false, true, false])
+  await expect
+    .poll(async () => (await device.notes()).map(({ pinned }) => pinned))
+    .toEqual([true, false, true, false])
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect.poll(() => notes().some(({ pinned }) => pinned)).toBe(false)
+  await expect.poll(async () => (await device.notes()).some(({ pinned }) => pinned)).toBe(false)
   await row(page, 'one').click({ button: 'right' })
   await choose(page, 'Move to trash')
-  await expect.poll(() => notes().filter(({ trashed }) => trashed)).toHaveLength(2)
+  await expect
+    .poll(async () => (await device.notes()).filter(({ trashed }) => trashed))
+    .toHaveLength(2)
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect.poll(() => notes().filter(({ trashed }) => trashed)).toHaveLength(0)
+  await expect
+    .poll(async () => (await device.notes()).filter(({ trashed }) => trashed))
+    .toHaveLength(0)
 
   await row(page, 'one').click()
   await row(page, 'two').click({ modifiers: ['ControlOrMeta'] })
   await row(page, 'four').click({ button: 'right' })
   await choose(page, 'Move to trash')
   await expect
-    .poll(() => notes().map(({ trashed }) => trashed))
+    .poll(async () => (await device.notes()).map(({ trashed }) => trashed))
     .toEqual([false, false, false, true])
 })
 
 test('the menu shows a multiple selection, and the trash restores or deletes all selected notes', async ({
   page,
+  device,
 }) => {
-  for (const [age, body] of ['one', 'two', 'three'].entries()) main.notes.add({ body, age })
-  main.notes.setTrashed(
-    notes().map(({ id }) => id),
-    true,
-  )
-  await page.goto(main.open)
+  await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age, trashed: true })))
+  await page.goto(device.open)
   await places(page)
     .getByRole('button', { name: /^Trash/ })
     .click()
@@ -128,44 +119,50 @@ test('the menu shows a multiple selection, and the trash restores or deletes all
   }
   await pick('one', 'two')
   await choose(page, 'Restore from trash')
-  await expect.poll(() => notes().map(({ trashed }) => trashed)).toEqual([false, false, true])
-  main.notes.setTrashed([notes()[0]?.id ?? ''], true)
+  await expect
+    .poll(async () => (await device.notes()).map(({ trashed }) => trashed))
+    .toEqual([false, false, true])
+  await device.trash((await device.notes())[0].id)
   await pick('one', 'three')
   await choose(page, 'Delete permanently…')
   await expect(page.getByRole('heading', { name: 'Permanently delete 2 notes?' })).toBeVisible()
   await page.getByRole('button', { name: 'Delete permanently', exact: true }).click()
-  await expect.poll(() => notes()).toHaveLength(1)
+  await expect.poll(device.notes).toHaveLength(1)
 })
 
 test('by keyboard: Shift and the arrows select notes, and the menu key offers the palette’s commands', async ({
   page,
+  device,
 }) => {
-  for (const [age, body] of ['one', 'two', 'three'].entries()) main.notes.add({ body, age })
-  main.notes.add({ body: 'tagged', tags: ['food', 'Other'], age: 9 })
-  await page.goto(main.open)
+  await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age })))
+  await device.add({ body: 'tagged', tags: ['food', 'Other'], age: 9 })
+  await page.goto(device.open)
   await row(page, 'one').click()
   await page.getByRole('listbox').focus()
   await page.keyboard.press('Shift+ArrowDown')
   await expect(page.getByRole('option', { selected: true })).toHaveCount(2)
   await page.keyboard.press('Control+Backspace')
-  await expect.poll(() => notes().filter(({ trashed }) => trashed)).toHaveLength(2)
+  await expect
+    .poll(async () => (await device.notes()).filter(({ trashed }) => trashed))
+    .toHaveLength(2)
   await page.getByText('Moved 2 notes to Trash.').waitFor()
   await page.keyboard.press('Control+z')
-  await expect.poll(() => notes().some(({ trashed }) => trashed)).toBe(false)
+  await expect.poll(async () => (await device.notes()).some(({ trashed }) => trashed)).toBe(false)
 
   await places(page).getByRole('button', { name: /^food/ }).focus()
   await page.keyboard.press('Shift+F10')
   await page.getByRole('menuitem', { name: 'Rename this tag…' }).press('Enter')
   await page.getByRole('textbox', { name: 'Name' }).fill('Groceries')
   await page.keyboard.press('Enter')
-  await expect.poll(() => notes()[3]?.tags).toEqual(['Groceries', 'Other'])
+  await expect.poll(async () => (await device.note(3))?.tags).toEqual(['Groceries', 'Other'])
 })
 
 test('the undo shortcut reverts the latest action, whether on notes or in the text', async ({
   page,
+  device,
 }) => {
-  for (const [age, body] of ['one', 'two'].entries()) main.notes.add({ body, age })
-  await page.goto(main.open)
+  await device.addAll(['one', 'two'].map((body, age) => ({ body, age })))
+  await page.goto(device.open)
   const text = page.locator('.cm-content')
   await row(page, 'two').click()
   await text.click()
@@ -174,7 +171,7 @@ test('the undo shortcut reverts the latest action, whether on notes or in the te
   await page.getByText('Pinned to the top.').waitFor()
   await page.getByRole('button', { name: 'Unpin', exact: true }).waitFor()
   await page.keyboard.press('Control+z')
-  await expect.poll(() => notes()[1]?.pinned).toBe(false)
+  await expect.poll(async () => (await device.note(1))?.pinned).toBe(false)
   await expect(text).toContainText('!')
   await page.getByRole('button', { name: 'Pin note', exact: true }).waitFor()
   await page.keyboard.press('Control+d')
@@ -182,14 +179,15 @@ test('the undo shortcut reverts the latest action, whether on notes or in the te
   await page.keyboard.type('?')
   await page.keyboard.press('Control+z')
   await expect(text).not.toContainText('?')
-  expect(notes()[1]?.pinned).toBe(true)
+  expect((await device.note(1))?.pinned).toBe(true)
 })
 
 test('a note gets an icon by keyboard: one of the list, any one character, or none, and the focus stays with it', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: 'Broad beans' })
-  await page.goto(main.open)
+  await device.add({ body: 'Broad beans' })
+  await page.goto(device.open)
   const choose = async (from: string | RegExp, typed: string) => {
     const button = page.getByRole('button', { name: from })
     await button.focus()
@@ -199,19 +197,19 @@ test('a note gets an icon by keyboard: one of the list, any one character, or no
     await page.keyboard.press('Enter')
   }
   await choose('Add an icon', 'gard')
-  await expect.poll(() => notes()[0]?.icon).toBe('🌱')
+  await expect.poll(async () => (await device.note(0))?.icon).toBe('🌱')
   await expect(row(page, '🌱 Broad beans')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Icon 🌱' })).toBeFocused()
   await choose(/^Icon/, 'א')
-  await expect.poll(() => notes()[0]?.icon).toBe('א')
+  await expect.poll(async () => (await device.note(0))?.icon).toBe('א')
   await choose(/^Icon/, 'two')
   await expect(page.getByText('Type a single emoji or character')).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('button', { name: 'Icon א' })).toBeFocused()
   await choose(/^Icon/, '')
-  await expect.poll(() => notes()[0]?.icon).toBe(null)
+  await expect.poll(async () => (await device.note(0))?.icon).toBe(null)
   await expect(page.getByRole('button', { name: 'Add an icon' })).toBeFocused()
   await expect(page.getByText('Removed the icon.')).toBeVisible()
   await page.keyboard.press('Control+z')
-  await expect.poll(() => notes()[0]?.icon).toBe('א')
+  await expect.poll(async () => (await device.note(0))?.icon).toBe('א')
 })

@@ -1,31 +1,17 @@
-import { expect, type Page, test } from '@playwright/test'
-import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { groups } from './support/worlds.ts'
+import { expect, type Page } from '@playwright/test'
+import { value } from '../app/support/devices.ts'
+import { test } from './support/device-fixture.ts'
+import type { TestDevice } from './support/test-device.ts'
 
 /** Who else is in a note: what the window tells, and what it shows. */
-
-let main: FakeMain
-const complaints: string[] = []
-
-test.beforeEach(async ({ page }) => {
-  main = await startFakeMain(groups.allHere)
-  complaints.length = 0
-  page.on('pageerror', (error) => complaints.push(String(error)))
-})
-
-test.afterEach(async () => {
-  expect(complaints).toEqual([])
-  await main.close()
-})
 
 const text = (page: Page) => page.locator('.cm-content')
 const caret = (page: Page) => page.locator('.cm-other-caret')
 
-function present(note: string, anchor: number, head = anchor) {
-  const version = main.notes.open(note)
-  if (!version.ok) throw new Error('there is no such note')
-  const cursors = [{ anchor, head }]
-  return { id: '22', name: 'Desktop', note, cursors, version: version.value.version }
+/** Opens the note in a window of this device, with this selection. */
+async function select({ api }: TestDevice, id: string, anchor: number, head = anchor) {
+  const { version } = value(await api.windows.open(id, 'window'))
+  api.windows.reportPresence({ id, version, cursors: [{ anchor, head }] }, 'window')
 }
 
 async function leftOf(page: Page): Promise<number> {
@@ -34,37 +20,43 @@ async function leftOf(page: Page): Promise<number> {
 
 test('a remote cursor shows its device name, moves with edits, and disappears', async ({
   page,
+  device,
 }) => {
-  const id = main.notes.add({ body: 'one two three' })
-  await page.goto(main.open)
+  const id = await device.add({ body: 'one two three' })
+  const desktop = await device.addDevice('Desktop')
+  await device.synced()
+  await page.goto(device.open)
   await text(page).click()
-  main.setPresence({ present: [present(id, 3)] })
+  await select(desktop, id, 3)
   await expect(caret(page)).toHaveText('Desktop')
   await expect(page.getByRole('option', { name: 'one two' })).toContainText('Open on Desktop')
   const before = await leftOf(page)
   await page.keyboard.press('Home')
   await page.keyboard.type('zero ')
   await expect.poll(() => leftOf(page)).toBeGreaterThan(before + 10)
-  main.notes.changeElsewhere(id, '22', 0, 5, '')
+  await expect.poll(device.text).toBe('zero one two three')
+  await device.changeElsewhere(id, 0, 5, '')
   await expect.poll(() => leftOf(page)).toBeCloseTo(before, 0)
-  main.setPresence({ present: [present(id, 4, 7)] })
+  await expect.poll(desktop.text).toBe('one two three')
+  await select(desktop, id, 4, 7)
   await expect(page.locator('.cm-other-selection')).toHaveCount(1)
-  main.setPresence({ present: [] })
+  desktop.api.windowClosed('window')
   await expect(caret(page)).toHaveCount(0)
   await expect(page.getByText('Open on Desktop')).toHaveCount(0)
 })
 
 test('the window reports its note and its cursor position in the confirmed text', async ({
   page,
+  device,
 }) => {
-  const id = main.notes.add({ body: 'one two' })
-  await page.goto(main.open)
+  const id = await device.add({ body: 'one two' })
+  await page.goto(device.open)
   await text(page).click()
   await page.keyboard.press('Control+End')
   await page.keyboard.type('!')
-  const tellings = () => main.received.filter(({ call }) => call === 'presence/tell')
-  const length = () => [...main.notes.all.values()][0]?.text.length
-  const told = () => tellings().at(-1)?.ask
+  const tellings = () => device.proxy.requests('presence/tell')
+  const length = async () => (await device.text()).length
+  const told = () => tellings().at(-1)
   await expect.poll(length).toBe(8)
   await page.keyboard.press('ArrowLeft')
   await expect.poll(told).toMatchObject({ id, cursors: [{ anchor: 7, head: 7 }] })
@@ -77,33 +69,36 @@ test('the window reports its note and its cursor position in the confirmed text'
   expect(tellings().length - before).toBeLessThan(5)
 })
 
-test('one setting turns off both sending and showing cursors', async ({ page }) => {
-  const id = main.notes.add({ body: 'one two' })
-  await page.goto(main.open)
+test('one setting turns off both sending and showing cursors', async ({ page, device }) => {
+  const id = await device.add({ body: 'one two' })
+  const desktop = await device.addDevice('Desktop')
+  await device.synced()
+  await page.goto(device.open)
   await text(page).click()
-  main.setPresence({ present: [present(id, 3)] })
+  await select(desktop, id, 3)
   await expect(caret(page)).toHaveCount(1)
   await page.getByRole('button', { name: 'Settings' }).click()
   await page.getByRole('tab', { name: 'Editor' }).click()
   await page.getByLabel('Share open notes and cursors').click()
-  await expect
-    .poll(() => main.received)
-    .toContainEqual({ call: 'presence/turn', ask: { on: false } })
+  await expect.poll(() => device.proxy.requests('presence/turn')).toContainEqual({ on: false })
   await expect(caret(page)).toHaveCount(0)
 })
 
 test('a word that is being composed is not touched by a cursor that moves beside it', async ({
   page,
+  device,
 }) => {
-  const id = main.notes.add({ body: 'x' })
-  await page.goto(main.open)
+  const id = await device.add({ body: 'x' })
+  const desktop = await device.addDevice('Desktop')
+  await device.synced()
+  await page.goto(device.open)
   await text(page).click()
   await page.keyboard.press('Control+End')
   const keyboard = await page.context().newCDPSession(page)
   await keyboard.send('Input.imeSetComposition', { text: 'に', selectionStart: 1, selectionEnd: 1 })
   for (let n = 0; n < 5; n++) {
-    main.setPresence({ present: [present(id, n % 2)] })
-    await page.waitForTimeout(30)
+    await select(desktop, id, n % 2)
+    await expect.poll(() => device.api.windows.presence().present[0]?.cursors[0]?.head).toBe(n % 2)
   }
   const composed = { text: 'にほ', selectionStart: 2, selectionEnd: 2 }
   await keyboard.send('Input.imeSetComposition', composed)

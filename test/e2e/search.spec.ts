@@ -1,31 +1,17 @@
-import { expect, type Page, test } from '@playwright/test'
-import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { groups } from './support/worlds.ts'
+import { expect, type Page } from '@playwright/test'
+import { test } from './support/device-fixture.ts'
 
 /** Looking for notes in the window. */
-
-let main: FakeMain
-const complaints: string[] = []
-
-test.beforeEach(async ({ page }) => {
-  main = await startFakeMain(groups.allHere)
-  complaints.length = 0
-  page.on('pageerror', (error) => complaints.push(String(error)))
-})
-
-test.afterEach(async () => {
-  expect(complaints).toEqual([])
-  await main.close()
-})
 
 const field = (page: Page) => page.getByRole('searchbox', { name: /^Search all notes/ })
 
 test('a search in a notebook names its scope, and one click shows results elsewhere', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: 'Plum cake', notebook: 'Kitchen', age: 1 })
-  main.notes.add({ body: `Shopping\n${'line\n'.repeat(400)}Six éggs`, age: 5 })
-  await page.goto(main.open)
+  await device.add({ body: 'Plum cake', notebook: 'Kitchen', age: 1 })
+  await device.add({ body: `Shopping\n${'line\n'.repeat(400)}Six éggs`, age: 5 })
+  await page.goto(device.open)
   const places = page.getByRole('navigation', { name: 'Notes' })
   await places.getByRole('button', { name: /^Kitchen/ }).click()
   await field(page).fill('eggs')
@@ -42,19 +28,22 @@ test('a search in a notebook names its scope, and one click shows results elsewh
   await expect(page.locator('.cm-content .found-mark')).toBeInViewport()
 })
 
-test('Enter right behind the last letter opens the first note that is found', async ({ page }) => {
-  main.notes.add({ body: 'Bread' })
-  main.notes.add({ body: 'Plum cake', age: 5 })
-  await page.goto(main.open)
+test('Enter right behind the last letter opens the first note that is found', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'Bread' })
+  await device.add({ body: 'Plum cake', age: 5 })
+  await page.goto(device.open)
   await field(page).fill('plum')
   await field(page).press('Enter')
   await expect(page.locator('.cm-content')).toHaveText('Plum cake')
   await expect(page.getByRole('listbox')).toBeFocused()
 })
 
-test('all results are counted and reachable by scrolling', async ({ page }) => {
-  for (let n = 1; n <= 450; n++) main.notes.add({ body: `Same ${n}`, age: n })
-  await page.goto(main.open)
+test('all results are counted and reachable by scrolling', async ({ page, device }) => {
+  await device.addAll(Array.from({ length: 450 }, (_, at) => ({ body: `Same ${at + 1}`, age: at })))
+  await page.goto(device.open)
   await field(page).fill('same')
   await expect(page.getByText('450 notes', { exact: true })).toBeVisible()
   await field(page).press('ArrowDown')
@@ -69,27 +58,30 @@ test('all results are counted and reachable by scrolling', async ({ page }) => {
 
 test('results update as notes come and go, and an incomplete operator is ignored', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: 'Plum cake' })
-  await page.goto(main.open)
+  await device.add({ body: 'Plum cake' })
+  await page.goto(device.open)
   await field(page).fill('tag:')
   await expect(page.getByRole('option')).toHaveCount(1)
   await field(page).fill('plum')
   await expect(page.getByText('1 note', { exact: true })).toBeVisible()
-  const id = main.notes.add({ body: 'A pear and a plum' })
-  main.notes.setTrashed([id], false)
+  const id = await device.add({ body: 'A pear and a plum' })
   await expect(page.getByText('2 notes', { exact: true })).toBeVisible()
   await expect(page.getByRole('option')).toHaveCount(2)
-  main.notes.purge([id])
+  await device.purge(id)
   await expect(page.getByText('1 note', { exact: true })).toBeVisible()
 })
 
-test('a phrase is found and marked across hidden marks, also beside OR', async ({ page }) => {
-  main.notes.add({
+test('a phrase is found and marked across hidden marks, also beside OR', async ({
+  page,
+  device,
+}) => {
+  await device.add({
     body: `Farm\n${'line\n'.repeat(400)}the **big** [red](https://example.org) barn`,
   })
-  main.notes.add({ body: 'Shed\nbig, but not red' })
-  await page.goto(main.open)
+  await device.add({ body: 'Shed\nbig, but not red' })
+  await page.goto(device.open)
   await field(page).fill('"big red barn" OR [status:done]')
   await expect(page.getByRole('option')).toHaveCount(1)
   await expect(page.locator('.note-row mark')).toHaveText('big red barn')

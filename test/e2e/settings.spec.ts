@@ -1,41 +1,24 @@
 import AxeBuilder from '@axe-core/playwright'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { openSettings } from './settings-states.ts'
 import { command } from './state-actions.ts'
-import { type FakeMain, responseOf, startFakeMain } from './support/fake-main.ts'
-import { Devices } from './support/real-members.ts'
-import { groups } from './support/worlds.ts'
+import { test } from './support/device-fixture.ts'
+import type { TestDevice } from './support/test-device.ts'
 
-let main: FakeMain
-let errors: string[] = []
-const devices = new Devices()
-
-test.beforeEach(async ({ page }) => {
-  main = await startFakeMain(groups.allHere)
-  errors = []
-  page.on('pageerror', (error) => errors.push(String(error)))
-  page.on('console', (message) => {
-    if (message.text().includes('Content Security Policy')) errors.push(message.text())
-  })
-})
-
-test.afterEach(async () => {
-  await main.close()
-  await devices.end()
-  expect(errors).toEqual([])
+test.afterEach(({ consoleErrors }) => {
+  expect(consoleErrors.filter((error) => error.includes('Content Security Policy'))).toEqual([])
 })
 
 const text = (page: Page) => page.locator('.cm-content')
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const noteText = () => [...main.notes.all.values()][0]?.text.toString()
 
 async function press(page: Page, ...keys: string[]) {
   for (const key of keys) await page.keyboard.press(key)
 }
 
-async function openWith(page: Page, body: string) {
-  main.notes.add({ body })
-  await page.goto(main.open)
+async function openWith(page: Page, device: TestDevice, body: string) {
+  await device.add({ body })
+  await page.goto(device.open)
   await text(page).click()
 }
 
@@ -44,9 +27,11 @@ async function record(page: Page, name: string, keys: string) {
   await press(page, keys)
 }
 
-test('the first screen offers import and devices until there is a note', async ({ page }) => {
-  main.setStatus(groups.firstRun)
-  await page.goto(main.open)
+test('the first screen offers import and devices until there is a note', async ({
+  page,
+  device,
+}) => {
+  await page.goto(device.open)
   await expect(text(page)).toBeFocused()
   const offer = page.locator('.first-run')
   await offer.getByRole('button', { name: 'Import notes' }).click()
@@ -58,14 +43,15 @@ test('the first screen offers import and devices until there is a note', async (
   await press(page, 'Alt+n')
   await expect(text(page)).toBeFocused()
   await page.keyboard.type('Milk')
-  await expect.poll(noteText).toBe('Milk')
+  await expect.poll(device.text).toBe('Milk')
   await expect(offer).toBeHidden()
 })
 
 test('commands open their page of Settings, and the palette skips disabled ones', async ({
   page,
+  device,
 }) => {
-  await openWith(page, 'Milk')
+  await openWith(page, device, 'Milk')
   for (const name of ['Appearance', 'Language', 'Keyboard shortcuts', 'Backups', 'Mirror']) {
     await command(page, name)
     await expect(page.getByRole('tab', { name, selected: true })).toBeFocused()
@@ -85,8 +71,9 @@ test('commands open their page of Settings, and the palette skips disabled ones'
 
 test('changed, removed and reset shortcuts apply in the window and the editor', async ({
   page,
+  device,
 }) => {
-  await openWith(page, 'Milk')
+  await openWith(page, device, 'Milk')
   await openSettings(page, 'shortcuts')
   await record(page, 'Bold', 'j')
   await expect(page.getByRole('alert')).toContainText('Include Ctrl or Alt')
@@ -109,13 +96,13 @@ test('changed, removed and reset shortcuts apply in the window and the editor', 
   await page.reload()
   await text(page).click()
   await press(page, 'Control+a', 'Control+b', 'Control+f', 'Control+d', 'Control+i')
-  await expect.poll(noteText).toBe('**Milk**')
+  await expect.poll(device.text).toBe('**Milk**')
   await expect(page.locator('.cm-panels')).toHaveCount(0)
   await expect(button(page, 'Bold')).toHaveAttribute('title', /Ctrl\+I$/)
   await press(page, 'Control+z')
-  await expect.poll(noteText).toBe('Milk')
+  await expect.poll(device.text).toBe('Milk')
   await press(page, 'F4')
-  await expect.poll(noteText).toBe('**Milk**')
+  await expect.poll(device.text).toBe('**Milk**')
   await press(page, 'Control+Alt+j')
   await expect(button(page, 'Unpin')).toHaveAttribute('title', /Ctrl\+Alt\+J$/)
   await page.getByRole('option').click({ button: 'right' })
@@ -126,13 +113,13 @@ test('changed, removed and reset shortcuts apply in the window and the editor', 
   await text(page).click()
   await press(page, 'End', 'Enter', 'Enter')
   await command(page, 'Insert table')
-  const rows = () => noteText()?.match(/^\|/gm)?.length ?? 0
+  const rows = async () => (await device.text()).match(/^\|/gm)?.length ?? 0
   await expect.poll(rows).toBeGreaterThan(1)
-  const before = rows()
+  const before = await rows()
   await press(page, 'Alt+Shift+ArrowDown', 'F8')
   await page.keyboard.type('x')
-  await expect.poll(noteText).toContain('x')
-  expect(rows()).toBe(before + 1)
+  await expect.poll(device.text).toContain('x')
+  expect(await rows()).toBe(before + 1)
 
   await openSettings(page, 'shortcuts')
   await button(page, 'Reset shortcut for “Redo”').click()
@@ -146,9 +133,8 @@ test('changed, removed and reset shortcuts apply in the window and the editor', 
   await expect(page.getByRole('button', { name: 'Unpin', exact: true })).toBeHidden()
 })
 
-test('editor settings apply at once and at the next start', async ({ page, context }) => {
-  const { open } = await devices.start('Laptop')
-  await page.goto(open)
+test('editor settings apply at once and at the next start', async ({ page, context, device }) => {
+  await page.goto(device.open)
   await text(page).click()
   await page.keyboard.type('**Milk** and eggs')
   await expect(text(page)).toHaveText('Milk and eggs')
@@ -169,14 +155,14 @@ test('editor settings apply at once and at the next start', async ({ page, conte
   await page.close()
 
   const next = await context.newPage()
-  await next.goto(open)
+  await next.goto(device.open)
   await expect(text(next)).toHaveText(/^\s*\d{4}-\d\d-\d\d\s*Plans$/)
   await expect(text(next)).toHaveAttribute('contenteditable', 'false')
 })
 
-test('the formatting toolbar can be turned off', async ({ page }) => {
+test('the formatting toolbar can be turned off', async ({ page, device }) => {
   await page.clock.install()
-  await openWith(page, 'Milk')
+  await openWith(page, device, 'Milk')
   await press(page, 'Control+a')
   await expect(page.getByRole('toolbar')).toBeVisible()
   await openSettings(page, 'editor')
@@ -189,17 +175,18 @@ test('the formatting toolbar can be turned off', async ({ page }) => {
 
 test('a change of language keeps what was typed and returns to Settings, but waits for the device', async ({
   page,
+  device,
 }) => {
-  await openWith(page, 'Milk')
+  await openWith(page, device, 'Milk')
   await page.keyboard.type(' and eggs')
   await openSettings(page, 'language')
   await page.getByRole('radio', { name: 'Deutsch Machine-translated' }).click()
   await expect(page.locator('html')).toHaveAttribute('lang', 'de')
   await expect(page.getByRole('radio', { name: /^Deutsch/ })).toBeChecked()
-  expect(noteText()).toBe('Milk and eggs')
+  expect(await device.text()).toBe('Milk and eggs')
 
   await press(page, 'Escape')
-  await main.close()
+  device.proxy.cut()
   await text(page).click()
   await page.keyboard.type('!')
   await openSettings(page, 'language')
@@ -207,11 +194,11 @@ test('a change of language keeps what was typed and returns to Settings, but wai
   await expect(page.locator('.settings-error')).not.toBeEmpty()
   await expect(page.getByRole('radio', { name: /^Deutsch/ })).toBeChecked()
   await expect(text(page)).toHaveText('Milk and eggs!')
-  main = await startFakeMain(groups.allHere)
 })
 
 test('the desktop app shows its options as the shell reports them, and learns of changed shortcuts', async ({
   page,
+  device,
 }) => {
   const received: unknown[] = []
   const options = {
@@ -221,9 +208,7 @@ test('the desktop app shows its options as the shell reports them, and learns of
     spelling: true,
     quickNoteKeysLabel: 'Super+Alt+N',
   }
-  await page.exposeFunction('ask', (name: never, request: unknown) =>
-    responseOf(main, name, request),
-  )
+  await page.exposeFunction('ask', (name: never, request: unknown) => device.call(name, request))
   await page.exposeFunction('tell', (...call: unknown[]) => {
     received.push(call)
     // The quick note's keys are taken by another app.
@@ -239,7 +224,7 @@ test('the desktop app shows its options as the shell reports them, and learns of
     const preferences = { ...Object.fromEntries(calls), onOptions: () => () => {} }
     shell.quire = { call: shell.ask, subscribe: () => () => {}, preferences }
   })
-  await page.goto(main.open.replace(/#.*/, ''))
+  await page.goto(device.open.replace(/#.*/, ''))
   await text(page).waitFor()
   await openSettings(page, 'shortcuts')
   await record(page, 'New note', 'F2')
@@ -259,10 +244,11 @@ test('the desktop app shows its options as the shell reports them, and learns of
 
 test('every page is accessible and fits a narrow window with longer texts', async ({
   page,
+  device,
 }, info) => {
   await page.addInitScript(() => localStorage.setItem('quire.language', 'en-XA'))
   await page.setViewportSize({ width: 420, height: 800 })
-  await page.goto(main.open)
+  await page.goto(device.open)
   await text(page).waitFor()
   await openSettings(page, 'appearance')
   for (const [at, tab] of (await page.getByRole('dialog').getByRole('tab').all()).entries()) {

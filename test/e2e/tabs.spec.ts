@@ -1,35 +1,20 @@
 import AxeBuilder from '@axe-core/playwright'
-import { expect, type Page, test } from '@playwright/test'
-import { type FakeMain, startFakeMain } from './support/fake-main.ts'
-import { groups } from './support/worlds.ts'
+import { expect, type Page } from '@playwright/test'
+import { test } from './support/device-fixture.ts'
+import type { TestDevice } from './support/test-device.ts'
 
 /** Back and Forward, tabs, the second pane, and the order of the list and the sidebar. */
 
-let main: FakeMain
-const errors: string[] = []
-
 test.use({ viewport: { width: 1440, height: 800 } })
-
-test.beforeEach(async ({ page }) => {
-  main = await startFakeMain(groups.allHere)
-  errors.length = 0
-  page.on('pageerror', (error) => errors.push(String(error)))
-})
-
-test.afterEach(async () => {
-  expect(errors).toEqual([])
-  await main.close()
-})
 
 const text = (page: Page) => page.locator('.workspace-pane.is-active .cm-content')
 const row = (page: Page, name: string) => page.getByRole('option', { name })
 const place = (page: Page, name: string | RegExp) =>
   page.getByRole('navigation').getByRole('button', { name })
-const textOf = (id: string) => main.notes.all.get(id)?.text.toString()
 
-async function start(page: Page): Promise<string[]> {
-  const ids = ['Apple', 'Birch', 'Cedar'].map((body, age) => main.notes.add({ body, age }))
-  await page.goto(main.open)
+async function start(page: Page, device: TestDevice): Promise<string[]> {
+  const ids = await device.addAll(['Apple', 'Birch', 'Cedar'].map((body, age) => ({ body, age })))
+  await page.goto(device.open)
   await expect(text(page)).toHaveText('Apple')
   return ids
 }
@@ -42,8 +27,9 @@ async function pick(page: Page, keys: string, typed: string, enter = 'Enter'): P
 
 test('Back and Forward work by keys, buttons and the mouse’s side buttons, and keep the cursor', async ({
   page,
+  device,
 }) => {
-  const [apple] = await start(page)
+  const [apple] = await start(page, device)
   await text(page).click()
   await page.keyboard.press('Home')
   await page.keyboard.press('ArrowRight')
@@ -53,7 +39,7 @@ test('Back and Forward work by keys, buttons and the mouse’s side buttons, and
   await expect(text(page)).toHaveText('Birch')
   await page.keyboard.press('Alt+ArrowLeft')
   await page.keyboard.type('-')
-  await expect.poll(() => textOf(apple)).toBe('A-pple')
+  await expect.poll(() => device.text(apple)).toBe('A-pple')
   await page.getByRole('button', { name: 'Go forward' }).click()
   await expect(text(page)).toHaveText('Birch')
   const input = await page.context().newCDPSession(page)
@@ -72,8 +58,11 @@ test('Back and Forward work by keys, buttons and the mouse’s side buttons, and
   await expect(page.getByRole('button', { name: 'Go back' })).toBeDisabled()
 })
 
-test('tabs open, move, close and reopen, and each keeps its own draft', async ({ page }) => {
-  await start(page)
+test('tabs open, move, close and reopen, and each keeps its own draft', async ({
+  page,
+  device,
+}) => {
+  await start(page, device)
   const tabs = page.getByRole('tab')
   await expect(tabs).toHaveCount(0)
   await row(page, 'Birch').click({ button: 'middle' })
@@ -101,8 +90,11 @@ test('tabs open, move, close and reopen, and each keeps its own draft', async ({
   await expect(tabs).toHaveText(['Date', 'Cedar', 'Apple', 'Elm'])
 })
 
-test('one note is edited in both panes, and commands act on the active one', async ({ page }) => {
-  const [apple, birch] = await start(page)
+test('one note is edited in both panes, and commands act on the active one', async ({
+  page,
+  device,
+}) => {
+  const [apple, birch] = await start(page, device)
   const texts = page.locator('.cm-content')
   await page.keyboard.press('Control+\\')
   await expect(texts.nth(1)).toBeFocused()
@@ -114,12 +106,12 @@ test('one note is edited in both panes, and commands act on the active one', asy
   await page.keyboard.press('Home')
   await page.keyboard.type('Old ')
   await expect(texts).toHaveText(['Old Apple tree', 'Old Apple tree'])
-  await expect.poll(() => textOf(apple)).toBe('Old Apple tree')
+  await expect.poll(() => device.text(apple)).toBe('Old Apple tree')
   await expect(page.getByText('Being edited')).toHaveCount(0)
   await row(page, 'Birch').click()
   await page.keyboard.press('Control+d')
-  await expect.poll(() => main.notes.all.get(birch)?.pinned).toBe(true)
-  main.notes.changeElsewhere(apple, '22', 0, 3, 'New')
+  await expect.poll(async () => (await device.note(birch))?.pinned).toBe(true)
+  await device.changeElsewhere(apple, 0, 3, 'New')
   await expect(texts).toHaveText(['Birch', 'New Apple tree'])
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
@@ -135,9 +127,10 @@ test('one note is edited in both panes, and commands act on the active one', asy
 test('a start restores tabs, panes and scroll position, but not a deleted note or another window', async ({
   page,
   context,
+  device,
 }) => {
-  main.notes.add({ body: Array.from({ length: 300 }, (_, n) => `Line ${n}`).join('\n'), age: 9 })
-  const [, birch] = await start(page)
+  await device.add({ body: Array.from({ length: 300 }, (_, n) => `Line ${n}`).join('\n'), age: 9 })
+  const [, birch] = await start(page, device)
   await row(page, 'Birch').click({ button: 'middle' })
   await pick(page, 'Control+p', 'Line 0', 'Shift+Enter')
   await expect(text(page)).toBeFocused()
@@ -152,9 +145,9 @@ test('a start restores tabs, panes and scroll position, but not a deleted note o
   await row(extra, 'Cedar').click()
   await extra.close()
 
-  main.notes.all.delete(birch)
+  await device.purge(birch)
   const next = await context.newPage()
-  await next.goto(main.open)
+  await next.goto(device.open)
   await expect(next.getByRole('tab')).toHaveText(['Apple', 'Line 0'])
   await expect(next.getByRole('tablist')).toHaveCount(2)
   await expect(text(next).getByText('Line 299')).toBeInViewport()
@@ -162,11 +155,12 @@ test('a start restores tabs, panes and scroll position, but not a deleted note o
 
 test('the switcher puts an exact title first, and the cursor below the heading of a new note', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ title: 'Movie Genre Template', body: 'a', tags: ['movies'] })
-  main.notes.add({ title: 'Movies I loved', body: 'b', pinned: true })
-  main.notes.add({ title: 'Movies', body: 'c', age: 90 })
-  await page.goto(main.open)
+  await device.add({ title: 'Movie Genre Template', body: 'a', tags: ['movies'] })
+  await device.add({ title: 'Movies I loved', body: 'b', pinned: true })
+  await device.add({ title: 'Movies', body: 'c', age: 90 })
+  await page.goto(device.open)
   await expect(text(page)).toBeVisible()
   await page.keyboard.press('Control+p')
   await page.keyboard.type('movies')
@@ -179,19 +173,17 @@ test('the switcher puts an exact title first, and the cursor below the heading o
   await page.keyboard.press('Escape')
   await pick(page, 'Control+p', 'Brand new idea')
   await page.keyboard.type('first words')
-  await expect
-    .poll(() => textOf([...main.notes.all.keys()][3]))
-    .toBe('# Brand new idea\n\nfirst words')
+  await expect.poll(() => device.text(3)).toBe('# Brand new idea\n\nfirst words')
 })
 
 test('the list sorts by title and by creation, and a search is saved, renamed and removed', async ({
   page,
+  device,
 }) => {
   for (const [age, body] of ['Part 10', 'apple part', 'Part 2'].entries()) {
-    const id = main.notes.add({ body, age })
-    Object.assign(main.notes.all.get(id), { createdAt: `202${[1, 0, 2][age]}-06-01T00:00:00.000Z` })
+    await device.add({ body, age, createdAt: `202${[1, 0, 2][age]}-06-01T00:00:00.000Z` })
   }
-  await page.goto(main.open)
+  await page.goto(device.open)
   const titles = page.locator('.note-row-title')
   await page.getByRole('button', { name: 'Sort' }).click()
   await page.getByRole('menuitemradio', { name: 'Title' }).click()
@@ -217,14 +209,15 @@ test('the list sorts by title and by creation, and a search is saved, renamed an
 
 test('notebooks and tags collapse by mouse and keys, and a notebook is dragged in and out', async ({
   page,
+  device,
 }) => {
-  const id = main.notes.add({
+  const id = await device.add({
     body: 'Plan',
     notebook: 'Work/Q1',
     tags: ['trip/coast', 'trip/hills'],
   })
-  main.notes.add({ body: 'Beans', notebook: 'Home', tags: ['trip'], age: 1 })
-  await page.goto(main.open)
+  await device.add({ body: 'Beans', notebook: 'Home', tags: ['trip'], age: 1 })
+  await page.goto(device.open)
   await expect(place(page, /^trip/)).toHaveText('trip2')
   await place(page, /^trip/).click()
   await expect(page.getByRole('option')).toHaveCount(2)
@@ -237,7 +230,7 @@ test('notebooks and tags collapse by mouse and keys, and a notebook is dragged i
   await expect(place(page, /^Work/)).toHaveAttribute('aria-expanded', 'false')
   await expect(place(page, /^(coast|Q1)/)).toHaveCount(0)
 
-  const notebook = () => main.notes.all.get(id)?.notebook
+  const notebook = async () => (await device.note(id))?.notebook
   await place(page, /^Work/).dragTo(place(page, /^Home/))
   await expect.poll(notebook).toBe('Home/Work/Q1')
   await expect(place(page, /^Q1/)).toBeVisible()

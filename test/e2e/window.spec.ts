@@ -1,49 +1,37 @@
 import AxeBuilder from '@axe-core/playwright'
-import { expect, type Page, test } from '@playwright/test'
-import { type FakeMain, responseOf, startFakeMain } from './support/fake-main.ts'
-import { groups, manyNotes, someNotes } from './support/worlds.ts'
+import { expect, type Page } from '@playwright/test'
+import { test } from './support/device-fixture.ts'
+import { groupStatus, threeMembers } from './support/group-statuses.ts'
+import { manyNotes, someNotes } from './support/sample-library.ts'
 
-/** The window by itself, in front of a main process that does what it is told. */
-
-let main: FakeMain
-const complaints: string[] = []
-
-test.beforeEach(async ({ page }) => {
-  main = await startFakeMain(groups.allHere)
-  complaints.length = 0
-  page.on('pageerror', (error) => complaints.push(String(error)))
-  page.on('console', (message) => {
-    if (message.type() === 'error') complaints.push(message.text())
-  })
-})
-
-test.afterEach(async () => {
-  await main.close()
-})
+/** The basics of the window: writing, losing the connection, the keyboard and large libraries. */
 
 const text = (page: Page) => page.locator('.cm-content')
 const textHere = (page: Page) =>
   page.evaluate(() => document.querySelector('.cm-content')?.textContent)
-const noteText = (at = 0) => [...main.notes.all.values()].at(at)?.text.toString()
 
 test('a fresh install shows one empty page with the cursor in it, and keeps it from the first letter on', async ({
   page,
+  device,
+  consoleErrors,
 }) => {
-  main.setStatus(groups.firstRun)
-  await page.goto(main.open)
+  await page.goto(device.open)
   await expect(text(page)).toBeFocused()
   await expect(page.getByText('Start writing.')).toBeVisible()
-  expect(main.notes.all.size).toBe(0)
+  expect(await device.notes()).toHaveLength(0)
   await page.keyboard.type('Milk and eggs')
-  await expect.poll(() => noteText()).toBe('Milk and eggs')
-  expect(main.notes.all.size).toBe(1)
+  await expect.poll(device.text).toBe('Milk and eggs')
+  expect(await device.notes()).toHaveLength(1)
   await expect(page.getByRole('option', { name: 'Milk and eggs' })).toBeVisible()
-  expect(complaints).toEqual([])
+  expect(consoleErrors).toEqual([])
 })
 
-test('the token leaves the address at once and survives a reload of the tab', async ({ page }) => {
-  for (const note of someNotes) main.notes.add(note)
-  await page.goto(main.open)
+test('the token leaves the address at once and survives a reload of the tab', async ({
+  page,
+  device,
+}) => {
+  await device.addAll(someNotes)
+  await page.goto(device.open)
   await expect(text(page)).toBeVisible()
   expect(page.url()).not.toContain('token')
   await page.reload()
@@ -52,121 +40,138 @@ test('the token leaves the address at once and survives a reload of the tab', as
 
 test('without a token the page asks for the address, and a pasted one opens it', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: 'hello' })
-  await page.goto(main.open.replace(/#.*/, ''))
+  await device.add({ body: 'hello' })
+  await page.goto(device.open.replace(/#.*/, ''))
   const field = page.getByLabel('Quire’s startup link')
   await field.fill('nothing of use')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('alert')).toContainText('link is incomplete')
-  await field.fill(main.open)
+  await field.fill(device.open)
   await page.keyboard.press('Enter')
   await expect(page.getByRole('option', { name: 'hello' })).toBeVisible()
 })
 
-test('remote edits show during typing, and the cursor stays with its text', async ({ page }) => {
-  const id = main.notes.add({ body: 'one two' })
-  await page.goto(main.open)
+test('remote edits show during typing, and the cursor stays with its text', async ({
+  page,
+  device,
+}) => {
+  const id = await device.add({ body: 'one two' })
+  const desktop = await device.addDevice('Desktop')
+  await page.goto(device.open)
   await text(page).click()
   await page.keyboard.press('Control+End')
   await page.keyboard.type('!')
-  await expect.poll(() => noteText()).toBe('one two!')
-  main.notes.changeElsewhere(id, '22', 0, 0, 'zero ')
+  await expect.poll(device.text).toBe('one two!')
+  await expect.poll(desktop.text).toBe('one two!')
+  await desktop.changeElsewhere(id, 0, 0, 'zero ')
   await expect(text(page)).toHaveText('zero one two!')
   await page.keyboard.type('?')
-  await expect.poll(() => noteText()).toBe('zero one two!?')
+  await expect.poll(device.text).toBe('zero one two!?')
   await expect(page.getByText('Being edited on Desktop')).toBeVisible()
 })
 
-test('undo takes back what was typed here, and nothing of what others wrote', async ({ page }) => {
-  const id = main.notes.add({ body: 'base' })
-  await page.goto(main.open)
+test('undo takes back what was typed here, and nothing of what others wrote', async ({
+  page,
+  device,
+}) => {
+  const id = await device.add({ body: 'base' })
+  await page.goto(device.open)
   await text(page).click()
   await page.keyboard.press('Control+End')
   await page.keyboard.type(' mine')
-  await expect.poll(() => noteText()).toBe('base mine')
-  main.notes.changeElsewhere(id, '22', 0, 0, 'theirs ')
+  await expect.poll(device.text).toBe('base mine')
+  await device.changeElsewhere(id, 0, 0, 'theirs ')
   await expect(text(page)).toHaveText('theirs base mine')
   await page.keyboard.press('Control+z')
-  await expect.poll(() => noteText()).toBe('theirs base')
+  await expect.poll(device.text).toBe('theirs base')
   await page.keyboard.press('Control+Shift+z')
-  await expect.poll(() => noteText()).toBe('theirs base mine')
+  await expect.poll(device.text).toBe('theirs base mine')
 })
 
 test('keystrokes typed while disconnected are kept, reported as kept, and sent on reconnecting', async ({
   page,
+  device,
 }) => {
-  const id = main.notes.add({ body: 'before' })
-  await page.goto(main.open)
+  const id = await device.add({ body: 'before' })
+  await page.goto(device.open)
   await text(page).click()
   await page.keyboard.press('Control+End')
-  main.cut()
+  device.proxy.cut()
   await expect(page.getByText('Lost connection to Quire.')).toBeVisible()
   await page.keyboard.type(' and after')
   await expect(page.getByText('Keep this window open')).toBeVisible()
-  main.notes.changeElsewhere(id, '22', 0, 0, '> ')
-  main.listen()
+  await device.changeElsewhere(id, 0, 0, '> ')
+  device.proxy.reconnect()
   await page
     .getByRole('button', { name: 'Try again' })
     .click({ timeout: 2_000 })
     .catch(() => {})
-  await expect.poll(() => noteText()).toBe('> before and after')
+  await expect.poll(device.text).toBe('> before and after')
   await expect(text(page)).toHaveText('> before and after')
   await expect(page.getByText('Lost connection to Quire')).toBeHidden()
 })
 
-test('a title typed while disconnected is kept and sent on reconnecting', async ({ page }) => {
-  const id = main.notes.add({ body: 'text', title: 'Before' })
-  await page.goto(main.open)
+test('a title typed while disconnected is kept and sent on reconnecting', async ({
+  page,
+  device,
+}) => {
+  const id = await device.add({ body: 'text', title: 'Before' })
+  await page.goto(device.open)
   await expect(text(page)).toHaveText('text')
-  main.cut()
+  device.proxy.cut()
   await expect(page.getByText('Lost connection to Quire')).toBeVisible()
   await page.getByLabel('Title').fill('After')
   await text(page).click()
   await expect(page.getByLabel('Title')).toHaveValue('After')
-  main.listen()
-  await expect.poll(() => main.notes.all.get(id)?.title, { timeout: 15_000 }).toBe('After')
+  device.proxy.reconnect()
+  await expect.poll(async () => (await device.note(id))?.title).toBe('After')
   await expect(page.getByLabel('Title')).toHaveValue('After')
 })
 
 test('a main process that was restarted and counts anew gets the kept keystrokes once', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: 'before' })
-  await page.goto(main.open)
+  await device.add({ body: 'before' })
+  await page.goto(device.open)
   await text(page).click()
   await page.keyboard.press('Control+End')
   await page.keyboard.type('!')
-  await expect.poll(() => noteText()).toBe('before!')
-  main.cut()
+  await expect.poll(device.text).toBe('before!')
+  device.proxy.cut()
   await expect(page.getByText('Lost connection to Quire')).toBeVisible()
   await page.keyboard.type('?')
-  main.notes.forgetVersions()
-  main.listen()
-  await expect.poll(() => noteText(), { timeout: 15_000 }).toBe('before!?')
+  await device.restart()
+  device.proxy.reconnect()
+  await expect.poll(device.text).toBe('before!?')
 })
 
-test('a text of CR LF lines comes through editing with its line ends whole', async ({ page }) => {
-  main.notes.add({ body: 'one\r\ntwo\r\n' })
-  await page.goto(main.open)
+test('a text of CR LF lines comes through editing with its line ends whole', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'one\r\ntwo\r\n' })
+  await page.goto(device.open)
   await text(page).click()
   await page.keyboard.press('Control+Home')
   await page.keyboard.press('End')
   await page.keyboard.type('!')
   await page.keyboard.press('Enter')
   await page.keyboard.type('more')
-  await expect.poll(() => noteText()).toBe('one!\r\nmore\r\ntwo\r\n')
+  await expect.poll(device.text).toBe('one!\r\nmore\r\ntwo\r\n')
   await page.keyboard.press('Home')
   await page.keyboard.press('Backspace')
-  await expect.poll(() => noteText()).toBe('one!more\r\ntwo\r\n')
+  await expect.poll(device.text).toBe('one!more\r\ntwo\r\n')
   await page.keyboard.press('End')
   await page.keyboard.press('Delete')
-  await expect.poll(() => noteText()).toBe('one!moretwo\r\n')
+  await expect.poll(device.text).toBe('one!moretwo\r\n')
 })
 
-test('an empty line of a CR LF text is as high as the others', async ({ page }) => {
-  main.notes.add({ body: 'one\r\n\r\ntwo\r\n' })
-  await page.goto(main.open)
+test('an empty line of a CR LF text is as high as the others', async ({ page, device }) => {
+  await device.add({ body: 'one\r\n\r\ntwo\r\n' })
+  await page.goto(device.open)
   const height = async (at: number) =>
     (await page.locator('.cm-line').nth(at).boundingBox())?.height
   await expect.poll(async () => (await height(1)) === (await height(2))).toBe(true)
@@ -174,9 +179,11 @@ test('an empty line of a CR LF text is as high as the others', async ({ page }) 
 
 test('everything by keyboard: write, find, switch, pin, tag, trash, undo, restore', async ({
   page,
+  device,
+  consoleErrors,
 }) => {
-  for (const note of someNotes) main.notes.add(note)
-  await page.goto(main.open)
+  await device.addAll(someNotes)
+  await page.goto(device.open)
   await expect(page.getByRole('option').first()).toBeVisible()
   await page.keyboard.press('Alt+n')
   await expect(text(page)).toBeFocused()
@@ -206,12 +213,16 @@ test('everything by keyboard: write, find, switch, pin, tag, trash, undo, restor
   await page.keyboard.type('show trash')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('heading', { name: 'Trash' })).toBeVisible()
-  expect(complaints).toEqual([])
+  expect(consoleErrors).toEqual([])
 })
 
-test('the command palette finds notes by part of their title', async ({ page }) => {
-  for (const note of someNotes) main.notes.add(note)
-  await page.goto(main.open)
+test('the command palette finds notes by part of their title', async ({
+  page,
+  device,
+  consoleErrors,
+}) => {
+  await device.addAll(someNotes)
+  await page.goto(device.open)
   await expect(page.getByRole('option').first()).toBeVisible()
   await page.getByRole('button', { name: 'Manage devices' }).click()
   await page.keyboard.press('Control+k')
@@ -222,12 +233,12 @@ test('the command palette finds notes by part of their title', async ({ page }) 
   await page.keyboard.press('Control+k')
   await page.keyboard.type('zzz')
   await expect(page.getByText('No results for “zzz”')).toBeVisible()
-  expect(complaints).toEqual([])
+  expect(consoleErrors).toEqual([])
 })
 
-test('F6 cycles through the panes', async ({ page }) => {
-  for (const note of someNotes) main.notes.add(note)
-  await page.goto(main.open)
+test('F6 cycles through the panes', async ({ page, device }) => {
+  await device.addAll(someNotes)
+  await page.goto(device.open)
   await text(page).click()
   const pane = () =>
     page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-pane]')?.dataset.pane)
@@ -243,9 +254,9 @@ test('F6 cycles through the panes', async ({ page }) => {
   await expect(page.getByRole('listbox')).toBeFocused()
 })
 
-test('the arrow keys walk the list, and Enter goes into the text', async ({ page }) => {
-  for (const note of someNotes) main.notes.add(note)
-  await page.goto(main.open)
+test('the arrow keys walk the list, and Enter goes into the text', async ({ page, device }) => {
+  await device.addAll(someNotes)
+  await page.goto(device.open)
   const list = page.getByRole('listbox')
   await list.focus()
   await page.keyboard.press('ArrowDown')
@@ -257,9 +268,10 @@ test('the arrow keys walk the list, and Enter goes into the text', async ({ page
 
 test('find counts and walks the matches, and what is typed at once goes into its field', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: 'flour, water, Flour, salt, flour' })
-  await page.goto(main.open)
+  await device.add({ body: 'flour, water, Flour, salt, flour' })
+  await page.goto(device.open)
   await text(page).focus()
   await page.keyboard.press('Control+f')
   await page.keyboard.type('flour')
@@ -271,16 +283,17 @@ test('find counts and walks the matches, and what is typed at once goes into its
   await page.getByRole('button', { name: 'Replace', exact: true }).click()
   await page.getByLabel('Replace with').fill('rye')
   await page.getByRole('button', { name: 'Replace all', exact: true }).click()
-  await expect.poll(() => noteText()).toBe('rye, water, Flour, salt, rye')
+  await expect.poll(device.text).toBe('rye, water, Flour, salt, rye')
   await page.getByLabel('Find in this note').press('Escape')
   await expect(text(page)).toBeFocused()
 })
 
 test('a line that is written from right to left hangs, and has its bar, on the right', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: '- \u05e9\u05dc\u05d5\u05dd\n> \u05e9\u05dc\u05d5\u05dd\n- left' })
-  await page.goto(main.open)
+  await device.add({ body: '- \u05e9\u05dc\u05d5\u05dd\n> \u05e9\u05dc\u05d5\u05dd\n- left' })
+  await page.goto(device.open)
   const mark = (at: number) => page.locator('.cm-line .md-marker').nth(at)
   const middle = (await text(page).boundingBox()) ?? { x: 0, width: 0 }
   const right = middle.x + middle.width
@@ -296,9 +309,10 @@ test('a line that is written from right to left hangs, and has its bar, on the r
 
 test('the mark of a nested item stands under the words of the item above, also behind a Tab', async ({
   page,
+  device,
 }) => {
-  main.notes.add({ body: '- one\n  - two\n\t- three' })
-  await page.goto(main.open)
+  await device.add({ body: '- one\n  - two\n\t- three' })
+  await page.goto(device.open)
   const line = (at: number) => page.locator('.cm-line').nth(at)
   const startOf = (at: number, letter: string) =>
     line(at).evaluate((element, expected) => {
@@ -322,11 +336,12 @@ test('the mark of a nested item stands under the words of the item above, also b
 
 test('tags without room are counted, also the first one, and all are shown when asked for', async ({
   page,
+  device,
 }) => {
   const tags = ['alphabet of trees', 'birds of the north', 'cake', 'dunes']
-  main.notes.add({ body: 'word', tags, notebook: 'Walks through the northern woods' })
+  await device.add({ body: 'word', tags, notebook: 'Walks through the northern woods' })
   await page.setViewportSize({ width: 930, height: 700 })
-  await page.goto(main.open)
+  await page.goto(device.open)
   const tag = (name: string) => page.locator('.tags').getByRole('button', { name: `#${name}` })
   await page.getByRole('button', { name: '+4' }).click()
   for (const name of tags) await expect(tag(name)).toBeInViewport({ ratio: 1 })
@@ -336,25 +351,28 @@ test('tags without room are counted, also the first one, and all are shown when 
   await expect(tag('cake')).toBeVisible()
 })
 
-test('bold, italic and link as Markdown', async ({ page }) => {
-  main.notes.add({ body: 'word' })
-  await page.goto(main.open)
+test('bold, italic and link as Markdown', async ({ page, device }) => {
+  await device.add({ body: 'word' })
+  await page.goto(device.open)
   await text(page).click()
   await page.keyboard.press('Control+a')
   await page.keyboard.press('Control+b')
-  await expect.poll(() => noteText()).toBe('**word**')
+  await expect.poll(device.text).toBe('**word**')
   await page.keyboard.press('Control+i')
-  await expect.poll(() => noteText()).toBe('***word***')
+  await expect.poll(device.text).toBe('***word***')
   await page.keyboard.press('Control+i')
   await page.keyboard.press('Control+b')
-  await expect.poll(() => noteText()).toBe('word')
+  await expect.poll(device.text).toBe('word')
   await page.keyboard.press('Control+k')
-  await expect.poll(() => noteText()).toBe('[word]()')
+  await expect.poll(device.text).toBe('[word]()')
 })
 
-test('ten thousand notes: the list scrolls, and only what is seen is built', async ({ page }) => {
-  for (const note of manyNotes(10_000)) main.notes.add(note)
-  await page.goto(main.open)
+test('ten thousand notes: the list scrolls, and only what is seen is built', async ({
+  page,
+  device,
+}) => {
+  await device.addAll(manyNotes(10_000))
+  await page.goto(device.open)
   await expect(page.getByRole('option').first()).toHaveAttribute('aria-setsize', '10000')
   expect(await page.getByRole('option').count()).toBeLessThan(40)
   await page.getByRole('listbox').focus()
@@ -365,16 +383,20 @@ test('ten thousand notes: the list scrolls, and only what is seen is built', asy
   )
 })
 
-test('two megabytes: typing stays local and arrives', async ({ page }) => {
+test('two megabytes: typing stays local and arrives', async ({ page, device }) => {
   const paragraph = 'Words that go on, as words do, from one end of the line to the other.\n'
-  main.notes.add({ body: paragraph.repeat(Math.ceil(2_000_000 / paragraph.length)) })
-  await page.goto(main.open)
+  await device.add({ body: paragraph.repeat(Math.ceil(2_000_000 / paragraph.length)) })
+  await page.goto(device.open)
   await text(page).focus()
   await page.keyboard.type('Fast. ')
-  await expect.poll(() => noteText()?.slice(0, 11)).toBe('Fast. Words')
+  await expect.poll(async () => (await device.text()).slice(0, 11)).toBe('Fast. Words')
 })
 
-test('markup in a note, a tag, a title or a device name is never executed', async ({ page }) => {
+test('markup in a note, a tag, a title or a device name is never executed', async ({
+  page,
+  device,
+  consoleErrors,
+}) => {
   const payloads = [
     '<img src=x onerror="window.hit=1">',
     '<script>window.hit=1</script>',
@@ -383,31 +405,32 @@ test('markup in a note, a tag, a title or a device name is never executed', asyn
     '<iframe srcdoc="<script>parent.hit=1</script>">',
   ]
   for (const payload of payloads) {
-    main.notes.add({ body: `${payload}\n\n${payload}`, title: payload, tags: [payload] })
+    await device.add({ body: `${payload}\n\n${payload}`, title: payload, tags: [payload] })
   }
-  main.setStatus({
-    sentence: payloads[0]!,
+  const members = threeMembers.map((member, at) => ({ ...member, name: payloads[at]! }))
+  await device.proxy.setStatus({
+    ...groupStatus(members, { trouble: payloads[0]! }),
     trouble: payloads[1]!,
-    members: groups.allHere.members.map((member, at) => ({ ...member, name: payloads[at]! })),
   })
   const requests: string[] = []
   page.on('request', (request) => requests.push(request.url()))
-  await page.goto(main.open)
+  await page.goto(device.open)
   await expect(page.getByRole('option')).toHaveCount(payloads.length)
   for (const option of await page.getByRole('option').all()) await option.click()
   await page.getByRole('button', { name: 'Manage devices' }).click()
   expect(await page.evaluate(() => 'hit' in window)).toBe(false)
-  expect(requests.filter((url) => !url.startsWith(new URL(main.open).origin))).toEqual([])
-  expect(complaints).toEqual([])
+  expect(requests.filter((url) => !url.startsWith(new URL(device.open).origin))).toEqual([])
+  expect(consoleErrors).toEqual([])
 })
 
 test('a link is opened only after its host was shown, and only if it is a web or mail address', async ({
   page,
   context,
+  device,
 }) => {
-  main.notes.add({ body: '[bakery](https://bread.example/rye)\n\n[bad](file:///etc/passwd)' })
+  await device.add({ body: '[bakery](https://bread.example/rye)\n\n[bad](file:///etc/passwd)' })
   await context.route('https://bread.example/**', (route) => route.fulfill({ body: 'bread' }))
-  await page.goto(main.open)
+  await page.goto(device.open)
   await text(page)
     .getByText('bakery')
     .click({ modifiers: ['Control'] })
@@ -421,9 +444,9 @@ test('a link is opened only after its host was shown, and only if it is a web or
   await expect(page.getByRole('dialog')).toContainText('Can’t open this link')
 })
 
-test('panes, widths, theme and the open note are as they were left', async ({ page }) => {
-  for (const note of someNotes) main.notes.add(note)
-  await page.goto(main.open)
+test('panes, widths, theme and the open note are as they were left', async ({ page, device }) => {
+  await device.addAll(someNotes)
+  await page.goto(device.open)
   await page.getByRole('option', { name: 'Garden, spring' }).click()
   await page.getByRole('separator', { name: 'List width' }).focus()
   await page.keyboard.press('ArrowRight')
@@ -437,11 +460,11 @@ test('panes, widths, theme and the open note are as they were left', async ({ pa
 
 test('in the desktop app the page uses the preload bridge and receives native menu commands', async ({
   page,
+  device,
+  consoleErrors,
 }) => {
-  main.notes.add({ body: 'over the bridge' })
-  await page.exposeFunction('ask', (name: never, request: unknown) =>
-    responseOf(main, name, request),
-  )
+  await device.add({ body: 'over the bridge' })
+  await page.exposeFunction('ask', (name: never, request: unknown) => device.call(name, request))
   await page.addInitScript(() => {
     const shell = window as unknown as Record<string, unknown>
     shell.quire = {
@@ -455,11 +478,11 @@ test('in the desktop app the page uses the preload bridge and receives native me
       },
     }
   })
-  await page.goto(main.open.replace(/#.*/, ''))
+  await page.goto(device.open.replace(/#.*/, ''))
   await expect(text(page)).toHaveText('over the bridge')
   await text(page).focus()
   await page.keyboard.type('> ')
-  await expect.poll(() => noteText()).toBe('> over the bridge')
+  await expect.poll(device.text).toBe('> over the bridge')
   const choose = (id: string) =>
     page.evaluate(
       (chosen) => (window as unknown as { choose(id: string): void }).choose(chosen),
@@ -470,28 +493,29 @@ test('in the desktop app the page uses the preload bridge and receives native me
   await choose('note.new')
   await expect(text(page)).toHaveText('Start writing.')
   await expect(text(page)).toBeFocused()
-  expect(complaints).toEqual([])
+  expect(consoleErrors).toEqual([])
 })
 
-test('axe finds nothing in the main window, light and dark', async ({ page }) => {
-  for (const note of someNotes) main.notes.add(note)
+test('axe finds nothing in the main window, light and dark', async ({ page, device }) => {
+  await device.addAll(someNotes)
+  await device.addDevice('Desktop')
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme })
-    await page.goto(main.open)
+    await page.goto(device.open)
     await expect(text(page)).toBeVisible()
     const { violations } = await new AxeBuilder({ page }).analyze()
     expect(violations.map(({ id }) => id)).toEqual([])
   }
 })
 
-test('a composed word is not cut by what others write', async ({ page }) => {
-  const id = main.notes.add({ body: 'x' })
-  await page.goto(main.open)
+test('a composed word is not cut by what others write', async ({ page, device }) => {
+  const id = await device.add({ body: 'x' })
+  await page.goto(device.open)
   await text(page).click()
   await page.keyboard.press('Control+End')
   const keyboard = await page.context().newCDPSession(page)
   await keyboard.send('Input.imeSetComposition', { text: 'に', selectionStart: 1, selectionEnd: 1 })
-  main.notes.changeElsewhere(id, '22', 0, 0, 'far ')
+  await device.changeElsewhere(id, 0, 0, 'far ')
   await keyboard.send('Input.imeSetComposition', {
     text: 'にほ',
     selectionStart: 2,
@@ -499,6 +523,6 @@ test('a composed word is not cut by what others write', async ({ page }) => {
   })
   expect(await textHere(page)).toBe('xにほ')
   await keyboard.send('Input.insertText', { text: '日本' })
-  await expect.poll(() => noteText()).toBe('far x日本')
+  await expect.poll(device.text).toBe('far x日本')
   await expect(text(page)).toHaveText('far x日本')
 })

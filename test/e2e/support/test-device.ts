@@ -43,6 +43,7 @@ export class TestDevice {
     wall: () => this.wallTime ?? systemClock.wall(),
   }
   #skippedMs = 0
+  #isRunning = false
   #dataDir = ''
   #server!: ApiServer
 
@@ -81,10 +82,11 @@ export class TestDevice {
     return found
   }
 
-  /** Resolves when every device of the group has applied all that any of them has. */
+  /** Resolves when every running device of the group has applied all that any of them has. */
   async synced(): Promise<void> {
+    const running = this.#group.filter((each) => each.#isRunning)
     const indexes = () =>
-      Promise.all(this.#group.map(async ({ api }) => (await api.status()).cluster.appliedIndex))
+      Promise.all(running.map(async ({ api }) => (await api.status()).cluster.appliedIndex))
     const last = Math.max(...(await indexes()))
     await until('the group is in sync', async () => Math.min(...(await indexes())) >= last)
   }
@@ -95,6 +97,7 @@ export class TestDevice {
   }
 
   async stop(): Promise<void> {
+    this.#isRunning = false
     await this.#server.close()
     await this.#household.stop(this.api)
   }
@@ -169,10 +172,12 @@ export class TestDevice {
     windows.close(id, 'elsewhere')
   }
 
-  /** Adds an attachment under this path. */
+  /** Adds an attachment under this path. One at a time: a window's next upload replaces its last. */
   async attach(path: string, content: string | Buffer): Promise<void> {
-    const chunk = { path, from: 0, bytes: Buffer.from(content), isLast: true }
-    value(await this.api.transfer.attachChunk({ run: path, source: '', ...chunk }, 'test'))
+    const chunk = { from: 0, bytes: Buffer.from(content).toString('base64'), isLast: true }
+    value(
+      await handlers(this.api)['files/attach']({ run: path, source: '', path, ...chunk }, 'test'),
+    )
   }
 
   async trash(id: string): Promise<void> {
@@ -194,6 +199,7 @@ export class TestDevice {
     const options = { clock: this.#clock, offload: noOffload }
     const device = await this.#household.start(this.name, this.#dataDir, options)
     this.api = device
+    this.#isRunning = true
     this.#server = await startServer({
       device,
       port: 0,
