@@ -1,34 +1,35 @@
 /**
  * The window with 10,000 notes and 100,000 links: processor time of its main thread for opening the graph, for each frame of
- * moving it, and for each letter in the quick switcher. The device is a stand-in; `links` measures the real one.
+ * moving it, and for each letter in the quick switcher. `links` measures the device's share.
  */
 import { chromium } from '@playwright/test'
 import { buildWindow } from '../e2e/support/build.ts'
 import { findChromium } from '../e2e/support/chromium.ts'
-import { startFakeMain } from '../e2e/support/fake-main.ts'
-import { groups, manyNotes } from '../e2e/support/worlds.ts'
+import { manyNotes } from '../e2e/support/sample-library.ts'
+import { TestDevice } from '../e2e/support/test-device.ts'
 
 const noteCount = 10_000
 const linksPerNote = 10
 
 export async function benchGraph(print: (line: object) => void): Promise<void> {
   await buildWindow()
-  const main = await startFakeMain(groups.alone)
-  for (const note of manyNotes(noteCount)) main.notes.add(note)
-  const nodes = main.notes.list().map(({ id, title }) => ({ id, title, notebook: null }))
+  const device = await TestDevice.start()
+  const notes = manyNotes(noteCount)
+  const titles = notes.map(({ body = '' }) => body.slice('# '.length, body.indexOf('\n')))
   // Most links stay among neighbours; one in ten goes far.
   const target = (from: number, nth: number) =>
     (nth === 0 ? from * 7_919 + 1 : from + nth * nth) % noteCount
-  const edges = nodes.flatMap((_, from) =>
-    Array.from({ length: linksPerNote }, (_, nth) => [from, target(from, nth)]).flat(),
+  const linksOf = (from: number) =>
+    Array.from({ length: linksPerNote }, (_, nth) => `[[${titles[target(from, nth)]}]]`).join(' ')
+  await device.addAll(
+    notes.map((note, at) => ({ ...note, body: `${note.body}\n\n${linksOf(at)}` })),
   )
-  main.answers['links/graph'] = async () => ({ nodes, edges })
   const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
   try {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
     page.setDefaultTimeout(600_000)
     const devtools = await page.context().newCDPSession(page)
-    await page.goto(main.open)
+    await page.goto(device.open)
     await page.locator('.cm-content').waitFor()
     await devtools.send('Performance.enable', { timeDomain: 'threadTicks' })
     const usedMs = async (): Promise<number> => {
@@ -62,13 +63,18 @@ export async function benchGraph(print: (line: object) => void): Promise<void> {
       await page.getByRole('button', { name: 'Graph', exact: true }).click()
       await page.locator('canvas[aria-busy="true"]').waitFor()
     })
-    print({ what: 'opening the graph', notes: noteCount, links: edges.length / 2, openCpuMs })
+    print({
+      what: 'opening the graph',
+      notes: noteCount,
+      links: noteCount * linksPerNote,
+      openCpuMs,
+    })
     await page.locator('canvas[aria-busy="false"]').waitFor()
     await perKey('a frame of the whole graph', pans)
     await perKey('a frame while zooming in', [...'++++++++++'])
     await perKey('a frame close up', pans)
   } finally {
     await browser.close()
-    await main.close()
+    await device.close()
   }
 }

@@ -1,15 +1,34 @@
-import { devices, fill, type State } from './state-actions.ts'
-import { groups } from './support/worlds.ts'
+import type { Page } from '@playwright/test'
+import { ok } from '../../src-shared/base/outcome.ts'
+import { value, wait } from '../app/support/devices.ts'
+import { devices, fill, getRemoved, loseMajority, type State } from './state-actions.ts'
+import { groups, nearbyPi } from './support/group-statuses.ts'
+import type { TestDevice } from './support/test-device.ts'
+
+/** Starts a device that shows a code, and chooses it from those nearby. Resolves with the device and the code. */
+async function choosePi(page: Page, device: TestDevice) {
+  const pi = await device.startStranger(nearbyPi.name)
+  const { address, code } = value(await pi.pairing.open())
+  device.proxy.responses['devices/nearby'] = () => [{ ...nearbyPi, address: address ?? '' }]
+  await devices(page)
+  await page.getByRole('button', { name: 'Add…' }).click()
+  return { pi, code: code ?? '' }
+}
+
+async function enterCode(page: Page, code: string): Promise<void> {
+  await page.getByLabel('Pairing code').fill(code)
+  await page.keyboard.press('Enter')
+}
 
 /** The screen of devices, and what is done there. */
 export const deviceStates: readonly State[] = [
   { name: 'devices', set: fill, go: devices },
   {
     name: 'devices-alone',
-    group: groups.alone,
-    set: (main) => {
-      fill(main)
-      main.state.nearby = [
+    isAlone: true,
+    set: async (device) => {
+      await fill(device)
+      device.proxy.responses['devices/nearby'] = () => [
         { ref: 'a', name: 'Desktop', address: '127.0.0.1:47111', state: 'waiting' },
         { ref: 'b', name: 'Kitchen tablet', address: '127.0.0.1:47112', state: 'other' },
       ]
@@ -19,12 +38,12 @@ export const deviceStates: readonly State[] = [
       await page.getByText('Showing a code ·').waitFor()
     },
   },
-  { name: 'devices-four', group: groups.fourDevices, set: fill, go: devices },
-  { name: 'devices-five', group: groups.fiveDevices, set: fill, go: devices },
-  { name: 'devices-no-majority', group: groups.noMajority, set: fill, go: devices },
+  { name: 'devices-four', status: groups.fourDevices, set: fill, go: devices },
+  { name: 'devices-five', status: groups.fiveDevices, set: fill, go: devices },
+  { name: 'devices-no-majority', set: loseMajority, go: devices },
   {
     name: 'devices-code-shown',
-    group: groups.alone,
+    isAlone: true,
     set: fill,
     go: async (page) => {
       await devices(page)
@@ -34,71 +53,42 @@ export const deviceStates: readonly State[] = [
   },
   {
     name: 'devices-code-typed',
-    set: (main) => {
-      fill(main)
-      main.state.nearby = [
-        { ref: 'a', name: 'Pi in the cupboard', address: '127.0.0.1:47111', state: 'waiting' },
-      ]
-    },
-    go: async (page) => {
-      await devices(page)
-      await page.getByRole('button', { name: 'Add…' }).click()
+    set: fill,
+    go: async (page, device) => {
+      await choosePi(page, device)
       await page.getByLabel('Pairing code').fill('4819')
     },
   },
   {
     name: 'devices-wrong-code',
-    set: (main) => {
-      fill(main)
-      main.state.nearby = [
-        { ref: 'a', name: 'Pi in the cupboard', address: '127.0.0.1:47111', state: 'waiting' },
-      ]
-      main.answers['devices/add'] = async () => ({
-        ok: false,
-        error: {
-          kind: 'wrong-code',
-          message: 'Wrong code. 2 attempts left.',
-        },
-      })
-    },
-    go: async (page) => {
-      await devices(page)
-      await page.getByRole('button', { name: 'Add…' }).click()
-      await page.getByLabel('Pairing code').fill('481905')
-      await page.keyboard.press('Enter')
-      await page.getByText('2 attempts left').waitFor()
+    set: fill,
+    go: async (page, device) => {
+      const { code } = await choosePi(page, device)
+      await enterCode(page, code === '481905' ? '481906' : '481905')
+      await page.getByText('Wrong code').waitFor()
     },
   },
   {
     name: 'devices-has-notes',
-    set: (main) => {
-      fill(main)
-      main.state.nearby = [
-        { ref: 'a', name: 'Pi in the cupboard', address: '127.0.0.1:47111', state: 'waiting' },
-      ]
-      main.answers['devices/add'] = async () => ({
-        ok: false,
-        error: { kind: 'newcomer-has-notes', message: 'It has notes.' },
-      })
-    },
-    go: async (page) => {
-      await devices(page)
-      await page.getByRole('button', { name: 'Add…' }).click()
-      await page.getByLabel('Pairing code').fill('481906')
-      await page.keyboard.press('Enter')
+    set: fill,
+    go: async (page, device) => {
+      const { pi, code } = await choosePi(page, device)
+      value(await pi.notes.create({ body: 'First thoughts' }, wait))
+      await enterCode(page, code)
       await page.getByRole('button', { name: 'Add and merge notes' }).waitFor()
     },
   },
   {
     name: 'devices-joining',
-    group: groups.alone,
-    set: (main) => {
-      main.notes.add({ body: 'First thoughts' })
+    isAlone: true,
+    set: async (device) => {
+      await device.add({ body: 'First thoughts' })
     },
-    go: async (page, main) => {
+    go: async (page, device) => {
       await devices(page)
       await page.getByRole('button', { name: 'Show a code', exact: true }).click()
-      main.setPairing({
+      await page.getByText('Hide code').waitFor()
+      await device.proxy.setPairing({
         state: 'joining',
         code: null,
         expiresAt: null,
@@ -110,66 +100,38 @@ export const deviceStates: readonly State[] = [
   },
   {
     name: 'devices-joined',
-    set: (main) => {
-      fill(main)
-      main.setPairing({ state: 'joined', detail: 'This device is in a group with Desktop now.' })
+    set: async (device) => {
+      await fill(device)
+      await device.proxy.setPairing({
+        state: 'joined',
+        detail: 'This device is in a group with Desktop now.',
+      })
     },
     go: devices,
   },
   {
     name: 'devices-catching-up',
-    set: (main) => {
-      fill(main)
-      main.state.nearby = [
-        { ref: 'a', name: 'Pi in the cupboard', address: '127.0.0.1:47111', state: 'waiting' },
-      ]
-    },
-    go: async (page, main) => {
-      await devices(page)
-      await page.getByRole('button', { name: 'Add…' }).click()
-      await page.getByLabel('Pairing code').fill('481906')
-      main.setStatus(groups.catchingUp)
-      await page.keyboard.press('Enter')
+    status: groups.allHere,
+    set: fill,
+    go: async (page, device) => {
+      const { code } = await choosePi(page, device)
+      device.proxy.responses['devices/add'] = () => ok({ id: '44' })
+      await device.proxy.setStatus(groups.catchingUp)
+      await enterCode(page, code)
       await page.getByText('You can keep writing').waitFor()
     },
   },
   {
     name: 'devices-done',
-    set: (main) => {
-      fill(main)
-      main.state.nearby = [
-        { ref: 'a', name: 'Pi in the cupboard', address: '127.0.0.1:47111', state: 'waiting' },
-      ]
-    },
-    go: async (page, main) => {
-      await devices(page)
-      await page.getByRole('button', { name: 'Add…' }).click()
-      await page.getByLabel('Pairing code').fill('481906')
-      main.setStatus({
-        ...groups.catchingUp,
-        members: groups.catchingUp.members.map((member) => ({
-          ...member,
-          role: 'voter',
-          holds: 1_204,
-        })),
-        sentence: 'All notes are on all 3 devices.',
-      })
-      await page.keyboard.press('Enter')
+    set: fill,
+    go: async (page, device) => {
+      await enterCode(page, (await choosePi(page, device)).code)
       await page.getByText('was added').first().waitFor()
     },
   },
   {
     name: 'devices-remove',
-    set: (main) => {
-      fill(main)
-      main.consequences = {
-        allowed: true,
-        lines: [
-          'ThinkPad will stop syncing with all your devices. To use it again, add it with a new code.',
-          'Notes already on it are not erased.',
-        ],
-      }
-    },
+    set: fill,
     go: async (page) => {
       await devices(page)
       await page.getByRole('button', { name: 'Remove ThinkPad…' }).click()
@@ -186,15 +148,7 @@ export const deviceStates: readonly State[] = [
   },
   {
     name: 'devices-removed',
-    group: groups.removed,
-    set: (main) => {
-      fill(main)
-      const updatedAt = new Date().toISOString()
-      main.unsent = [
-        { id: 'a', title: 'Sourdough, the version that works', pending: 1, updatedAt },
-        { id: 'b', title: 'Saturday', pending: 1, updatedAt },
-      ]
-    },
+    set: getRemoved,
     go: async (page) => {
       await devices(page)
       await page.getByText('Unsynced edits', { exact: true }).waitFor()
@@ -202,19 +156,7 @@ export const deviceStates: readonly State[] = [
   },
   {
     name: 'devices-erase',
-    group: groups.removed,
-    set: (main) => {
-      fill(main)
-      main.destructiveAction = {
-        allowed: true,
-        confirm: 'Laptop',
-        lines: [
-          'All notes, version history, keys and recovery copies on this device will be deleted. This can’t be undone.',
-          '2 unsynced edits will be lost.',
-          'Your other devices keep their notes. You can add this device again later.',
-        ],
-      }
-    },
+    set: getRemoved,
     go: async (page) => {
       await devices(page)
       await page.getByRole('button', { name: 'Delete notes…' }).click()
@@ -223,21 +165,7 @@ export const deviceStates: readonly State[] = [
   },
   {
     name: 'devices-recover',
-    group: groups.noMajority,
-    set: (main) => {
-      fill(main)
-      main.destructiveAction = {
-        allowed: true,
-        confirm: 'Laptop',
-        lines: [
-          'This device starts a new group with all its notes, without Desktop and ThinkPad.',
-          '3 unsynced edits on this device will be kept.',
-          'Edits that never synced to this device will be missing until you add the other devices again. Edits that were only on a lost device can’t be recovered.',
-          'If your other devices may come back online, wait for them instead.',
-          'A copy of the current data is saved on this device first.',
-        ],
-      }
-    },
+    set: loseMajority,
     go: async (page) => {
       await devices(page)
       await page.getByText('Advanced').click()
@@ -247,23 +175,17 @@ export const deviceStates: readonly State[] = [
   },
   {
     name: 'devices-follow',
-    group: groups.noMajority,
-    set: fill,
-    go: async (page, main) => {
+    set: loseMajority,
+    go: async (page) => {
       await devices(page)
       await page.getByText('Advanced').click()
       await page.getByRole('button', { name: 'Show a code', exact: true }).click()
-      main.setPairing({
-        detail:
-          'If you use this code, this device leaves its group with Desktop and ThinkPad and brings its notes to the new one.',
-      })
       await page.getByText('Hide code').scrollIntoViewIfNeeded()
     },
   },
   {
     name: 'devices-advanced',
-    group: groups.noMajority,
-    set: fill,
+    set: loseMajority,
     go: async (page) => {
       await devices(page)
       await page.getByText('Advanced').click()
@@ -272,34 +194,14 @@ export const deviceStates: readonly State[] = [
   },
   {
     name: 'devices-checkup',
-    set: (main) => {
-      fill(main)
-      main.report = {
-        at: new Date().toISOString(),
-        findings: [
-          {
-            what: 'Incoming connections',
-            state: 'good',
-            detail: 'Listening on port 47110.',
-          },
-          {
-            what: 'Device discovery',
-            state: 'warn',
-            detail:
-              'No other devices found. Guest networks and some routers block discovery; enter the address instead.',
-          },
-          {
-            what: 'Connection to ThinkPad',
-            state: 'bad',
-            detail: '192.168.1.31:47110: No response. It is offline or behind a firewall.',
-          },
-        ],
-      }
+    set: async (device) => {
+      await fill(device)
+      await device.member('ThinkPad').stop()
     },
     go: async (page) => {
       await devices(page)
       await page.getByRole('button', { name: 'Check connection' }).click()
-      await page.getByText('No response.').scrollIntoViewIfNeeded()
+      await page.getByText('Connection to ThinkPad').scrollIntoViewIfNeeded()
     },
   },
 ]

@@ -7,8 +7,7 @@ import { reveal, type State } from './state-actions.ts'
 import { states } from './states.ts'
 import { buildWindow } from './support/build.ts'
 import { findChromium } from './support/chromium.ts'
-import { startFakeMain } from './support/fake-main.ts'
-import { groups } from './support/worlds.ts'
+import { TestDevice } from './support/test-device.ts'
 
 /**
  * Photographs every designed state in three sizes, light and dark, and asks axe about each.
@@ -48,8 +47,7 @@ process.exitCode = violations === 0 ? 0 : 1
 
 /** In one page, which grows. Answers how many complaints there were. */
 async function photograph(state: State, round: typeof sizes): Promise<number> {
-  const main = await startFakeMain(state.group ?? groups.allHere)
-  state.set?.(main)
+  const device = await TestDevice.start()
   const context = await browser.newContext({ viewport: round[0] ?? null, locale: 'en-GB' })
   const page = await context.newPage()
   const complaints: string[] = []
@@ -61,7 +59,8 @@ async function photograph(state: State, round: typeof sizes): Promise<number> {
     if (message.type() === 'error' && !isExpected) complaints.push(message.text())
   })
   try {
-    await show(page, main.open, state, main)
+    await prepare(device, state)
+    await show(page, device, state)
     for (const size of round) {
       await page.setViewportSize(size)
       if (state.pane !== undefined) await reveal(page, state.pane)
@@ -89,24 +88,26 @@ async function photograph(state: State, round: typeof sizes): Promise<number> {
   }
   for (const complaint of complaints) console.log(`${state.name}: ${complaint}`)
   await context.close()
-  await main.close()
+  await device.close()
   return complaints.length
 }
 
-async function show(
-  page: Page,
-  address: string,
-  state: State,
-  main: Awaited<ReturnType<typeof startFakeMain>>,
-): Promise<void> {
+async function prepare(device: TestDevice, state: State): Promise<void> {
+  if (state.isAlone !== true)
+    for (const name of ['Desktop', 'ThinkPad']) await device.addDevice(name)
+  await state.set?.(device)
+  await device.proxy.setStatus(state.status ?? {})
+}
+
+async function show(page: Page, device: TestDevice, state: State): Promise<void> {
   page.setDefaultTimeout(60_000)
-  await page.goto(address)
+  await page.goto(device.open)
   await page.locator('.panes').waitFor()
   if (state.isEmpty !== true)
     await page.locator('.cm-content').first().waitFor({ state: 'attached' })
   if (state.pane !== undefined) await reveal(page, state.pane)
   else if (state.go === undefined && state.isEmpty !== true) await reveal(page, 'main')
-  await state.go?.(page, main)
+  await state.go?.(page, device)
   await page.evaluate(() => document.fonts.ready)
   await settled(page)
 }

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test'
 import { fill, reveal, type State } from './state-actions.ts'
-import { groups } from './support/worlds.ts'
 
 /** By position, so that it works in every language. */
 const pages = ['appearance', 'editor', 'language', 'shortcuts', 'backups', 'mirror'] as const
@@ -23,7 +22,7 @@ export const settingsStates: readonly State[] = [
   ...pages.map((name) => ({
     name: `settings-${name}`,
     set: fill,
-    group: { ...groups.allHere, backup },
+    status: { backup },
     go: (page: Page) => openSettings(page, name),
   })),
   {
@@ -38,7 +37,7 @@ export const settingsStates: readonly State[] = [
   },
   {
     name: 'import-start',
-    group: groups.firstRun,
+    isAlone: true,
     isEmpty: true,
     go: async (page) => {
       await page.locator('.first-run button').first().click()

@@ -1,16 +1,20 @@
 import type { Page } from '@playwright/test'
-import type { FakeMain } from './support/fake-main.ts'
-import type { StatusNow } from './support/worlds.ts'
-import { someNotes } from './support/worlds.ts'
+import type { Status } from '../../src-shared/ipc/contract.ts'
+import { until, value } from '../app/support/devices.ts'
+import { someNotes } from './support/sample-library.ts'
+import type { TestDevice } from './support/test-device.ts'
 
 /** Every state of the window that was designed, and how to get there. */
 export interface State {
   readonly name: string
-  readonly group?: StatusNow
+  /** Laptop is in no group. Otherwise it is in one with Desktop and ThinkPad. */
+  readonly isAlone?: boolean
+  /** Overrides fields of the status. */
+  readonly status?: Partial<Status>
   /** Before the page is opened. */
-  readonly set?: (main: FakeMain) => void
+  readonly set?: (device: TestDevice) => unknown
   /** With the page open. */
-  readonly go?: (page: Page, main: FakeMain) => Promise<void>
+  readonly go?: (page: Page, device: TestDevice) => Promise<void>
   /** Shows one note where only one pane fits. */
   readonly pane?: 'sidebar' | 'list' | 'main'
   /** The editor is what is looked at: it was not opened by the state itself. */
@@ -19,8 +23,38 @@ export interface State {
   readonly isBrief?: boolean
 }
 
-export const fill = (main: FakeMain): void => {
-  for (const note of someNotes) main.notes.add(note)
+export async function fill(device: TestDevice): Promise<string[]> {
+  const ids = await device.addAll(someNotes)
+  await device.synced()
+  return ids
+}
+
+export async function idOf(device: TestDevice, title: string): Promise<string> {
+  const note = (await device.notes()).find((each) => each.title.startsWith(title))
+  if (note === undefined) throw new Error(`there is no note “${title}”`)
+  return note.id
+}
+
+/** The usual notes, two of them edited after both other devices went offline. */
+export async function loseMajority(device: TestDevice): Promise<void> {
+  const [first, , third] = await fill(device)
+  for (const name of ['Desktop', 'ThinkPad']) await device.member(name).stop()
+  await until('no leader', async () => (await device.api.status()).cluster.leaderId === null)
+  for (const id of [first, third]) value(await device.api.notes.appendText(id, 'More.', { ms: 0 }))
+}
+
+/** The same, and Desktop has removed this device before those edits reached it. */
+export async function getRemoved(device: TestDevice): Promise<void> {
+  await loseMajority(device)
+  const { id } = device.api
+  await device.stop()
+  for (const name of ['Desktop', 'ThinkPad']) await device.member(name).restart()
+  await until(
+    'the removal',
+    async () => (await device.member('Desktop').api.group.remove(id, null)).ok,
+  )
+  await device.restart()
+  await until('the news of it', async () => (await device.api.status()).device.role === 'removed')
 }
 
 export const openNote = async (page: Page, title: string): Promise<void> => {
@@ -57,11 +91,4 @@ export const command = async (page: Page, name: string): Promise<void> => {
   await page.keyboard.press('Control+k')
   await page.getByRole('combobox', { name: 'Commands' }).fill(name)
   await page.keyboard.press('Enter')
-}
-
-export function fillWith(
-  main: FakeMain,
-  durability: (typeof main.notes)['durabilityOfEdit'],
-): void {
-  for (const note of someNotes) main.notes.add({ ...note, durability })
 }

@@ -1,50 +1,71 @@
+import {
+  diskFailures,
+  divergenceFailure,
+  failureText,
+  outdated,
+} from '../../src-main/cluster/failure.ts'
 import { keyLiesOpen } from '../../src-main/shell/key-ring.ts'
+import { textField } from '../../src-shared/i18n/fields.ts'
+import { value } from '../app/support/devices.ts'
 import { deviceStates } from './device-states.ts'
 import { settingsStates } from './settings-states.ts'
-import { command, fill, fillWith, openNote, reveal, type State } from './state-actions.ts'
-import { giveHistory } from './support/fake-history.ts'
 import {
-  groups,
-  manyNotes,
-  mergedShopping,
-  renamed,
+  command,
+  fill,
+  getRemoved,
+  idOf,
+  loseMajority,
+  openNote,
+  reveal,
+  type State,
+} from './state-actions.ts'
+import { groupStatus, threeMembers } from './support/group-statuses.ts'
+import {
+  addHistory,
+  addTextConflict,
+  addTitleConflict,
   shoppingHistory,
-  someNotes,
-} from './support/worlds.ts'
+} from './support/sample-history.ts'
+import { manyNotes, someNotes } from './support/sample-library.ts'
+import type { TestDevice } from './support/test-device.ts'
+import { never } from './support/window-proxy.ts'
 import { writingStates } from './writing-states.ts'
 
+const failing = (failure: typeof outdated) =>
+  groupStatus(threeMembers, { trouble: failureText(failure) ?? undefined })
+
+/** The usual notes, and a newer one. */
+const fillAnd = (add: (device: TestDevice) => Promise<unknown>) => async (device: TestDevice) => {
+  await fill(device)
+  await add(device)
+}
+
+const withHistory = fillAnd((device) => addHistory(device, shoppingHistory))
+
 export const states: readonly State[] = [
-  { name: 'first-run', group: groups.firstRun, isEmpty: true },
+  { name: 'first-run', isAlone: true, isEmpty: true },
   { name: 'notes', set: fill },
   { name: 'list', set: fill, pane: 'list' },
   { name: 'sidebar', set: fill, pane: 'sidebar' },
-  {
-    name: 'alone',
-    group: groups.alone,
-    set: (main) => fillWith(main, { state: 'saved', holders: 1, members: 1 }),
-  },
+  { name: 'alone', isAlone: true, set: fill },
   {
     name: 'one-asleep',
-    group: groups.oneAsleep,
-    set: (main) => fillWith(main, { state: 'safe', holders: 2, members: 3 }),
-  },
-  {
-    name: 'no-majority',
-    group: groups.noMajority,
-    set: (main) => {
-      fill(main)
-      const [first, , third] = main.notes.all.values()
-      for (const note of [first, third]) {
-        if (note === undefined) continue
-        Object.assign(note, { durability: { state: 'saved', holders: 1, members: 3 }, pending: 2 })
-        note.updatedAt = new Date(Date.now() - 64 * 60_000).toISOString()
-      }
+    set: async (device) => {
+      await device.member('ThinkPad').stop()
+      await fill(device)
     },
+    go: (page) => page.getByText('ThinkPad is offline').waitFor({ state: 'attached' }),
+    pane: 'main',
   },
-  { name: 'removed', group: groups.removed, set: fill },
-  { name: 'disk-full', group: groups.diskFull, set: fill },
-  { name: 'version-behind', group: groups.versionBehind, set: fill },
-  { name: 'repairing', group: groups.repairing, set: fill },
+  { name: 'no-majority', set: loseMajority },
+  { name: 'removed', set: getRemoved },
+  { name: 'disk-full', status: failing(diskFailures.full), set: fill },
+  { name: 'version-behind', status: failing(outdated), set: fill },
+  {
+    name: 'repairing',
+    status: failing(divergenceFailure({ kind: 'outvoted', others: [] }, String)),
+    set: fill,
+  },
   {
     name: 'badge-explained',
     set: fill,
@@ -56,36 +77,28 @@ export const states: readonly State[] = [
   {
     name: 'typed-elsewhere',
     set: fill,
-    go: async (page, main) => {
+    go: async (page, device) => {
       await openNote(page, 'Talk')
       await page.locator('.cm-content').waitFor()
-      const [, , , , talk] = main.notes.all.values()
-      if (talk === undefined) throw new Error('the talk is missing')
-      main.notes.changeElsewhere(
-        talk.id,
-        '22',
-        talk.text.length,
-        talk.text.length,
-        '\n\nEnd where it began.',
-      )
+      const id = await idOf(device, 'Talk')
+      const { length } = await device.text(id)
+      await device.member('Desktop').changeElsewhere(id, length, length, '\n\nEnd where it began.')
       await page.getByText('Being edited on Desktop').waitFor()
     },
   },
   {
     name: 'open-elsewhere',
     set: fill,
-    go: async (page, main) => {
+    go: async (page, device) => {
       await openNote(page, 'Talk')
       await page.locator('.cm-content').waitFor()
-      const [, , , , talk] = main.notes.all.values()
-      const opened = talk === undefined ? null : main.notes.open(talk.id)
-      if (talk === undefined || opened?.ok !== true) throw new Error('the talk is missing')
-      const { version } = opened.value
-      const there = (id: string, name: string, anchor: number, head: number) => {
-        return { id, name, note: talk.id, version, cursors: [{ anchor, head }] }
+      const id = await idOf(device, 'Talk')
+      const cursors = { Desktop: { anchor: 40, head: 40 }, ThinkPad: { anchor: 60, head: 84 } }
+      for (const [name, cursor] of Object.entries(cursors)) {
+        const { windows } = device.member(name).api
+        const { version } = value(await windows.open(id, 'window'))
+        windows.reportPresence({ id, version, cursors: [cursor] }, 'window')
       }
-      const present = [there('22', 'Desktop', 40, 40), there('33', 'ThinkPad', 60, 84)]
-      main.setPresence({ present })
       await page.locator('.cm-other-caret').first().waitFor()
     },
   },
@@ -100,10 +113,10 @@ export const states: readonly State[] = [
   },
   {
     name: 'picked',
-    set: (main) => {
-      fill(main)
-      main.notes.add({ body: 'Seeds', notebook: 'Garden/Beds', age: 3 })
-      main.notes.add({ body: 'Invoice', notebook: 'Work', age: 4 })
+    set: async (device) => {
+      await fill(device)
+      await device.add({ body: 'Seeds', notebook: 'Garden/Beds', age: 3 })
+      await device.add({ body: 'Invoice', notebook: 'Work', age: 4 })
     },
     pane: 'list',
     go: async (page) => {
@@ -117,19 +130,19 @@ export const states: readonly State[] = [
   },
   {
     name: 'from-elsewhere',
-    set: (main) => {
+    set: async (device) => {
       const tags = ['Big Plans', 'food', 'größe', 'travel', 'house', 'letters', 'to read', 'later']
       const matter = '---\ntitle: Plans\nup: [[A]], [[B]]\ntags:\n  - Big Plans\n---\n\n'
       const body = `${matter}# Plans\n\n1. one\n   - two\n\nשלום עולם, this line is Hebrew.\n`
-      main.notes.add({ body, tags, title: 'Plans', notebook: 'Garden/Beds' })
+      await device.add({ body, tags, title: 'Plans', notebook: 'Garden/Beds' })
     },
     pane: 'main',
   },
   {
     name: 'icon',
-    set: (main) => {
-      fill(main)
-      main.notes.add({ body: 'שלוש ביצים', title: 'עוגה', icon: 'א' })
+    set: async (device) => {
+      await fill(device)
+      await device.add({ body: 'שלוש ביצים', title: 'עוגה', icon: 'א' })
     },
     go: async (page) => {
       await openNote(page, 'Garden, spring')
@@ -148,8 +161,8 @@ export const states: readonly State[] = [
   {
     name: 'empty-list',
     set: fill,
-    go: async (page, main) => {
-      main.notes.purge([...main.notes.all.keys()])
+    go: async (page, device) => {
+      for (const { id } of await device.notes()) await device.purge(id)
       await page.getByText('No notes yet').waitFor({ state: 'attached' })
     },
     pane: 'list',
@@ -167,9 +180,7 @@ export const states: readonly State[] = [
   },
   {
     name: 'trash-empty',
-    set: (main) => {
-      for (const note of someNotes) if (note.trashed !== true) main.notes.add(note)
-    },
+    set: (device) => device.addAll(someNotes.filter(({ trashed }) => !trashed)),
     go: async (page) => {
       await reveal(page, 'sidebar')
       await page.getByRole('button', { name: /^Trash/ }).click()
@@ -190,33 +201,31 @@ export const states: readonly State[] = [
   {
     name: 'deleted-elsewhere',
     set: fill,
-    go: async (page, main) => {
+    go: async (page, device) => {
       await openNote(page, 'Garden, spring')
       await page.locator('.cm-content').waitFor()
-      const garden = [...main.notes.all.values()][3]
-      if (garden !== undefined) main.notes.purge([garden.id])
+      await device.member('Desktop').purge(await idOf(device, 'Garden'))
     },
   },
   {
     name: 'many-notes',
-    set: (main) => {
-      for (const note of manyNotes(10_000)) main.notes.add(note)
-    },
+    isAlone: true,
+    set: (device) => device.addAll(manyNotes(10_000)),
   },
   {
     name: 'starting',
-    set: (main) => {
-      main.answers['notes/list'] = () => new Promise(() => {})
-      main.answers['status/get'] = () => new Promise(() => {})
+    set: async (device) => {
+      device.proxy.responses['notes/list'] = never
+      device.proxy.responses['status/get'] = never
     },
     isEmpty: true,
   },
   {
     name: 'lost',
     set: fill,
-    go: async (page, main) => {
+    go: async (page, device) => {
       await reveal(page, 'main')
-      main.cut()
+      device.proxy.cut()
       await page.getByText('Lost connection to Quire').waitFor()
     },
   },
@@ -235,7 +244,7 @@ export const states: readonly State[] = [
   ...settingsStates,
   {
     name: 'key-open',
-    group: { ...groups.allHere, caution: keyLiesOpen.text, cautionI18n: keyLiesOpen },
+    status: textField('caution', keyLiesOpen),
     set: fill,
   },
   { name: 'details', set: fill, go: (page) => command(page, 'details') },
@@ -260,10 +269,10 @@ export const states: readonly State[] = [
   },
   {
     name: 'importing',
-    set: (main) => {
-      fill(main)
-      main.answers['imports/start'] = () => new Promise(() => {})
-      main.answers['imports/progress'] = () => ({ done: 390, total: 812 })
+    set: async (device) => {
+      await fill(device)
+      device.proxy.responses['imports/start'] = never
+      device.proxy.responses['imports/progress'] = () => ({ done: 390, total: 812 })
     },
     go: async (page) => {
       await page.getByLabel('Files to import').setInputFiles(
@@ -284,7 +293,7 @@ export const states: readonly State[] = [
       await page.getByLabel('Files to import').setInputFiles([
         { name: 'one.md', mimeType: 'text/markdown', buffer: Buffer.from('# One') },
         { name: 'two.md', mimeType: 'text/markdown', buffer: Buffer.from('# Two') },
-        { name: 'holiday.jpg', mimeType: 'image/jpeg', buffer: Buffer.from('no') },
+        { name: 'broken.md', mimeType: 'text/markdown', buffer: Buffer.from([0xff, 0xfe, 0x00]) },
       ])
       await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click()
       await page.getByText('couldn’t be imported').first().waitFor()
@@ -302,24 +311,18 @@ export const states: readonly State[] = [
   },
   {
     name: 'history',
-    set: (main) => {
-      fill(main)
-      giveHistory(main, shoppingHistory, [])
-    },
+    set: withHistory,
     go: async (page) => {
-      await openNote(page, 'Sourdough')
+      await openNote(page, 'Saturday')
       await command(page, 'history')
       await page.locator('.version-text .cm-changedText').first().waitFor()
     },
   },
   {
     name: 'history-sitting',
-    set: (main) => {
-      fill(main)
-      giveHistory(main, shoppingHistory, [])
-    },
+    set: withHistory,
     go: async (page) => {
-      await openNote(page, 'Sourdough')
+      await openNote(page, 'Saturday')
       await command(page, 'history')
       await page.getByRole('listbox', { name: 'Versions' }).press('End')
       await page.getByRole('slider').press('ArrowLeft')
@@ -328,12 +331,9 @@ export const states: readonly State[] = [
   },
   {
     name: 'history-against-now',
-    set: (main) => {
-      fill(main)
-      giveHistory(main, shoppingHistory, [])
-    },
+    set: withHistory,
     go: async (page) => {
-      await openNote(page, 'Sourdough')
+      await openNote(page, 'Saturday')
       await command(page, 'history')
       await page.getByRole('listbox', { name: 'Versions' }).press('ArrowDown')
       await page.getByRole('button', { name: 'Compare with current' }).click()
@@ -342,9 +342,9 @@ export const states: readonly State[] = [
   },
   {
     name: 'not-saved',
-    set: (main) => {
-      fill(main)
-      main.answers['notes/push'] = () => new Promise(() => {})
+    set: async (device) => {
+      await fill(device)
+      device.proxy.responses['notes/push'] = never
     },
     go: async (page) => {
       await openNote(page, 'Bicycle')
@@ -355,12 +355,9 @@ export const states: readonly State[] = [
   },
   {
     name: 'history-forgetting',
-    set: (main) => {
-      fill(main)
-      giveHistory(main, shoppingHistory, [])
-    },
+    set: withHistory,
     go: async (page) => {
-      await openNote(page, 'Sourdough')
+      await openNote(page, 'Saturday')
       await command(page, 'history')
       await page.getByRole('listbox', { name: 'Versions' }).press('ArrowDown')
       await page.getByRole('button', { name: 'Delete older versions…' }).click()
@@ -369,48 +366,36 @@ export const states: readonly State[] = [
   },
   {
     name: 'history-first-version',
-    set: (main) => {
-      fill(main)
-      giveHistory(main, shoppingHistory, [])
-    },
+    set: withHistory,
     go: async (page) => {
-      await openNote(page, 'Sourdough')
+      await openNote(page, 'Saturday')
       await command(page, 'history')
       await page.getByRole('listbox', { name: 'Versions' }).press('End')
-      await page.getByText('9 min ago').waitFor()
+      await page.getByText('Version 2 of 2').waitFor()
     },
   },
   {
     name: 'merged-apart',
-    set: (main) => {
-      fill(main)
-      giveHistory(main, shoppingHistory, mergedShopping)
-    },
+    set: fillAnd(addTextConflict),
     go: async (page) => {
-      await openNote(page, 'Sourdough')
+      await openNote(page, 'Saturday')
       await page.getByText('2 conflicts between two devices.').waitFor()
     },
   },
   {
     name: 'review',
-    set: (main) => {
-      fill(main)
-      giveHistory(main, shoppingHistory, mergedShopping)
-    },
+    set: fillAnd(addTextConflict),
     go: async (page) => {
-      await openNote(page, 'Sourdough')
+      await openNote(page, 'Saturday')
       await page.getByRole('button', { name: 'Review' }).click()
       await page.getByRole('button', { name: 'Keep both' }).waitFor()
     },
   },
   {
     name: 'review-edit',
-    set: (main) => {
-      fill(main)
-      giveHistory(main, shoppingHistory, mergedShopping)
-    },
+    set: fillAnd(addTextConflict),
     go: async (page) => {
-      await openNote(page, 'Sourdough')
+      await openNote(page, 'Saturday')
       await page.getByRole('button', { name: 'Review' }).click()
       await page
         .getByRole('group', { name: 'Conflict 1' })
@@ -420,12 +405,9 @@ export const states: readonly State[] = [
   },
   {
     name: 'review-title',
-    set: (main) => {
-      fill(main)
-      giveHistory(main, shoppingHistory, renamed)
-    },
+    set: fillAnd(addTitleConflict),
     go: async (page) => {
-      await openNote(page, 'Sourdough')
+      await openNote(page, 'Flour, water')
       await page.getByRole('button', { name: 'Review' }).click()
     },
   },

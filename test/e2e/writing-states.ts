@@ -1,19 +1,13 @@
 import type { Page } from '@playwright/test'
 import { reveal, type State } from './state-actions.ts'
-import type { FakeMain } from './support/fake-main.ts'
+import { someNotes } from './support/sample-library.ts'
 import { everyConstruct, showcase } from './support/sample-notes.ts'
-import { someNotes } from './support/worlds.ts'
+import type { TestDevice } from './support/test-device.ts'
 
-/** The usual notes, all on every device as the sidebar says, with this text in the one that opens. */
-const withText = (body: string) => (main: FakeMain) => {
+/** The usual notes, with this text in the one that opens. */
+const withText = (body: string) => (device: TestDevice) => {
   const [first, ...others] = someNotes
-  main.answers['links/resolve'] = async ({ links }) =>
-    links.map(({ name }) => {
-      const found = main.notes.list().find(({ title }) => title.startsWith(name))
-      return found === undefined ? null : { id: found.id, title: found.title }
-    })
-  for (const note of [{ ...first, body, tags: ['kitchen'], age: 0 }, ...others])
-    main.notes.add({ ...note, durability: main.notes.durabilityOfEdit })
+  return device.addAll([{ ...first, body, tags: ['kitchen'], age: 0 }, ...others])
 }
 
 const afterKey = (key: string) => async (page: Page) => {

@@ -1,6 +1,6 @@
 import type { Browser } from '@playwright/test'
-import { startFakeMain } from '../../e2e/support/fake-main.ts'
-import { groups, manyNotes } from '../../e2e/support/worlds.ts'
+import { manyNotes } from '../../e2e/support/sample-library.ts'
+import { minutesAgo, TestDevice } from '../../e2e/support/test-device.ts'
 import { type Figures, figuresOf } from './figures.ts'
 import { pressedOn, shownOn, typeLetters, watchLetters } from './watch.ts'
 
@@ -18,35 +18,38 @@ export async function measureToScreen(
   browser: Browser,
   { isQuiet }: { readonly isQuiet: boolean },
 ): Promise<Figures & { told: number }> {
-  const main = await startFakeMain(groups.allHere)
+  const device = await TestDevice.start()
   const context = await browser.newContext()
   try {
-    for (const note of manyNotes(500)) main.notes.add({ ...note, age: 10_000 })
-    const id = main.notes.add({ body: `${paragraph.repeat(40)}Here: ` })
-    const others = [...main.notes.all.keys()].filter((other) => other !== id)
+    await device.addAll(manyNotes(500).map((note) => ({ ...note, age: 10_000 })))
+    const others = await device.notes()
+    const id = await device.add({ body: `${paragraph.repeat(40)}Here: ` })
     const page = await context.newPage()
-    await page.goto(main.open)
+    await page.goto(device.open)
     await page.locator('.cm-content').waitFor()
     await page.locator('.cm-content').click()
     await page.keyboard.press('Control+End')
     await watchLetters(page, 'q')
     const rates = isQuiet ? { elsewhere: 0, here: 0 } : { elsewhere: 1_000, here: 50 }
+    const edits: Promise<void>[] = []
     const rush = startRush(
       rates,
       (n) => {
-        const other = main.notes.all.get(others[n % others.length] ?? '')
-        if (other !== undefined) main.notes.touched(other)
+        // Only the event is sent: the work of a thousand edits a second would take the processor from the window.
+        const changed = [{ ...others[n % others.length]!, updatedAt: minutesAgo(0) }]
+        device.proxy.emit('notes', { changed, gone: [] })
       },
-      () => main.notes.changeElsewhere(id, '22', 0, 0, '.'),
+      () => edits.push(device.changeElsewhere(id, 0, 0, '.')),
     )
     await typeLetters(page, 'q', keys)
     const told = rush.stop()
+    await Promise.all(edits)
     await page.waitForFunction((expected) => window.typing.shown.length >= expected, keys)
     const [pressed, shown] = [await pressedOn(page), await shownOn(page)]
     return { ...figuresOf(shown.map((at, n) => at - (pressed[n] ?? at))), told }
   } finally {
     await context.close()
-    await main.close()
+    await device.close()
   }
 }
 
