@@ -11,11 +11,12 @@ test('files are imported by choosing them, with a report that names what was ref
   await expect(page.locator('.cm-content')).toBeVisible()
   await page.getByLabel('Files to import').setInputFiles([
     { name: 'one.md', mimeType: 'text/markdown', buffer: Buffer.from('# One\r\n') },
-    { name: 'no.jpg', mimeType: 'image/jpeg', buffer: Buffer.from('no') },
+    { name: 'broken.md', mimeType: 'text/markdown', buffer: Buffer.from([0xff, 0xfe, 0x00]) },
   ])
   await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click()
   await expect(page.getByText('note added')).toBeVisible()
-  await expect(page.getByText('no.jpg')).toBeVisible()
+  await expect(page.getByText('couldn’t be imported').first()).toBeVisible()
+  await expect(page.getByText('broken.md')).toBeVisible()
   expect(await device.text()).toBe('# One\r\n')
 })
 
