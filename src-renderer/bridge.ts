@@ -6,15 +6,16 @@ import { portableFileName } from '../src-shared/files/choosing.ts'
 import { mayBeOpened, mediaKindOf } from '../src-shared/files/media.ts'
 import { errorText } from '../src-shared/i18n/fields.ts'
 import { t } from '../src-shared/i18n/translate.ts'
+import type { CallError } from '../src-shared/ipc/call.ts'
 import type { Bridge } from '../src-shared/ipc/calls.ts'
 import type { CommandId } from '../src-shared/ipc/commands.ts'
-import type { CallError, FileInfo } from '../src-shared/ipc/contract.ts'
 import type {
   DesktopBridge,
   DesktopPreferences,
   OutsideFile,
   Unconfirmed,
 } from '../src-shared/ipc/desktop.ts'
+import type { FileInfo } from '../src-shared/ipc/files.ts'
 import { noteHash } from '../src-shared/ipc/note-address.ts'
 import { startHeartbeat } from './process-check.ts'
 import {

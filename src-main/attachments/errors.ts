@@ -2,7 +2,7 @@
 import { fileBytesMax } from '../../src-shared/files/file.ts'
 import { listOf, userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
-import type { FileInfo } from '../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import { type ApiError, notNow } from '../requests/errors.ts'
 import type { AddFileError } from './storage/contents.ts'
 

@@ -1,6 +1,7 @@
 /** What the verbs of `quire device` do. */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { DestructiveAction, PairingState, Status } from '../../src-shared/ipc/contract.ts'
+import type { DestructiveAction, PairingState } from '../../src-shared/ipc/devices.ts'
+import type { Status } from '../../src-shared/ipc/status.ts'
 import type { ApiClient, ApiError } from '../serve/api-client.ts'
 import { CommandError, type Context, usageError } from './command.ts'
 import { type ImportOptions, openSource, printReport, upload } from './commands/import.ts'

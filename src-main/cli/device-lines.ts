@@ -3,13 +3,12 @@
 import type {
   DestructiveAction,
   DoctorReport,
-  MemberStatus,
   Nearby,
   PairingState,
-  Status,
   Unsent,
-} from '../../src-shared/ipc/contract.ts'
+} from '../../src-shared/ipc/devices.ts'
 import { needsAdministrator } from '../../src-shared/ipc/firewall.ts'
+import type { MemberStatus, Status } from '../../src-shared/ipc/status.ts'
 import { counted, formatBytes, printableField, shellWord } from './printable.ts'
 
 export interface PairingCode {

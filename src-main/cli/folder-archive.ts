@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { pack } from 'tar-stream'
 import { openPromise } from 'yauzl'
-import type { ImportReport } from '../../src-shared/ipc/contract.ts'
+import type { ImportReport } from '../../src-shared/ipc/imports.ts'
 import { isLeftOut, isNoteFile } from '../../src-shared/notes/file-names.ts'
 import { CommandError } from './command.ts'
 

@@ -1,7 +1,7 @@
 /** Whether a device can be removed, and what that would mean for the user. */
 import { englishOf, listOf, quoted, sentences, type Text } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
-import type { Consequences } from '../../src-shared/ipc/contract.ts'
+import type { Consequences } from '../../src-shared/ipc/devices.ts'
 import {
   type MemberView,
   majority,

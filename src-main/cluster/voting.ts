@@ -1,6 +1,6 @@
 import { sentences, textField } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
-import type { Voting } from '../../src-shared/ipc/contract.ts'
+import type { Voting } from '../../src-shared/ipc/status.ts'
 import type { MaxVoters } from '../../src-shared/members/member.ts'
 import type { HoursOn } from '../net/member-messages.ts'
 import { dayHours } from './roles.ts'

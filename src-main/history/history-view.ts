@@ -8,7 +8,7 @@ import type {
   RetainedHistory,
   Review,
   VersionWithText,
-} from '../../src-shared/ipc/contract.ts'
+} from '../../src-shared/ipc/history.ts'
 import type { MetadataEdit } from '../../src-shared/notes/editing/metadata-edits.ts'
 import {
   isNeededByReview,

@@ -1,11 +1,7 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
-import type {
-  HistoryPage,
-  Review,
-  VersionWithText,
-  WindowId,
-} from '../../src-shared/ipc/contract.ts'
+import type { WindowId } from '../../src-shared/ipc/contract.ts'
+import type { HistoryPage, Review, VersionWithText } from '../../src-shared/ipc/history.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import { type ApiError, noSuchNote } from '../requests/errors.ts'

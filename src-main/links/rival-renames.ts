@@ -4,7 +4,7 @@
  */
 
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { ConflictChoice, Review } from '../../src-shared/ipc/contract.ts'
+import type { ConflictChoice, Review } from '../../src-shared/ipc/history.ts'
 import type { LinkBase, NameTable } from '../../src-shared/links/name-table.ts'
 import { linkNameOf } from '../../src-shared/links/note-links.ts'
 import { applyEdits } from '../../src-shared/markdown/edits.ts'

@@ -3,7 +3,7 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { type Text, textField } from '../../src-shared/i18n/fields.ts'
-import type { PairingState } from '../../src-shared/ipc/contract.ts'
+import type { PairingState } from '../../src-shared/ipc/devices.ts'
 import type { PeerListener } from '../net/listener.ts'
 import type { Log } from '../replica/ports.ts'
 import type { PairingMember } from './pairing-member.ts'

@@ -1,7 +1,7 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, sentences, type Text } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
-import type { PairingState } from '../../src-shared/ipc/contract.ts'
+import type { PairingState } from '../../src-shared/ipc/devices.ts'
 import { codeCheck } from '../identity/code-check.ts'
 import { updateFirst } from '../identity/error-messages.ts'
 import {

@@ -1,5 +1,5 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
-import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
+import type { JoiningProgress } from '../../src-shared/ipc/devices.ts'
 import type { ReplicationStatus } from '../cluster/replication/replication-status.ts'
 import type { PeerNetwork } from '../net/peer-network.ts'
 import type { StateMachine } from '../state/machine.ts'

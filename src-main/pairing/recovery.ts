@@ -1,7 +1,7 @@
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import type { Text } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
-import type { DestructiveAction } from '../../src-shared/ipc/contract.ts'
+import type { DestructiveAction } from '../../src-shared/ipc/devices.ts'
 import { consequences } from '../cluster/removal.ts'
 import { type GroupView, nameList } from '../cluster/status-sentence.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'

@@ -1,4 +1,4 @@
-import type { DeviceRole, Status } from '../../src-shared/ipc/contract.ts'
+import type { DeviceRole, Status } from '../../src-shared/ipc/status.ts'
 
 /** The media type of Prometheus' text format, version 0.0.4. */
 export const metricsType = 'text/plain; version=0.0.4; charset=utf-8'

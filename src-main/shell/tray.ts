@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { Menu, type MenuItemConstructorOptions, Tray } from 'electron'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Status } from '../../src-shared/ipc/contract.ts'
+import type { Status } from '../../src-shared/ipc/status.ts'
 
 export interface TrayActions {
   open(): void

@@ -1,7 +1,7 @@
 import { MonitorSmartphone, Plus } from 'lucide-react'
 import { type SubmitEvent, useId, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Nearby } from '../../src-shared/ipc/contract.ts'
+import type { Nearby } from '../../src-shared/ipc/devices.ts'
 import { Button } from '../ui/button.tsx'
 import { richText } from '../ui/rich-text.tsx'
 import { useStore } from '../ui/store.ts'

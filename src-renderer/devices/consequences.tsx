@@ -1,7 +1,7 @@
 /** What removing, recovering or erasing would do, as the device explains it. */
 import { translateText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Consequences } from '../../src-shared/ipc/contract.ts'
+import type { Consequences } from '../../src-shared/ipc/devices.ts'
 import { errorMessage } from '../bridge.ts'
 
 /** Translates the lines. If the call fails, the action is not allowed, and the only line says why. */

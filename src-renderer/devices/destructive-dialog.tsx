@@ -1,7 +1,7 @@
 import { type SubmitEvent, useId, useState } from 'react'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { DestructiveAction } from '../../src-shared/ipc/contract.ts'
+import type { DestructiveAction } from '../../src-shared/ipc/devices.ts'
 import { Button } from '../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../ui/dialog.tsx'
 import { richText } from '../ui/rich-text.tsx'

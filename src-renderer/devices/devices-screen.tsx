@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from 'react'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { MemberStatus, Status } from '../../src-shared/ipc/contract.ts'
+import type { MemberStatus, Status } from '../../src-shared/ipc/status.ts'
 import { useStore } from '../ui/store.ts'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'

@@ -1,7 +1,8 @@
 import { createContext } from 'react'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Nearby, PairingState, Status } from '../../src-shared/ipc/contract.ts'
+import type { Nearby, PairingState } from '../../src-shared/ipc/devices.ts'
+import type { Status } from '../../src-shared/ipc/status.ts'
 import {
   attempt,
   type ErrorMessage,

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { PairingState } from '../../src-shared/ipc/contract.ts'
+import type { PairingState } from '../../src-shared/ipc/devices.ts'
 import { needsAdministrator } from '../../src-shared/ipc/firewall.ts'
 import { Button } from '../ui/button.tsx'
 import { richText } from '../ui/rich-text.tsx'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { MemberStatus } from '../../src-shared/ipc/contract.ts'
+import type { MemberStatus } from '../../src-shared/ipc/status.ts'
 import { errorMessageOf } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../ui/dialog.tsx'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Voting } from '../../src-shared/ipc/contract.ts'
+import type { Voting } from '../../src-shared/ipc/status.ts'
 import type { MaxVoters } from '../../src-shared/members/member.ts'
 import { errorMessageOf } from '../bridge.ts'
 import { useDevices } from './devices-store.ts'

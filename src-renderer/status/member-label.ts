@@ -1,5 +1,5 @@
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { MemberStatus } from '../../src-shared/ipc/contract.ts'
+import type { MemberStatus } from '../../src-shared/ipc/status.ts'
 import { memberState } from '../ui/member-state.ts'
 
 /** The text after a device's name: "Up to date · Leader". */

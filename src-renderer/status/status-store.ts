@@ -1,5 +1,5 @@
 import { createContext } from 'react'
-import type { Status } from '../../src-shared/ipc/contract.ts'
+import type { Status } from '../../src-shared/ipc/status.ts'
 import { type Connection, unlessLost, type WindowBridge, whenConnected } from '../bridge.ts'
 import { createStore, type Readable, useProvided, useStore } from '../ui/store.ts'
 

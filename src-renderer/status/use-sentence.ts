@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Status } from '../../src-shared/ipc/contract.ts'
+import type { Status } from '../../src-shared/ipc/status.ts'
 import { useSettled } from '../ui/use-settled.ts'
 
 /**

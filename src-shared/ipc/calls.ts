@@ -15,37 +15,32 @@ import {
   tagLengthMax,
 } from '../notes/replicated/limits.ts'
 import { backupCalls } from './backup-calls.ts'
-import { type Call, call } from './call.ts'
+import { type Call, type CallError, call } from './call.ts'
 import {
-  type AddedFile,
-  type CallError,
-  type Consequences,
-  type DestructiveAction,
-  type DoctorReport,
   type EventName,
   type Events,
-  type FileInfo,
   type FirstRow,
-  type HistoryPage,
-  type ImportReport,
-  type ListedFile,
-  type Nearby,
   type NoteSummary,
   type OpenedNote,
-  type PairingState,
   type Presence,
-  type Reached,
-  type Review,
   type SearchResult,
-  type Status,
   type StepBatch,
   searchLimitMax,
-  type Unsent,
-  type VersionWithText,
   type WindowId,
 } from './contract.ts'
 import { dailyCalls } from './daily-calls.ts'
-import type { ImportPreview, ImportProgress, ImportUndone } from './imports.ts'
+import type {
+  Consequences,
+  DestructiveAction,
+  DoctorReport,
+  Nearby,
+  PairingState,
+  Reached,
+  Unsent,
+} from './devices.ts'
+import type { AddedFile, FileInfo, ListedFile } from './files.ts'
+import type { HistoryPage, Review, VersionWithText } from './history.ts'
+import type { ImportPreview, ImportProgress, ImportReport, ImportUndone } from './imports.ts'
 import { linkCalls } from './link-calls.ts'
 import {
   addressSchema,
@@ -75,6 +70,7 @@ import {
   votersSchema,
   welcomeSchema,
 } from './schemas.ts'
+import type { Status } from './status.ts'
 
 const nothing = z.null()
 /** The limit is in UTF-8 bytes. A UTF-16 unit takes at least one byte, so this first check rejects no valid text. */

@@ -1,4 +1,4 @@
-import type { MemberStatus } from './contract.ts'
+import type { MemberStatus } from './status.ts'
 
 /**
  * Whether a learner is not known to hold all notes yet. The role alone does not tell: in a group of four, one device stays a

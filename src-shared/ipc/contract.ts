@@ -8,13 +8,6 @@ import type { PairingState } from './devices.ts'
 import type { LinksChanged } from './links.ts'
 import type { Status } from './status.ts'
 
-export type { CallError } from './call.ts'
-export type * from './devices.ts'
-export type * from './files.ts'
-export type * from './history.ts'
-export type { ImportReport, ImportRun } from './imports.ts'
-export type * from './status.ts'
-
 export interface NoteSummary extends FieldValues {
   readonly id: NoteId
   readonly title: string

@@ -1,9 +1,9 @@
 import type { NoteId } from '../base/ids.ts'
 import type { Outcome } from '../base/outcome.ts'
 import type { LanguageSetting } from '../i18n/languages.ts'
+import type { CallError } from './call.ts'
 import type { Bridge } from './calls.ts'
 import type { CommandId } from './commands.ts'
-import type { CallError } from './contract.ts'
 
 /** An attached file to be saved or opened outside the app. */
 export interface OutsideFile {

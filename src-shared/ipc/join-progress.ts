@@ -1,5 +1,5 @@
 import { t } from '../i18n/translate.ts'
-import type { JoiningProgress } from './contract.ts'
+import type { JoiningProgress } from './devices.ts'
 
 const kilobyte = 1_000
 const megabyte = 1_000_000

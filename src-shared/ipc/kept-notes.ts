@@ -1,6 +1,6 @@
 import { listOf, quoted, sentences } from '../i18n/fields.ts'
 import { type Message, message } from '../i18n/message.ts'
-import type { KeptNote } from './contract.ts'
+import type { KeptNote } from './status.ts'
 
 /** Keeps the sentence readable. */
 const titlesMax = 3

@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
 import { scanDebounceMs } from '../../src-main/attachments/fetcher.ts'
-import type { FileInfo } from '../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import { applied, Household, until, value, wait } from '../app/support/devices.ts'
 
 const household = new Household()

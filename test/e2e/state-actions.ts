@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import type { Status } from '../../src-shared/ipc/contract.ts'
+import type { Status } from '../../src-shared/ipc/status.ts'
 import { until, value } from '../app/support/devices.ts'
 import { someNotes } from './support/sample-library.ts'
 import type { TestDevice } from './support/test-device.ts'

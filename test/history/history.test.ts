@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { snapshotBytes } from '../../src-main/replica/snapshots.ts'
-import type { HistoryPage } from '../../src-shared/ipc/contract.ts'
+import type { HistoryPage } from '../../src-shared/ipc/history.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
 
 let household = new Household()

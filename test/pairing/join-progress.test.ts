@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { progressIntervalMs, reportJoinProgress } from '../../src-main/pairing/join-progress.ts'
-import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
+import type { JoiningProgress } from '../../src-shared/ipc/devices.ts'
 import { formatJoinProgress } from '../../src-shared/ipc/join-progress.ts'
 import { HandClock } from '../net/hand-clock.ts'
 

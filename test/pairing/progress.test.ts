@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { afterEach, expect, test } from 'vitest'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { progressIntervalMs } from '../../src-main/pairing/join-progress.ts'
-import type { PairingState } from '../../src-shared/ipc/contract.ts'
+import type { PairingState } from '../../src-shared/ipc/devices.ts'
 import { Household, until } from '../app/support/devices.ts'
 import { fillDirectory } from '../support/filled-directory.ts'
 

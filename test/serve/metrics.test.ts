@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { metricsText } from '../../src-main/serve/metrics.ts'
-import type { MemberStatus, Status } from '../../src-shared/ipc/contract.ts'
+import type { MemberStatus, Status } from '../../src-shared/ipc/status.ts'
 
 const member = (id: string, more: Partial<MemberStatus> = {}): MemberStatus => ({
   id,

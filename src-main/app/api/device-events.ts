@@ -1,14 +1,8 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { Coalesced } from '../../../src-shared/base/coalesce.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
-import type {
-  Events,
-  MemberStatus,
-  NoteSummary,
-  Presence,
-  Status,
-  WindowId,
-} from '../../../src-shared/ipc/contract.ts'
+import type { Events, NoteSummary, Presence, WindowId } from '../../../src-shared/ipc/contract.ts'
+import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 
 /** What happens on the device. The first seven are the contract's, for windows; the rest are for scripts. */
 export type DeviceEvent =

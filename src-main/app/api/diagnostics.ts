@@ -1,6 +1,6 @@
 import { textField } from '../../../src-shared/i18n/fields.ts'
 import { msg } from '../../../src-shared/i18n/translate.ts'
-import type { Diagnostics } from '../../../src-shared/ipc/contract.ts'
+import type { Diagnostics } from '../../../src-shared/ipc/status.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { storeFailureMessage } from '../../cluster/failure.ts'
 import { snapshotEntries } from '../../replica/snapshots.ts'

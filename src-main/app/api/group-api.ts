@@ -9,7 +9,7 @@ import type {
   DoctorReport,
   Reached,
   Unsent,
-} from '../../../src-shared/ipc/contract.ts'
+} from '../../../src-shared/ipc/devices.ts'
 import type { MaxVoters } from '../../../src-shared/members/member.ts'
 import type { DiscoveryState } from '../../cluster/discovery/discovery-state.ts'
 import { diagnose } from '../../cluster/discovery/network-diagnosis.ts'

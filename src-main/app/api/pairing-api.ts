@@ -3,7 +3,7 @@
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { Nearby, PairingState } from '../../../src-shared/ipc/contract.ts'
+import type { Nearby, PairingState } from '../../../src-shared/ipc/devices.ts'
 import type { DiscoveryState } from '../../cluster/discovery/discovery-state.ts'
 import type { Credential } from '../../identity/credential.ts'
 import type { ChannelOf } from '../../net/channel.ts'

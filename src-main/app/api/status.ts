@@ -7,7 +7,7 @@ import type {
   DisplayStatus,
   MemberStatus,
   Status,
-} from '../../../src-shared/ipc/contract.ts'
+} from '../../../src-shared/ipc/status.ts'
 import { currentMembers, sortedMembers, voterLimitOf } from '../../../src-shared/members/table.ts'
 import { failureText } from '../../cluster/failure.ts'
 import { type GroupView, sentence } from '../../cluster/status-sentence.ts'

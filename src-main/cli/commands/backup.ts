@@ -5,7 +5,7 @@ import type {
   BackupInfo,
   RestoredNote,
 } from '../../../src-shared/ipc/backup-calls.ts'
-import type { Status } from '../../../src-shared/ipc/contract.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { matchNotes } from '../../serve/note-lookup.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'

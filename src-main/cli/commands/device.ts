@@ -1,5 +1,6 @@
 /** `quire status` and `quire device VERB`: the Devices screen on the command line. */
-import type { DoctorReport, Nearby, Status, Unsent } from '../../../src-shared/ipc/contract.ts'
+import type { DoctorReport, Nearby, Unsent } from '../../../src-shared/ipc/devices.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
 import { type Command, CommandError } from '../command.ts'
 import { connectIfRunning, connectToRunning } from '../connection.ts'
 import {

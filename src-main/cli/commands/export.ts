@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from 'node:fs'
 import { mkdir, open, readdir, rename, stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import type { Status } from '../../../src-shared/ipc/contract.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, CommandError, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'

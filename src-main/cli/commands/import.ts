@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream'
-import type { ImportReport, Status } from '../../../src-shared/ipc/contract.ts'
+import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
 import { type ApiClient, ApiError, readJson } from '../../serve/api-client.ts'
 import { type Command, CommandError, type Context } from '../command.ts'
 import { withDevice } from '../connection.ts'

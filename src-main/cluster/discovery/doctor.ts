@@ -6,7 +6,7 @@
 import { BlockList, isIPv4 } from 'node:net'
 import { sentences, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import type { DoctorReport, Finding } from '../../../src-shared/ipc/contract.ts'
+import type { DoctorReport, Finding } from '../../../src-shared/ipc/devices.ts'
 import { needsAdministrator } from '../../../src-shared/ipc/firewall.ts'
 import type { LocalNetwork } from '../../host/local-hosts.ts'
 import { parseAddress } from '../../net/address.ts'

@@ -1,6 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Message } from '../../../src-shared/i18n/message.ts'
-import type { DoctorReport } from '../../../src-shared/ipc/contract.ts'
+import type { DoctorReport } from '../../../src-shared/ipc/devices.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { localNetworks } from '../../host/local-hosts.ts'
 import type { ClocksRead } from '../../net/network.ts'

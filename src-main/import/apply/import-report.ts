@@ -1,6 +1,5 @@
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
-import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
-import type { ReportLine } from '../../../src-shared/ipc/imports.ts'
+import type { ImportReport, ReportLine } from '../../../src-shared/ipc/imports.ts'
 import { displayPath } from '../rejected-file.ts'
 
 /** Collects what becomes of the files of an import. */

@@ -2,8 +2,13 @@ import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/contract.ts'
-import type { ImportPreview, ImportUndone } from '../../../src-shared/ipc/imports.ts'
+import type { WindowId } from '../../../src-shared/ipc/contract.ts'
+import type {
+  ImportPreview,
+  ImportReport,
+  ImportRun,
+  ImportUndone,
+} from '../../../src-shared/ipc/imports.ts'
 import { folderOf } from '../../../src-shared/notes/file-path.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { failWith, type Result } from '../../requests/errors.ts'

@@ -1,8 +1,12 @@
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { ImportReport, WindowId } from '../../../src-shared/ipc/contract.ts'
-import type { ImportPreview, ImportProgress } from '../../../src-shared/ipc/imports.ts'
+import type { WindowId } from '../../../src-shared/ipc/contract.ts'
+import type {
+  ImportPreview,
+  ImportProgress,
+  ImportReport,
+} from '../../../src-shared/ipc/imports.ts'
 import { type ApiError, failWith, notNow, type Result } from '../../requests/errors.ts'
 import type { Scratch } from '../containers/scratch.ts'
 import type { UnpackOptions } from '../containers/unpacking.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { KeptNote } from '../../../src-shared/ipc/contract.ts'
+import type { KeptNote } from '../../../src-shared/ipc/status.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
 import { StoredList, type StoredListPorts } from '../stored-list.ts'

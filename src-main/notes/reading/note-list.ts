@@ -1,6 +1,7 @@
 /** Requests for notes, and their responses. */
 
-import type { FileInfo, NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 
 export interface ListNotes {
   readonly query: string | null

@@ -1,6 +1,6 @@
 import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
-import type { FileInfo } from '../../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { fileResponse } from '../file-response.ts'
 import { ProblemError } from '../problem.ts'

@@ -1,6 +1,5 @@
 import { z } from 'zod'
 import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
-import type { MemberStatus, Status } from '../../../src-shared/ipc/contract.ts'
 import { keptNotesMessage } from '../../../src-shared/ipc/kept-notes.ts'
 import {
   addressSchema,
@@ -12,6 +11,7 @@ import {
   votersSchema,
   welcomeSchema,
 } from '../../../src-shared/ipc/schemas.ts'
+import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { metricsText, metricsType } from '../metrics.ts'
 import { ProblemError } from '../problem.ts'

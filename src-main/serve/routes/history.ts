@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { NoteVersion, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
+import type { NoteVersion, RetainedHistory } from '../../../src-shared/ipc/history.ts'
 import {
   choiceSchema,
   conflictChoicesSchema,

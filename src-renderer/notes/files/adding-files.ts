@@ -7,7 +7,7 @@ import { type EditorState, type Extension, StateEffect, StateField } from '@code
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { AddedFile } from '../../../src-shared/ipc/contract.ts'
+import type { AddedFile } from '../../../src-shared/ipc/files.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { element } from '../editor/preview/widgets.ts'
 import type { NoteSession } from '../session/session.ts'

@@ -3,7 +3,7 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
-import type { FileInfo } from '../../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import { icon } from '../editor/preview/icons.ts'
 import { mediaSourceAt } from '../editor/preview/inline-builder.ts'

@@ -1,5 +1,6 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { RetainedHistory } from '../../../src-shared/ipc/history.ts'
 import { errorMessageOf } from '../../bridge.ts'
 import { Confirm } from '../../ui/confirm.tsx'
 import { useNotes } from '../notes.ts'

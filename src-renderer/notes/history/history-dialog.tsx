@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary, NoteVersion, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { NoteVersion, RetainedHistory } from '../../../src-shared/ipc/history.ts'
 import { attempt } from '../../bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'

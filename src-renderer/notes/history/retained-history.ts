@@ -1,7 +1,8 @@
 /** Messages about which versions of a note are kept, and which would be lost. */
 
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary, RetainedHistory } from '../../../src-shared/ipc/contract.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { RetainedHistory } from '../../../src-shared/ipc/history.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { calendarDate, clockTime } from '../../ui/time.ts'
 import type { VersionGroup } from './version-groups.ts'

@@ -1,7 +1,7 @@
 import { useId, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
-import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/contract.ts'
+import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'

@@ -1,5 +1,6 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NoteSummary, Review } from '../../../src-shared/ipc/contract.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { Review } from '../../../src-shared/ipc/history.ts'
 import { attempt } from '../../bridge.ts'
 import { useLoaded } from '../../ui/use-loaded.ts'
 import type { Notes } from '../notes.ts'

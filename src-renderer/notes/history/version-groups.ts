@@ -1,5 +1,5 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import type { NoteVersion } from '../../../src-shared/ipc/contract.ts'
+import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 
 /** A run of versions written without a long pause, by one device or by several at the same time. */
 export interface VersionGroup {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
+import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'

@@ -3,8 +3,13 @@ import { fail } from '../../../src-shared/base/outcome.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { CallError, ImportReport } from '../../../src-shared/ipc/contract.ts'
-import type { ImportPreview, ImportUndone, ReportLine } from '../../../src-shared/ipc/imports.ts'
+import type { CallError } from '../../../src-shared/ipc/call.ts'
+import type {
+  ImportPreview,
+  ImportReport,
+  ImportUndone,
+  ReportLine,
+} from '../../../src-shared/ipc/imports.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { errorMessage, type WindowBridge } from '../../bridge.ts'

@@ -1,6 +1,6 @@
 /** A note as a page of its own, with its title, properties, pictures and embedded notes: what is printed and saved. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { FileInfo } from '../../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { linkInValue } from '../../../src-shared/markdown/front-matter-links.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { element } from '../editor/preview/widgets.ts'

@@ -3,7 +3,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { FileInfo } from '../../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { anchoredText } from '../../../src-shared/links/anchors.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Exported, WindowBridge } from '../../bridge.ts'

@@ -1,6 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { Status } from '../../../src-shared/ipc/contract.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../../bridge.ts'
 import type { NoticeAction, Notices } from '../../ui/announce.ts'
 import { createStore, type Readable } from '../../ui/store.ts'

@@ -8,7 +8,7 @@ import {
 } from '../../../src-main/app/device/open-device.ts'
 import type { Written } from '../../../src-main/notes/writes/write-requests.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import type { Status } from '../../../src-shared/ipc/contract.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
 
 /** Only what hangs takes so long: on a busy machine everything may take many times its usual time. */
 const patienceMs = 240_000

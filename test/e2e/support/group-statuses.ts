@@ -2,7 +2,7 @@
 import { type GroupView, sentence } from '../../../src-main/cluster/status-sentence.ts'
 import { votingOf } from '../../../src-main/cluster/voting.ts'
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
-import type { MemberStatus, Status } from '../../../src-shared/ipc/contract.ts'
+import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { minutesAgo } from './test-device.ts'
 
 const total = 1_204

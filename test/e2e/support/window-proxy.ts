@@ -5,7 +5,9 @@ import type { Duplex } from 'node:stream'
 import { WebSocket, WebSocketServer } from 'ws'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import type { CallName, Calls } from '../../../src-shared/ipc/calls.ts'
-import type { Events, PairingState, Status } from '../../../src-shared/ipc/contract.ts'
+import type { Events } from '../../../src-shared/ipc/contract.ts'
+import type { PairingState } from '../../../src-shared/ipc/devices.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
 
 type Response<N extends CallName> = Calls[N]['result'] | undefined
 type Responses = {

@@ -13,7 +13,7 @@ import {
 import { durabilityLabel, durabilitySentence } from '../../../src-renderer/notes/badge.tsx'
 import { memberLabel } from '../../../src-renderer/status/member-label.ts'
 import { englishOf } from '../../../src-shared/i18n/fields.ts'
-import type { MemberStatus } from '../../../src-shared/ipc/contract.ts'
+import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
 
 interface Held {
   readonly name: string

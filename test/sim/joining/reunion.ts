@@ -1,5 +1,5 @@
 /** In the end all devices come together in one group, as a person would have them, and every word is there. */
-import type { Status } from '../../../src-shared/ipc/contract.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { Machine } from './machine.ts'
 import { statusOf } from './way-back.ts'
 import type { JoiningWorld } from './world.ts'

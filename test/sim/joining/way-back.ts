@@ -1,6 +1,6 @@
 /** From every state there is a way back that the window names: here somebody reads it, and takes it. */
 import { joiningMs } from '../../../src-main/identity/pairing.ts'
-import type { Status } from '../../../src-shared/ipc/contract.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { Machine } from './machine.ts'
 import type { JoiningWorld } from './world.ts'
 

@@ -5,7 +5,7 @@ import {
   retentionSentence,
 } from '../../../../src-renderer/notes/history/retained-history.ts'
 import type { VersionGroup } from '../../../../src-renderer/notes/history/version-groups.ts'
-import type { RetainedHistory } from '../../../../src-shared/ipc/contract.ts'
+import type { RetainedHistory } from '../../../../src-shared/ipc/history.ts'
 
 const everything: RetainedHistory = {
   from: 1,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { reviewSentence } from '../../../../src-renderer/notes/history/reviews.ts'
-import type { Review, ReviewConflict } from '../../../../src-shared/ipc/contract.ts'
+import type { Review, ReviewConflict } from '../../../../src-shared/ipc/history.ts'
 
 const place: ReviewConflict = { mine: 'a', theirs: 'b', now: 'ab', before: '', after: '' }
 

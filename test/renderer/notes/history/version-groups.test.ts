@@ -5,7 +5,7 @@ import {
   pauseMs,
   togetherMs,
 } from '../../../../src-renderer/notes/history/version-groups.ts'
-import type { NoteVersion } from '../../../../src-shared/ipc/contract.ts'
+import type { NoteVersion } from '../../../../src-shared/ipc/history.ts'
 
 const start = Date.parse('2026-01-01T10:00:00.000Z')
 
