@@ -1,4 +1,4 @@
-import { compareLength } from '../../src-shared/base/compare.ts'
+import { compareCodeUnits } from '../../src-shared/base/compare.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { withinBytes } from '../../src-shared/base/utf8.ts'
 import { nameFieldsIn, namesOf, renamedField } from '../../src-shared/links/note-names.ts'
@@ -80,7 +80,7 @@ export const titleBytesMax = 200
  */
 export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath<N>[] {
   const sorted = Array.from(notes, (note) => ({ note, since: sinceOf(note) }))
-    .sort((a, b) => compareLength(a.since, b.since) || compareLength(a.note.id, b.note.id))
+    .sort((a, b) => compareCodeUnits(a.since, b.since) || compareCodeUnits(a.note.id, b.note.id))
     .map(({ note }) => note)
   const folders = new Set(sorted.flatMap((note) => foldersOf(preferredPath(note)).map(folded)))
   const used = new UsedPaths()
@@ -94,7 +94,7 @@ export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath
   }
   for (const folder of folders) used.add(folder)
   for (const { preferred, note } of late) paths.push({ path: used.numbered(preferred), note })
-  return paths.sort((a, b) => compareLength(a.path, b.path))
+  return paths.sort((a, b) => compareCodeUnits(a.path, b.path))
 }
 
 /** The original path; null if the note was not imported or has moved to another notebook. */

@@ -1,6 +1,6 @@
 /** The open tasks of all notes. */
 
-import { compareLength } from '../../src-shared/base/compare.ts'
+import { compareCodeUnits } from '../../src-shared/base/compare.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { isTemplate } from '../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
@@ -43,13 +43,13 @@ export class TaskList {
     // Not by the time of the last edit, which a tick changes.
     groups.sort(
       ({ note: a }, { note: b }) =>
-        compareLength(b.createdAt, a.createdAt) || compareLength(a.id, b.id),
+        compareCodeUnits(b.createdAt, a.createdAt) || compareCodeUnits(a.id, b.id),
     )
     const tasks = groups.flatMap(({ note, tasks: own }) =>
       own.map((task): ListedTask => ({ noteId: note.id, noteTitle: note.title, ...task })),
     )
     if (by === 'due')
-      tasks.sort((a, b) => compareLength(a.due ?? afterAllDates, b.due ?? afterAllDates))
+      tasks.sort((a, b) => compareCodeUnits(a.due ?? afterAllDates, b.due ?? afterAllDates))
     return { tasks: tasks.slice(0, limit), total: tasks.length }
   }
 }

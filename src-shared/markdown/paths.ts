@@ -1,6 +1,6 @@
 /** How a link's path finds a note or a file. The README states the rule. */
 
-import { compareLength } from '../base/compare.ts'
+import { compareCodeUnits } from '../base/compare.ts'
 import { folded } from '../base/fold.ts'
 
 /** Where a note or a file lies. `source` is the import that it came from, or "" if it was made in Quire. */
@@ -117,8 +117,8 @@ export class PathIndex<T> {
   #order(a: Entry<T>, b: Entry<T>): number {
     return (
       a.path.length - b.path.length ||
-      compareLength(a.path, b.path) ||
-      compareLength(a.source, b.source)
+      compareCodeUnits(a.path, b.path) ||
+      compareCodeUnits(a.source, b.source)
     )
   }
 }

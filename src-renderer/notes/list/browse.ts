@@ -1,4 +1,4 @@
-import { compareLength } from '../../../src-shared/base/compare.ts'
+import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FirstRow, NoteSummary, SearchHit } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, isFound, readQuery } from '../../../src-shared/notes/query.ts'
@@ -172,7 +172,7 @@ function byParts(one: readonly string[], other: readonly string[]): number {
     const against = other[at]
     if (against === undefined) return 1
     // Names that differ only in accents are two rows, each with its own children.
-    const order = byName(part, against) || compareLength(folded(part), folded(against))
+    const order = byName(part, against) || compareCodeUnits(folded(part), folded(against))
     if (order !== 0) return order
   }
   return one.length - other.length
