@@ -11,7 +11,7 @@ import { makeLink, toggleMark, toggleTask } from '../notes/editor/markdown-keys.
 import { followAtCursor } from '../notes/editor/preview/following.ts'
 import { toggleReading, toggleSource } from '../notes/editor/preview/mode-switch.ts'
 import { startProperty } from '../notes/editor/properties/properties.ts'
-import { inOneGo, redoWithGroups, undoWithGroups } from '../notes/editor/undo-groups.ts'
+import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../notes/editor/undo-groups.ts'
 import type { Notes } from '../notes/notes.ts'
 import type { PaperFormat } from '../notes/paper/paper.ts'
 
@@ -41,15 +41,15 @@ export function writingActions(bridge: WindowBridge, notes: Notes) {
     'edit.undo': () => (isInField() ? document.execCommand('undo') : inEditor(undoWithGroups)()),
     'edit.redo': () => (isInField() ? document.execCommand('redo') : inEditor(redoWithGroups)()),
     'find.here': inEditor(openSearchPanel),
-    'line.up': inEditor(inOneGo(moveLineUp)),
-    'line.down': inEditor(inOneGo(moveLineDown)),
+    'line.up': inEditor(asOneUndoStep(moveLineUp)),
+    'line.down': inEditor(asOneUndoStep(moveLineDown)),
     'link.follow': inEditor((view) => followAtCursor(view, new KeyboardEvent('keydown'))),
     'view.reading': inEditor(toggleReading),
     'view.source': inEditor(toggleSource),
     'format.bold': inEditor(toggleMark('**')),
     'format.italic': inEditor(toggleMark('*')),
     'format.link': inEditor(makeLink),
-    'format.task': inEditor(inOneGo(toggleTask)),
+    'format.task': inEditor(asOneUndoStep(toggleTask)),
     'note.property': inEditor(startProperty),
     'format.strikethrough': inEditor(toggleMark('~~')),
     'format.highlight': inEditor(toggleMark('==')),

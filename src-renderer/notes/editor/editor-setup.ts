@@ -25,7 +25,7 @@ import { linkPorts } from './preview/link-ports.ts'
 import { livePreview } from './preview/live-preview.ts'
 import { isLocked, locked } from './preview/mode.ts'
 import { shortenedLines } from './shortened-lines.ts'
-import { inOneGo, redoWithGroups, undoGroupHistory, undoWithGroups } from './undo-groups.ts'
+import { asOneUndoStep, redoWithGroups, undoGroupHistory, undoWithGroups } from './undo-groups.ts'
 
 /** A note is read-only while it is in the trash, and on a removed device. */
 const writable = new Compartment()
@@ -91,9 +91,9 @@ const editorKeys = [
   { key: 'Mod-z', run: undoWithGroups, preventDefault: true },
   { key: 'Mod-Shift-z', run: redoWithGroups, preventDefault: true },
   { key: 'Mod-y', run: redoWithGroups, preventDefault: true },
-  { key: 'Alt-ArrowUp', run: inOneGo(moveLineUp) },
-  { key: 'Alt-ArrowDown', run: inOneGo(moveLineDown) },
-  { key: 'Mod-Enter', run: inOneGo(toggleTask) },
+  { key: 'Alt-ArrowUp', run: asOneUndoStep(moveLineUp) },
+  { key: 'Alt-ArrowDown', run: asOneUndoStep(moveLineDown) },
+  { key: 'Mod-Enter', run: asOneUndoStep(toggleTask) },
   ...[...defaultKeymap, ...searchKeymap].filter(({ key }) => !claimed.has(key ?? '')),
 ]
 

@@ -71,7 +71,7 @@ export function recordUndoGroup(state: EditorState, { before, after }: UndoGroup
 }
 
 /** Wraps a command so that its changes form one undo group. */
-export function inOneGo(command: StateCommand): StateCommand {
+export function asOneUndoStep(command: StateCommand): StateCommand {
   return ({ state, dispatch }) => {
     const regroup = ({ changes, newSelection: selection, newDoc }: Transaction): void =>
       dispatch(

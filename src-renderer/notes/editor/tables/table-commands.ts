@@ -3,7 +3,7 @@
 import { EditorSelection, type StateCommand } from '@codemirror/state'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { modeOf } from '../preview/mode.ts'
-import { inOneGo } from '../undo-groups.ts'
+import { asOneUndoStep } from '../undo-groups.ts'
 import { tableAt } from './find-table.ts'
 import {
   addColumn,
@@ -35,11 +35,11 @@ export function tableCommand(operation: TableOperation, isSelected = false): Sta
       dispatch(state.update({ changes: done.changes, selection, scrollIntoView: true }))
       return true
     }
-    return done.changes.empty ? apply(target) : inOneGo(apply)(target)
+    return done.changes.empty ? apply(target) : asOneUndoStep(apply)(target)
   }
 }
 
-const deleteTable: StateCommand = inOneGo(({ state, dispatch }) => {
+const deleteTable: StateCommand = asOneUndoStep(({ state, dispatch }) => {
   const table = state.readOnly ? null : tableAt(state, state.selection.main.head)
   if (table === null) return false
   const from = table.from + table.indent

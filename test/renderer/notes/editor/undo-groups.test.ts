@@ -3,8 +3,8 @@ import { EditorState, type StateCommand, Text, Transaction } from '@codemirror/s
 import { expect, test } from 'vitest'
 import { toggleTask } from '../../../../src-renderer/notes/editor/markdown-keys.ts'
 import {
+  asOneUndoStep,
   asUndoGroup,
-  inOneGo,
   recordUndoGroup,
   redoWithGroups,
   undoGroupHistory,
@@ -87,7 +87,7 @@ test('undoing a restore keeps what others wrote inside it', () => {
 })
 
 test('a line that was moved goes back with what others wrote in it', () => {
-  const desk = new Desk('- one\n- two\n- three').run(inOneGo(moveLineUp), '- two')
+  const desk = new Desk('- one\n- two\n- three').run(asOneUndoStep(moveLineUp), '- two')
   expect(desk.text).toBe('- two\n- one\n- three')
   desk.elsewhere('- two', '- two apples').elsewhere('- one', '- one pear')
   expect(desk.undo()).toBe('- one pear\n- two apples\n- three')
@@ -95,14 +95,16 @@ test('a line that was moved goes back with what others wrote in it', () => {
 })
 
 test('each move is a step of its own', () => {
-  const desk = new Desk('a\nb\nc').run(inOneGo(moveLineDown), 'a').run(inOneGo(moveLineDown), 'a')
+  const desk = new Desk('a\nb\nc')
+    .run(asOneUndoStep(moveLineDown), 'a')
+    .run(asOneUndoStep(moveLineDown), 'a')
   expect(desk.text).toBe('b\nc\na')
   expect(desk.undo()).toBe('b\na\nc')
   expect(desk.undo()).toBe('a\nb\nc')
 })
 
 test('a task that somebody else unticked meanwhile is not unticked twice', () => {
-  const desk = new Desk('- [ ] call Ann\n- [ ] eggs').run(inOneGo(toggleTask), 'call')
+  const desk = new Desk('- [ ] call Ann\n- [ ] eggs').run(asOneUndoStep(toggleTask), 'call')
   expect(desk.text).toBe('- [x] call Ann\n- [ ] eggs')
   desk.elsewhere('[x]', '[ ]').elsewhere('Ann', 'Ann and Bo')
   expect(desk.undo()).toBe('- [ ] call Ann and Bo\n- [ ] eggs')

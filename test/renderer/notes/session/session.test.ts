@@ -2,7 +2,7 @@ import { ChangeSet, Text } from '@codemirror/state'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { toggleTask } from '../../../../src-renderer/notes/editor/markdown-keys.ts'
-import { inOneGo, undoWithGroups } from '../../../../src-renderer/notes/editor/undo-groups.ts'
+import { asOneUndoStep, undoWithGroups } from '../../../../src-renderer/notes/editor/undo-groups.ts'
 import { textOf } from '../../../../src-renderer/notes/session/difference.ts'
 import { pushStepsMax } from '../../../../src-renderer/notes/session/resynchronise.ts'
 import { NoteSession } from '../../../../src-renderer/notes/session/session.ts'
@@ -85,7 +85,7 @@ test('either device can undo a simultaneous tick, once, for both', async () => {
   const authority = new Authority('- [ ] tea')
   const views = [await openView(authority), await openView(authority, 'window-2')]
   for (const view of views) {
-    inOneGo(toggleTask)({ state: view.state, dispatch: (ticked) => view.dispatch(ticked) })
+    asOneUndoStep(toggleTask)({ state: view.state, dispatch: (ticked) => view.dispatch(ticked) })
   }
   await authority.settle()
   expect(views.map(({ text }) => text)).toEqual(['- [x] tea', '- [x] tea'])
