@@ -180,7 +180,7 @@ export class Fetcher {
       // Edits need the disk space more than a partial file does.
       if (error.failure === 'full') await arriving?.forget().catch(() => undefined)
     } finally {
-      arriving?.letGo()
+      arriving?.release()
     }
     return false
   }

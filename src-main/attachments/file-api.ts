@@ -79,7 +79,7 @@ export class FileApi {
     this.#uploads = new Uploads({
       consume: (bytes, { note, name }) => this.#add(note, name, bytes),
       atOnceMax: uploadsMax,
-      givenUp: tooManyUploads,
+      aborted: tooManyUploads,
     })
   }
 

@@ -113,7 +113,7 @@ export class HistoryView {
     const open = documents.find(id)
     if (open === null) return fail(noSuchNote)
     const reviews = reviewsOf(history, open.document)
-    documents.letGo(open)
+    documents.release(open)
     return ok(reviews)
   }
 

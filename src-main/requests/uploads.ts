@@ -25,7 +25,7 @@ interface UploadsPorts<P extends UploadChunk, T> {
   /** At this limit, a new upload aborts the oldest one. */
   readonly atOnceMax: number
   /** The error for a chunk of an aborted or unknown upload. */
-  readonly givenUp: ApiError
+  readonly aborted: ApiError
 }
 
 /** Joins the chunks that windows send into one stream per upload. */
@@ -41,7 +41,7 @@ export class Uploads<P extends UploadChunk, T> {
   async add(chunk: P, window: WindowId): Result<T | null> {
     const { run, from, bytes } = chunk
     const before = this.#uploads.get(run)
-    if (from !== (before?.received ?? 0)) return fail(this.#ports.givenUp)
+    if (from !== (before?.received ?? 0)) return fail(this.#ports.aborted)
     const upload = before ?? this.#begin(chunk, window)
     const { stream, result } = upload
     upload.received += bytes.length
@@ -60,13 +60,13 @@ export class Uploads<P extends UploadChunk, T> {
   }
 
   #begin(first: P, window: WindowId): Upload<T> {
-    const { consume, atOnceMax, givenUp } = this.#ports
+    const { consume, atOnceMax, aborted } = this.#ports
     const [oldest] = this.#uploads.keys()
     if (oldest !== undefined && this.#uploads.size >= atOnceMax) this.#abort(oldest)
     const stream = new PassThrough()
     stream.on('error', () => undefined) // The stream's reader reports the error.
     const result = consume(stream, first, window).catch((cause: unknown) => {
-      if (cause instanceof UploadAborted) return fail(givenUp)
+      if (cause instanceof UploadAborted) return fail(aborted)
       throw cause
     })
     const upload = { window, stream, result, received: 0 }

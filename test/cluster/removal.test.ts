@@ -19,9 +19,9 @@ const owedMs = 2 * commitFlushTicks * tickMs
 /** A disk that takes so many more writes to the log; the next one never comes back, until it is let go, and then fails. */
 class StuckDisk extends NodeDisk {
   #left = Number.POSITIVE_INFINITY
-  #letGo: () => void = () => undefined
+  #release: () => void = () => undefined
   readonly #stuck = new Promise<void>((resume) => {
-    this.#letGo = resume
+    this.#release = resume
   })
   isStuck = false
   /** When the log was written last, by `performance.now`. */
@@ -31,8 +31,8 @@ class StuckDisk extends NodeDisk {
     this.#left = writes
   }
 
-  letGo(): void {
-    this.#letGo()
+  release(): void {
+    this.#release()
   }
 
   override async write(name: string, at: number, bytes: Uint8Array): Promise<number> {
@@ -69,7 +69,7 @@ test('the last voter crashes before learning of the other’s removal, and learn
 
   const copy = await house.newDir()
   await cp(dirOfA, copy, { recursive: true, filter: (path) => !path.endsWith('/lock') })
-  disk.letGo()
+  disk.release()
   await removing
   await house.stop(a)
   const back = await house.start('A', copy)

@@ -36,7 +36,7 @@ function scene(requested: string[], response: (address: string) => boolean = () 
     hold: () => {
       isHolding = true
     },
-    letGo: () => {
+    release: () => {
       for (const settle of open.splice(0)) settle()
     },
   }
@@ -126,11 +126,11 @@ test('a member that lets us in and hangs up at once is not redialled at once', a
 
 test('concurrent dials are limited, and the rest are queued', async () => {
   const requested = Array.from({ length: 2 * dialsInFlightMax }, (_, at) => `127.0.0.1:${at + 1}`)
-  const { dialler, dials, hold, letGo } = scene(requested)
+  const { dialler, dials, hold, release } = scene(requested)
   hold()
   dialler.refresh()
   expect(dials.length).toBe(dialsInFlightMax)
-  letGo()
+  release()
   await turns()
   expect(dials.length).toBe(2 * dialsInFlightMax)
 })

@@ -12,10 +12,10 @@ afterEach(async () => {
 
 /** Its joining gets no further than this disk lets it. */
 class HoldingDisk extends NodeDisk {
-  letGo: () => void = () => undefined
+  release: () => void = () => undefined
   error: Error | null = null
   readonly #free = new Promise<void>((resolve) => {
-    this.letGo = resolve
+    this.release = resolve
   })
 
   override async makeDir(dir: string): Promise<void> {
@@ -50,7 +50,7 @@ test('a joiner that is silent for two minutes is removed, and keeps its own grou
   })
   clock.hurry(1)
   expect(await present(host)).toEqual(['Laptop'])
-  disk.letGo()
+  disk.release()
   const { id } = applied(await newcomer.notes.create({ body: 'written since' }, wait))
   // Alone again the first device listens nowhere; with a third one it does.
   await house.pair(host, await house.start('Desktop'))
@@ -85,6 +85,6 @@ test('a device that is being added adds none', async () => {
   await until('it is joining', async () => (await newcomer.pairing.state()).state === 'joining')
   const request = { ref: null, address: third.address, code: third.code ?? '', bring: true }
   expect(errorOf(await newcomer.pairing.add(request)).message).toContain('is joining another group')
-  disk.letGo()
+  disk.release()
   value(await adding)
 })

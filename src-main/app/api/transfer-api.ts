@@ -38,12 +38,12 @@ export class TransferApi {
       consume: async (zip, { source, confirmed = false }, by) =>
         (await this.importing()).upload(zip, { source, isConfirmed: confirmed }, by),
       atOnceMax: 1,
-      givenUp,
+      aborted,
     })
     this.attachmentUploads = new Uploads({
       consume: async (bytes, first, by) => (await this.importing()).attachment(first, bytes, by),
       atOnceMax: 1,
-      givenUp,
+      aborted,
     })
   }
 
@@ -108,7 +108,7 @@ export class TransferApi {
   }
 }
 
-const givenUp: ApiError = userError(
+const aborted: ApiError = userError(
   'not-now',
   message(
     'import.superseded',

@@ -55,7 +55,7 @@ export function createEditingParts(
       parts.blocked('outbox', reason)
       events.notes(proposer.noteIds)
     },
-    idle: (open) => documents.letGo(open),
+    idle: (open) => documents.release(open),
   })
   const documents: Documents = new Documents(
     {

@@ -9,7 +9,7 @@ interface ArrivingPorts {
   readonly size: number
   begun(): NewFile
   commit(): Promise<void>
-  letGo(): void
+  release(): void
 }
 
 /** A content that is being fetched from another device. The partial file survives a crash. */
@@ -55,7 +55,7 @@ export class Arriving {
   }
 
   /** Releases the transfer. The partial file stays for the next attempt. */
-  letGo(): void {
-    this.#ports.letGo()
+  release(): void {
+    this.#ports.release()
   }
 }

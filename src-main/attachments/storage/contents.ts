@@ -116,13 +116,13 @@ export class Contents {
 
   /**
    * Starts or resumes receiving a content from a peer. Null if it is already being received, or after a failed fsync. The caller
-   * must call `letGo` on the result.
+   * must call `release` on the result.
    */
   async arriving(hash: string, size: number): Promise<Arriving | null> {
     if (this.#isBroken || this.#arriving.has(hash)) return null
     this.#arriving.add(hash)
     const temporary = `${newDir}/${hash}`
-    const letGo = (): void => void this.#arriving.delete(hash)
+    const release = (): void => void this.#arriving.delete(hash)
     try {
       await this.#prepare()
       const found = (await this.#disk.list(newDir)).find(({ name }) => name === hash)
@@ -140,12 +140,12 @@ export class Contents {
         await this.#commitFile(temporary, hash)
         this.#written.delete(hash)
       }
-      const ports = { disk: this.#disk, temporary, hash, size, begun, commit: place, letGo }
+      const ports = { disk: this.#disk, temporary, hash, size, begun, commit: place, release }
       return new Arriving(ports, file)
     } catch (cause) {
       if (cause instanceof DiskFailed && cause.failure === 'full')
         await removeIfThere(this.#disk, temporary).catch(() => undefined)
-      letGo()
+      release()
       throw cause
     }
   }

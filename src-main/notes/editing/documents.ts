@@ -127,7 +127,7 @@ export class Documents {
     if (open === undefined) return
     open.windows.delete(window)
     this.#flushBurst(open)
-    this.#notes.letGo(open)
+    this.#notes.release(open)
   }
 
   windowClosed(window: WindowId): void {
@@ -142,7 +142,7 @@ export class Documents {
     if (open === null) return fail({ kind: 'no-note' })
     const pushed = push(open.document, request.version, request.steps, this.#ports.clock.wall())
     if (!pushed.ok) {
-      this.#notes.letGo(open)
+      this.#notes.release(open)
       return pushed
     }
     open.windows.add(window)
@@ -230,8 +230,8 @@ export class Documents {
     return this.#ports.proposer.save(open)
   }
 
-  letGo(open: OpenNote): void {
-    this.#notes.letGo(open)
+  release(open: OpenNote): void {
+    this.#notes.release(open)
   }
 
   // ---- the end -----------------------------------------------------------------------------------------------------

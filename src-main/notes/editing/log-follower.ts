@@ -101,7 +101,7 @@ export class LogFollower {
         this.#advanced(open, advance(document, note, received, merging.offlineUpTo))
       }
       settleAppliedWaiters(open)
-      this.#notes.letGo(open)
+      this.#notes.release(open)
     } else if (this.#ports.state().purged.has(noteId)) this.#notes.bury(open)
   }
 

@@ -63,14 +63,14 @@ export class OpenNotes {
     return floor
   }
 
-  /** Opens the note if needed; its text must be in memory. Null: no such note. Release it with `letGo`. */
+  /** Opens the note if needed; its text must be in memory. Null: no such note. Release it with `release`. */
   find(id: NoteId): OpenNote | null {
     const known = this.#open.get(id)
     if (known !== undefined) return known
     return this.committedNote(id) === null ? null : this.add(this.documentOf(id, null), null)
   }
 
-  letGo(open: OpenNote): void {
+  release(open: OpenNote): void {
     if (!isIdle(open) || open.handed !== open.document.pending) return
     const { noteId, version } = open.document
     if (this.#open.get(noteId) !== open) return

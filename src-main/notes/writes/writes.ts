@@ -178,7 +178,7 @@ export class Writes {
           // Not awaited: the document has the edit at once, and the next write need not wait for the group.
           return this.#submit(open, this.#signed(open.document, amended ?? changed.value), wait)
         }
-        documents.letGo(open)
+        documents.release(open)
         if (!(changed instanceof Promise)) return changed
         await changed
       }
@@ -200,7 +200,7 @@ export class Writes {
     const isSame = document.pending === open.document.pending && document.note !== null
     // A write that repeats a pending one waits for it: the group does not have it yet.
     if (isSame && document.pending.commands.length === 0) {
-      documents.letGo(open)
+      documents.release(open)
       const { noteId: id, note } = document
       return ok({ state: 'applied', id, rev: note?.rev ?? 0, index: note?.index ?? 0 })
     }
@@ -232,7 +232,7 @@ export class Writes {
       })
     }
     open.waiters.delete(waiter)
-    documents.letGo(open)
+    documents.release(open)
     return writeResult(document, fate)
   }
 }

@@ -39,7 +39,7 @@ export async function setLacking(
     const result = applyMetadataEdit(document, edit, at)
     if (result.ok) document = result.value
   }
-  if (document === open.document) to.documents.letGo(open)
+  if (document === open.document) to.documents.release(open)
   else await to.documents.edit(open, document)
 }
 

@@ -94,7 +94,7 @@ export class Desk {
       }),
       blocked: (reason) => this.blocked.push(reason),
       failed: (error) => this.failures.push(error),
-      idle: (open) => this.documents.letGo(open),
+      idle: (open) => this.documents.release(open),
     })
     this.documents = new Documents(
       {

@@ -135,7 +135,7 @@ test('[P4] no content is accepted after a failed fsync in the middle of a large 
   disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)
   await arriving?.append(new Uint8Array(syncStepBytes - 1))
   await expect(arriving?.append(new Uint8Array(1))).rejects.toThrow('sync')
-  arriving?.letGo()
+  arriving?.release()
   disk.fault = () => null
   expect(await contents.arriving(hashOf('a'), 2 * syncStepBytes)).toBeNull()
 })
@@ -170,7 +170,7 @@ test('a resumed fetch rewrites its bytes once per run, and frees their space on 
     return null
   }
   const { contents } = open(later)
-  for (let tries = 0; tries < 3; tries++) (await contents.arriving(hash, 11))?.letGo()
+  for (let tries = 0; tries < 3; tries++) (await contents.arriving(hash, 11))?.release()
   expect([writes, (await contents.arriving(hash, 11))?.at]).toEqual([1, 6])
   full.fault = ({ verb }) => (verb === 'write' ? { kind: 'fail', failure: 'full' } : null)
   await expect(open(full).contents.arriving(hash, 11)).rejects.toThrow()
