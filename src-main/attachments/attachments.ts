@@ -255,7 +255,7 @@ export class Attachments {
 
   /** Gives stored contents these free names. Rejects if they may stay behind, because this device moves to another group. */
   async nameAll(files: readonly NamedFile[]): Promise<void> {
-    await this.naming.giveAll(files)
+    await this.naming.assignAll(files)
     const error = files.length === 0 ? null : this.#ports.writeBlocker()
     if (error?.kind === 'not-now') throw new TextError(causeOf(error))
   }

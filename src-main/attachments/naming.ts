@@ -127,7 +127,7 @@ export class Naming {
     for (let tries = 0; this.#ports.isLed() && tries < namesTried; tries++) {
       const file = this.#free(requested, (name) => name)
       if (this.#recordOf(file)?.hash === file.hash) return file
-      const given = await this.#give([file])
+      const given = await this.#assign([file])
       const isCommitted = await this.#ports.conditions.until(
         () => this.#isOver(given.command),
         commitWaitMs,
@@ -137,14 +137,14 @@ export class Naming {
       if (this.#recordOf(file)?.hash === file.hash) return file // otherwise another device took the name first
     }
     const unique = this.#free(requested, (name) => marked(name, requested.hash))
-    await this.#give([unique])
+    await this.#assign([unique])
     return unique
   }
 
   /** Assigns exactly these names, which the caller found free. Resolves when they are durable on this device. */
-  async giveAll(files: readonly NamedFile[]): Promise<void> {
+  async assignAll(files: readonly NamedFile[]): Promise<void> {
     for (let at = 0; at < files.length; at += namesPerCommand) {
-      await this.#give(files.slice(at, at + namesPerCommand))
+      await this.#assign(files.slice(at, at + namesPerCommand))
     }
   }
 
@@ -200,7 +200,7 @@ export class Naming {
     return record?.state === 'purged' ? undefined : record
   }
 
-  async #give(files: readonly NamedFile[]): Promise<Pending> {
+  async #assign(files: readonly NamedFile[]): Promise<Pending> {
     const { disk, clock, selfId } = this.#ports
     if (this.#ports.isClosed())
       throw new Error('Quire is closing, or this device has moved to another group.')
@@ -255,7 +255,7 @@ export class Naming {
       for (const file of lost) {
         const next = this.#free(file, (name) => name)
         log.warn(`files: ${addressOf(file)} was named on another device first; now ${next.path}`)
-        await this.#give([next])
+        await this.#assign([next])
       }
       await this.#forget(pending)
       this.#settling.delete(pending)

@@ -116,7 +116,7 @@ export class Purges {
     this.#rescueAt = Number.POSITIVE_INFINITY
     const files = [...this.#rescued.values()]
     try {
-      await naming.giveAll(files.filter((file) => naming.statusOf(file) !== 'has'))
+      await naming.assignAll(files.filter((file) => naming.statusOf(file) !== 'has'))
       for (const file of files) this.#rescued.delete(fileKey(file))
       this.#rescueAt = 0
       await this.#nameRescued() // those found meanwhile

@@ -40,7 +40,7 @@ function alone(
 
 test('an uncommitted file name is proposed again after a restart', async () => {
   const disk = new LyingDisk()
-  await alone(disk).giveAll([soup])
+  await alone(disk).assignAll([soup])
   const next = alone(disk.crash(() => false))
   await next.open()
   expect(next.pending).toEqual([soup])
@@ -56,7 +56,7 @@ test('a committed name stays on disk until the local log records the commit', as
     await next.open()
     return next.pending
   }
-  await naming.giveAll([soup])
+  await naming.assignAll([soup])
   files.set(fileKey(soup), { ...soup, state: 'active', client: '1', at: '', changedAt: 7 })
   expect(await afterTickAndCrash()).toEqual([soup])
   saved.commit = 7
@@ -66,7 +66,7 @@ test('a committed name stays on disk until the local log records the commit', as
 test('a file whose name was taken meanwhile gets the next free name', async () => {
   const files = new Map<string, FileRecord>()
   const naming = alone(new LyingDisk(), files)
-  await naming.giveAll([soup])
+  await naming.assignAll([soup])
   const theirs = {
     ...soup,
     hash: 'b'.repeat(64),

@@ -38,7 +38,7 @@ export async function migrateFiles(from: FilesFrom, to: FilesTo, since: Since): 
       renamed.set(addressOf(file), await naming.name(file))
     }
   }
-  await naming.giveAll(free)
+  await naming.assignAll(free)
   if (renamed.size === 0) return (text) => text
   const names = new FileNames(from.state.files.values())
   return (text, origin) =>

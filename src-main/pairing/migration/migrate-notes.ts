@@ -188,7 +188,7 @@ function isContainedInGroup({ from, to }: Sides, id: NoteId, shared: number): bo
 /** For a device that recovers its group with its own copy. Resolves when all is durable in the new membership's outbox. */
 export async function migratePending(from: LastState, to: NewGroup): Promise<void> {
   await to.texts.wakeAll()
-  await to.attachments.naming.giveAll(from.pendingFiles)
+  await to.attachments.naming.assignAll(from.pendingFiles)
   const move = { from, to, histories: new Map() }
   await Promise.all([...pendingOf(from)].map((draft) => migrateUnsent(move, draft)))
 }

@@ -72,7 +72,7 @@ export const filesMutants: readonly Mutant[] = [
   {
     name: 'whose name was taken meanwhile gets no other one',
     file: naming,
-    from: '        await this.#give([next])\n      }\n',
+    from: '        await this.#assign([next])\n      }\n',
     to: '      }\n',
     tests: ['test/attachments/naming.test.ts'],
   },
