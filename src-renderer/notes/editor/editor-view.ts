@@ -28,7 +28,7 @@ export function showEditor(
     dispatchTransactions: (transactions, target) => {
       if (transactions.some((each) => each.docChanged || each.selection !== undefined)) busy()
       target.update(transactions)
-      session.took(target.state, transactions)
+      session.applyTransactions(target.state, transactions)
       if (transactions.some((each) => each.docChanged)) report(typingReportGapMs)
       else if (transactions.some((each) => each.selection !== undefined)) report()
     },

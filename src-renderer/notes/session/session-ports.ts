@@ -37,7 +37,7 @@ export interface SessionPorts {
   created(id: NoteId): void
 }
 
-/** What the session needs of the editor's view; the view hands its transactions to `took`. */
+/** What the session needs of the editor's view; the view hands its transactions to `applyTransactions`. */
 export interface ViewLike {
   readonly composing: boolean
   dispatch(transaction: Transaction): void

@@ -141,7 +141,7 @@ export class NoteSession {
   }
 
   /** Called after the view has applied the transactions; `state` is the result. */
-  took(state: EditorState, transactions: readonly Transaction[]): void {
+  applyTransactions(state: EditorState, transactions: readonly Transaction[]): void {
     this.#document.state = state
     if (!transactions.some((transaction) => transaction.docChanged)) return
     this.#document.edits.set(this.edits.get() + 1)
@@ -154,7 +154,7 @@ export class NoteSession {
   /** Applies a local edit, with or without an attached editor. */
   change(make: (state: EditorState) => Transaction): void {
     const transaction = make(this.#document.state)
-    if (this.#document.view === null) this.took(transaction.state, [transaction])
+    if (this.#document.view === null) this.applyTransactions(transaction.state, [transaction])
     else this.#document.view.dispatch(transaction)
   }
 

@@ -69,13 +69,13 @@ export class DeskWindow {
   goBehind(words: string | null): this {
     const at = words === null ? this.text.length : this.text.indexOf(words) + words.length
     if (words !== null && !this.text.includes(words)) throw new Error(`there is no “${words}”`)
-    this.#took({ selection: EditorSelection.cursor(at) })
+    this.#dispatch({ selection: EditorSelection.cursor(at) })
     return this
   }
 
   /** At the cursor, which then stands behind it, as with a keyboard. */
   type(words: string): this {
-    this.#took(this.session.state.replaceSelection(words))
+    this.#dispatch(this.session.state.replaceSelection(words))
     return this
   }
 
@@ -89,7 +89,7 @@ export class DeskWindow {
 
   /** The session's view: what comes from elsewhere. */
   dispatch(transaction: Transaction): void {
-    this.session.took(transaction.state, [transaction])
+    this.session.applyTransactions(transaction.state, [transaction])
   }
 
   close(): void {
@@ -105,7 +105,7 @@ export class DeskWindow {
     return { state: this.session.state, dispatch }
   }
 
-  #took(spec: TransactionSpec): void {
+  #dispatch(spec: TransactionSpec): void {
     this.dispatch(this.session.state.update(spec))
   }
 }
