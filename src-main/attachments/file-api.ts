@@ -35,7 +35,7 @@ export interface FileParts {
   readonly self: Pick<LocalMember, 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'get'>
-  readonly texts: Pick<TextEviction, 'wakeAll'>
+  readonly texts: Pick<TextEviction, 'loadAll'>
   readonly view: Pick<NotesView, 'all'>
   readonly history: Pick<History, 'read'>
   readonly conditions: ConditionWaiter
@@ -253,7 +253,7 @@ function homeIn({ documents, machine }: FileParts, id: NoteId): LinkHome {
 /** Maps each file to the notes that link to it. Expensive: loads every text. */
 async function mentions(member: FileParts): Promise<ReadonlyMap<FileRecord, readonly NoteId[]>> {
   const { texts, documents, machine, attachments, view } = member
-  await texts.wakeAll()
+  await texts.loadAll()
   // The files as they are now, so that one that is added meanwhile does not look unused.
   const notesOf = new Map<FileRecord, NoteId[]>(
     Array.from(attachments.records(), (record) => [record, []]),

@@ -28,7 +28,7 @@ export interface LinksApiParts {
   readonly links: Links
   readonly attachments: Pick<Attachments, 'names' | 'records'>
   readonly documents: Pick<Documents, 'get'>
-  readonly texts: Pick<TextEviction, 'wakeAll'>
+  readonly texts: Pick<TextEviction, 'loadAll'>
   writes(): Writes
 }
 
@@ -62,7 +62,7 @@ export class LinksApi {
 
   async mentions(request: Request<'links/mentions'>): Response<'links/mentions'> {
     const { links, texts } = await this.#parts()
-    await texts.wakeAll() // as for a search: reading them one by one would take seconds
+    await texts.loadAll() // as for a search: reading them one by one would take seconds
     return findMentions(links, request)
   }
 

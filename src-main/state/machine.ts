@@ -57,7 +57,7 @@ export interface Restoring {
 /** Loads texts that are not in memory. */
 export interface TextLoader {
   /** Loads the note's text into the state; null: already loaded. */
-  wake(id: NoteId): Promise<void> | null
+  load(id: NoteId): Promise<void> | null
   /** Returns a note of a frozen state with its text, without changing the current state. */
   whole(note: EvictedNote): Promise<Note>
 }
@@ -118,11 +118,11 @@ export class StateMachine implements Machine {
       const assembling = this.#assembling(entry)
       const assembled = assembling === null ? undefined : await assembling
       let applied = this.#apply(entry, assembled)
-      while (applied.kind === 'resting') {
+      while (applied.kind === 'evicted') {
         // Loading may be slow, so let readers see the full effect of the earlier entries meanwhile.
         this.#events.settled()
-        await this.#texts.wake(applied.noteId)
-        for (const id of applied.others ?? []) await this.#texts.wake(id)
+        await this.#texts.load(applied.noteId)
+        for (const id of applied.others ?? []) await this.#texts.load(id)
         applied = this.#apply(entry, assembled)
       }
       if (applied.kind === 'newer') return this.#waitForUpdate(applied.version, entry.index)
@@ -237,7 +237,7 @@ export class StateMachine implements Machine {
     const before = this.#index
     this.#moveTo(entry.index)
     const applied = applyEntry(this.#state, entry.data, entry, assembled)
-    if (applied.kind === 'resting') this.#index = before
+    if (applied.kind === 'evicted') this.#index = before
     return applied
   }
 
@@ -276,4 +276,4 @@ class Outdated extends Error {
 }
 
 /** For a state whose texts are all in memory. */
-const noneEvicted: TextLoader = { wake: () => null, whole: allLoaded.whole }
+const noneEvicted: TextLoader = { load: () => null, whole: allLoaded.whole }

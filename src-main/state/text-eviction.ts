@@ -76,7 +76,7 @@ export class TextEviction implements TextLoader {
   start(): void {
     const { clock, failed } = this.#ports
     this.#stopClock = clock.every(this.#limits.pollMs, () => {
-      this.rest().catch(failed)
+      this.evictIdle().catch(failed)
     })
   }
 
@@ -87,19 +87,19 @@ export class TextEviction implements TextLoader {
   }
 
   /** Null: there is nothing to wait for. Afterwards the text stays for `idleMs` at least. */
-  wake(id: NoteId): Promise<void> | null {
+  load(id: NoteId): Promise<void> | null {
     this.#usedAt.set(id, this.#ports.clock.now())
     const note = this.#notes.get(id)
     return note === undefined || isLoaded(note) ? null : this.#load(note)
   }
 
   async note(id: NoteId): Promise<Note | undefined> {
-    await this.wake(id)
+    await this.load(id)
     return loadedNote(this.#ports.machine.state, id)
   }
 
   /** Loads all texts. They stay for `idleMs` at least. */
-  async wakeAll(): Promise<void> {
+  async loadAll(): Promise<void> {
     for (;;) {
       this.#allUsedAt = this.#ports.clock.now()
       if (!this.#mayHaveEvicted) return
@@ -117,7 +117,7 @@ export class TextEviction implements TextLoader {
   }
 
   /** Evicts texts that were not used for `idleMs`. */
-  async rest(): Promise<void> {
+  async evictIdle(): Promise<void> {
     if (this.#isScanning) return
     this.#isScanning = true
     const { clock, log, machine } = this.#ports

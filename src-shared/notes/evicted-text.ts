@@ -30,7 +30,7 @@ export function isLoaded(note: HeldNote): note is Note {
 
 /** The caller must have loaded the note's text. */
 export function asLoaded(note: HeldNote): Note {
-  assert(isLoaded(note), '[W1] a text is woken before it is read')
+  assert(isLoaded(note), '[W1] a text is loaded before it is read')
   return note
 }
 

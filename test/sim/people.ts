@@ -65,10 +65,10 @@ function put(
   return word
 }
 
-/** Those that rest are woken, as by somebody who looks at them, and can be written into the next time. */
+/** Those that rest are ensureLoaded, as by somebody who looks at them, and can be written into the next time. */
 function loadedAt({ machine, texts }: Process): readonly Note[] {
   const notes = [...machine.state.notes.values()]
-  for (const { id } of notes) texts.wake(id)?.catch(() => undefined) // the process has halted
+  for (const { id } of notes) texts.load(id)?.catch(() => undefined) // the process has halted
   return notes.filter(isLoaded)
 }
 
@@ -176,7 +176,7 @@ export function readAt(world: World, member: Member): void {
     .read(30)
     .then(async (outcome) => {
       if (incarnation?.isAlive !== true || !outcome.ok) return
-      await process.texts.wakeAll()
+      await process.texts.loadAll()
       const { index, state } = process.machine
       const texts = new Map(
         Array.from(state.notes.values(), (note) => [note.id, asLoaded(note).body]),

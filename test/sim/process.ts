@@ -172,7 +172,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
     links,
     writes: new Writes({
       offload: slowOffload(clock),
-      wake: (id) => texts.wake(id),
+      load: (id) => texts.load(id),
       documents,
       clock,
       writeBlocker: () => null,

@@ -105,7 +105,7 @@ async function comesToRest(world: World): Promise<boolean> {
 async function wakeTexts(world: World): Promise<void> {
   const endless = await everywhere(world, ({ texts }) => {
     texts.stop()
-    return texts.wakeAll()
+    return texts.loadAll()
   })
   for (const id of endless) world.accuse('every text that rests can be read', `not at ${id}`)
 }

@@ -1,6 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { woken } from '../../notes/writes/writes.ts'
+import { ensureLoaded } from '../../notes/writes/writes.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import type { Membership } from '../membership/membership.ts'
 
@@ -13,6 +13,6 @@ export interface Access {
 
 /** Loads a note's text. Returns null synchronously if it is already in memory. */
 export function loadText(member: Membership, id: NoteId): Promise<ApiError | null> | null {
-  const wake = (requested: NoteId) => member.texts.wake(requested)
-  return woken({ wake, writeBlocker: () => member.self.writeBlocker() }, id)
+  const load = (requested: NoteId) => member.texts.load(requested)
+  return ensureLoaded({ load, writeBlocker: () => member.self.writeBlocker() }, id)
 }

@@ -79,7 +79,7 @@ export class NotesApi {
   async list(request: ListNotes): Promise<Outcome<NotePage, ApiError>> {
     const { texts, view, links } = await this.#ports.member()
     if (request.tag !== null || namesTag(request.query ?? '')) await links.index.read()
-    if ((request.query ?? '') !== '') await texts.wakeAll()
+    if ((request.query ?? '') !== '') await texts.loadAll()
     const page = view.page(request)
     if (!page.ok) return page
     return ok({ ...page.value, notes: await withInlineTags(links, page.value.notes) })
@@ -88,7 +88,7 @@ export class NotesApi {
   async search(request: Calls['notes/search']['params']): Promise<SearchResult> {
     const { texts, view, links } = await this.#ports.member()
     if (request.within.kind === 'tag' || namesTag(request.query)) await links.index.read()
-    await texts.wakeAll()
+    await texts.loadAll()
     return view.search(request)
   }
 

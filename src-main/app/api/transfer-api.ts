@@ -64,7 +64,7 @@ export class TransferApi {
       const { outlines, whole } = await outlinesOf(source, out.records, this.#access.clock)
       return yield* zipOfNotes(outlines, out, whole)
     }
-    for (const id of named) await texts.wake(id)
+    for (const id of named) await texts.load(id)
     const notes = [...exportedNotes(source, named)]
     yield* zipOfNotes(notes, { ...out, records: filesLinkedFrom(notes, out.records) })
   }
@@ -72,7 +72,7 @@ export class TransferApi {
   /** The names of the files that `exportZip` would leave out now, because their bytes are not on this device. */
   async missingFiles(named: readonly NoteId[] | null): Promise<readonly string[]> {
     const { texts, source, attachments } = await this.#access.member()
-    for (const id of named ?? []) await texts.wake(id)
+    for (const id of named ?? []) await texts.load(id)
     const { out } = attachments
     const files =
       named === null

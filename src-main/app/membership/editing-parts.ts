@@ -88,7 +88,7 @@ export function createEditingParts(
     new Writes({
       ...(by === undefined ? {} : { by }),
       ...{ documents, clock, offload, writeBlocker, amend, revisionOf },
-      wake: (id) => texts.wake(id),
+      load: (id) => texts.load(id),
     })
   const renames: Renames = new Renames({
     ...{ disk, log, clock, random, selfId, conditions, documents },

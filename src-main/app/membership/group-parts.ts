@@ -97,7 +97,7 @@ export function createGroupParts(parts: EditingParts, listeners: GroupListeners)
     handOver: listeners.handOver,
     lastIndex: () => files.storage.lastIndex(),
     quarantine: async () => {
-      await parts.texts.wakeAll()
+      await parts.texts.loadAll()
       await quarantineNotes(options.disk, machine.index, exportedNotes(parts.source))
     },
     hold: (isHeld) => replica.holdAppends(isHeld),

@@ -34,7 +34,7 @@ export interface WritesPorts {
   readonly clock: Clock
   readonly offload: Offload
   /** Loads the note's text; null: already loaded. Rejects with `DiskFailed` if no copy is readable. */
-  wake(id: NoteId): Promise<void> | null
+  load(id: NoteId): Promise<void> | null
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
   /** The newest revision that has this text; null: none is known here. */
@@ -166,8 +166,8 @@ export class Writes {
       for (;;) {
         const error = this.#ports.writeBlocker()
         if (error !== null) return fail(error)
-        const waking = woken(this.#ports, id)
-        const unread = waking === null ? null : ((await waking) ?? this.#ports.writeBlocker())
+        const loading = ensureLoaded(this.#ports, id)
+        const unread = loading === null ? null : ((await loading) ?? this.#ports.writeBlocker())
         if (unread !== null) return fail(unread)
         const open = documents.find(id)
         if (open === null) return fail(noSuchNote)
@@ -238,13 +238,13 @@ export class Writes {
 }
 
 /** Loads a note's text, or resolves to the reason why it cannot. Returns null synchronously if it is loaded. */
-export function woken(
-  { wake, writeBlocker }: Pick<WritesPorts, 'wake' | 'writeBlocker'>,
+export function ensureLoaded(
+  { load, writeBlocker }: Pick<WritesPorts, 'load' | 'writeBlocker'>,
   id: NoteId,
 ): Promise<ApiError | null> | null {
-  const waking = wake(id)
-  if (waking === null) return null
-  return waking.then(
+  const loading = load(id)
+  if (loading === null) return null
+  return loading.then(
     () => null,
     (cause) => {
       if (!(cause instanceof DiskFailed)) throw cause

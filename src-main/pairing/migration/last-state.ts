@@ -29,7 +29,7 @@ export interface OldGroup {
   readonly machine: Pick<StateMachine, 'state' | 'index' | 'isWaiting'>
   readonly replica: Pick<Replica, 'logEnd' | 'logAfter'>
   readonly documents: Pick<Documents, 'withPending'>
-  readonly texts: Pick<TextEviction, 'wakeAll'>
+  readonly texts: Pick<TextEviction, 'loadAll'>
   readonly attachments: Pick<Attachments, 'naming'>
   readonly history: Pick<History, 'frames'>
   isAlone(): boolean
@@ -64,7 +64,7 @@ export interface LastState {
  */
 export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promise<LastState> {
   const { machine, replica, texts, identity, selfId, attachments, history } = member
-  await texts.wakeAll()
+  await texts.loadAll()
   const state = copyOf(machine.state)
   const { index: committedIndex } = machine
   const { logEnd } = replica
@@ -127,7 +127,7 @@ function applyRest(
   for (const { type, data, index, term } of entries) {
     if (type !== 'EntryNormal') continue
     const applied = applyEntry(state, data, { index, term })
-    assert(applied.kind !== 'resting', 'all texts were woken')
+    assert(applied.kind !== 'evicted', 'all texts were loaded')
     if (applied.kind === 'newer') return false
     if (applied.kind === 'note') tail.add(applied, { index, term })
     for (const { command, note } of applied.kind === 'rename' ? applied.moved : []) {

@@ -48,7 +48,7 @@ export async function migrateDiverged(
   const local = await readLocal(from, draft)
   const history = await known.history(id)
   const theirs = new Set((await known.commands(id)).map(withoutSender))
-  await to.texts.wake(id)
+  await to.texts.load(id)
   const note = loadedNote(to.machine.state, id)
   if (history === null || note === undefined) return 'nothing'
   const common = commonVersion(local.versions, historyWith(history, note))

@@ -21,7 +21,7 @@ export async function setLacking(
   to: NewGroup,
   { id, title, tags, fields }: MigratedNote,
 ): Promise<void> {
-  await to.texts.wake(id)
+  await to.texts.load(id)
   const open = to.documents.find(id)
   const known = open === null ? null : draftOfDocument(open.document)
   if (open === null || known === null) return

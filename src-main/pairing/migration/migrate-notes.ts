@@ -42,7 +42,7 @@ export async function migrateNotes(
   parents: Parents,
 ): Promise<void> {
   const isSameGroup = before.identity.clusterId === to.identity.clusterId
-  const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.wakeAll()])
+  const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.loadAll()])
   const shared = sharedIndex(from, to, parents)
   const known = new KnownToGroup(to)
   // Only a sole voter can have committed something that a related group has not. One that still has the id of that group, or of
@@ -81,7 +81,7 @@ export async function migrateNotes(
       const migrated = await migrateDiverged(move, relinked, { known, since })
       if (migrated === 'all' && shared > 0) return
     }
-    await to.texts.wake(id)
+    await to.texts.load(id)
     await migrateText(draft, relinked)
     if (isNew) await setLacking(to, draft)
   }
@@ -113,7 +113,7 @@ async function migrateAsNew(sides: Sides, draft: MigratedNote): Promise<void> {
   const { id, title, text: body, tags, origin, createdAt: at, trashed } = draft
   const { documents, machine, texts } = sides.to
   if (!machine.state.notes.has(id) && (await migrateWhole(sides, draft))) return
-  await texts.wake(id)
+  await texts.load(id)
   await documents.migrate(id, { title, body, tags, fields: {}, origin, at }, trashed)
 }
 
@@ -187,7 +187,7 @@ function isContainedInGroup({ from, to }: Sides, id: NoteId, shared: number): bo
 
 /** For a device that recovers its group with its own copy. Resolves when all is durable in the new membership's outbox. */
 export async function migratePending(from: LastState, to: NewGroup): Promise<void> {
-  await to.texts.wakeAll()
+  await to.texts.loadAll()
   await to.attachments.naming.assignAll(from.pendingFiles)
   const move = { from, to, histories: new Map() }
   await Promise.all([...pendingOf(from)].map((draft) => migrateUnsent(move, draft)))

@@ -15,7 +15,7 @@ export interface NewGroup {
   readonly clock: Clock
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Documents
-  readonly texts: Pick<TextEviction, 'note' | 'wake' | 'wakeAll'>
+  readonly texts: Pick<TextEviction, 'note' | 'load' | 'loadAll'>
   readonly attachments: Pick<Attachments, 'naming'>
   readonly history: Pick<History, 'read' | 'commands'>
   readonly fetcher: Pick<HistoryFetcher, 'fetch'>

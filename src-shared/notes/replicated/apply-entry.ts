@@ -67,7 +67,7 @@ export function applyEntry(
   const decoded = decodeEntry(data)
   if (!decoded.ok) return decoded.error
   const applied = applyDecoded(state, decoded.value, at, assembled)
-  if (decoded.value.seen !== undefined && applied.kind !== 'resting') switchToFormat2(state)
+  if (decoded.value.seen !== undefined && applied.kind !== 'evicted') switchToFormat2(state)
   return applied
 }
 
@@ -99,7 +99,7 @@ function applyFiles(state: NotesState, command: FileCommand, index: number): App
 
 function needsEvictedText(state: NotesState, { noteId }: NoteCommand): Applied | null {
   const note = state.notes.get(noteId)
-  return note === undefined || isLoaded(note) ? null : { kind: 'resting', noteId }
+  return note === undefined || isLoaded(note) ? null : { kind: 'evicted', noteId }
 }
 
 /** The author of a command in format 1 knew of no rename: it would have used format 2. */

@@ -25,7 +25,7 @@ export type AppliedRename =
   /** `moved` is empty for a duplicate and for an invalid command. */
   | { readonly kind: 'rename'; readonly moved: readonly MovedNote[] }
   /** Nothing changed: load these texts and apply the entry again. */
-  | { readonly kind: 'resting'; readonly noteId: NoteId; readonly others?: readonly NoteId[] }
+  | { readonly kind: 'evicted'; readonly noteId: NoteId; readonly others?: readonly NoteId[] }
 
 /** Moves every note that has the name. It consumes no seq and leaves the notes' edit times alone. */
 export function applyRename(
@@ -46,7 +46,7 @@ export function applyRename(
     return move === null ? [] : [{ move, note }]
   })
   const [noteId, ...others] = moves.flatMap(({ note }) => (isLoaded(note) ? [] : [note.id]))
-  if (noteId !== undefined) return { kind: 'resting', noteId, others }
+  if (noteId !== undefined) return { kind: 'evicted', noteId, others }
   const moved = moves.map(({ move, note }) => ({
     command: move,
     note: afterMove(asLoaded(note), move, at),

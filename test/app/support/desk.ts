@@ -116,7 +116,7 @@ export class Desk {
     )
     const { documents, clock } = this
     this.writes = new Writes({
-      wake: () => null,
+      load: () => null,
       offload,
       documents,
       clock,

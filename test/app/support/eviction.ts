@@ -112,7 +112,7 @@ export class EvictionBench {
     await this.snapshot()
     await this.files.store.flush()
     this.clock.advance(this.#limits.idleMs)
-    await this.texts.rest()
+    await this.texts.evictIdle()
   }
 
   resting(): string[] {

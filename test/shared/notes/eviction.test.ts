@@ -29,7 +29,7 @@ test('[W1] an entry for an evicted text changes nothing until the text is loaded
     const log = evicted()
     const { body } = log.state.notes.get(noteId) ?? {}
     const command = change({ changes: [17, [0, inserted]] })
-    expect(taken(log, command)).toEqual({ kind: 'resting', noteId })
+    expect(taken(log, command)).toEqual({ kind: 'evicted', noteId })
     expect(log.state.notes.get(noteId)?.body).toBe(body)
     const held = log.state.notes.get(noteId)
     if (held !== undefined)
@@ -41,8 +41,8 @@ test('[W1] an entry for an evicted text changes nothing until the text is loaded
 
 test('[W1] an evicted text cannot be read by mistake', () => {
   const log = evicted()
-  expect(() => log.note).toThrow('woken before it is read')
-  expect(() => Array.from(log.state.notes.values(), asLoaded)).toThrow('woken before it is read')
+  expect(() => log.note).toThrow('loaded before it is read')
+  expect(() => Array.from(log.state.notes.values(), asLoaded)).toThrow('loaded before it is read')
 })
 
 test('[W2] eviction does not change the digest, also when it is recomputed', () => {

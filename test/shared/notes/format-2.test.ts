@@ -134,7 +134,7 @@ test('a tag rename merges tags, keeps the edit time, and waits for evicted texts
   const awake = log.note(1)
   exchangeNote(log.state, rested(awake))
   const { entry, applied } = log.rename('1', 'proj', 'job', { what: 'tag' })
-  expect([applied.kind, log.state.format]).toEqual(['resting', 1])
+  expect([applied.kind, log.state.format]).toEqual(['evicted', 1])
   exchangeNote(log.state, awake)
   log.apply(entry)
   expect(log.note(1)).toMatchObject({ tags: ['job', 'job/roof'], updatedAt: at })

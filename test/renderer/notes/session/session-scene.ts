@@ -150,7 +150,7 @@ export class View {
   }
   dispatch(transaction: Transaction): void {
     this.state = transaction.state
-    this.session.took(transaction.state, [transaction])
+    this.session.applyTransactions(transaction.state, [transaction])
   }
   type(at: number, insert: string): void {
     this.dispatch(this.state.update({ changes: { from: at, insert }, userEvent: 'input.type' }))
