@@ -436,7 +436,7 @@ function cyclesIn(graph: ReadonlyMap<string, Iterable<string>>): string[] {
   return cycles
 }
 
-test('the search for cycles finds a cycle, and takes no diamond for one', () => {
+test('the search for cycles finds a cycle, and does not mistake a diamond for one', () => {
   const graph = (d: string[]) => new Map(Object.entries({ a: ['b', 'c'], b: ['d'], c: ['d'], d }))
   expect(cyclesIn(graph([]))).toEqual([])
   expect(cyclesIn(graph(['b']))).toEqual(['b > d > b'])
@@ -486,7 +486,7 @@ test('every import of a file of ours names its ending and exists', () => {
   expect(broken).toEqual([])
 })
 
-test('electron is imported by the shell and by nobody else', () => {
+test('only the shell imports electron', () => {
   const others = tracked.filter((file) => !file.startsWith('src-main/shell/'))
   const importing = others.filter(
     (file) =>

@@ -90,7 +90,7 @@ test('two devices that were offline edited the same line: no letter vanishes, bo
   expect((await met.here.notes.all()).length).toBe(1)
 })
 
-test('what is typed while the other’s edits stream in is all there, in order (joplin#13531)', async () => {
+test('text typed while remote edits stream in is complete and in order (joplin#13531)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'mine: \ntheirs: ')
   const mine = await DeskWindow.open(two.here, id)
@@ -109,7 +109,7 @@ test('what is typed while the other’s edits stream in is all there, in order (
   expect(await committed(two, id)).toBe(expected)
 })
 
-test('the cursor stays with its words while somebody types before and behind it (anytype-ts#1361)', async () => {
+test('the cursor keeps its position in the text while another device types before and after it (anytype-ts#1361)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'before | after')
   const mine = await DeskWindow.open(two.here, id)
@@ -265,7 +265,7 @@ test('uncommitted local edits stay visible, also after a restart (logseq#11362)'
   expect(reopened.text).toBe('agreed and mine')
 })
 
-test('nothing is called safe or synced while nobody else has it (logseq#8873, anytype-heart#1284)', async () => {
+test('an edit is not reported as safe or synced while no other device has it (logseq#8873, anytype-heart#1284)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'agreed')
   await house.stop(two.there)

@@ -10,7 +10,7 @@ afterEach(async () => {
 
 const plain = { linearizable: false } as const
 
-test('a fresh device is a group of one, and takes a note at once', async () => {
+test('a fresh device is a group of one, and accepts a note at once', async () => {
   const device = await house.start('Laptop')
   const { id, rev } = applied(await device.notes.create({ body: '# Hello\nworld' }, wait))
   expect(rev).toBe(1)

@@ -91,7 +91,7 @@ test('doctor names damage by file, offset and entry index: 2, and repairs nothin
   expect(readFileSync(join(path, segment))).toEqual(bytes)
 })
 
-test('doctor --repair changes the torn file, sets its end aside, and touches nothing else', async () => {
+test('doctor --repair cuts the torn file, quarantines its tail, and touches nothing else', async () => {
   const path = await closed()
   const before = contentOf(path)
   appendFileSync(join(path, segment), 'half a rec')
@@ -103,7 +103,7 @@ test('doctor --repair changes the torn file, sets its end aside, and touches not
   expect(after).toEqual(before)
 })
 
-test('doctor --repair leaves what it cannot prove to be torn as it is: 2', async () => {
+test('doctor --repair changes nothing that it cannot prove to be torn, and exits with 2', async () => {
   const path = await closed()
   const whole = readFileSync(join(path, segment))
   for (const length of [whole.length - 3, 150]) {

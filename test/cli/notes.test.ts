@@ -263,7 +263,7 @@ test('a folder is imported, exported, backed up and restored, with progress on a
   expect((await fresh.json('show', 'Rome')).body).toBe(vault['Ünï/Rome.md'])
 })
 
-test('a stopped member takes edits offline, and syncs them at its next start', async () => {
+test('a stopped member accepts edits offline, and syncs them at its next start', async () => {
   const dir = await house.newDir()
   const [a, b] = [await house.start('A'), await house.start('B', dir)]
   await house.pair(a, b)

@@ -309,7 +309,7 @@ test('malformed requests change nothing', async () => {
   expect(leader.proposed).toEqual([])
 })
 
-test('a chosen successor is not refused in the moment after a quorum check', async () => {
+test('a chosen successor is not rejected in the moment after a quorum check', async () => {
   const leader = new Leader()
   leader.members.push(member('4', { role: 'learner' }))
   const voters = ['1', '2', '3'].map((id) => ({ ...view, id }))

@@ -164,7 +164,7 @@ test('a lost third device can be removed', () => {
   expect(removal([self, other('Desktop'), other('Lost', away)], 'Lost').allowed).toBe(true)
 })
 
-test('removing an awake device is refused where the rest could not agree', () => {
+test('removing an online device is refused if the rest would have no majority', () => {
   const { allowed, lines } = removal([self, other('Desktop'), other('NAS', away)], 'Desktop')
   expect(allowed).toBe(false)
   expect(lines).toEqual([

@@ -26,14 +26,14 @@ async function refused(dataDir: string): Promise<DeviceOpenError> {
   return errorOf(await openDevice({ dataDir, defaultName: 'x', listen, discovery: false }))
 }
 
-test('a log without its identity is refused, and nothing is changed', async () => {
+test('a log without its identity is rejected, and nothing is changed', async () => {
   const dir = await usedDir()
   await rm(join(dir, 'identity'), { recursive: true })
   expect(await refused(dir)).toMatchObject({ kind: 'damaged' })
   expect(await readdir(dir)).not.toContain('identity')
 })
 
-test('a directory of release 7101224 with a damaged identity is refused, and stays as it is to the byte', async () => {
+test('a directory of release 7101224 with a damaged identity is rejected, and stays as it is to the byte', async () => {
   const dir = await usedDir()
   const older = '{"format":"quire-identity","version":2,"identity":{},"crc32":0}'
   await writeFile(join(dir, 'identity/identity.json'), older)
@@ -79,7 +79,7 @@ test('a directory with an identity but no log or notes starts anew under another
   expect(await readdir(join(dir, 'old'))).toEqual([before])
 })
 
-test('a damaged log is refused with file and advice', async () => {
+test('a damaged log is rejected with file and advice', async () => {
   const dir = await usedDir()
   const [segment] = (await readdir(join(dir, 'wal'))).filter((name) => name.endsWith('.wal'))
   const name = segment ?? (await readdir(join(dir, 'wal')))[0] ?? ''

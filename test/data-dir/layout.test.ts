@@ -75,7 +75,7 @@ function dyingDisk(disk: NodeDisk, verbs: number): HostDisk {
   }
 }
 
-test('the joining membership takes over, the old one is set aside whole', async () => {
+test('the joining membership becomes current, and the old one is archived whole', async () => {
   const disk = await newDisk()
   await twoMemberships(disk)
   await takeOver(disk, '7')
@@ -123,7 +123,7 @@ test('an unfinished join is discarded at the next start', async () => {
   expect(await text(disk, `${joiningDir}/wal/file`)).toBeNull()
 })
 
-test('erasing deletes what Quire wrote, and nothing of anybody else in the same folder', async () => {
+test('erasing deletes Quire’s files and no others in the same folder', async () => {
   const disk = await newDisk()
   await twoMemberships(disk)
   const ours = ['old/3/wal/file', 'set-aside/wal-1', 'inbox/1.md', 'import-1.zip']

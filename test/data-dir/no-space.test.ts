@@ -19,7 +19,7 @@ function bytesIn(disk: LyingDisk): number {
   return [...disk.files().values()].reduce((sum, file) => sum + file.length, 0)
 }
 
-test('[scenario 33] a device starts with no byte free, as often as it takes, shows its notes, and goes on when there is space', async () => {
+test('[scenario 33] a device starts repeatedly on a full disk, shows its notes, and resumes when there is space', async () => {
   const dir = await house.newDir()
   const disk = hosted(new LyingDisk())
   const first = await house.start('Laptop', dir, { disk })

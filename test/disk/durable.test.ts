@@ -53,7 +53,7 @@ test.each(Object.entries(operations))(
 test.each([
   ['a failed rename, it is written at the next change', 'rename', 'text'],
   ['a failed fsync, it is never written again', 'sync', null],
-])('when a rewritten file meets %s', async (_name, failing, expected) => {
+])('when rewriting a file runs into %s', async (_name, failing, expected) => {
   const disk = new LyingDisk()
   const failures: unknown[] = []
   const write = () => replaceFile(disk, 'file', bytes('text'))

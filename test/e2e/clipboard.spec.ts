@@ -53,7 +53,7 @@ test('formatted text is pasted as Markdown, and as plain text with Shift or into
   await note.becomes('**source** *styled*')
 })
 
-test('cells become a table or fill one, and an address over words a link', async ({
+test('pasted cells make or fill a table, and a URL pasted over text makes a link', async ({
   page,
   note,
 }) => {

@@ -51,7 +51,7 @@ for (const [name, body] of hard) {
   })
 }
 
-test('controls and marks of direction are shown as signs, so that none hides what is written', async ({
+test('control and bidi characters are shown as symbols, so that they hide no text', async ({
   page,
   device,
 }) => {

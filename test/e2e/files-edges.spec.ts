@@ -70,7 +70,10 @@ test('leaving prompts at once when the tab cannot store unconfirmed edits', asyn
   expect(await asksOnLeaving(page)).toBe(true)
 })
 
-test('leaving asks while a file is being added', async ({ page, device }) => {
+test('leaving the page asks for confirmation while a file is being added', async ({
+  page,
+  device,
+}) => {
   await bring(page, 'paste', { names: ['a.png'] })
   await expect.poll(device.text).toContain('a.png')
   await expect.poll(() => asksOnLeaving(page)).toBe(false)
@@ -146,7 +149,7 @@ test('a deleted file says so in the note', async ({ page, device }) => {
   await expect(text(page)).toContainText('Deleted. You can restore it')
 })
 
-test('the list reaches every file, filters by name, and saves only what is here', async ({
+test('the list shows every file, filters by name, and saves only files that this device has', async ({
   page,
   device,
 }) => {

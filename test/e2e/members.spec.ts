@@ -210,7 +210,7 @@ async function confirm(page: Page, name: string, action: string): Promise<void> 
   await dialog.getByRole('button', { name: action, exact: true }).click()
 }
 
-test('the removed device says so, shows its notes still, is erased, and comes back by a code', async () => {
+test('a removed device says so, still shows its notes, is erased, and rejoins with a code', async () => {
   const there = pageOf(nas)
   await there.getByRole('button', { name: 'Manage devices' }).click()
   await expect(there.locator('.devices-lead')).toContainText('Laptop removed this device.')

@@ -11,7 +11,7 @@ async function command(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-test('by keyboard alone: a note goes into a new notebook, the notebook is shown, a new note lies in it, and one is taken out', async ({
+test('by keyboard alone: move a note to a new notebook, open the notebook, create a note in it, and move one out', async ({
   page,
   device,
 }) => {

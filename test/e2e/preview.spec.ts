@@ -196,7 +196,7 @@ test('a picture is selected by the arrow keys and shows its source on Enter; oth
   await expect.poll(editor.saved).toBe(body.replace('![Big|300](big one.svg)', ''))
 })
 
-test('formulas and diagrams load when first met, and show source and preview under the cursor', async ({
+test('formulas and diagrams load on first use, and show source and preview under the cursor', async ({
   editor,
   page,
 }) => {

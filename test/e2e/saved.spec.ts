@@ -256,7 +256,7 @@ test('unconfirmed edits are not sent to another device at the same address, and 
   await expect(kept).toBeHidden()
 })
 
-test('the page is reloaded in the middle of a composed word: what was composed until then is there once', async ({
+test('reloading the page during IME composition keeps the composed text, once', async ({
   page,
 }) => {
   const id = await openNote(page, 'Composed:')

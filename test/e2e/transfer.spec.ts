@@ -3,7 +3,7 @@ import { test } from './support/device-fixture.ts'
 
 /** Import and export in the window. */
 
-test('files are imported by choosing them, with a report that names what was refused', async ({
+test('files are imported by choosing them, with a report that names what was rejected', async ({
   page,
   device,
 }) => {

@@ -72,10 +72,7 @@ test('remote edits show during typing, and the cursor stays with its text', asyn
   await expect(page.getByText('Being edited on Desktop')).toBeVisible()
 })
 
-test('undo takes back what was typed here, and nothing of what others wrote', async ({
-  page,
-  device,
-}) => {
+test('undo reverts local typing and no remote edits', async ({ page, device }) => {
   const id = await device.add({ body: 'base' })
   await page.goto(device.open)
   await text(page).click()
@@ -266,7 +263,7 @@ test('the arrow keys walk the list, and Enter goes into the text', async ({ page
   await expect(text(page)).toContainText('Peregrine')
 })
 
-test('find counts and walks the matches, and what is typed at once goes into its field', async ({
+test('find counts and steps through the matches, and receives keys typed right after it opens', async ({
   page,
   device,
 }) => {
@@ -307,7 +304,7 @@ test('a line that is written from right to left hangs, and has its bar, on the r
   )
 })
 
-test('the mark of a nested item stands under the words of the item above, also behind a Tab', async ({
+test('a nested item’s bullet aligns with its parent’s text, also when indented with a tab', async ({
   page,
   device,
 }) => {
@@ -367,7 +364,7 @@ test('bold, italic and link as Markdown', async ({ page, device }) => {
   await expect.poll(device.text).toBe('[word]()')
 })
 
-test('ten thousand notes: the list scrolls, and only what is seen is built', async ({
+test('a list of ten thousand notes scrolls, and renders only the visible rows', async ({
   page,
   device,
 }) => {
@@ -508,7 +505,7 @@ test('axe finds nothing in the main window, light and dark', async ({ page, devi
   }
 })
 
-test('a composed word is not cut by what others write', async ({ page, device }) => {
+test('remote edits do not interrupt an IME composition', async ({ page, device }) => {
   const id = await device.add({ body: 'x' })
   await page.goto(device.open)
   await text(page).click()

@@ -61,7 +61,7 @@ test.each([
   expect(pathsOf([note(1, from(path))])).toEqual([name])
 })
 
-test('a file is never in the place of a folder', () => {
+test('a file never gets the path of a folder', () => {
   const notes = [note(1, from('a.md')), note(2, from('a.md/b.md')), note(3, { title: 'A' })]
   expect(pathsOf(notes)).toEqual(['A (3).md', 'a (2).md', 'a.md/b.md'])
 })

@@ -8,7 +8,7 @@ import {
 import { nameBytesMax } from '../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax, pathLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 
-test('what is valid UTF-8 comes back byte for byte', () => {
+test('valid UTF-8 round-trips byte for byte', () => {
   const text = fc.string({
     unit: fc.constantFrom(
       'a',
@@ -36,7 +36,7 @@ test('what is valid UTF-8 comes back byte for byte', () => {
   )
 })
 
-test('any bytes either come back or are refused', () => {
+test('arbitrary bytes either round-trip or are rejected', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => {
       const decoded = decodedMarkdown(bytes)
@@ -58,12 +58,12 @@ test('a byte order mark is kept beside the text; a second one is text', () => {
 
 test.each([
   ['latin 1', [0x63, 0x61, 0x66, 0xe9], 'UTF-8'],
-  ['half a letter at the end', [0x61, 0xe6, 0x97], 'UTF-8'],
-  ['a surrogate in UTF-8 clothes', [0xed, 0xa0, 0x80], 'UTF-8'],
+  ['half a character at the end', [0x61, 0xe6, 0x97], 'UTF-8'],
+  ['a surrogate encoded as UTF-8', [0xed, 0xa0, 0x80], 'UTF-8'],
   ['an overlong slash', [0xc0, 0xaf], 'UTF-8'],
-  ['UTF-16, low end first', [0xff, 0xfe, 0x61, 0], 'UTF-16'],
-  ['UTF-16, high end first', [0xfe, 0xff, 0, 0x61], 'UTF-16'],
-])('%s is refused', (_, bytes, reason) => {
+  ['UTF-16, little-endian', [0xff, 0xfe, 0x61, 0], 'UTF-16'],
+  ['UTF-16, big-endian', [0xfe, 0xff, 0, 0x61], 'UTF-16'],
+])('%s is rejected', (_, bytes, reason) => {
   const decoded = decodedMarkdown(Uint8Array.from(bytes))
   expect(decoded).toEqual({
     ok: false,
@@ -124,14 +124,14 @@ test.each([
   ['md', 'not Markdown'],
   ['notes.md.exe', 'not Markdown'],
   ['.DS_Store', 'not Markdown'],
-])('%j is refused, saying why', (path, reason) => {
+])('%j is rejected, saying why', (path, reason) => {
   expect(checkedPath(path)).toEqual({
     ok: false,
     error: expect.objectContaining({ text: expect.stringContaining(reason) }),
   })
 })
 
-test('a path may be as long as the limit says, a name in it too, and no longer', () => {
+test('a path and each name in it are accepted at their length limits and rejected above them', () => {
   const name = (bytes: number) => `${'é'.repeat((bytes - 3) / 2)}.md`
   expect(checkedPath(name(nameBytesMax)).ok).toBe(true)
   expect(checkedPath(name(nameBytesMax + 2)).ok).toBe(false)

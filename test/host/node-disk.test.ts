@@ -30,7 +30,7 @@ test('files are private to their owner', async () => {
 })
 
 test.each(['../outside', '/etc/passwd', 'a/../../b', 'a//b', './a', 'a\0b', 'a\\b'])(
-  'a name that could leave the directory is refused: %j',
+  'a name that could leave the directory is rejected: %j',
   async (name) => {
     const disk = new NodeDisk(await freshRoot())
     await expect(disk.write(name, 0, new Uint8Array(1))).rejects.toMatchObject({

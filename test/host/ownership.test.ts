@@ -62,7 +62,7 @@ test('a process that has the system lock and cannot write its record is not ende
   expect([owned.ok, lost]).toEqual([true, []])
 })
 
-test('an owner whose successor has come and gone during its pause ends too', async () => {
+test('an owner also stops if a successor started and exited during its pause', async () => {
   const directory = new Share().seenBy(new Machine(1), new HandClock())
   const lost: unknown[] = []
   let pausedMs = 0
@@ -74,7 +74,7 @@ test('an owner whose successor has come and gone during its pause ends too', asy
   expect(lost).toEqual([null])
 })
 
-test('a record that somebody deletes under a running owner is written again', async () => {
+test('a record that is deleted under a running owner is written again', async () => {
   const { did, pass, ownersClock, place } = await scene()
   const record = place.record()
   await place.remove()

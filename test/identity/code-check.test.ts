@@ -79,7 +79,7 @@ test('pairing fails on a channel that exports too little key material', () => {
   expect(() => check.responder('482913', short)).toThrow('as many bytes')
 })
 
-test('two dozen wrong codes: none is taken, and no two shares are alike', () => {
+test('two dozen wrong codes are all rejected, and no two shares are equal', () => {
   const check = codeCheck(seededRandom(5))
   const shares = new Set<string>()
   let believed = 0

@@ -98,7 +98,7 @@ test('a truncated or empty file is damaged, and is left as it is', async () => {
   }
 })
 
-test('a file of a newer version is refused as newer', async () => {
+test('a file of a newer version is rejected as newer', async () => {
   const disk = new WatchedDisk()
   disk.put(identityFile, new TextEncoder().encode('{"format":"quire-device","version":2}'))
   expect(await openIdentity(disk, fileVault)).toMatchObject({ ok: false, error: { kind: 'newer' } })

@@ -9,7 +9,7 @@ test('device names cannot contain control, invisible or bidi characters', () => 
   expect(cleanName('书房 🖥️')).toBe('书房 🖥️')
 })
 
-test('a name has at most 64 units and never half a character', () => {
+test('a name is cut to 64 UTF-16 units, never inside a character', () => {
   expect(cleanName('x'.repeat(nameLengthMax))).toHaveLength(nameLengthMax)
   expect(cleanName('x'.repeat(nameLengthMax + 1))).toHaveLength(nameLengthMax)
   const cut = cleanName(`${'x'.repeat(nameLengthMax - 1)}😀`)

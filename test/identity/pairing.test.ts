@@ -136,7 +136,7 @@ test('the pairing window reports its expiry in wall-clock time', () => {
   expect(window.state).toMatchObject({ kind: 'waiting', expiresAt: expected, triesLeft: triesMax })
 })
 
-test('a wrong code is refused and says how many tries are left', async () => {
+test('a wrong code is rejected and says how many tries are left', async () => {
   const { window, code, pair } = scene()
   expect(await pair(wrong(code))).toMatchObject({
     ok: false,
@@ -161,7 +161,7 @@ test('a thousand pairing windows draw almost no duplicate codes', () => {
   expect(codes.size).toBeGreaterThan(980)
 })
 
-test('a try counts when it arrives: hanging up before the answer costs a try', async () => {
+test('an attempt counts on arrival, also if the caller disconnects before the response', async () => {
   const { window, code, pair } = scene()
   for (let attempt = 0; attempt < triesMax; attempt++) {
     const [near, far] = linkPair()
@@ -247,7 +247,7 @@ test('cancelling on a joiner with notes leaves the code valid, however often', a
   expect(await met.confirm({ ...host, bring: true })).toEqual(ok(null))
 })
 
-test('a confirmed code is spent: nobody else gets in with it, not even after a failure', async () => {
+test('a confirmed code cannot be used again, not even after a failure', async () => {
   const { window, code, pair, clock } = scene()
   const met = await paired(pair(code))
   await met.confirm(host)
@@ -303,7 +303,7 @@ test('closing does not break a joining that was confirmed', async () => {
   expect(kindOf(window)).toBe('joined')
 })
 
-test('an invitation for another device is not taken', async () => {
+test('an invitation for another device is rejected', async () => {
   const { window, code, pair, joins } = scene()
   const met = await paired(pair(code))
   await met.confirm(host)

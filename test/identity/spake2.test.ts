@@ -77,7 +77,7 @@ test('a share that is not a curve point is rejected', () => {
   expect(b.finish(good)).not.toBe(null)
 })
 
-test('a share that would make the secret known is refused', () => {
+test('a share that would reveal the secret is rejected', () => {
   const word = wordScalar('123456', 'salt')
   const b = exchange('b', word, randomScalar(seededRandom(5)), context())
   const blindA = p256.Point.fromHex(

@@ -8,7 +8,7 @@ import { read } from './items.ts'
 const bare = (text = '') => text.replace(/attachments\/\w{10}\//g, 'attachments/')
 const open = ['TO', 'DO'].join('')
 
-test('Evernote: places tasks and pictures, appends files that nothing shows, and names what is missing or encrypted', async () => {
+test('Evernote: places tasks and images, appends unreferenced files, and reports missing or encrypted content', async () => {
   const html = `<div><en-todo checked="true"/>Paid</div><div style="--en-task-group:true; --en-id:A1"><div>Content not supported</div></div><div><en-media hash="${md5('dot')}" width="50px"/>after<en-media hash="00" type="image/gif"/></div><en-crypt>U0VD</en-crypt>`
   const task = (title: string, status: string, weight: string) =>
     `<task><title>${title}</title><created>19990101T000000Z</created><taskStatus>${status}</taskStatus><sortWeight>${weight}</sortWeight><taskGroupNoteLevelID>A1</taskGroupNoteLevelID></task>`
@@ -68,7 +68,7 @@ test('Evernote: streams large resources whole, in UTF-8, UTF-16 and gzip, whatev
   }
 })
 
-test('an ENEX that is cut off anywhere gives its whole notes and says so', async () => {
+test('an ENEX truncated anywhere yields its complete notes and reports the truncation', async () => {
   const enex = enexOf(enexNote('One', 'a'), enexNote('Two', 'b', enexResource('f.png', 'bytes')))
   for (let end = enex.indexOf('<note>'); end < enex.length - 2; end += 7) {
     const { notes, lines } = await read('Cut.enex', enex.slice(0, end))
@@ -77,7 +77,7 @@ test('an ENEX that is cut off anywhere gives its whole notes and says so', async
   }
 })
 
-test('a JEX that is cut off anywhere gives its whole notes and says so', async () => {
+test('a JEX truncated anywhere yields its complete notes and reports the truncation', async () => {
   const jex = await tarOf({
     ...joplinItem('a', 1, `One\n\n![](:/${'c'.repeat(32)})`),
     ...joplinItem('b', 1, 'Two\n\ntext'),

@@ -82,7 +82,7 @@ test.each([
   expect(decodeText(iconv.encode(text, encoding), language)?.text).toBe(text)
 })
 
-test('keeps the accents of UTF-8 that has one stray byte, and refuses what is not text', () => {
+test('keeps the accents of UTF-8 that has one stray byte, and rejects what is not text', () => {
   expect(
     decodeText(Buffer.concat([Buffer.from('Größe Caf'), Buffer.from([0xe9])]), 'en')?.text,
   ).toBe('Größe Café')

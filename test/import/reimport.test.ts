@@ -20,7 +20,7 @@ afterEach(async () => {
   house = new Household()
 })
 
-test('a later export under another name updates a renamed note, and another app’s note of that title stays apart', async () => {
+test('a later export under another name updates a renamed note, and not another app’s note of that title', async () => {
   const device = await house.start('Laptop')
   value(
     await upload(device, 'may.jex', await tarOf(joplinItem('a', 1, 'Plan\n\nmilk\n\nbread')), {
@@ -114,7 +114,7 @@ test('after an undo, an export comes again once', async () => {
   expect(await hashesOn(device)).toHaveLength(1)
 })
 
-test('a preview changes nothing, a cancelled import keeps what it has, and the next brings the rest', async () => {
+test('a preview changes nothing, a cancelled import keeps its notes, and the next import adds the rest', async () => {
   const device = await house.start('Laptop')
   const { staged } = await device.transfer.importing()
   const count = 600

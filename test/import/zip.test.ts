@@ -98,7 +98,7 @@ test('names without the flag are UTF-8 where they can be, else of the old code p
   expect((await told(entries)).map(([path]) => path)).toEqual(['naïve.md', 'ü.md'])
 })
 
-test('a flagged name that is not UTF-8 is refused', async () => {
+test('a flagged name that is not UTF-8 is rejected', async () => {
   const [told1] = await told([{ name: Uint8Array.from([0xe9, 0x2e, 0x6d, 0x64]) }])
   expect(told1?.[1]).toBe('Its name is not valid Unicode.')
 })
@@ -119,17 +119,17 @@ test.each<[string, RawEntry, string]>([
   ['a wrong checksum', { name: 'c.md', data: 'x', claims: { crc: 1 } }, 'checksum'],
   ['JSON of no known app', { name: 'p.json', data: '{}' }, 'This JSON file'],
   [
-    'more than it claims',
+    'more bytes than declared',
     { name: 'm.md', data: 'x'.repeat(5_000_000), isPacked: true, claims: { size: 10 } },
     'damaged',
   ],
   [
-    'less than it claims',
+    'fewer bytes than declared',
     { name: 'l.md', data: 'x', isPacked: true, claims: { size: 10 } },
     'damaged',
   ],
   [
-    'nonsense instead of packed bytes',
+    'invalid compressed data',
     { name: 'n.md', data: '\xff\xff\xff', claims: { method: 8 } },
     'damaged',
   ],
@@ -163,7 +163,7 @@ async function refusal(
   return outcome.ok ? null : outcome.error
 }
 
-test('a zip with too many entries is refused as a whole, one with as many as may be is not', async () => {
+test('a zip is accepted at the limit of entries, and rejected whole above it', async () => {
   const entry = { name: 'a.png' }
   expect(await refusal(inChunks(rawZip([entry], archiveEntriesMax), 1 << 20))).toBeNull()
   const error = await refusal(inChunks(rawZip([entry], archiveEntriesMax + 1), 1 << 20))

@@ -102,7 +102,7 @@ test.each([1, 2, 3])(
   },
 )
 
-test('[J5] a save under way when the disk fails elsewhere is not acknowledged', async () => {
+test('[J5] a save in flight is not acknowledged when another disk operation fails', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))

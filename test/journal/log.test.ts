@@ -26,7 +26,7 @@ test('an empty directory opens as an empty log', async () => {
   expect(notices).toEqual([])
 })
 
-test('what was saved comes back, through as many segments as it took', async () => {
+test('saved entries are read back across several segments', async () => {
   const disk = new LyingDisk()
   const first = await opened(disk, small)
   for (let n = 1; n <= 100; n++) await first.journal.save(hardState(1, n - 1, 7n), entries(n, n))
@@ -133,7 +133,7 @@ test('unsynced data left by a killed process is synced before raft uses it', asy
   expect((await opened(disk.crash(() => false))).recovered.entries).toEqual(entries(1, 2))
 })
 
-test('[scenario 34] after the first failed sync nothing is acknowledged any more, whatever the disk says later', async () => {
+test('[scenario 34] after the first failed sync nothing is acknowledged, even if later syncs succeed', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 2))
@@ -254,7 +254,7 @@ test('a closed journal rejects saves, and closing twice is harmless', async () =
   await expect(journal.save(null, entries(1, 1))).rejects.toThrow('closed')
 })
 
-test('[scenario 29] a torn tail is set aside and cut, and what comes after it is whole', async () => {
+test('[scenario 29] a torn tail is quarantined and cut, and later entries are intact', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 3))
@@ -276,7 +276,7 @@ test('[scenario 29] a torn tail is set aside and cut, and what comes after it is
   expect(third.notices).toEqual([])
 })
 
-test('[scenario 33] a torn tail is cut on a full disk too, and its copy takes the room that it had', async () => {
+test('[scenario 33] a torn tail is cut on a full disk too, and its copy uses the freed space', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 3))
@@ -399,7 +399,7 @@ test('[scenario 31] a directory whose making was interrupted is made again', asy
   }
 })
 
-test('a disk that cannot be read refuses the start and says so', async () => {
+test('an unreadable disk fails the start with an error that says so', async () => {
   const disk = new LyingDisk()
   await (await opened(disk)).journal.close()
   disk.fault = ({ name }) => (name === 'wal/mark' ? { kind: 'fail', failure: 'broken' } : null)

@@ -108,7 +108,7 @@ test('under constant load the mark is synced after a fixed number of writes', as
   expect(await lastMarked(disk.crash(() => false))).toBe(2 * markRidesMax)
 })
 
-test('[scenario 33] a mark that a full disk did not take is written when there is space', async () => {
+test('[scenario 33] a mark that failed on a full disk is written when there is space', async () => {
   const disk = new LyingDisk()
   const clock = new StillClock()
   const { journal } = await opened(disk, { clock })

@@ -3,7 +3,7 @@ import { flipBit, LyingDisk } from '../support/lying-disk.ts'
 import { bytesOf, contentIn, donated, receive, small } from './snapshot-scene.ts'
 import { contentOf, entries, hardState, metadata, opened, state } from './support/opening.ts'
 
-test('a snapshot streams in pieces of any size, equal bytes at equal offsets', async () => {
+test('a snapshot streams in chunks of any size, with equal bytes at equal offsets', async () => {
   const { journal } = await opened(new LyingDisk())
   await journal.save(hardState(1, 9), entries(1, 9))
   await journal.saveSnapshot(metadata(3), state({ a: 'x'.repeat(3000), b: 'two' }), 0)
@@ -60,7 +60,7 @@ test('a snapshot of another member is staged, installed, and the log starts afte
   expect(await contentIn(after)).toEqual({ a: 'theirs', b: 'too' })
 })
 
-test('a snapshot of another member takes the place of a longer log too', async () => {
+test('a received snapshot also replaces a longer log', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 10), entries(1, 60))
@@ -103,7 +103,7 @@ test('a gap or a repeated offset rejects', async () => {
   await receiver.write(10, new Uint8Array(10))
 })
 
-test('a received snapshot with any byte changed, cut or added is refused and changes nothing', async () => {
+test('a received snapshot with any byte changed, cut or added is rejected and changes nothing', async () => {
   const bytes = await donated(9, { a: 'one', b: 'two' })
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
@@ -129,7 +129,7 @@ test('a received snapshot with any byte changed, cut or added is refused and cha
   expect(recovered.entries).toEqual(entries(1, 2))
 })
 
-test('a received snapshot put together from two that are alike is refused at the seam', async () => {
+test('a received snapshot spliced from two similar ones is rejected at the seam', async () => {
   const [one, other] = [
     await donated(9, { a: 'one', b: 'x' }),
     await donated(9, { a: 'ONE', b: 'x' }),
@@ -141,7 +141,7 @@ test('a received snapshot put together from two that are alike is refused at the
   await expect(receiver.finish()).rejects.toThrow('out of its place')
 })
 
-test('another snapshot than was announced is refused', async () => {
+test('a snapshot other than the announced one is rejected', async () => {
   const { journal } = await opened(new LyingDisk())
   const { confState } = metadata(9)
   const others = [
@@ -195,7 +195,7 @@ test('a staged snapshot that raft did not want leaves nothing behind', async () 
   expect(await disk.list('snap')).toEqual([])
 })
 
-test('[scenario 39] snapshots in quick succession, with one of another member among them, take turns', async () => {
+test('[scenario 39] snapshots in quick succession, local and received, are written one at a time', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
@@ -275,7 +275,7 @@ test('[scenario 33] an installation that finds the disk full may be tried again'
   expect(await contentIn((await opened(disk.crash(() => false))).journal)).toEqual({ a: 'one' })
 })
 
-test('[scenario 33] a snapshot of our own between two attempts does not sweep away what waits to be installed', async () => {
+test('[scenario 33] a local snapshot between two attempts does not delete the one waiting to be installed', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 3), entries(1, 3))

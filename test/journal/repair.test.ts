@@ -104,7 +104,7 @@ test('seed 801361410: a power cut during a start does not exceed the limit of qu
   expect(calls).toBeGreaterThan(10)
 })
 
-test('[scenario 34] a start whose first sync fails is refused, also where the disk calls itself full', async () => {
+test('[scenario 34] a start whose first sync fails is rejected, also where the disk calls itself full', async () => {
   for (const failure of ['broken', 'full'] as const) {
     const disk = await torn()
     disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure } : null)

@@ -13,7 +13,7 @@ import {
 
 const segment = 'wal/0000000001-0000000000000001'
 
-test('[scenario 22] a member whose log is shorter than what it once made durable may not go on as it is', async () => {
+test('[scenario 22] a member whose log lost durable entries may not continue unrepaired', async () => {
   const disk = new LyingDisk()
   const first = await opened(disk)
   await first.journal.save(hardState(1, 1), entries(1, 2))
@@ -95,7 +95,7 @@ test('[scenario 30] a snapshot and a new segment are named durably before anythi
   }
 })
 
-test('[scenario 35] a damaged segment is refused the same way however often it is started, and left as it is', async () => {
+test('[scenario 35] a damaged segment is rejected the same way at every start, and left unchanged', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 5))
@@ -109,7 +109,7 @@ test('[scenario 35] a damaged segment is refused the same way however often it i
   expect(disk.files()).toEqual(before)
 })
 
-test('[scenario 35] closing with saves under way finishes them first', async () => {
+test('[scenario 35] closing finishes the saves in flight first', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   const saves = [1, 2, 3].map((n) => journal.save(null, entries(n, n)))
@@ -117,7 +117,7 @@ test('[scenario 35] closing with saves under way finishes them first', async () 
   expect((await opened(disk.crash(() => false))).recovered.entries).toEqual(entries(1, 3))
 })
 
-test('[scenario 37] the log stays bounded while snapshots are taken, however long it goes on', async () => {
+test('[scenario 37] the log stays bounded over a long run with snapshots', async () => {
   const disk = new LyingDisk(4096)
   const { journal } = await opened(disk, { segmentBytesMax: 4096 })
   let most = 0

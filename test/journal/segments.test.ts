@@ -109,7 +109,7 @@ test('a snapshot without a log is reported as data loss, not as a new directory'
   expect(await openError(disk)).toMatchObject({ kind: 'damaged', file: 'wal' })
 })
 
-test('a log that contradicts itself is refused: committed beyond its end, or of another term than its snapshot', async () => {
+test('a log that contradicts itself is rejected: committed beyond its end, or of another term than its snapshot', async () => {
   const committed = new LyingDisk()
   const { journal } = await opened(committed)
   await journal.save(hardState(1, 4), entries(1, 4))

@@ -46,7 +46,7 @@ function* images(disk: LyingDisk): Generator<LyingDisk> {
 }
 
 test.each([64, 512, 4096])(
-  '[scenario 33] [J9] power goes at any moment of a save whose write was short: the disk, of sectors of %d bytes, is never taken for damaged',
+  '[scenario 33] [J9] a power cut at any moment of a short write is never reported as damage, with sectors of %d bytes',
   async (sectorBytes) => {
     let cuts = 0
     for (let shortBytes = 1; shortBytes < 330; shortBytes += 7) {
@@ -88,7 +88,7 @@ test('[scenario 33] [J9] a batch is written again after short writes, and a cras
   expect(notices).toEqual([])
 })
 
-test('[scenario 33] [J9] a disk that never takes a whole batch is full: nothing of it is acknowledged', async () => {
+test('[scenario 33] [J9] a disk that never accepts a whole batch counts as full, and none of the batch is acknowledged', async () => {
   const { disk, save } = await savedAfter(logWriteTriesMax)
   await expect(save).rejects.toMatchObject({ name: 'DiskFailed', failure: 'full' })
   expect((await opened(disk.crash(() => true))).recovered.entries.slice(0, 2)).toEqual(acknowledged)

@@ -20,7 +20,7 @@ test('a snapshot comes back with its metadata, and the entries behind it', async
   expect(notices).toEqual([])
 })
 
-test('the next snapshot holds only what changed, and reads as the whole', async () => {
+test('an incremental snapshot holds only the changes, and reads as the full state', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
@@ -44,7 +44,7 @@ test('the next snapshot holds only what changed, and reads as the whole', async 
   expect(await contentIn(second.journal)).toEqual(whole)
 })
 
-test('records of any length come back from a file that is read in pieces, and damage is found wherever it is', async () => {
+test('records of any length are read back in chunks, and damage is detected at any position', async () => {
   const lengths = [
     3_000_000,
     5,
@@ -106,7 +106,7 @@ test('a snapshot of an index that is covered already is not written again', asyn
   }
 })
 
-test('a snapshot costs what changed: bytes written stay in proportion, and chains stay short', async () => {
+test('bytes written for a snapshot are proportional to the changes, and chains stay short', async () => {
   const disk = new LyingDisk(4096)
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 1), entries(1, 1))
@@ -202,7 +202,7 @@ test('the log behind the snapshot before the newest is released, and no more tha
   expect(second.notices).toEqual([])
 })
 
-test('two snapshots are kept; what neither needs is removed', async () => {
+test('two snapshots are kept, and files that neither needs are removed', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
@@ -274,7 +274,7 @@ test('a commit index known only from a snapshot survives discarding that snapsho
   expect((await opened(disk.crash(() => false))).recovered.hardState.commit).toBe(9)
 })
 
-test('a whole snapshot of the same index that is not the one the log names is not taken for it', async () => {
+test('a valid snapshot of the same index is not mistaken for the one that the log names', async () => {
   const name = 'snap/0000000000000030-0000000000000001'
   const write = async (text: string): Promise<LyingDisk> => {
     const disk = new LyingDisk()

@@ -62,7 +62,7 @@ test('a change in the last batch is noticed before a torn write as well', async 
   expect(await openError(torn)).toMatchObject({ kind: 'damaged', offset: at, entryIndex: 3 })
 })
 
-test('[scenario 29] a missing piece of what the very next batch calls durable is damage', async () => {
+test('[scenario 29] a missing sector is damage if the very next batch calls it durable', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 1))

@@ -84,7 +84,7 @@ function discoveryTests(): void {
     await become('anna', { bert: '10.77.0.52:4711', dora: '127.0.0.1:4711' })
   })
 
-  test('a device that leaves in order is gone at once', async () => {
+  test('a device that shuts down cleanly disappears at once', async () => {
     nodes.get('anna')?.process.kill('SIGTERM')
     await become('bert', {})
   })

@@ -57,7 +57,7 @@ test('a slow network is waited for as long as something comes', async () => {
   expect(response).toEqual({ ok: true, value: null })
 })
 
-test('a silent network is given up, whether it never answers or stops in the middle', async () => {
+test('a download times out whether the server never responds or stalls midway', async () => {
   const silent = await fetched(() => undefined, 200)
   expect(silent).toEqual({ ok: false, error: 'the network was silent for 0.2 seconds' })
   const halting = await fetched((_request, response) => {

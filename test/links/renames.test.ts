@@ -176,7 +176,7 @@ test('concurrent offline renames keep both names, and every link keeps its targe
   }
 })
 
-test('the window gets backlinks, mentions, names, the graph, tasks and tags, and hears of changes', async () => {
+test('the window gets backlinks, mentions, names, the graph, tasks and tags, and is notified of changes', async () => {
   const device = await house.start('Laptop')
   const calls = handlers(device)
   const call = (name, request) => calls[name](request, 'window')

@@ -77,7 +77,7 @@ test.each([
   expect((await runner.run({ changes: [], repairs: [{ id: 'n', rewrites }] })).ok).toBe(isOk)
 })
 
-test('a rename that was refused, or not saved before a crash, changes nothing at the next start', async () => {
+test('a rename that was rejected, or not saved before a crash, changes nothing at the next start', async () => {
   const dir = await house.newDir()
   let device = await house.start('Laptop', dir)
   const id = await create(device, { title: 'Note', body: '#a', tags: ['a'], notebook: 'Work' })

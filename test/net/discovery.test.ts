@@ -158,7 +158,7 @@ test('[47] of several addresses the one that the packet came from is first', () 
   expect(addresses(one)).toEqual([['10.77.0.2:4711', '192.168.9.9:4711', '172.17.0.1:4711']])
 })
 
-test('[47] a link-local IPv6 address heard over IPv6 is dialled on the interface on which it was heard', () => {
+test('[47] a link-local IPv6 address received over IPv6 is dialled on the interface that received it', () => {
   const one = scene()
   one.answer({ addresses: ['fe80::1', '10.77.0.2'], source: 'fe80::1%eth1' })
   expect(addresses(one)).toEqual([['[fe80::1%eth1]:4711', '10.77.0.2:4711']])
@@ -239,7 +239,7 @@ test('devices of another group and devices showing a code are offered for adding
   expect(listed(true)).toEqual([false, true, true, true])
 })
 
-test('[N8] a third host cannot move or rename another device: its answer stands beside it', () => {
+test('[N8] a third host cannot move or rename another device: its answer is listed separately', () => {
   const one = scene()
   one.answer()
   one.answer({

@@ -78,7 +78,7 @@ test('decoding arbitrary bytes never throws or yields a wrong frame', () => {
   expect(decodeFrame(new Uint8Array(0))).toEqual({ ok: false, error: 'an empty frame' })
 })
 
-test('a frame cut short anywhere is refused, unless what is left is a shorter one of its kind', () => {
+test('a frame truncated anywhere is rejected, unless the remainder is a valid shorter frame', () => {
   const open = new Set(['raft', 'offer', 'chunk', 'done'])
   for (const frame of examples) {
     const whole = encodeFrame(frame)
@@ -92,7 +92,7 @@ test('a frame cut short anywhere is refused, unless what is left is a shorter on
   }
 })
 
-test('JSON of the right frame with a wrong field is refused', () => {
+test('JSON of the right frame with a wrong field is rejected', () => {
   const cases: readonly [number, unknown][] = [
     [1, { ...hello('5'), id: 'x' }],
     [1, { ...hello('5'), id: '0' }],

@@ -50,7 +50,7 @@ test('a device unknown to the log is rejected without learning our identity', ()
   expect(judge(hello('3'))).toMatchObject({ reason: 'unknown-member', from: null })
 })
 
-test('a removed device is told so: by whom, and since which entry', () => {
+test('a removed device is told who removed it, and at which entry', () => {
   const members = [member('1'), member('2', { removedAt: 77, removedBy: '3' })]
   expect(judge(hello('2'), { members })).toEqual({
     reason: 'removed',
@@ -60,7 +60,7 @@ test('a removed device is told so: by whom, and since which entry', () => {
   })
 })
 
-test('the right id with a wrong key, or any key where none was pinned, is refused', () => {
+test('the right id with a wrong key, or any key where none was pinned, is rejected', () => {
   const members = [member('1'), member('2', { pin: pinned }), member('3', { pin: null })]
   expect(judge(hello('2'), { members, proof: key(pinned) })).toBe('welcome')
   expect(judge(hello('2'), { members, proof: key('e'.repeat(64)) })).toMatchObject({
@@ -81,7 +81,7 @@ test('one incarnation of a member may connect twice, and a later one replaces it
   expect(judge(hello('2', { boot: 6, session: 'b'.repeat(32) }), { incarnations })).toBe('welcome')
 })
 
-test('[N5] a clone, with an equal or lower boot counter, is refused', () => {
+test('[N5] a clone, with an equal or lower boot counter, is rejected', () => {
   const incarnations = new Map([['2', { boot: 5, session: 'a'.repeat(32), acknowledged: 0 }]])
   for (const boot of [5, 4, 0]) {
     expect(judge(hello('2', { boot, session: 'b'.repeat(32) }), { incarnations })).toMatchObject({

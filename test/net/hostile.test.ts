@@ -282,7 +282,7 @@ test('a compressed frame is not understood: it cannot inflate', async () => {
   expect(peer.socket.extensions).toBe('')
 })
 
-test('[N4] of two links the side with the lower id keeps the newest, and says so on the other', async () => {
+test('[N4] of two links the side with the lower id keeps the newest, and closes the other with a reason', async () => {
   const { a } = await scene()
   const older = await greeted(a)
   const newer = await greeted(a)
@@ -349,7 +349,7 @@ test('a quiet peer that answers pings stays', async () => {
   expect(a.received.presence).toEqual([{ id: '2', online: true }])
 })
 
-test('[51] after a sleep every link is taken for dead', async () => {
+test('[51] after a sleep every link is treated as dead', async () => {
   const { clock, a } = await scene()
   const peer = await greeted(a, { autoPong: false })
   clock.jump(8 * 3_600_000)

@@ -59,7 +59,7 @@ async function responseTo(a: Device, key: string, says: PeerFrame): Promise<RawP
   return peer
 }
 
-test('[N10] a key that no member has is refused before a frame, and nothing of it is read', async () => {
+test('[N10] a key that no member has is rejected before a frame, and nothing of it is read', async () => {
   const { a } = await scene()
   expect(await upgradeStatus(a.address, {}, '9')).toBe(403)
   await expect(rawPeer(a.address, {}, memberProtocol, '9')).rejects.toThrow('403')
@@ -68,7 +68,7 @@ test('[N10] a key that no member has is refused before a frame, and nothing of i
   expect(a.received.hellos).toEqual([])
 })
 
-test('[N9] without a certificate an upgrade is answered with nothing', async () => {
+test('[N9] an upgrade without a certificate gets no response', async () => {
   const { a } = await scene()
   const [host = '', port] = a.address.split(':')
   const socket = connect({ host, port: Number(port), rejectUnauthorized: false })

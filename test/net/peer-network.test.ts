@@ -93,7 +93,7 @@ test('a message to a member that is away is reported, not kept', async () => {
   expect(a.received.unreachable).toEqual(['2', '9'])
 })
 
-test('a member that stops is gone at once, and found again when it is back with a higher boot counter', async () => {
+test('a member that stops goes offline at once, and reconnects with a higher boot counter', async () => {
   const { clock, a, b } = await pair()
   await kill(b)
   await until(() => !a.network.isOnline('2'))
@@ -198,7 +198,7 @@ test('[N5] a member whose log ends before its acknowledged index is rejected, al
   expect(new Set(a.received.disowned)).toEqual(new Set(['2']))
 })
 
-test('[N5] a clone is refused while the other runs, and after it', async () => {
+test('[N5] a clone is rejected while the other runs, and after it', async () => {
   const { a, b, clock } = await pair()
   const clone = await device('2', { clock, boot: 1, seed: 99 })
   clone.table = [...a.table]
@@ -215,7 +215,7 @@ test('[N5] a clone is refused while the other runs, and after it', async () => {
   expect(a.network.isOnline('2')).toBe(false)
 })
 
-test('a second process with our own identity is refused, and we stay a member', async () => {
+test('a second process with our own identity is rejected, and we stay a member', async () => {
   const clock = new HandClock()
   const a = await device('1', { clock })
   const twin = await device('1', { clock, seed: 98 })
@@ -295,7 +295,7 @@ test('requests are limited to 64 at a time and 1 MiB each', async () => {
   expect(await a.network.request('2', 'n', null, 1_000)).toEqual(fail({ kind: 'too-many' }))
 })
 
-test('an answer that is too large is refused, not dropped', async () => {
+test('an oversized response becomes an error and is not dropped', async () => {
   const { a, b } = await pair()
   b.onRequest = async () => ok('x'.repeat(2 * 1024 * 1024))
   expect(await a.network.request('2', 'n', null, 1_000)).toMatchObject({
@@ -378,7 +378,7 @@ test('heartbeats overtake a snapshot in transit', async () => {
   await until(() => settled.length === 1)
 })
 
-test('a peer that is not read from costs bounded memory: what does not fit is reported as unreachable', async () => {
+test('the send queue of a stalled peer is bounded, and overflow is reported as unreachable', async () => {
   const { a } = await pair()
   const entries = [
     { type: 'EntryNormal' as const, term: 1, index: 1, data: new Uint8Array(900_000) },

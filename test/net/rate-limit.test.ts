@@ -6,7 +6,7 @@ import { HandClock } from './hand-clock.ts'
 const take = (bucket: RateLimit, count: number) =>
   Array.from({ length: count }, () => bucket.take()).at(-1)
 
-test('a burst is taken at once, and one frame more has to wait', () => {
+test('a burst is accepted at once, and one more frame has to wait', () => {
   const bucket = new RateLimit(new HandClock())
   expect(take(bucket, framesAtOnceMax)).toBe(0)
   expect(bucket.take()).toBe(1)

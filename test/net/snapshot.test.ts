@@ -231,7 +231,7 @@ test('[N7] a damaged chunk is sent again, and nothing damaged is written', async
   expect(faults).toEqual([])
 })
 
-test('a wire that damages again and again ends the transfer, and what was written is thrown away', async () => {
+test('repeated corruption ends the transfer and discards the partial snapshot', async () => {
   const { sender, onWire, receivers, settled, chunks, clock } = scene(6 * snapshotChunkBytes)
   let damages = 0
   onWire((whole, frame) => {
@@ -250,7 +250,7 @@ test('a wire that damages again and again ends the transfer, and what was writte
   expect(clock.alarms).toBe(0)
 })
 
-test('a chunk that got lost is asked for again', async () => {
+test('a lost chunk is requested again', async () => {
   const { sender, onWire, receivers, bytes, settled } = scene(6 * snapshotChunkBytes)
   let passed = 0
   onWire((whole, frame) => (frame.kind === 'chunk' && ++passed === 2 ? null : whole))
@@ -326,7 +326,7 @@ test('a lost final acknowledgement is repeated without a second transfer', async
   expect(arrived).toHaveLength(1)
 })
 
-test('a newer leader takes the place of an older one, never the other way round', async () => {
+test('a newer leader’s transfer replaces an older one’s, never the reverse', async () => {
   const { downloader, receivers, hear, sent } = scene(0)
   const offer = (from: string, term: number) =>
     downloader.offer({ from, stream: 1, size: 10, message: snapshotMessage(from, '2', term) })
@@ -357,7 +357,7 @@ test('a sender that was cut off leaves nothing behind', async () => {
   expect(clock.alarms).toBe(0)
 })
 
-test('a chunk beyond the end ends the link; one before anybody asked is dropped (seed 802220659)', async () => {
+test('a chunk beyond the end closes the link; an unrequested one is dropped (seed 802220659)', async () => {
   const { downloader, sender, faults, hear, onWire } = scene(100)
   onWire((whole, frame) => (frame.kind === 'chunk' ? null : whole))
   downloader.offer({ from: '1', stream: 9, size: 5, message: snapshotMessage('1', '2') })
@@ -370,7 +370,7 @@ test('a chunk beyond the end ends the link; one before anybody asked is dropped 
   expect(faults.at(-1)).toBe('a chunk beyond the end of the snapshot')
 })
 
-test('an acknowledgement of what was never sent ends the transfer', async () => {
+test('an acknowledgement of unsent bytes ends the transfer', async () => {
   const { sender, settled, onWire } = scene(6 * snapshotChunkBytes)
   onWire((whole, frame) => (frame.kind === 'chunk' ? null : whole))
   sender.offer()
@@ -379,7 +379,7 @@ test('an acknowledgement of what was never sent ends the transfer', async () => 
   expect(settled).toEqual([false])
 })
 
-test('what was read before a rewind is not sent after it', async () => {
+test('chunks read before a rewind are not sent after it', async () => {
   const { sender, reader, sent } = slowScene()
   sender.offer()
   sender.acknowledged(0, true)

@@ -69,7 +69,7 @@ const get = 'GET / HTTP/1.1\r\nHost: 127.0.0.1:1\r\nConnection: close\r\n\r\n'
 const upgrade =
   'GET / HTTP/1.1\r\nHost: 127.0.0.1:1\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n'
 
-test('both ends know the other by its pin, and share a secret that nobody else has', async () => {
+test('both ends identify each other by pin, and share a unique secret', async () => {
   const { clock, port, upgrades, exported } = await serving()
   const connected = await tlsChannel(clock, client).connect('127.0.0.1', port, 3_000)
   if (!connected.ok) throw new Error(connected.error)

@@ -16,7 +16,7 @@ const step = fc.record({
   put: fc.constantFrom('skipped', 'idle', 'queued', 'awaited', 'awaited', 'refused'),
 })
 
-test('the base text comes back whichever changes were passed, repeated, skipped or refused', async () => {
+test('the base text is restored whether changes were passed, repeated, skipped or rejected', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 30 }), async (steps) => {
       const disk = new LyingDisk()

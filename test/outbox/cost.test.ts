@@ -185,7 +185,7 @@ test('base texts stay cached for a limited number of notes with nothing pending'
   expect(await again(ids[1] as string)).toBeLessThan(500)
 })
 
-test('the text of a new note is not written a second time when the group has agreed to it', async () => {
+test('the text of a new note is not written a second time when it commits', async () => {
   const { outbox, written } = await counted()
   await outbox.put(pendingNote(id, { base: 0, baseText: '', commands: [created(id, megabytes)] }))
   expect(await written(() => outbox.put(nothingOf(id, megabytes)))).toBeLessThan(400)

@@ -126,7 +126,7 @@ for (const seed of [1, 2, 3]) {
 }
 
 test.each([111, 300])(
-  '[scenario 33] power is cut between the pieces of writes that are short, of %d bytes at most: nothing is taken for damaged',
+  '[scenario 33] a power cut between short writes of at most %d bytes is not reported as damage',
   async (writeBytesMax) => {
     const whole = new WatchedDisk()
     whole.writeBytesMax = writeBytesMax

@@ -168,7 +168,7 @@ test('a patch on a lost record is not applied: the note stays as it was before, 
   expect(pending.find((each) => each.noteId === noteId(2))?.sentCount).toBe(0)
 })
 
-test('a damaged log is set aside by the first write, with all that can be read in a new one', async () => {
+test('the first write quarantines a damaged log, and copies its readable records to a new one', async () => {
   const bytes = sound.slice()
   const [, , , third] = frames()
   bytes[(third?.at ?? 0) + 40] = 0
@@ -245,7 +245,7 @@ test('torn logs are kept too, but only the newest few', async () => {
   expect(torn.at(-1)).toBe(`${dir}/0000000007.log.torn`)
 })
 
-test('the name of a file that was set aside is never given again', async () => {
+test('the name of a quarantined file is never reused', async () => {
   const disk = new WatchedDisk()
   disk.put(`${dir}/0000000041.log.damaged`, new Uint8Array(5))
   const { outbox } = await opened(disk)
@@ -253,7 +253,7 @@ test('the name of a file that was set aside is never given again', async () => {
   expect(disk.fileNames()).toContain(`${dir}/0000000042.log`)
 })
 
-test('a length that damage made enormous asks for no memory', () => {
+test('an enormous corrupt length allocates no memory', () => {
   const bytes = sound.slice(headerBytes, headerBytes + frameHeaderBytes)
   expect(decodeFrameHeader(1, bytes)).not.toBeNull()
   expect(decodeFrameHeader(2, bytes)).toBeNull()
@@ -261,7 +261,7 @@ test('a length that damage made enormous asks for no memory', () => {
   expect(decodeFrameHeader(1, bytes)).toBeNull()
 })
 
-test('seed 801771560: damage behind an agreed command does not make it pending again', async () => {
+test('seed 801771560: damage after a committed command does not make it pending again', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
   const id = noteId(1)

@@ -24,7 +24,7 @@ test('an empty directory has nothing pending, and opening it writes nothing', as
   expect(disk.calls).toEqual(['list outbox'])
 })
 
-test('what was put is there after a restart, in the order in which it became pending', async () => {
+test('pending notes survive a restart, in the order in which they became pending', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
   const first = pendingNote(b, { base: 0, commands: [created(b, 'later')] })
@@ -46,7 +46,7 @@ test('what was put is there after a restart, in the order in which it became pen
   ])
 })
 
-test('dropping what is unknown is fine and writes nothing', async () => {
+test('dropping an unknown note succeeds and writes nothing', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
   await outbox.put(nothingOf(a))

@@ -106,14 +106,14 @@ test('a lone device stops listening after a stranger has used up its code', asyn
   expect((await a.pairing.state()).state).toBe('burnt')
 })
 
-test('a device without a leader lets nobody in', async () => {
+test('a device without a leader admits no joiner', async () => {
   const [a, b] = (await house.group('A', 'B')) as [Device, Device]
   await house.stop(b)
   await until('A has no leader', async () => (await a.status()).cluster.leaderId === null)
   expect(errorOf(await a.pairing.host())).toMatchObject({ kind: 'not-now' })
 })
 
-test('a removed device that cannot be reached comes back by the code of a member, and adds nobody', async () => {
+test('an unreachable removed device rejoins with a member’s code, and cannot add devices itself', async () => {
   const [a, b] = (await house.group('A', 'B')) as [Device, Device]
   value(await a.group.remove(b.id, null))
   await until('B knows', async () => (await b.status()).device.role === 'removed')

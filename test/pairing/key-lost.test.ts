@@ -38,7 +38,7 @@ function startOn(dataDir: string, vault: Vault) {
   return openDevice({ dataDir, vault, listen, discovery: false })
 }
 
-test('a locked key is said to be locked, and nothing changes until it is unlocked', async () => {
+test('a locked key is reported, and nothing changes until it is unlocked', async () => {
   const dir = await house.newDir()
   const vault = ring()
   const first = await house.start('A', dir, { vault })
@@ -72,7 +72,7 @@ test('a device alone whose key is lost goes on with all its notes under a new on
   expect(JSON.parse(await readFile(old, 'utf8')).identity.key.vault).toBe('ring')
 })
 
-test('one of a group whose key is lost keeps what it had not sent, and is let in again by a code', async () => {
+test('a member whose key is lost keeps its unsent edits, and rejoins with a code', async () => {
   const dirOfA = await house.newDir()
   const a = await house.start('A', dirOfA)
   const dir = await house.newDir()

@@ -72,7 +72,7 @@ test('showing a code switches the listener to a new key on the same port at once
   expect(await keyAt(port)).toBe(fresh.pin)
 })
 
-test('a port that somebody else took is tried again', async () => {
+test('a port in use by another program is retried', async () => {
   const first = scene()
   first.credential = old
   await first.listening.refresh()
@@ -108,7 +108,7 @@ test('a device alone listens nowhere, until it shows a code', async () => {
   expect(await isListening(address)).toBe(true)
 })
 
-test('a device alone whose port was taken meanwhile shows its code at another', async () => {
+test('a lone device whose port was taken meanwhile pairs on another port', async () => {
   const house = new Household()
   ends.push(() => house.close())
   const device = await house.start('Laptop')

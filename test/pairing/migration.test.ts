@@ -301,7 +301,7 @@ test('a device whose log lost its end keeps the name of a file that it had not s
   expect(await filesOf(forgetful)).toEqual([info.path])
 })
 
-test('a file whose last bytes arrive after the move is refused, not called saved', async () => {
+test('a file whose last bytes arrive after the move is rejected, not called saved', async () => {
   const [a, b] = [await house.start('A'), await house.start('B')]
   async function* slowly() {
     yield toUtf8('before')

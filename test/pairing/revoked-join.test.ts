@@ -62,7 +62,7 @@ test('a joiner that is silent for two minutes is removed, and keeps its own grou
   expect((await newcomer.status()).device.role).toBe('leader')
 })
 
-test('a device that cannot join says so, and is taken out at once', async () => {
+test('a device that cannot join reports it, and is removed at once', async () => {
   const { host, disk, newcomer, add } = await scene()
   disk.error = new DiskFailed('full', 'joining', 'the disk takes no more bytes')
   expect(errorOf(await add())).toMatchObject({

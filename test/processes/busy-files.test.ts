@@ -53,7 +53,7 @@ test('every open, rename and unlink fails twice: the device starts, writes, join
     expect(failures()).toMatch(call)
 })
 
-test('an outbox that stays busy rejects writes without calling them kept, and takes them again later', async () => {
+test('an outbox that stays busy rejects writes without reporting them as saved, and accepts them again later', async () => {
   const { device, hold, release, status, write } = deviceWithBusyFiles('outbox')
   await device.start()
   hold(['rename'], 'outbox/outbox/')

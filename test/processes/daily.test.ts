@@ -78,7 +78,7 @@ test('a day’s note is found again, restored from the trash, and gets a new id 
   }
 })
 
-test('a note that is named after the date is that day’s note, and bad dates are refused', async () => {
+test('a note that is named after the date is that day’s note, and bad dates are rejected', async () => {
   const id = await create({ title: '2023-09-12', notebook: 'Journal' })
   expect(await day(laptop, { date: '2023-09-12' })).toMatchObject({ status: 200, body: { id } })
   for (const bad of [{ date: '2026-02-30' }, { time: '25:00' }, { day: 'today' }]) {

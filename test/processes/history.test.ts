@@ -215,7 +215,7 @@ test('while a majority is stopped writes are saved here, and all is there when i
   }
 })
 
-test('every version says who made it and when, and comes back as a new one', async () => {
+test('every version has its author and time, and restoring it makes a new version', async () => {
   const [first, second, third] = group.devices as [HeadlessDevice, HeadlessDevice, HeadlessDevice]
   const note = await create(first, 'v1')
   const path = `/v1/notes/${note.id}`
@@ -310,7 +310,7 @@ test('versions needed by an unreviewed conflict are kept until it is reviewed', 
   expect(await first.call('DELETE', `${path}/history?before=2`)).toMatchObject({ status: 200 })
 })
 
-test('versions survive a kill, far beyond what the note itself remembers', async () => {
+test('versions survive a kill, far beyond the note’s ring of recent changes', async () => {
   const [first, second] = group.devices as [HeadlessDevice, HeadlessDevice]
   const note = await create(first, '0')
   const path = `/v1/notes/${note.id}`

@@ -113,7 +113,7 @@ testOnLinux(
   },
 )
 
-test('the doctor says of a member that was killed that Quire is not open there', async () => {
+test('the doctor reports that Quire is not running on a killed member', async () => {
   await joiner.end('SIGKILL')
   await until('it to be missed', async () => {
     const { body } = await member.call<StatusBody>('GET', '/v1/status')

@@ -91,7 +91,7 @@ async function responses(): Promise<void> {
   expect(status).toBe(200)
 }
 
-test('no request to the local API ends the process, also when its client is gone before the answer', async () => {
+test('no request to the local API ends the process, even if its client disconnects before the response', async () => {
   const api = portOf(device.ready.api)
   const host = `${api.host}:${api.port}`
   let sent = 0
@@ -106,7 +106,7 @@ test('no request to the local API ends the process, also when its client is gone
   await responses()
 })
 
-test('an upgrade that is refused gets an answer, and its connection is closed whatever the client does', async () => {
+test('an upgrade that is rejected gets an answer, and its connection is closed whatever the client does', async () => {
   const api = portOf(device.ready.api)
   const socket = await plain(api)
   const lines = ['GET // HTTP/1.1', `Host: ${api.host}:${api.port}`, ...upgrade, '', '']

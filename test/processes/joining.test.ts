@@ -117,7 +117,7 @@ for (const [step, isThere] of [
   })
 }
 
-test('two devices that type each other’s code end in one group, or are both refused and can try again', async () => {
+test('two devices that type each other’s code end in one group, or are both rejected and can try again', async () => {
   const [one, other] = (await started('Laptop', 'NAS')) as [HeadlessDevice, HeadlessDevice]
   await write(one, 'of the laptop')
   await write(other, 'of the NAS')

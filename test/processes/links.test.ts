@@ -105,7 +105,7 @@ test.each(renames)('rename %s', async (_title, before, to, after) => {
   expect(await targets(ids['Home.md'])).toEqual(Array(linked).fill(`${to}.md`))
 })
 
-test('a taken or invalid name is refused, and nothing changes', async () => {
+test('a taken or invalid name is rejected, and nothing changes', async () => {
   const vault = { 'Work/A.md': '[[B]]\n', 'Work/B.md': 'b\n' }
   const ids = await given(vault)
   const taken = await rename(ids['Work/B.md'], 'a')

@@ -180,7 +180,7 @@ test('a put with an old base is merged, never an overwriting', async () => {
   })
 })
 
-test('a linearizable read of a group of one answers', async () => {
+test('a linearizable read succeeds in a group of one', async () => {
   const { id } = await newNote('read me')
   expect(await device.call('GET', `/v1/notes/${id}?read=linearizable`)).toMatchObject({
     status: 200,
@@ -207,7 +207,7 @@ test('lists are paged', async () => {
   expect(seen.size).toBe(5)
 })
 
-test('a body of 8 MiB is taken and comes back whole; one byte more in one edit is 413', async () => {
+test('a body of 8 MiB is accepted and read back whole; one byte more in one edit is 413', async () => {
   const limit = 8 * 1024 * 1024
   const largest = 'x'.repeat(limit - 1).concat('\n')
   const { status, body } = await device.call<Written>('POST', '/v1/notes?wait=30000', {
@@ -282,7 +282,7 @@ test('a foreign Origin or Host is 403 on every call and on the page, whatever th
   }
 })
 
-test('malformed bodies are refused with a title and a reason, and nothing is changed', async () => {
+test('malformed bodies are rejected with a title and a reason, and nothing is changed', async () => {
   const { id } = await newNote('stay')
   const before = await device.call('GET', '/v1/notes')
   const bodies = [
@@ -334,7 +334,7 @@ test('malformed bodies are refused with a title and a reason, and nothing is cha
   expect(await device.call('GET', '/v1/notes')).toEqual(before)
 })
 
-test('the reason names the field, also where a call takes one of two shapes', async () => {
+test('the reason names the field, also for a call that accepts two forms', async () => {
   const { id } = await newNote('named')
   for (const [body, field] of [
     [{ tags: null }, 'tags'],
@@ -399,7 +399,7 @@ test('an unknown path is 404, and an unsupported method is 405 with the allowed 
   }
 })
 
-test('changes that do not fit the text are 422, and a revision that never was is refused', async () => {
+test('changes that do not fit the text are 422, and an unknown revision is rejected', async () => {
   const { id } = await newNote('a🎈b')
   for (const changes of [[3], [5], [4, [1]], [[5]], [2, [1], 1], [2, [0, 'x'], 2]]) {
     const response = await device.call('PATCH', `/v1/notes/${id}`, { baseRev: 1, changes })

@@ -103,7 +103,7 @@ test('a link by a former name is written with the note’s path, and the note ke
   await soon(async () => (await noteOf(tools)).body).toBe('Now in the [[Shed]].\n')
 })
 
-test('while the disk is away the status says so; then both sides merge, and a changed file saves its note', async () => {
+test('the status reports a missing disk; when it returns both sides merge, and a changed file saves its note', async () => {
   const [plan, old] = [
     await create('Meeting', 'On Friday.\n\nBring tea.\n'),
     await create('Old', 'Old\n'),

@@ -37,7 +37,7 @@ test('a device that quits with unsynced edits reports them, keeps them, and sync
   })
 })
 
-test('while the leader is stopped nobody is added: 409, and the same code is good afterwards', async () => {
+test('adding a device while the leader is stopped is 409, and the same code works afterwards', async () => {
   const leader = await leaderOf(group.devices)
   const other = leader === group.device(0) ? group.device(1) : group.device(0)
   const nas = await new HeadlessDevice('NAS', join(other.dataDir, '../NAS')).start()

@@ -206,7 +206,7 @@ for (const isMixed of [false, true]) {
     })
 
     if (!isMixed) return
-    test('what the released app wrote offline follows a rename, and its update loses nothing', async () => {
+    test('offline edits of the released app follow a rename, and updating that app loses nothing', async () => {
       const [a, old, c] = group.devices
       await stop(a, c)
       await writeOffline(old, 'POST', '/v1/notes', { body: 'From old', notebook: 'Home/Bills' })

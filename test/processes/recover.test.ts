@@ -30,7 +30,7 @@ const textAt = async (device: HeadlessDevice, id: string): Promise<string> =>
   (await device.call<{ body: string }>('GET', `/v1/notes/${id}`)).body.body
 const present = ({ members }: StatusBody) => members.filter(({ removed }) => !removed)
 
-test('two of three are destroyed: the third goes on with its copy, and an old member that turns up again brings what it had', async () => {
+test('after two of three are destroyed the third recovers, and a returning old member migrates its notes', async () => {
   const [laptop, desktop, nas] = [0, 1, 2].map((at) => group.device(at)) as [
     HeadlessDevice,
     HeadlessDevice,

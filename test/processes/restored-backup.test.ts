@@ -68,7 +68,7 @@ test('of three devices one is restored from a backup: the others stop counting i
   ).toEqual(['Desktop', 'Laptop', 'NAS'])
 })
 
-test('of two devices one is restored from a backup: the other one says to recover, and that works', async () => {
+test('when one of two devices is restored from a backup, the other advises Recover, and it works', async () => {
   const { first, last, id, newest } = await restored('Laptop', 'NAS')
   await until('it says so', async () =>
     /older copy.*Recover/.test((await statusOf(first)).sentence),
@@ -83,7 +83,7 @@ test('of two devices one is restored from a backup: the other one says to recove
   expect(body.notes).toHaveLength(1)
 })
 
-test('a restored device knows after a restart that it was refused, and so does the device that refused it', async () => {
+test('a restored device knows after a restart that it was rejected, and so does the device that rejected it', async () => {
   const { first, last } = await restored('Laptop', 'Desktop')
   const refusal = 'reconnected with an older copy'
   await until('it is refused', async () => (await statusOf(first)).sentence.includes(refusal))

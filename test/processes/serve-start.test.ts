@@ -24,7 +24,7 @@ test('a second start on the same data directory fails with a clear error, and th
   expect((await device.call('GET', '/v1/status')).status).toBe(200)
 })
 
-test('a port that is taken is named, in one line, and the directory is free again', async () => {
+test('a port in use is reported in one line, and the directory is released', async () => {
   const dir = join(folder, 'no-port')
   const port = new URL(device.ready.api).port
   const second = new HeadlessDevice('Second', dir, ['--api-port', port])

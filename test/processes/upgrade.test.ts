@@ -189,7 +189,7 @@ test('converted devices that were used separately keep the versions and deletion
   ])
 })
 
-test('a directory that 7101224 is running on is not converted, and that release opens the files that are kept aside', async (context) => {
+test('a directory that 7101224 is running on is not converted, and that release opens the archived files', async (context) => {
   const program = await releaseOrSkip(context, '7101224')
   const old = await start('Old', { program })
   await expect(new HeadlessDevice('Old', old.dataDir).start()).rejects.toThrow('in use')
@@ -204,7 +204,7 @@ test('a directory that 7101224 is running on is not converted, and that release 
   expect((await observe(back)).map(({ text }) => text)).toEqual(['still here'])
 })
 
-test('pairing with 7101224 is refused in every role, names the device to update, and changes no group', async (context) => {
+test('pairing with 7101224 is rejected in every role, names the device to update, and changes no group', async (context) => {
   const program = await releaseOrSkip(context, '7101224')
   const [old, current] = await Promise.all([start('Old', { program }), start('Current')])
   await Promise.all(devices.map((device) => create(device, { body: device.name })))

@@ -63,7 +63,7 @@ test(`${notes} notes go in and come out byte for byte, and in again changes noth
   expect(await send(exported)).toMatchObject({ imported: 0, unchanged: notes, refused: [] })
 }, 600_000)
 
-test('a small zip that unpacks to very much asks first', async () => {
+test('a small zip that unpacks to a huge size needs confirmation', async () => {
   const data = Buffer.alloc(8 * 2 ** 20)
   const files = Array.from({ length: 9 }, (_, at) => ({ name: `${at}.bin`, data, isPacked: true }))
   const authorization = `Bearer ${device.apiFile().token}`

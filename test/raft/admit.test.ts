@@ -38,7 +38,7 @@ test('[B6] classifies local messages and responses', () => {
 })
 
 test.each(messageTypes)(
-  '[B6] an empty %s crashes nobody, and is refused if it is local',
+  '[B6] an empty %s causes no crash, and is rejected if it is local',
   (type) => {
     const member = new Member({ entries: entriesOf(1, 1), hardState: { term: 1, commit: 1 } })
     const stepped = member.step(newMessage(type, {}) as Message)
@@ -58,7 +58,7 @@ test.each([appendThread, applyThread])(
   },
 )
 
-test('[B6] the answer of a member that is not in the configuration is refused', () => {
+test('[B6] a response from a member outside the configuration is rejected', () => {
   const member = leaderOf()
   const response = { to: 1n, term: 1, index: 1 }
   expect(member.step(message('MsgAppResp', 9n, response))).toMatchObject({
@@ -84,18 +84,18 @@ describe('an invalid message is rejected with a reason and changes nothing', () 
       message('MsgApp', 2n, { term: 5, entries: [entryOf(5, 1), entryOf(5, 3)] }),
     ],
     ['a gap before the entries', message('MsgApp', 2n, { term: 5, entries: entriesOf(2, 5) })],
-    ['a term that goes down', message('MsgApp', 2n, { term: 5, entries: entriesOf(1, 3, 2) })],
-    ['an entry of the future', message('MsgApp', 2n, { term: 5, entries: entriesOf(1, 6) })],
+    ['a decreasing term', message('MsgApp', 2n, { term: 5, entries: entriesOf(1, 3, 2) })],
+    ['an entry of a future term', message('MsgApp', 2n, { term: 5, entries: entriesOf(1, 6) })],
     [
       'a group without voters',
       message('MsgSnap', 2n, { term: 5, snapshot: snapshotOf(5, 9, onlyLearners) }),
     ],
     [
-      'a group that everybody is leaving',
+      'a joint configuration with only outgoing voters',
       message('MsgSnap', 2n, { term: 5, snapshot: snapshotOf(5, 9, allLeaving) }),
     ],
     [
-      'a voter that is nobody',
+      'a voter with id 0',
       message('MsgSnap', 2n, { term: 5, snapshot: snapshotOf(5, 9, votersAlone(0n, 1n)) }),
     ],
     [

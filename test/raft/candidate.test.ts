@@ -39,7 +39,7 @@ test('[B14] only the first vote of each member counts', () => {
   expect(member.role).toBe('leader')
 })
 
-test('[B14] a majority of refusals makes a follower of the same term', () => {
+test('[B14] a majority of rejections makes a candidate a follower of the same term', () => {
   const member = candidate()
   for (const from of [2n, 3n, 4n]) member.receive(vote(from, true))
   expect([member.role, member.term, member.vote]).toEqual(['follower', 1, 1n])

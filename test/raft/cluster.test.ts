@@ -53,7 +53,7 @@ test('[B91] five members make progress under proposals', () => {
   expectOneLog(group, texts)
 })
 
-test('[B91] a majority is restarted with what it has written, and nothing is lost', () => {
+test('[B91] a majority restarts from its written state, and nothing is lost', () => {
   const group = newGroup(2)
   const before = textsOf(30, 'before')
   proposeAll(group, before)

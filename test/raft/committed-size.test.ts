@@ -35,7 +35,7 @@ test('[B46] without its own limit, the apply batch is limited to the message siz
   expect(namesOf(member.node.ready().committedEntries)).toBe('1/1')
 })
 
-test('[B46] with asynchronous writes the limit spans everything that is not yet said to be applied', () => {
+test('[B46] with asynchronous writes the limit covers all entries not yet reported as applied', () => {
   const config = { maxCommittedSizePerReady: 3 * one, asyncStorageWrites: true }
   const member = new Member({ entries, hardState: { term: 1, commit: 6 }, config })
   const asked: Message[] = []
@@ -67,9 +67,9 @@ class CarelessStorage extends MemoryStorage {
 }
 
 test.each<[string, (given: readonly Entry[]) => readonly Entry[]]>([
-  ['more than it is asked for', (given) => given],
+  ['more than requested', (given) => given],
   ['fewer than fit', (given) => given.slice(0, 1)],
-])('[B47] a storage that hands out %s makes nobody skip or repeat an entry', (_, give) => {
+])('[B47] a storage that returns %s causes no skipped or repeated entry', (_, give) => {
   const member = new Member({
     confState: votersAlone(1n),
     entries: [...entries, entryOf(1, 7)],
@@ -97,7 +97,7 @@ test.each<[string, (given: readonly Entry[]) => readonly Entry[]]>([
   expect(appliedIndexes).toEqual([1, 2, 3, 4, 5, 6, 7, 8])
 })
 
-test('[B48] before a campaign, what is not applied is searched for changes a page at a time', () => {
+test('[B48] before a campaign, unapplied entries are searched for changes a page at a time', () => {
   const seen: number[] = []
   class CountingStorage extends MemoryStorage {
     override entries(low: number, high: number, sizeMax: number) {

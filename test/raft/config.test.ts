@@ -35,7 +35,7 @@ test.each<[keyof Config, Partial<Config>]>([
   ['maxSizePerMsg', { maxSizePerMsg: -1 }],
   ['maxUncommittedEntriesSize', { maxUncommittedEntriesSize: -1 }],
   ['applied', { applied: Number.NaN }],
-])('[B25] refuses a wrong %s: %o', (field, wrong) => {
+])('[B25] rejects a wrong %s: %o', (field, wrong) => {
   const config = { ...least, ...wrong }
   const settings = settingsOf(config)
   if (settings.ok) throw new Error('it was taken')

@@ -106,7 +106,7 @@ test.each<[VoteRequestType, boolean, string]>([
   expect(member.role).toBe(role)
 })
 
-test('[B12] a refused vote puts off nothing', () => {
+test('[B12] a rejected vote does not delay the election timeout', () => {
   const member = new Member({ entries: entriesOf(1, 1), hardState: { term: 1 } })
   member.tick(electionTick - 1)
   expect(isGranted(member.receive(request('MsgVote', 1, 0, 0)))).toBe(false)
@@ -115,7 +115,7 @@ test('[B12] a refused vote puts off nothing', () => {
   expect(member.role).toBe('candidate')
 })
 
-test('[B13] a pre-vote is given in the term that was asked about, a refusal carries our own', () => {
+test('[B13] a pre-vote grant carries the requested term, and a rejection carries our own', () => {
   const member = new Member({ hardState: { term: 3 }, entries: entriesOf(1, 3) })
   expect(member.receive(request('MsgPreVote', 7, 3, 1))).toMatchObject([{ term: 7, reject: false }])
   expect(member.receive(request('MsgPreVote', 7, 2, 9))).toMatchObject([{ term: 3, reject: true }])
@@ -227,7 +227,7 @@ describe('[B24] while the lease of a leader lasts', () => {
     expect([leader.role, leader.term]).toEqual(['leader', 1])
   })
 
-  test('a vote for a candidate that is told to take over is given all the same', () => {
+  test('a vote for the target of a transfer is granted despite the lease', () => {
     const told = { ...request('MsgVote', 9, 9, 9), context: transferContext }
     expect(isGranted(follower(0).receive(told as Message))).toBe(true)
     const other = { ...told, context: new TextEncoder().encode('CampaignTransfex') }

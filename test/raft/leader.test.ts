@@ -105,7 +105,7 @@ test('[B23] a member that was just added does not depose the leader, but its sil
   expect(leader.role).toBe('follower')
 })
 
-describe('[B34] the answer to a heartbeat', () => {
+describe('[B34] a heartbeat response', () => {
   test('triggers an append to a lagging peer each time', () => {
     const leader = leaderOf()
     leader.propose('more')
@@ -186,7 +186,7 @@ describe('[B36] the commit index', () => {
     expect(appendsTo(3n, sent)).toMatchObject([{ commit: 1, entries: [] }])
   })
 
-  test('is not sent again to a peer that was told', () => {
+  test('is not sent again to a peer that already got it', () => {
     const leader = settledLeader()
     leader.propose('x')
     leader.receive(acknowledge(2n, 2)) // commits; both are told

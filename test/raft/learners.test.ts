@@ -9,7 +9,7 @@ function learner(): Member {
   return new Member({ id: 3n, confState: withLearner, hardState: { term: 1 } })
 }
 
-test('[B77] a learner does not campaign, whatever asks it to', () => {
+test('[B77] a learner does not campaign, whatever the trigger', () => {
   const member = learner()
   expect(member.tick(5 * electionTick)).toEqual([])
   expect(member.campaign()).toEqual([])
@@ -17,7 +17,7 @@ test('[B77] a learner does not campaign, whatever asks it to', () => {
   expect([member.role, member.term]).toEqual(['follower', 1])
 })
 
-test('[B77] a learner answers votes: it may be a voter by now and not know', () => {
+test('[B77] a learner responds to vote requests, because it may have been promoted unknowingly', () => {
   const request = { to: 3n, term: 2, index: 9, logTerm: 1 }
   const member = learner()
   expect(member.receive(message('MsgVote', 2n, request))).toMatchObject([
@@ -37,7 +37,7 @@ test('[B77] a learner gets the log and applies it', () => {
   expect(group.member(3n).log).toBe(group.member(1n).log)
 })
 
-test('[B77] a learner gets a snapshot when the log is gone', () => {
+test('[B77] a learner gets a snapshot when the log is compacted', () => {
   const group = new Group({ confState: withLearner })
   group.isolate(3n)
   group.elect(1n)

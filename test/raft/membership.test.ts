@@ -70,7 +70,7 @@ describe('[B70] a proposed change', () => {
     expect(lastEntry(leader)).toMatchObject({ type: 'EntryConfChange', index: 5 })
   })
 
-  test('waits for the one before it to be applied; its place is taken by an empty entry', () => {
+  test('is replaced by an empty entry until the previous one is applied', () => {
     const leader = alone(votersAlone(1n, 2n))
     leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.node.proposeConfChange(changeOf(auto, add(3n)))
@@ -152,7 +152,7 @@ describe('[B71] a joint configuration that leaves by itself', () => {
     expect(left).toMatchObject({ type: 'EntryConfChangeV2', index: 3, data: null })
   })
 
-  test('waits while leadership is handed over, and is asked for again', () => {
+  test('waits during a leadership transfer, and is proposed again', () => {
     const leader = leaderOf({ confState: votersAlone(1n, 2n, 3n) })
     leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.node.proposeConfChange(changeOf(implicit, remove(3n)))
@@ -167,7 +167,7 @@ describe('[B71] a joint configuration that leaves by itself', () => {
     expect(lastEntry(leader)).toMatchObject({ type: 'EntryConfChangeV2', index: 4, data: null })
   })
 
-  test('is left once, however many entries are applied on the way there', () => {
+  test('is left once, however many entries are applied meanwhile', () => {
     const next = new Member({
       confState: { ...votersAlone(1n, 2n), votersOutgoing: [1n, 3n], autoLeave: true },
       entries: entriesOf(1, 1, 1, 1),
@@ -181,7 +181,7 @@ describe('[B71] a joint configuration that leaves by itself', () => {
     expect([next.applied.length, next.log]).toEqual([4, '1/1 1/2 1/3 2/4 2/5'])
   })
 
-  test('is left by whoever leads next', () => {
+  test('is left by the next leader', () => {
     const confState = { ...votersAlone(1n, 2n), votersOutgoing: [1n, 3n], autoLeave: true }
     const next = new Member({ confState })
     next.campaign()
@@ -201,12 +201,12 @@ test.each<[string, ConfChangeV2, object]>([
     { ...votersAlone(1n, 2n), learners: [3n], votersOutgoing: [1n], autoLeave: true },
   ],
   [
-    'one change may be asked to be joint',
+    'one change may be made joint',
     changeOf(implicit, add(2n)),
     { ...votersAlone(1n, 2n), votersOutgoing: [1n], autoLeave: true },
   ],
   [
-    'and to stay so until it is left explicitly',
+    'an explicit joint change stays until it is left',
     changeOf(explicit, add(2n)),
     { ...votersAlone(1n, 2n), votersOutgoing: [1n] },
   ],
@@ -290,7 +290,7 @@ describe('[B75] a change that is applied', () => {
     expect(told.map(({ to }) => to)).toEqual([2n, 3n])
   })
 
-  test('has new members probed at once, and nobody sent an empty message', () => {
+  test('probes new members at once, and sends no empty message to the others', () => {
     const leader = leaderOf({ confState: votersAlone(1n, 2n) })
     leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.work()
@@ -308,13 +308,13 @@ describe('[B78] a leader that a change removes or demotes', () => {
     ['made a learner', v1('ConfChangeAddLearnerNode', 1n)],
   ]
 
-  test.each(gone)('steps down when it is %s, if told to', (_, change) => {
+  test.each(gone)('steps down when it is %s, if configured to', (_, change) => {
     const leader = leaderOf({ config: { stepDownOnRemoval: true } })
     leader.node.applyConfChange(change)
     expect([leader.role, leader.term, leader.lead]).toEqual(['follower', 1, 0n])
   })
 
-  test.each(gone)('leads on when it is %s and not told to', (_, change) => {
+  test.each(gone)('keeps leading when it is %s, unless configured to step down', (_, change) => {
     const leader = leaderOf()
     leader.node.applyConfChange(change)
     expect(leader.role).toBe('leader')
@@ -322,7 +322,7 @@ describe('[B78] a leader that a change removes or demotes', () => {
     expect(beats.map(({ to }) => to)).toEqual([2n, 3n])
   })
 
-  test('takes no proposals once it is removed', () => {
+  test('accepts no proposals once it is removed', () => {
     const leader = leaderOf()
     leader.node.applyConfChange(v1('ConfChangeRemoveNode', 1n))
     expect(leader.node.propose(Uint8Array.of(1))).toMatchObject({

@@ -129,7 +129,7 @@ test('[B61] stopping is idempotent, ends the stream, and there is no status afte
   for await (const ready of alone.node.ready()) expect(ready).toBe('nothing more')
 })
 
-test('[B61] ticks that nobody works off are kept up to a bound, then dropped with a warning: no burst after a sleep', async () => {
+test('[B61] unprocessed ticks queue up to a bound and are then dropped with a warning, so a sleep causes no burst', async () => {
   const { node, lines } = nodeOf([1n, 2n])
   for (let n = 0; n < ticksWaitingMax; n++) node.tick()
   expect(lines.filter((line) => line.includes('tick missed'))).toEqual([])

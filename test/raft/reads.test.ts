@@ -101,7 +101,7 @@ describe('[B83] a read at a leader', () => {
     }
   })
 
-  test.each([0, 2])('a follower takes an answer with one entry, not one with %i', (count) => {
+  test.each([0, 2])('a follower accepts a response with one entry, not one with %i', (count) => {
     const follower = new Member()
     const entries = Array.from({ length: count }, () => entryOf(0, 0, 'x'))
     const response = message('MsgReadIndexResp', 2n, { to: 1n, term: 1, index: 5, entries })
@@ -198,7 +198,7 @@ describe('[B85] confirmations', () => {
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
-  test('are not taken back by an older one that comes late', () => {
+  test('are not undone by an older one that arrives late', () => {
     const leader = committedLeader({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
     const [older, newer] = [params(leader, 'a'), params(leader, 'b')]
     for (const beat of [newer[0], older[0], newer[1]]) leader.receive(responseTo(beat))
@@ -270,7 +270,7 @@ describe('[B85] confirmations', () => {
     },
   )
 
-  test('that are lost are asked for again with the next heartbeat', () => {
+  test('that are lost are requested again with the next heartbeat', () => {
     const leader = committedLeader()
     const [beat] = params(leader, 'a')
     const again = leader.tick().filter(({ type }) => type === 'MsgHeartbeat')

@@ -111,7 +111,7 @@ test('[B57] after a restart from a snapshot a Ready holds the entries after it',
   expect(member.node.ready().committedEntries).toEqual(entries.slice(0, 1))
 })
 
-test('[B57] what was applied before a restart is not handed out again', () => {
+test('[B57] entries applied before a restart are not handed out again', () => {
   const entries = entriesOf(1, 1, 1, 1)
   const config = { applied: 1 }
   const member = new Member({ entries, hardState: { term: 1, commit: 3 }, config })
@@ -138,7 +138,7 @@ describe('[B58] reported only once', () => {
     expect(member.node.ready().softState).toBeNull()
   })
 
-  test('the answers to reads', () => {
+  test('read results', () => {
     const member = leaderOf({ confState: alone })
     const asked = Uint8Array.of(1, 2, 3)
     member.node.readIndex(asked)
@@ -162,7 +162,7 @@ describe('[B62] with asynchronous storage writes', () => {
       message('MsgApp', 2n, { to: 1n, term: 1, entries: entriesOf(1, 1) }),
       'MsgAppResp',
     ],
-    ['a refused append', message('MsgApp', 2n, { to: 1n, term: 1, index: 9 }), 'MsgAppResp'],
+    ['a rejected append', message('MsgApp', 2n, { to: 1n, term: 1, index: 9 }), 'MsgAppResp'],
     ['a vote', message('MsgVote', 2n, { to: 1n, term: 1 }), 'MsgVoteResp'],
     ['a pre-vote', message('MsgPreVote', 2n, { to: 1n, term: 1 }), 'MsgPreVoteResp'],
   ])('%s waits for the disk', (_, received, type) => {
@@ -173,7 +173,7 @@ describe('[B62] with asynchronous storage writes', () => {
     expect(messages[0]?.responses[0]).toMatchObject({ type, to: 2n })
   })
 
-  test('a refused vote waits as well', () => {
+  test('a rejected vote waits as well', () => {
     const member = new Member({ config, entries: entriesOf(1, 5), hardState: { term: 5 } })
     member.step(message('MsgVote', 2n, { to: 1n, term: 6, logTerm: 1, index: 1 }))
     member.step(message('MsgPreVote', 3n, { to: 1n, term: 7, logTerm: 1, index: 1 }))

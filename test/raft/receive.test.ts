@@ -31,21 +31,21 @@ test('[B29] an append below the commit index is ignored and answered with the co
 test.each<[string, number, number]>([
   ['of another term', 3, 2],
   ['that is not there', 5, 5],
-])('[B29] an append behind an entry %s is refused', (_, index, logTerm) => {
+])('[B29] an append after an entry %s is rejected', (_, index, logTerm) => {
   const member = follower([1, 2, 3])
   const received = append({ index, logTerm, entries: entriesOf(index + 1, 5), commit: 9 })
   expect(responseTo(member, received)).toMatchObject({ index, reject: true })
   expect([member.log, member.commit]).toEqual(['1/1 2/2 3/3', 0])
 })
 
-test('[B29] a conflicting suffix gives way to the leader’s, and the answer names the last new entry', () => {
+test('[B29] a conflicting suffix is replaced by the leader’s, and the response names the last new entry', () => {
   const member = follower([1, 2, 2, 2])
   const received = append({ index: 2, logTerm: 2, entries: entriesOf(3, 5), commit: 9 })
   expect(responseTo(member, received)).toEqual({ index: 3, reject: false })
   expect([member.log, member.commit]).toEqual(['1/1 2/2 5/3', 3])
 })
 
-test('[B29] the commit index follows no further than what the append proved to agree', () => {
+test('[B29] the commit index advances only as far as the append proved a match', () => {
   const member = follower([1, 2, 2, 2])
   responseTo(member, append({ index: 2, logTerm: 2, commit: 4 }))
   expect(member.commit).toBe(2)
@@ -72,16 +72,13 @@ test.each<[readonly number[], number, number, number, number]>([
   [[1, 2, 2], 2, 3, 2, 2],
   [[4, 4], 2, 3, 0, 0],
   [[], 3, 2, 0, 0],
-])(
-  '[B31] a log of terms %s refuses an append behind %i of term %i with a hint',
-  (terms, ...row) => {
-    const [index, logTerm, rejectHint, hintTerm] = row
-    const response = responseTo(follower(terms), append({ index, logTerm }))
-    expect(response).toEqual({ index, reject: true, rejectHint, logTerm: hintTerm })
-  },
-)
+])('[B31] a log of terms %s rejects an append after %i of term %i with a hint', (terms, ...row) => {
+  const [index, logTerm, rejectHint, hintTerm] = row
+  const response = responseTo(follower(terms), append({ index, logTerm }))
+  expect(response).toEqual({ index, reject: true, rejectHint, logTerm: hintTerm })
+})
 
-test('[B31] where its log is compacted the follower says so with term 0', () => {
+test('[B31] a follower hints term 0 where its log is compacted', () => {
   const member = new Member({
     after: { term: 4, index: 5 },
     entries: entriesOf(6, 4),

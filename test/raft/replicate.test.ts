@@ -114,25 +114,28 @@ test.each<[string, readonly number[], readonly number[], number, number]>([
   ['three of five, the second best counts', [2, 1, 1, 0], [1, 1], 1, 1],
   ['two of four', [2, 0, 0], [1, 1], 1, 0],
   ['three of four', [2, 1, 0], [1, 1], 1, 1],
-])('[B27] with an entry on %s, a leader commits what a quorum has of its own term', (...row) => {
-  const [, matches, terms, term, commit] = row
-  const ids = [1n, 2n, 3n, 4n, 5n].slice(0, matches.length + 1)
-  // It leads since the entries of its term; the empty one that it begins with is the last of those.
-  const before = terms.slice(0, -1)
-  const last = terms.at(-1) ?? 0
-  const isOwn = last === term
-  const leader = new Member({
-    confState: votersAlone(...ids),
-    entries: entriesOf(1, ...(isOwn ? before : terms)),
-    hardState: { term: term - 1 },
-    config: { maxSizePerMsg: 0 },
-  })
-  elect(leader)
-  matches.forEach((match, position) => {
-    if (match > 0) leader.receive(acked(match, BigInt(position + 2), term))
-  })
-  expect(leader.commit).toBe(commit)
-})
+])(
+  '[B27] with an entry on %s, a leader commits entries of its own term that a quorum has',
+  (...row) => {
+    const [, matches, terms, term, commit] = row
+    const ids = [1n, 2n, 3n, 4n, 5n].slice(0, matches.length + 1)
+    // It leads since the entries of its term; the empty one that it begins with is the last of those.
+    const before = terms.slice(0, -1)
+    const last = terms.at(-1) ?? 0
+    const isOwn = last === term
+    const leader = new Member({
+      confState: votersAlone(...ids),
+      entries: entriesOf(1, ...(isOwn ? before : terms)),
+      hardState: { term: term - 1 },
+      config: { maxSizePerMsg: 0 },
+    })
+    elect(leader)
+    matches.forEach((match, position) => {
+      if (match > 0) leader.receive(acked(match, BigInt(position + 2), term))
+    })
+    expect(leader.commit).toBe(commit)
+  },
+)
 
 test('[B32] a stale rejection does not move a peer back', () => {
   const leader = replicating()
@@ -199,7 +202,7 @@ test('[B37] a probed peer that acknowledges is sent the rest and replicates', ()
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'replicate', match: 1, next: 3 })
 })
 
-test('[B38] a replicating peer is sent ahead of its answers, up to the number of appends in flight', () => {
+test('[B38] appends to a replicating peer are pipelined, up to the in-flight limit', () => {
   const leader = replicating({ config: { maxInflightMsgs: 3 } })
   const sent = ['a', 'b', 'c', 'd', 'e'].flatMap((text) => leader.propose(text))
   expect(appendsTo(sent, 2n)).toEqual(['1/2', '1/3', '1/4'])
@@ -252,7 +255,7 @@ test.each<[string, MemberOptions['config'], readonly string[]]>([
   },
 )
 
-test('[B39] with the window full, each heartbeat’s answer lets one empty append go and nothing else', () => {
+test('[B39] with the window full, each heartbeat response releases only one empty append', () => {
   const leader = replicating({ config: { maxInflightMsgs: 2 } })
   for (const text of ['a', 'b', 'c']) leader.propose(text)
   const response = message('MsgHeartbeatResp', 2n, { to: 1n, term: 1 })
@@ -309,7 +312,7 @@ test('[B42] only entry data counts toward the in-flight byte limit', () => {
   expect(progressOf(leader, 2n).inflights.bytes).toBe(10)
 })
 
-test('[B43] a peer that could not be reached is probed again from what it is known to have', () => {
+test('[B43] an unreachable peer is probed again from its match index', () => {
   const leader = replicating()
   for (const text of ['a', 'b']) leader.propose(text)
   leader.node.reportUnreachable(2n)

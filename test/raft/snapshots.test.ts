@@ -20,7 +20,7 @@ function progressOf(member: Member, id: NodeId): Progress {
   return progress
 }
 
-test('[B63] a snapshot at or before the commit index is not taken, and the commit index is the answer', () => {
+test('[B63] a snapshot at or before the commit index is ignored, and the response is the commit index', () => {
   for (const index of [1, 2]) {
     const member = new Member({ entries: entriesOf(1, 1, 2, 3), hardState: { term: 3, commit: 2 } })
     const responses = member.receive(snapMessage(snapshotOf(9, index)))
@@ -29,7 +29,7 @@ test('[B63] a snapshot at or before the commit index is not taken, and the commi
   }
 })
 
-test('[B63] of a snapshot that is all in the log, only the commit index is taken, and the log stays', () => {
+test('[B63] a snapshot that the log already covers only advances the commit index', () => {
   const member = new Member({ entries: entriesOf(1, 1, 2, 3), hardState: { term: 3, commit: 1 } })
   const responses = member.receive(snapMessage(snapshotOf(2, 2)))
   expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 2, reject: false }])
@@ -37,7 +37,7 @@ test('[B63] of a snapshot that is all in the log, only the commit index is taken
   expect(member.logger.said('fast-forwarded commit to snapshot [index: 2, term: 2]')).toBe(true)
 })
 
-test('[B63] any other snapshot replaces the log, and its index is the answer', () => {
+test('[B63] any other snapshot replaces the log, and the response is its index', () => {
   const member = new Member({ entries: entriesOf(1, 1, 2, 3), hardState: { term: 3, commit: 1 } })
   const snapshot = snapshotOf(4, 3, votersAlone(1n, 2n))
   const responses = member.receive(snapMessage(snapshot))
@@ -59,7 +59,7 @@ const memberships: readonly [string, Partial<ConfState>, string][] = [
 ]
 
 test.each(memberships)(
-  '[B64] a snapshot is taken by %s in it, with its configuration',
+  '[B64] a snapshot is accepted by %s in it, with its configuration',
   (_, fields, text) => {
     const confState = { ...nobodyElse, ...fields }
     const member = new Member({ hardState: { term: 3 } })
@@ -92,7 +92,7 @@ test('[B64] a snapshot makes a voter a learner, and a learner a voter that campa
   expect(asLearner.role).toBe('candidate')
 })
 
-test('[B65] with a snapshot that is not written yet nobody campaigns', () => {
+test('[B65] a member with an unwritten snapshot does not campaign', () => {
   const member = new Member({ hardState: { term: 3 } })
   member.step(snapMessage(snapshotOf(4, 7, votersAlone(1n))))
   member.node.campaign()
@@ -118,7 +118,7 @@ function rejection(index: number): Message {
   return message('MsgAppResp', 2n, { to: 1n, term: 2, index, reject: true, rejectHint: 0 })
 }
 
-test('[B66] a peer that needs what is gone is sent the snapshot, and then nothing', () => {
+test('[B66] a peer that needs compacted entries is sent the snapshot, and then nothing', () => {
   const leader = compactedLeader()
   const sent = leader.receive(rejection(11))
   expect(sent).toMatchObject([{ type: 'MsgSnap', to: 2n, snapshot: { metadata: { index: 11 } } }])
@@ -129,7 +129,7 @@ test('[B66] a peer that needs what is gone is sent the snapshot, and then nothin
   expect(leader.tick(3).filter(({ type, to }) => to === 2n && type !== 'MsgHeartbeat')).toEqual([])
 })
 
-test('[B66] a peer whose next entry is gone, though not the one before it, is sent the snapshot too', () => {
+test('[B66] a peer whose next entry is compacted, though the previous one is not, is sent the snapshot too', () => {
   class Holey extends MemoryStorage {
     hole = false
     override entries(low: number, high: number, sizeMax: number) {
@@ -159,7 +159,7 @@ test('[B66] a peer whose next entry is gone, though not the one before it, is se
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'snapshot', pendingSnapshot: 11 })
 })
 
-test('[B66] a peer that was not heard since the last quorum check is sent no snapshot', () => {
+test('[B66] a peer that was inactive since the last quorum check is sent no snapshot', () => {
   const leader = leaderOf({ config: { checkQuorum: true } })
   const ack = (from: NodeId, index: number) =>
     leader.receive(message('MsgAppResp', from, { to: 1n, term: 1, index }))
@@ -310,7 +310,7 @@ test('with asynchronous storage writes, entries applied during a snapshot do not
   expect([applied.length, member.node.basicStatus().applied]).toEqual([1, 7])
 })
 
-test('a snapshot of an impossible configuration is refused and changes nothing', () => {
+test('a snapshot of an impossible configuration is rejected and changes nothing', () => {
   const member = new Member({ hardState: { term: 3 } })
   const confState = { ...votersAlone(1n), learners: [1n] }
   const stepped = member.step(snapMessage(snapshotOf(4, 7, confState)))

@@ -96,7 +96,7 @@ describe.each(roles)('%s', (role) => {
 
 describe.each([{ checkQuorum: true }, { preVote: true }])('with %o', (config) => {
   test.each(['MsgApp', 'MsgHeartbeat'] as const)(
-    '[B4] a %s of an earlier term is answered with our own, and nothing is acknowledged by it',
+    '[B4] a %s of an earlier term gets a response with our term that acknowledges nothing',
     (type) => {
       // The old leader must learn of the term. By then it may lead this one, where an index would count.
       const member = new Member({ entries: entriesOf(1, 1), hardState: { term: 2 }, config })
@@ -131,7 +131,7 @@ test('[B4] a leader that others can no longer hear is deposed by the member it l
   expect([leader.role, leader.term]).toEqual(['follower', 5])
 })
 
-test('[B5] a pre-vote of an earlier term is refused, and told our term', () => {
+test('[B5] a pre-vote of an earlier term is rejected with our term', () => {
   const response = memberAs('follower').receive(received('MsgPreVote', 1, { index: 9, logTerm: 9 }))
   expect(response).toEqual([
     newMessage('MsgPreVoteResp', { to: 2n, from: 1n, term: 2, reject: true }),
@@ -141,7 +141,7 @@ test('[B5] a pre-vote of an earlier term is refused, and told our term', () => {
 describe('an append that was acknowledged in an earlier term', () => {
   const config = { asyncStorageWrites: true }
 
-  test('[B5] does not make entries stable: others may be in their place', () => {
+  test('[B5] does not make entries stable, because they may have been replaced', () => {
     const member = new Member({ config })
     member.step(received('MsgApp', 1, { entries: entriesOf(1, 1) }))
     const responses = member.node.ready().messages.flatMap((each) => each.responses)
@@ -153,7 +153,7 @@ describe('an append that was acknowledged in an earlier term', () => {
     expect(again.find(({ type }) => type === 'MsgStorageAppendResp')).toMatchObject({ index: 1 })
   })
 
-  test('[B5] applies a snapshot all the same: what it holds is committed in any term', () => {
+  test('[B5] still applies a snapshot, whose entries are committed in any term', () => {
     const member = new Member({ config })
     member.step(received('MsgSnap', 1, { snapshot: snapshotOf(1, 7) }))
     const responses = member.node.ready().messages.flatMap((each) => each.responses)

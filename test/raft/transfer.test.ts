@@ -50,7 +50,7 @@ describe('[B79] a transfer', () => {
     )
   })
 
-  test('goes on when the target has all of the log, not with its first answer', () => {
+  test('proceeds when the target has the whole log, not at its first response', () => {
     const leader = leaderWithOneBehind()
     leader.propose('one more')
     transfer(leader, 3n)
@@ -84,7 +84,7 @@ describe('[B79] a transfer', () => {
     expect([group.leaders, group.member(3n).storage.snapshotMetadata().index]).toEqual([[3n], 2])
   })
 
-  test('is asked of a follower too, which passes it on in the name of the target', () => {
+  test('can be requested on a follower, which forwards it in the name of the target', () => {
     const follower = new Member({ id: 2n })
     follower.receive(message('MsgHeartbeat', 1n, { to: 2n, term: 1 }))
     expect(transfer(follower, 3n)).toMatchObject([
@@ -137,7 +137,7 @@ describe('[B80] a transfer has no effect', () => {
   })
 })
 
-describe('[B81] a transfer under way', () => {
+describe('[B81] a transfer in progress', () => {
   test('has proposals dropped until it is over', () => {
     const leader = leaderWithOneBehind()
     transfer(leader, 3n)
@@ -158,7 +158,7 @@ describe('[B81] a transfer under way', () => {
   })
 
   test.each(['ConfChangeRemoveNode', 'ConfChangeAddLearnerNode'] as const)(
-    'is over when its target is taken out by a %s that is applied',
+    'ends when its target is removed from the voters by an applied %s',
     (type) => {
       const leader = leaderWithOneBehind()
       transfer(leader, 3n)

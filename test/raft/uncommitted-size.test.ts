@@ -15,7 +15,7 @@ function isTaken(leader: Member, data = payload): boolean {
   return proposed.ok
 }
 
-test('[B44] what is not applied yet may reach the limit, and one byte more is refused', () => {
+test('[B44] unapplied entries may reach the limit, and one byte more is rejected', () => {
   const leader = leaderWith(3 * size)
   expect([1, 2, 3].map(() => isTaken(leader))).toEqual([true, true, true])
   expect(isTaken(leader, new Uint8Array(1))).toBe(false)
@@ -25,13 +25,13 @@ test('[B44] what is not applied yet may reach the limit, and one byte more is re
   )
 })
 
-test('[B44] a single proposal above the limit is taken while nothing else waits', () => {
+test('[B44] a single proposal above the limit is accepted while nothing else is pending', () => {
   const leader = leaderWith(size - 1)
   expect(isTaken(leader)).toBe(true)
   expect(isTaken(leader, new Uint8Array(1))).toBe(false)
 })
 
-test('[B44] a proposal without data is never refused and never counts', () => {
+test('[B44] a proposal without data is never rejected and never counts', () => {
   const leader = leaderWith(size - 1) // which one payload on its own already exceeds
   const empty = new Uint8Array()
   expect([empty, empty, payload, empty, empty].map((data) => isTaken(leader, data))).toEqual([

@@ -104,7 +104,7 @@ test('responses are matched to their calls in any order', async () => {
   expect(await second).toEqual([])
 })
 
-test('a problem rejects the call that it answers, with its kind', async () => {
+test('an error response rejects its call, with its kind', async () => {
   const { world, bridge } = await opened()
   const call = bridge.call('notes/list', null)
   world.last.hears({ id: world.last.sent[0]?.id, problem: { kind: 'malformed', message: 'no' } })
@@ -123,7 +123,7 @@ test('events reach their subscribers, and unknown events are ignored', async () 
   expect(received).toEqual([{ changed: [], gone: ['a'] }])
 })
 
-test('a call that was on its way when the connection was lost rejects, and so does one made meanwhile', async () => {
+test('a call in flight when the connection is lost rejects, and so does one made meanwhile', async () => {
   const { world, bridge } = await opened()
   const call = bridge.call('notes/list', null)
   world.last.onclose?.()
@@ -150,7 +150,7 @@ test('each connection gets a new number, so that subscribers reload', async () =
   expect(bridge.connection.get()).toEqual({ kind: 'open', visit: 2 })
 })
 
-test('a token that is refused locks the page until another one is given', async () => {
+test('a token that is rejected locks the page until another one is given', async () => {
   const world = new World()
   const bridge = socketBridge('old', world)
   world.taken = 'no'
@@ -169,7 +169,7 @@ test('no connection is attempted without a token', () => {
   expect(world.sockets).toEqual([])
 })
 
-test('a socket that was given up cannot close the one that took its place', async () => {
+test('an abandoned socket cannot close its replacement', async () => {
   const { world, bridge } = await opened()
   const old = world.last
   await world.fail()

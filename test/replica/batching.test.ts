@@ -35,8 +35,8 @@ test.each([
   ['a repetition', [append(4), append(4)]],
   ['another term', [append(4), append(5, { term: 3 })]],
   ['another message between', [append(4), newMessage('MsgHeartbeat', between), append(5)]],
-  ['a refusal', [response(4), response(5, true), response(6)]],
-  ['an acknowledgement of less', [response(6), response(4)]],
+  ['a rejection', [response(4), response(5, true), response(6)]],
+  ['a lower acknowledgement', [response(6), response(4)]],
 ])('%s prevents batching', (_what, sent) => {
   expect(batched(sent)).toEqual(sent)
 })
@@ -49,7 +49,7 @@ test('a batch ends at its limits', () => {
   expect(batched(many).map(({ entries }) => entries.length)).toEqual([batchEntriesMax, 1])
 })
 
-test('an acknowledgement is repeated only once the first is forgotten, a refusal always', () => {
+test('an acknowledgement is repeated only once the first is forgotten, a rejection always', () => {
   const repetitions = new Repetitions()
   const sent = [response(4, true), response(4, true), response(4), response(4), response(5)]
   expect(sent.map((each) => repetitions.isOne(each))).toEqual([false, false, false, true, false])

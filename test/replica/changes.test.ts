@@ -86,7 +86,7 @@ test.each([
   ['2 to 1', 2, [2n], 1],
   ['3 to 1', 3, [2n, 3n], 2],
 ] as const)(
-  '[R2] %s: the last voter crashes before it knows, those who went have longer logs, and it learns from them (etcd#7625)',
+  '[R2] %s: the last voter crashes before it learns of the change, and learns it from the removed members’ longer logs (etcd#7625)',
   async (_, voters, gone, entries) => {
     const world = new ReplicaWorld(voters)
     const leader = await world.elect(1)
@@ -167,7 +167,7 @@ async function followerAlone(world: ReplicaWorld) {
   return { last, entry, change, append, commit }
 }
 
-test('a change of the configuration has its place among the entries, and each is applied once', async () => {
+test('a configuration change is applied in order among the entries, each once', async () => {
   const world = new ReplicaWorld(3)
   const { last, entry, change, append } = await followerAlone(world)
   const { machine } = world.member(2)

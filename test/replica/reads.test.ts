@@ -53,7 +53,7 @@ test('a read that arrives during a confirmation round waits for the next round',
   expect(await second).toEqual({ ok: true, value: 5 })
 })
 
-test('a round without an answer is asked again under another context, and the old answer then counts for nothing (etcd#20418)', async () => {
+test('an unconfirmed round is repeated with another context, and the old response is ignored (etcd#20418)', async () => {
   const { asked, reads, answer } = world(5)
   let done = false
   const read = reads.read(100).then((outcome) => {
@@ -98,7 +98,7 @@ test('two incarnations never share a read context', () => {
   expect(asked[0]).not.toEqual(asked[1])
 })
 
-test('a read that nobody confirms is refused after its ticks, and when the member stops', async () => {
+test('an unconfirmed read fails at its timeout, and when the member stops', async () => {
   const { reads } = world()
   let isRefused = false
   const late = reads.read(2).then((outcome) => {

@@ -143,7 +143,7 @@ test('a member far behind gets a snapshot and then the log, and nothing twice', 
   expect(late.journal.snapshot?.metadata.index).toBeGreaterThan(1)
 })
 
-test('a linearizable read waits for a majority, and is refused without one', async () => {
+test('a linearizable read waits for a majority, and is rejected without one', async () => {
   const world = new ReplicaWorld(3)
   const leader = await world.elect(1)
   world.propose(leader, 'x')
@@ -169,7 +169,7 @@ test('stopping twice is stopping once', async () => {
   expect(await replica.read(5)).toEqual({ ok: false, error: { kind: 'stopped' } })
 })
 
-test('a change that waits to be applied does not undo what a snapshot has brought meanwhile', async () => {
+test('a change that waits to be applied does not undo a snapshot installed meanwhile', async () => {
   const world = new ReplicaWorld(3)
   const leader = await world.elect(1)
   const late = world.member(3)

@@ -9,7 +9,7 @@ function request(from: bigint, term: number, logTerm = 9): Message {
   return newMessage('MsgVote', { from, to: 2n, term, logTerm, index: 9, context: transferContext })
 }
 
-test('what is proposed on the leader or a follower is applied on every member in one order', async () => {
+test('proposals on the leader or a follower are applied on every member in one order', async () => {
   const world = new ReplicaWorld(3)
   const leader = await world.elect(1)
   world.propose(leader, 'a')
@@ -151,7 +151,7 @@ test('the leader sends while its own disk works, and counts itself only when it 
   expect(world.member(2).machine.applied).toContain('needs the leader')
 })
 
-test('what arrives while the disk works goes into its next batch', async () => {
+test('entries that arrive during a write go into the next batch', async () => {
   const world = new ReplicaWorld(1)
   const leader = await world.elect(1)
   leader.journal.hold()

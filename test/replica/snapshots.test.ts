@@ -66,7 +66,7 @@ test('a superseded snapshot stream is not reported to raft', async () => {
 test.each([
   ['a voter', { voters: [1n, 2n] }, 0],
   ['a learner', { voters: [1n], learners: [2n] }, 0],
-  ['a voter on its way out', { voters: [1n], votersOutgoing: [1n, 2n] }, 0],
+  ['an outgoing voter', { voters: [1n], votersOutgoing: [1n, 2n] }, 0],
   ['nobody', { voters: [1n] }, 1],
 ])(
   'a member that the newest snapshot names as %s gets it, any other a new one',
@@ -175,7 +175,7 @@ test('one snapshot is taken at a time, and none when nothing is new', async () =
   expect(saved).toEqual([5, 10])
 })
 
-test('two snapshots that are asked for in one turn are written one after the other', async () => {
+test('two snapshots requested in one turn are written one after the other', async () => {
   const { journal, take } = acceptor({ entries: 1 })
   const { saved, release } = holdSnapshots(journal)
   const both = [take(5), take(10)]
@@ -201,7 +201,7 @@ test.each([10, 20])(
   },
 )
 
-test('33 (etcd#2819): a snapshot that a full disk has no room for fails nobody; a broken disk fails the member', async () => {
+test('33 (etcd#2819): a snapshot on a full disk does not stop the member; a broken disk does', async () => {
   const nobody = { ...emptyConfState, voters: [1n] }
   const full = sender(nobody, () => Promise.reject(new DiskFailed('full', 'snap/1', 'no space')))
   await full.send()

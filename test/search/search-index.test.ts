@@ -114,7 +114,7 @@ test('a text that cannot hold the word is not read, unless it is too long for a 
   expect([...reads]).toEqual(['has', 'longer'])
 })
 
-test('a device finds what was written, and not what was deleted, since its last search', async () => {
+test('a search finds text written since the last search, and not deleted text', async () => {
   const { notes } = await house.start('Laptop')
   const found = async (query: string) =>
     (await notes.search({ query, within: { kind: 'all' }, limit: 9 })).total
@@ -176,7 +176,7 @@ test('whatever the reader sees is found, with and without the index', async () =
   await fc.assert(property, { numRuns: 300 })
 })
 
-test('a phrase is found behind and across more than 65,535 units of words or markup', async () => {
+test('a phrase is found after and across more than 65,535 characters of words or markup', async () => {
   const long = 'x'.repeat(140_000)
   const { find } = indexOf(new Map([['a', `${long} the [big](${long}) barn`]]))
   expect((await find('"the big barn"')).hits).toEqual([{ id: 'a', excerpt: '…the big barn' }])

@@ -321,7 +321,7 @@ test('with OR, a note that has one of the words in its title comes first', async
 })
 
 test.each([0, excerptParseLengthMax])(
-  'the excerpt shows words as they are read, before %i more units',
+  'the excerpt shows plain text, before %i more characters',
   async (units) => {
     const notes = [note('a', 'Farm', `see the **big** [red](a.md) barn\n${' '.repeat(units)}`)]
     for (const query of ['"big red barn"', 'barn']) {

@@ -34,7 +34,7 @@ test('a note link is accepted as other programs rewrite it, and other arguments 
   }
 })
 
-test('quire add takes its words, or asks for standard input', () => {
+test('quire add takes its text from the arguments, or from standard input', () => {
   expect(textToAdd(['add', 'buy', 'milk'])).toBe('buy milk')
   expect(textToAdd(['--no-sandbox', 'add', 'a', '--b'])).toBe('a --b')
   expect(textToAdd(['add'])).toBe('')

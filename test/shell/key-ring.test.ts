@@ -45,7 +45,7 @@ class PaperRing implements Storage {
 const ringOf = (ring: PaperRing, platform = 'linux') =>
   keyRing(ring as Storage as SafeStorage, platform)
 
-test('a key ring seals, and opens what it sealed', async () => {
+test('a key ring seals a secret and unseals it', async () => {
   const { vault, caution } = await ringOf(new PaperRing(true))
   const secret = Uint8Array.from({ length: 32 }, (_, at) => 255 - at)
   const sealed = await vault.seal(secret)

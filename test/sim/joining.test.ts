@@ -20,7 +20,7 @@ const membersAt = async (world: JoiningWorld, { device }: Machine) =>
 
 const invitationAt = ({ disk }: Machine) => String(disk.files().get('joining/invitation.json'))
 
-test('two devices come together by code, with the words of both', async () => {
+test('two devices pair by code, and keep the notes of both', async () => {
   const { world, machines } = await twoMachines()
   expect(await world.ask(world.pair(...machines), 60_000)).toBe(true)
   await wayBack(world)
@@ -200,7 +200,7 @@ test('of two processes on one directory one goes on, and the other ends as soon 
   expect([world.violations, world.words.length]).toEqual([[], 2])
 })
 
-test('a joining goes on after a power cut that left only what was durable', async () => {
+test('joining resumes after a power cut that lost all unsynced writes', async () => {
   const { world, machines } = await twoMachines()
   const [host, joiner] = machines
   void world.pair(host, joiner)
@@ -219,7 +219,7 @@ test('the same seed is the same run of whole devices', async () => {
   expect(hashes[0]).toBe(hashes[1])
 })
 
-test('what a restored backup wrote alone comes along into the recovered group (seed 801736606)', async () => {
+test('a restored backup’s offline edits migrate into the recovered group (seed 801736606)', async () => {
   const { world, machines } = await twoMachines()
   const [host, joiner] = machines
   const backup = host.disk.copy()
@@ -237,7 +237,7 @@ test('what a restored backup wrote alone comes along into the recovered group (s
   expect(world.violations).toEqual([])
 })
 
-test('a new code that is typed while an earlier join takes over harms nothing (seed 801736775)', async () => {
+test('a new code typed while an earlier join takes over does no harm (seed 801736775)', async () => {
   const { world, machines } = await twoMachines()
   const [host, joiner] = machines
   const other = world.add()
@@ -331,7 +331,7 @@ test.each([
   },
 )
 
-test('seed 803100895: a refused copy whose host dies while adding it gets in with a second code', async () => {
+test('seed 803100895: a rejected copy whose host dies while adding it gets in with a second code', async () => {
   expect((await runJoining(803100895)).violations).toEqual([])
 })
 

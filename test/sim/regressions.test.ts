@@ -100,7 +100,7 @@ test('seed 696: a deletion made during a snapshot transfer holds, however long o
   await endWell(world)
 })
 
-test('seed 901114: an edit of a text that the disk cannot give back is refused, and the device says why', async () => {
+test('seed 901114: an edit of a text that the disk cannot give back is rejected, and the device says why', async () => {
   // One verb in a million may fail: then a process may stop because of its disk.
   const over = { textsIdleMs: 50, snapshotEntries: 1, trailingEntries: 1, brokenVerb: 1 }
   const world = await openStory({ ...over, kind: 'anything' })
@@ -221,7 +221,7 @@ test('seed 806500831: data left in the cache by a failed fsync is rewritten befo
   await endWell(world)
 })
 
-test('seed 808100840: a deleted word of a purged note may be rescued twice, though its writer never heard of that note', () => {
+test('seed 808100840: a deleted word of a purged note may be rescued twice, though its writer never received that note', () => {
   const history = new History()
   const { character = '' } = history.next(1, 0) ?? {}
   history.take('note', character)

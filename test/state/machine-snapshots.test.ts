@@ -118,7 +118,7 @@ test('an incremental snapshot on top of the previous one gives the whole state',
   expect(copy.digest).toBe(bench.digest)
 })
 
-test('a snapshot with a record lost or changed is refused, and nothing is taken from it', async () => {
+test('a snapshot with a lost or changed record is rejected, and none of it is applied', async () => {
   const bench = new Bench()
   await bench.run(create(1), create(2))
   const records = await Promise.all(bench.machine.freeze().records(0))

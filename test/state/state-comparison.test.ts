@@ -54,13 +54,13 @@ test('the newest state that most devices share is compared', () => {
 })
 
 test.each<[string, string[], HashesVerdict['kind']]>([
-  ['two that differ: neither is believed', ['b'], 'disputed'],
+  ['two that differ: neither is trusted', ['b'], 'disputed'],
   ['one against two that agree is wrong', ['b', 'b'], 'outvoted'],
   ['one of the two that agree is right', ['a', 'b'], 'confirmed'],
-  ['three that all differ: nobody is believed', ['b', 'c'], 'disputed'],
-  ['two against two: nobody is believed', ['a', 'b', 'b'], 'disputed'],
+  ['three that all differ: none is trusted', ['b', 'c'], 'disputed'],
+  ['two against two: none is trusted', ['a', 'b', 'b'], 'disputed'],
   ['two against three are wrong', ['a', 'b', 'b', 'b'], 'outvoted'],
-  ['two against one and two others: nobody is believed', ['a', 'b', 'c', 'c'], 'disputed'],
+  ['two against one and two others: none is trusted', ['a', 'b', 'c', 'c'], 'disputed'],
 ])('%s', (_claim, others, kind) => {
   const received = others.map((letter, n) => of(String(n + 2), at(128, letter)))
   expect(judgeHashes(of('1', at(128, 'a')), received).kind).toBe(kind)
@@ -141,7 +141,7 @@ test('a device that finds a difference notifies the other, and the notifications
   ])
 })
 
-test('with three the one that differs is outvoted, and what was repaired agrees again', async () => {
+test('of three devices the diverged one is outvoted, and matches again after its repair', async () => {
   const { judged, letters, tick } = devices('a', 'b', 'a')
   await tick(0, firstCompareTicks)
   await tick(1, 1)

@@ -89,11 +89,11 @@ test('a leader whose state is not in doubt stays leader', async () => {
 })
 
 test.each<[string, (now: { leader: string | null; last: number }) => void]>([
-  ['another leads', (now) => Object.assign(now, { leader: '3' })],
-  ['nobody leads', (now) => Object.assign(now, { leader: null })],
-  ['an append that was under way got into the log', (now) => Object.assign(now, { last: 10 })],
+  ['another device leads', (now) => Object.assign(now, { leader: '3' })],
+  ['there is no leader', (now) => Object.assign(now, { leader: null })],
+  ['an append in flight reached the log', (now) => Object.assign(now, { last: 10 })],
 ])(
-  '%s: the snapshot that was asked for is not waited for, and it is tried again',
+  '%s: the requested snapshot is not awaited, and the repair is retried',
   async (_what, happens) => {
     const { conditions, now, tick, took } = scene()
     now.leader = '2'
@@ -124,7 +124,7 @@ test('waiting for a snapshot that never comes times out', async () => {
   expect(took()).toEqual(['let in'])
 })
 
-test('a snapshot is waited for while it is on its way, and once more after that', async () => {
+test('a snapshot is awaited while it is in transit, and once more after that', async () => {
   const { clock, now, tick, took } = scene()
   now.leader = '2'
   await tick()
@@ -140,7 +140,7 @@ test('a snapshot is waited for while it is on its way, and once more after that'
   expect(took()).toEqual(['let in'])
 })
 
-test('a leader whose own doubt ends in time sends its state, and refuses when it does not', async () => {
+test('a leader sends its state if its own is verified in time, and refuses otherwise', async () => {
   const { clock, conditions, now, peers, took } = scene()
   const sent = peers.handle('2', sendRequest, { above: 9 })
   await turns()

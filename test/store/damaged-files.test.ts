@@ -15,7 +15,7 @@ async function ofVersion(bytes: Uint8Array, version: number): Promise<Uint8Array
   return Buffer.from(`${start} ${crc32(`${start}${json}`).toString(16).padStart(8, '0')}\n${json}`)
 }
 
-test('a damaged file is reported, set aside by the next write and never overwritten', async () => {
+test('a damaged file is reported, quarantined by the next write and never overwritten', async () => {
   const disk = new WatchedDisk()
   const first = opened(disk)
   first.store.reflect(note(1, 1))
@@ -61,7 +61,7 @@ test.each([
   },
 )
 
-test('a damaged file is set aside even when nothing else is written', async () => {
+test('a damaged file is quarantined even when nothing else is written', async () => {
   const disk = new WatchedDisk()
   await disk.makeDir(dir)
   disk.put(fileOf(1), new Uint8Array(0))
@@ -95,7 +95,7 @@ test('a file that the disk cannot read is damaged, and the others are read', asy
   expect(notes).toEqual([note(2, 2)])
 })
 
-test('a note’s file of a later version is set aside', async () => {
+test('a note’s file of a later version is quarantined', async () => {
   const disk = new WatchedDisk()
   const first = begun(disk)
   first.store.reflect(note(1, 1))
@@ -187,7 +187,7 @@ test('a file that the disk did not read once holds no note until it is written a
   expect(store.holds(one)).toBe(true)
 })
 
-test('what a refused write left behind does not end up in the next, shorter file', async () => {
+test('bytes left by a failed write do not end up in the next, shorter file', async () => {
   const disk = new WatchedDisk()
   const { store } = begun(disk)
   store.reflect(note(1, 1, { body: 'long '.repeat(100) }))

@@ -51,7 +51,7 @@ test('a reflected note is there after a restart, with everything it had', async 
   expect(damaged).toEqual([])
 })
 
-test('a note that is gone is gone after a restart', async () => {
+test('a removed note stays removed after a restart', async () => {
   const disk = new WatchedDisk()
   const { store } = begun(disk)
   store.reflect(note(1, 1))
@@ -152,7 +152,7 @@ test('the durable index is the one below the first that waits', async () => {
   expect(store.durableIndex()).toBe(9)
 })
 
-test('what arrives while its note is being written is written too', async () => {
+test('a change that arrives while its note is being written is written too', async () => {
   const disk = new WatchedDisk()
   const { store } = opened(disk)
   store.reflect(note(1, 1))
@@ -166,7 +166,7 @@ test('what arrives while its note is being written is written too', async () => 
   expect((await loaded(disk.afterPowerCut(() => false))).notes).toEqual([note(1, 2), note(2, 3)])
 })
 
-test('a note whose file says the same already is not written again', async () => {
+test('a note whose file is up to date is not written again', async () => {
   const disk = new WatchedDisk()
   const first = opened(disk)
   first.store.reflect(note(1, 1))
@@ -203,7 +203,7 @@ test('the same index with a different history is written as a new state', async 
   expect((await loaded(disk)).notes).toEqual([other])
 })
 
-test('reconciling writes what is missing, behind or damaged, removes what is too much, and leaves the rest', async () => {
+test('reconciling writes missing, outdated and damaged files, removes surplus ones, and leaves the rest', async () => {
   const disk = new WatchedDisk()
   const first = opened(disk)
   for (const number of [1, 2, 3, 4, 5]) first.store.reflect(note(number, number))

@@ -144,7 +144,7 @@ describe('a file', () => {
     ['a subtest that ends and never began', 1, ['subtest end']],
     ['a subtest that ends inside of another', 3, ['subtest a', 'subtest b', 'subtest end a']],
     ['a subtest that never ends', 3, ['subtest a', 'one', '----']],
-  ])('is refused with its line: %s', (_, line, lines) => {
+  ])('is rejected with its line: %s', (_, line, lines) => {
     expect(parseCases(lines.join('\n'))).toMatchObject({ ok: false, error: { line } })
   })
 })

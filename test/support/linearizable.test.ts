@@ -26,21 +26,24 @@ test('an empty history and a sequential one are linearizable', () => {
 })
 
 test.each([
-  ['a read that lacks what was answered before', [append(0, 1, 'a'), read(2, 3)]],
-  ['a read of what is long replaced', [write(0, 1, 'a'), write(2, 3, 'b'), read(4, 5, 'a')]],
+  ['a read that lacks an acknowledged write', [append(0, 1, 'a'), read(2, 3)]],
+  ['a read of a replaced value', [write(0, 1, 'a'), write(2, 3, 'b'), read(4, 5, 'a')]],
   ['a read from before the write', [read(0, 1, 'a'), write(2, 3, 'a')]],
-  ['a read of what nobody wrote', [write(0, 1, 'a'), read(2, 3, 'z')]],
-  ['something that is there twice', [append(0, 1, 'a'), read(2, 3, 'a', 'a')]],
+  ['a read of a value never written', [write(0, 1, 'a'), read(2, 3, 'z')]],
+  ['a duplicated append', [append(0, 1, 'a'), read(2, 3, 'a', 'a')]],
   [
     'two reads that see two appends in two orders',
     [append(0, 9, 'a'), append(0, 9, 'b'), read(1, 2, 'a'), read(3, 4, 'b')],
   ],
-  ['a read that goes back', [write(0, 1, 'a'), write(2, 9, 'b'), read(3, 4, 'b'), read(5, 6, 'a')]],
   [
-    'a write of which nobody knows, seen and gone again',
+    'a read that goes back in time',
+    [write(0, 1, 'a'), write(2, 9, 'b'), read(3, 4, 'b'), read(5, 6, 'a')],
+  ],
+  [
+    'a write of unknown outcome that is seen and then lost',
     [write(0, 1, 'a'), write(2, unknown, 'b'), read(3, 4, 'b'), read(5, 6, 'a')],
   ],
-  ['something lost that was there at the beginning', [append(0, 1, 'a'), read(2, 3, 'a')], ['x']],
+  ['a lost initial value', [append(0, 1, 'a'), read(2, 3, 'a')], ['x']],
 ])('violated: %s', (_, operations: Operation[], initial: string[] = []) => {
   const verdict = judge(operations, { initial })
   expect(verdict.kind).toBe('violated')
@@ -56,7 +59,7 @@ test('operations with an unknown outcome may take effect at any time after their
   expect(judge(late).kind).toBe('linearizable')
 })
 
-test('an answer and a call of the same moment overlap', () => {
+test('a response and a call at the same moment overlap', () => {
   expect(judge([append(0, 1, 'a'), read(1, 2)]).kind).toBe('linearizable')
 })
 

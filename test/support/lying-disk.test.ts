@@ -16,7 +16,7 @@ async function withFile(): Promise<LyingDisk> {
   return disk
 }
 
-test('what was not synced is lost at a crash', async () => {
+test('unsynced writes are lost in a crash', async () => {
   const disk = await withFile()
   await disk.write('a', 0, new Uint8Array(1000))
   expect(disk.crash(nothing).files().get('a')).toEqual(Buffer.from(sevens(1000)))
@@ -75,7 +75,7 @@ test('a removed name comes back without a sync of its directory', async () => {
   expect([...disk.crash(everything).files().keys()]).toEqual([])
 })
 
-test('a directory that was not synced into its parent takes its files along', async () => {
+test('a crash loses a directory that was not synced into its parent, with its files', async () => {
   const disk = new LyingDisk()
   await disk.makeDir('dir')
   await disk.write('dir/a', 0, sevens(3))
@@ -96,7 +96,7 @@ test('a failed sync has dropped its bytes, and the next one succeeds', async () 
   expect(disk.crash(everything).files().get('a')?.[0]).toBe(7)
 })
 
-test('the last bytes of a full disk are taken, then it says that it is full', async () => {
+test('a nearly full disk accepts the last bytes, then reports that it is full', async () => {
   const disk = await withFile()
   disk.capacity = 1010
   expect(await disk.write('a', 1000, sevens(20))).toBe(10)
@@ -104,7 +104,7 @@ test('the last bytes of a full disk are taken, then it says that it is full', as
   expect(await disk.write('a', 500, sevens(20))).toBe(20)
 })
 
-test('after the power is cut nothing answers', async () => {
+test('every call fails after a power cut', async () => {
   const disk = await withFile()
   disk.fault = () => ({ kind: 'cut' })
   await expect(disk.read('a', 0, 1)).rejects.toThrow('the power is cut')

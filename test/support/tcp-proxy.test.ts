@@ -52,7 +52,7 @@ function closed(socket: Socket): Promise<void> {
   return new Promise((settle) => socket.on('error', () => undefined).once('close', () => settle()))
 }
 
-test('a cut resets what is there and what comes, until it is healed', async () => {
+test('a cut resets open and new connections until it is healed', async () => {
   const socket = await dial()
   expect(await said(socket, 'one')).toBe('<one>')
   const ended = closed(socket)

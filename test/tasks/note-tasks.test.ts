@@ -30,7 +30,7 @@ test('open tasks are listed with plain words and their due dates', () => {
   ])
 })
 
-test('long words are cut off at the limit', () => {
+test('long task texts are cut at the limit', () => {
   const lengths = [0, 1].map(
     (more) => openTasksOf(`- [ ] ${'a'.repeat(taskTextLengthMax + more)}`)[0].text.length,
   )

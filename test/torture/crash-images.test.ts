@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { tortureCrashImages } from './crash-images.ts'
 
-test('[scenarios 26 to 30] every disk that a power cut may leave holds what was acknowledged', async () => {
+test('[scenarios 26 to 30] every disk state that a power cut may leave holds all acknowledged writes', async () => {
   const printed: string[] = []
   const result = await tortureCrashImages({
     seed: 7,

@@ -95,7 +95,7 @@ test('a full disk leaves the old directory as it was, and the conversion succeed
   expect(await start(disk)).toMatchObject({ ok: true })
 })
 
-test('a damaged log is refused by its name, and no file changes', async () => {
+test('a damaged log is rejected by its name, and no file changes', async () => {
   const disk = await diskOf(fixture.Laptop)
   const [name, bytes] = [...disk.files()].find(([path]) => /^wal\/\d/.test(path)) ?? []
   disk.tamper(
@@ -130,7 +130,7 @@ test('a history file that ends before the snapshot is completed from the recent 
   expect(walk).toMatchObject({ rev: versions.length, isComplete: true })
 })
 
-test('a device that lacks a history is told to be the one that joins', async () => {
+test('a device that lacks a history is told to join the other', async () => {
   const disk = await diskOf(fixture.Solo)
   const { id } = fixture.Solo.notes.find(({ title }) => title === 'Diary one')
   disk.tamper(`history/${id}.hist`, null)

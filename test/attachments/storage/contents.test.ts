@@ -225,7 +225,7 @@ test('content corrupted at run time is detected by the next verification', async
   expect(await all(contents, content)).toBeNull()
 })
 
-test('seed 803815742: a slow removal does not take the same content that was added after it', async () => {
+test('seed 803815742: a slow removal does not delete the same content that was added after it', async () => {
   const disk = new LyingDisk()
   const { contents } = open(disk)
   const { hash } = await added(contents, 'again')

@@ -56,7 +56,7 @@ test('a new leader keeps the known progress of an offline member', () => {
   expect(replication.held('9')).toBe(0)
 })
 
-test('without a leader the count is unknown, and what was known to be safe stays safe', () => {
+test('without a leader the count is unknown, and edits known to be safe stay safe', () => {
   const replication = new ReplicationStatus('1')
   replication.receive(table(2, 10, 7, 5))
   expect(replication.tick(2)).toBe(false)

@@ -51,7 +51,7 @@ async function expectKept(history: History, author: Author, from: number): Promi
 
 const begun = (...listening: readonly History[]) => new Author(3).begin('<1>', ...listening)
 
-test('[H5] older versions are gone from the disk, and the kept ones are as they were, over restarts', async () => {
+test('[H5] older versions are deleted from the disk, and retained ones are unchanged across restarts', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   const author = writeUpTo(begun(history), 100, history)

@@ -41,7 +41,7 @@ function manyEdits(author: Author, count: number, ...listening: readonly History
   }
 }
 
-test('every revision is there with its text, its author and its place in the log', async () => {
+test('every revision is stored with its text, author and log position', async () => {
   const { history } = openHistory(new LyingDisk())
   const author = new Author(7).begin('one', history)
   author.edit(3, 3, ' two', history).title('T', history).edit(0, 3, 'ONE', history)
@@ -159,8 +159,8 @@ test('pruned versions are deleted without waiting for a pause or a sync', async 
 })
 
 test.each([
-  ['writes that are whole', 60, Number.POSITIVE_INFINITY],
-  ['writes that are short', 120, 90],
+  ['complete writes', 60, Number.POSITIVE_INFINITY],
+  ['short writes', 120, 90],
 ])(
   'a power cut at any moment of %s leaves a valid prefix, and replaying the log restores the rest',
   async (_, cuts, writeBytesMax) => {

@@ -164,7 +164,7 @@ test('a link that would point outside the export is rewritten to its image', asy
   })
 })
 
-test('names that Windows does not take are changed in the export, with their links', async () => {
+test('names that are invalid on Windows are changed in the export, with their links', async () => {
   const bench = await ImportBench.open()
   const pictures = { 'img/a:b?.png': 'a', 'img/a_b_.png': 'b', 'aux/CON.png': 'c' }
   await bench.import({ 'a.md': '![](img/a:b%3F.png) ![[CON.png]]', ...pictures }, 'A')

@@ -108,7 +108,7 @@ test('NFC and NFD spellings of a name identify the same file', async () => {
   ).toEqual(['green tea, hot', 'one four', 'two three'])
 })
 
-test('folders are notebooks, and front matter says tags and dates, key by key', async () => {
+test('folders become notebooks, and front matter gives tags and dates, key by key', async () => {
   const bench = await ImportBench.open()
   const text = [
     '---',

@@ -41,7 +41,7 @@ async function apart() {
   return { desk, other, log, id, asked, write }
 }
 
-test('while a long merge is under way the note is written into, here and elsewhere: each word is there once', async () => {
+test('local and remote edits during a long merge each appear once', async () => {
   const { desk, other, log, id, asked, write } = await apart()
   await write(desk, 'Ann', 'Ann today')
   desk.sent.length = 0

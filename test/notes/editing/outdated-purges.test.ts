@@ -18,7 +18,7 @@ async function behind() {
   return { desk, other, log, id }
 }
 
-test('a purge that is on its way when the note changes is refused, and the caller is told', async () => {
+test('a purge in flight when the note changes is rejected, and the caller is notified', async () => {
   const { desk, log, id } = await behind()
   switchToFormat2(desk.machine.state)
   const purging = desk.writes.editMetadata(id, { kind: 'purge' }, { ms: 1_000 })

@@ -42,7 +42,7 @@ test('resending a longer text with the revision from a 202 does not duplicate it
   expect(desk.documents.openFor(fresh.id, 'w')?.text).toBe('brand new')
 })
 
-test('a text that lacks what is pending is merged with it, never put in its place', async () => {
+test('a text that lacks the pending edits is merged with them and never replaces them', async () => {
   const { desk, id } = await deskWithNote('one')
   desk.isLed = false
   value(await desk.writes.putText(id, { body: 'one, typed here', baseRev: null }, now))
@@ -220,7 +220,7 @@ test('a failed fsync is reported once and stops all proposals', async () => {
   expect(desk.sent).toEqual([])
 })
 
-test('after a crash at any call of the disk, what was acknowledged is proposed again under its number', async () => {
+test('after a crash at any disk call, acknowledged commands are proposed again with the same seq', async () => {
   let done = false
   for (let calls = 1; !done; calls += 1) {
     const desk = await Desk.open('1')
@@ -306,13 +306,13 @@ test('a waiting caller is resolved when its command is applied, or times out', a
   expect(value(await late)).toMatchObject({ state: 'saved', rev: 0 })
 })
 
-test('a push that is refused does not keep its note open', async () => {
+test('a push that is rejected does not keep its note open', async () => {
   const { desk, id } = await deskWithNote('shared')
   expect(desk.documents.push({ id, version: 0, steps: [] }, 'w').ok).toBe(false)
   expect(desk.documents.get(id)).toBeUndefined()
 })
 
-test('an agreed command leaves the outbox in a pause of typing, not between two keystrokes', async () => {
+test('a committed command leaves the outbox in a pause of typing, not between two keystrokes', async () => {
   const { desk, log, id } = await deskWithNote('one')
   value(await desk.writes.putText(id, { body: 'one two', baseRev: null }, now))
   await turns()

@@ -70,7 +70,7 @@ test('a group of one that was killed shows its newest edits from the first momen
   expect(await shown(again, id)).toBe('early and late')
 })
 
-test('closed right after its newest edit was agreed, a device leaves nothing in its outbox', async () => {
+test('a device closed right after its newest edit committed leaves an empty outbox', async () => {
   const disk = hosted(new LyingDisk())
   const b = await house.start('B', undefined, { disk })
   const a = await house.start('A')

@@ -240,7 +240,7 @@ class Scene {
   }
 }
 
-test('whatever the moment at which a device is killed, started alone it shows what its person wrote, and the group gets all of it once', async () => {
+test('a device killed at any moment shows its user’s edits when restarted alone, and the group gets each once', async () => {
   for (let seed = 1; seed <= seeds; seed++) {
     const scene = await Scene.open(seed)
     await scene.run(40).catch((error: unknown) => {

@@ -87,15 +87,15 @@ const both = (one: number | null, other: number | null): readonly Held[] => [
 
 test.each<[string, State, string, string]>([
   ['one device', { others: [] }, 'Saved here', 'All notes are saved on this device.'],
-  ['all here', { others: both(10, 12) }, 'On all 3 devices', 'All notes are on all 3 devices.'],
+  ['all online', { others: both(10, 12) }, 'On all 3 devices', 'All notes are on all 3 devices.'],
   [
-    'one asleep',
+    'one offline',
     { others: both(10, null) },
     'Safe (2 of 3)',
     'All notes are safe (2 of 3). ThinkPad is offline and will sync later.',
   ],
   [
-    'one asleep that had it before it slept',
+    'one offline that has the edit',
     {
       others: [
         { name: 'Desktop', match: 10 },
@@ -106,7 +106,7 @@ test.each<[string, State, string, string]>([
     'All notes are on all 3 devices. ThinkPad is offline and will sync later.',
   ],
   [
-    'an edit on its way',
+    'an edit in flight',
     { others: both(10, 10), pending: 1 },
     'Saved here',
     '1 edit is saved on this device and syncing.',
@@ -124,7 +124,7 @@ test.each<[string, State, string, string]>([
     'Desktop and ThinkPad are offline. 3 edits are saved here. Syncing resumes when one of them is back.',
   ],
   [
-    'a minority, of what all had before',
+    'a minority, without new edits',
     {
       others: [
         { name: 'Desktop', match: null, slept: 10 },
@@ -136,19 +136,19 @@ test.each<[string, State, string, string]>([
     'Desktop and ThinkPad are offline. Your edits are saved here. Syncing resumes when one of them is back.',
   ],
   [
-    'no leader, and a majority here',
+    'no leader, and a majority online',
     { others: both(10, null), isLeaderless: true },
     'Safe',
     'ThinkPad is offline. Your edits are saved here. Syncing resumes in a moment.',
   ],
   [
-    'no leader, and all here',
+    'no leader, and all online',
     { others: both(10, 10), isLeaderless: true },
     'On all 3 devices',
     'Your edits are saved here. Syncing resumes in a moment.',
   ],
   [
-    'two devices, and the other sleeps',
+    'two devices, and the other is offline',
     { others: [{ name: 'Desktop', match: null }], isLeaderless: true, pending: 1 },
     'Saved here',
     'Desktop is offline. 1 edit is saved here. Syncing resumes when it is back.',
@@ -218,17 +218,17 @@ const desktop: MemberStatus = {
 test.each<[string, Partial<MemberStatus>, string]>([
   ['online and  leading', { isLeader: true }, 'Up to date · Leader'],
   ['online and  behind', { holds: 1_180 }, 'Catching up: 1,180 of 1,204'],
-  ['online, and nobody knows what it holds', { holds: null }, 'Online'],
+  ['online, with unknown progress', { holds: null }, 'Online'],
   ['offline', { online: false }, 'Offline · last seen 1 h ago'],
   ['offline since before we started', { online: false, lastSeen: null }, 'Offline'],
-  ['nobody who would know is heard', { online: null, holds: null }, 'Offline · last seen 1 h ago'],
-  ['behind a firewall', { online: false, isApart: true }, 'Blocked by a firewall'],
-  ['a newcomer', { role: 'learner', holds: 812 }, 'Catching up: 812 of 1,204'],
   [
-    'a newcomer that went to sleep',
-    { role: 'learner', online: false },
+    'in an unknown state, with no report from a leader',
+    { online: null, holds: null },
     'Offline · last seen 1 h ago',
   ],
+  ['behind a firewall', { online: false, isApart: true }, 'Blocked by a firewall'],
+  ['joining', { role: 'learner', holds: 812 }, 'Catching up: 812 of 1,204'],
+  ['joining and offline', { role: 'learner', online: false }, 'Offline · last seen 1 h ago'],
 ])('the line of a device that is %s', (_, part, words) => {
   expect(memberLabel({ ...desktop, ...part }, 1_204, now)).toBe(words)
 })

@@ -77,7 +77,7 @@ test('a diff from a thread is not used for a text that changed meanwhile', async
   expect(text()).toBe(edited)
 })
 
-test('a text for an older revision keeps what is typed while a thread works, and ends after `threadTriesMax` tries', async () => {
+test('a text for an older revision keeps edits typed while the thread works, and gives up after `threadTriesMax` tries', async () => {
   const { desk, id, text, type } = await typedInto()
   const putting = desk.writes.putText(id, { baseRev: 1, body: edited }, now)
   for (let tries = 1; tries <= threadTriesMax; tries++) {

@@ -39,7 +39,7 @@ test('an import over a note is one undo step in the requesting window only', asy
   other.close()
 })
 
-test('a choice in a review is one step of undo in the window that made it, and what others wrote since stays', async () => {
+test('a choice in a review is one undo step in its window, and undoing it keeps later remote edits', async () => {
   const dirs = [await house.newDir(), await house.newDir()] as const
   let laptop = await house.start('Laptop', dirs[0])
   let desktop = await house.start('Desktop', dirs[1])

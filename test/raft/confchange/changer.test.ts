@@ -149,7 +149,7 @@ test('a change for member id 0 is ignored', () => {
   }
 })
 
-test('[B74] promotion and demotion keep what is known of the member and change its flag', () => {
+test('[B74] promotion and demotion keep the member’s progress and change its flag', () => {
   const membership = grown('v1 v2 l3')
   const third = membership.progress.get(3n)
   if (third !== undefined) third.match = 7
@@ -180,11 +180,11 @@ test('a change of mind within one joint change counts: demoted and promoted agai
 test.each([
   ['two voters at once', 'v1 v2 v3', 'several-voters', 'v4 v5'],
   ['one voter for another', 'v1 v2 v3', 'several-voters', 'v4 r1'],
-])('a simple change refuses %s', (_, from, kind, text) => {
+])('a simple change rejects %s', (_, from, kind, text) => {
   expect(changeSimply(basis(grown(from)), changes(text))).toEqual({ ok: false, error: { kind } })
 })
 
-test('one configuration change at a time: joint refuses joint and simple, and simple cannot be left', () => {
+test('one configuration change at a time: joint rejects joint and simple, and simple cannot be left', () => {
   const simple = grown('v1')
   const joint = must(enterJoint(basis(simple), false, changes('v2')))
   const kinds = [
@@ -247,7 +247,7 @@ test.each<[string, Partial<Configuration>, ReadonlyMap<NodeId, Progress>]>([
     { voters: { incoming: [1n], outgoing: [] }, autoLeave: true },
     progressOf([1n]),
   ],
-])('a membership is refused when %s', (claim, fields, progress) => {
+])('a membership is rejected when %s', (claim, fields, progress) => {
   const membership = { configuration: { ...empty, ...fields }, progress }
   expect(brokenClaim(membership)).toBe(claim)
   const error = { kind: 'inconsistent', claim }

@@ -108,13 +108,13 @@ test.each<[string, Partial<ConfState>]>([
   ['an outgoing half without an incoming one', { votersOutgoing: [1n] }],
   ['a voter that is a learner', { voters: [1n, 2n], learners: [2n] }],
   ['an outgoing voter that is a learner', { voters: [1n], votersOutgoing: [2n], learners: [2n] }],
-  ['a learner to be that is no outgoing voter', { voters: [1n], learnersNext: [2n] }],
+  ['a next learner that is no outgoing voter', { voters: [1n], learnersNext: [2n] }],
   [
-    'a learner to be that stays a voter',
+    'a next learner that stays a voter',
     { voters: [1n, 2n], votersOutgoing: [2n], learnersNext: [2n] },
   ],
-  ['leaving by itself what is not joint', { voters: [1n], autoLeave: true }],
-])('a record is refused that has %s', (_, fields) => {
+  ['auto-leave without a joint configuration', { voters: [1n], autoLeave: true }],
+])('a record is rejected if it has %s', (_, fields) => {
   expect(restore({ lastIndex: 0, limit }, { ...nobodyYet, ...fields }).ok).toBe(false)
 })
 

@@ -90,12 +90,12 @@ test('[B42] entries are limited by their size on the wire, and there is always o
 })
 
 test.each([
-  ['what is all compacted', entriesOf(1, 1, 2, 3), '4/4 5/5 6/6'],
-  ['what is partly compacted', entriesOf(2, 2, 3, 9), '9/4'],
-  ['the same again', entriesOf(4, 4, 5, 6), '4/4 5/5 6/6'],
+  ['fully compacted entries', entriesOf(1, 1, 2, 3), '4/4 5/5 6/6'],
+  ['partly compacted entries', entriesOf(2, 2, 3, 9), '9/4'],
+  ['the same entries', entriesOf(4, 4, 5, 6), '4/4 5/5 6/6'],
   ['another end', entriesOf(5, 7, 7), '4/4 7/5 7/6'],
-  ['an overlap that is shorter', entriesOf(5, 7), '4/4 7/5'],
-  ['what follows', entriesOf(7, 7, 8), '4/4 5/5 6/6 7/7 8/8'],
+  ['a shorter overlap', entriesOf(5, 7), '4/4 7/5'],
+  ['the next entries', entriesOf(7, 7, 8), '4/4 5/5 6/6 7/7 8/8'],
   ['nothing', [], '4/4 5/5 6/6'],
 ])('[B89] append %s', (_, entries, expected) => {
   const made = storage()
@@ -107,7 +107,7 @@ test('[B89] a gap is a bug', () => {
   expect(() => storage().append(entriesOf(8, 8))).toThrow('gaps')
 })
 
-test('[B89] compacting what is compacted is refused, beyond the end it is a bug', () => {
+test('[B89] compacting a compacted index is rejected, and compacting beyond the end is a bug', () => {
   const made = storage()
   expect(made.compact(3)).toEqual(compacted)
   expect(made.compact(6)).toEqual({ ok: true, value: undefined })
@@ -135,7 +135,7 @@ test('[B89] a snapshot is newer than the one before and within the log; making i
   })
 })
 
-test('[B89] a received snapshot is refused at or below the one that is there', () => {
+test('[B89] a received snapshot at or below the current one is rejected', () => {
   const made = storage()
   expect(made.applySnapshot(snapshotOf(3, 3))).toEqual(outOfDate)
   expect(made.applySnapshot(snapshotOf(2, 2))).toEqual(outOfDate)

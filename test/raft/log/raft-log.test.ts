@@ -74,7 +74,7 @@ test.each([
   [101, 105, '1/101 1/102 2/103 2/104'],
   [105, 105, ''],
 ])(
-  '[B50] a slice from %i to before %i crosses from what is written to what is not',
+  '[B50] a slice from %i to before %i spans stable and unstable entries',
   (low, high, expected) => {
     const slice = logOf({ after: 100, stable: [1, 1], unstable: [2, 2] }).slice(
       low,
@@ -158,7 +158,7 @@ test('[B48] a scan stops when it has seen enough', () => {
   expect(pages).toEqual(['1/1', '1/2', '2/3'])
 })
 
-test('[B51] appending replaces what conflicts and never what is committed', () => {
+test('[B51] appending replaces conflicting entries and never committed ones', () => {
   const log = logOf({ stable: [1, 2], committed: 1 })
   expect(log.append([])).toBe(2)
   expect(log.append(entriesOf(3, 2))).toBe(3)
@@ -168,7 +168,7 @@ test('[B51] appending replaces what conflicts and never what is committed', () =
   expect(() => log.append(entriesOf(1, 9))).toThrow('committed')
 })
 
-test('[B90] what is appended is copied: the buffer it came in may be used again', () => {
+test('[B90] appended entries are copied, so their buffer may be reused', () => {
   const log = logOf({})
   const data = Uint8Array.of(1, 2, 3)
   log.append([{ type: 'EntryNormal', term: 1, index: 1, data }])
@@ -178,17 +178,17 @@ test('[B90] what is appended is copied: the buffer it came in may be used again'
 
 // A log of 1/1 2/2 3/3 with 1 committed: what of a leader's append is taken (paper §5.3).
 test.each<[string, number, number, readonly number[], number, number | null, string, number]>([
-  ['another term before', 2, 3, [4], 3, null, '1/1 2/2 3/3', 1],
-  ['nothing before to match', 3, 4, [4], 4, null, '1/1 2/2 3/3', 1],
+  ['a different previous term', 2, 3, [4], 3, null, '1/1 2/2 3/3', 1],
+  ['no previous entry to match', 3, 4, [4], 4, null, '1/1 2/2 3/3', 1],
   ['nothing new', 3, 3, [], 3, 3, '1/1 2/2 3/3', 3],
-  ['a commit beyond what it proves', 3, 3, [], 4, 3, '1/1 2/2 3/3', 3],
-  ['a commit short of it', 3, 3, [], 2, 3, '1/1 2/2 3/3', 2],
+  ['a commit index beyond the match', 3, 3, [], 4, 3, '1/1 2/2 3/3', 3],
+  ['a commit index short of the match', 3, 3, [], 2, 3, '1/1 2/2 3/3', 2],
   ['an older commit', 3, 3, [], 0, 3, '1/1 2/2 3/3', 1],
   ['one more', 3, 3, [4], 3, 4, '1/1 2/2 3/3 4/4', 3],
   ['two more, all committed', 3, 3, [4, 4], 5, 5, '1/1 2/2 3/3 4/4 4/5', 5],
   ['the last one replaced', 2, 2, [4], 3, 3, '1/1 2/2 4/3', 3],
   ['the last two replaced by one', 1, 1, [4], 2, 2, '1/1 4/2', 2],
-  ['nothing, and a commit index beyond what agrees', 2, 2, [], 3, 2, '1/1 2/2 3/3', 2],
+  ['no entries, and a commit index beyond the match', 2, 2, [], 3, 2, '1/1 2/2 3/3', 2],
 ])('[B29] an append with %s', (_, term, index, terms, commit, last, after, committed) => {
   const log = logOf({ stable: [1, 2, 3], committed: 1 })
   const entries = entriesOf(index + 1, ...terms)
@@ -202,7 +202,7 @@ test('[B29] an append that contradicts a committed entry is a bug, not a reason 
   expect(all(log)).toBe('1/1 2/2 3/3')
 })
 
-test('[B30] an append that arrives late does not cut off what came after it', () => {
+test('[B30] a late append does not truncate later entries', () => {
   const log = logOf({ stable: [1, 1, 1], unstable: [1] })
   expect(log.maybeAppend({ term: 1, index: 1 }, entriesOf(2, 1), 2)).toBe(2)
   expect([all(log), log.committed]).toEqual(['1/1 1/2 1/3 1/4', 2])
@@ -271,7 +271,7 @@ test('[B55] restoring a snapshot leaves only it, committed and not applied', () 
   ])
 })
 
-test('[B55] the state machine goes neither back nor beyond what is committed', () => {
+test('[B55] the applied index never decreases or passes the commit index', () => {
   const log = logOf({ stable: [1, 1, 1, 1], committed: 3 })
   log.appliedTo(2, 0)
   expect(() => log.appliedTo(1, 0)).toThrow('[L3]')

@@ -45,19 +45,19 @@ test.each<[string, readonly number[], number, boolean, readonly number[]]>([
   // entries from 5 on, written index and term: borders after
   ['an empty log', [], 5, false, [5, 5, 0]],
   ['the first of one', [1], 5, false, [6, 6, 0]],
-  ['the first of one that was under way', [1], 5, true, [6, 6, 0]],
+  ['the first of one in flight', [1], 5, true, [6, 6, 0]],
   ['the first of two', [1, 1], 5, false, [6, 6, 1]],
-  ['the first of two that were under way', [1, 1], 5, true, [6, 7, 1]],
+  ['the first of two in flight', [1, 1], 5, true, [6, 7, 1]],
   ['one of another term', [2], 5, false, [5, 5, 1]],
   ['one before', [1], 4, false, [5, 5, 1]],
-  ['one behind the last', [1], 6, true, [5, 6, 1]],
+  ['one after the last', [1], 6, true, [5, 6, 1]],
 ])('[B52] the disk reports %s', (_, entries, index, accepted, expected) => {
   const made = unstable({ entries, accepted })
   made.stableTo({ term: 1, index })
   expect(borders(made)).toEqual(expected)
 })
 
-test('[B52] the index of the snapshot that waits is not taken for an entry', () => {
+test('[B52] the index of a pending snapshot is not mistaken for an entry', () => {
   const made = unstable({ snapshot: at4, entries: [1] })
   made.stableTo({ term: 1, index: 4 })
   expect(borders(made)).toEqual([5, 5, 1])
@@ -66,7 +66,7 @@ test('[B52] the index of the snapshot that waits is not taken for an entry', () 
   expect(made.snapshot).toBe(at4)
 })
 
-test('[B52] what the disk reports of another snapshot is ignored', () => {
+test('[B52] a write report for another snapshot is ignored', () => {
   const made = unstable({ snapshot: at4 })
   made.stableSnapshotTo(3)
   expect(made.snapshot).toBe(at4)
@@ -92,9 +92,9 @@ test.each<[string, number, readonly number[], string, readonly number[]]>([
   ['at the end', 8, [2], '1/5 1/6 1/7 2/8', [5, 8, 4]],
   ['in place of the last', 7, [2, 2], '1/5 1/6 2/7 2/8', [5, 7, 4]],
   ['in place of all', 5, [2, 2], '2/5 2/6', [5, 5, 2]],
-  ['from before what is here', 4, [2, 2], '2/4 2/5', [4, 4, 2]],
+  ['from before the first unstable entry', 4, [2, 2], '2/4 2/5', [4, 4, 2]],
 ])(
-  '[B51] [B53] appending %s gives back what was under way and is replaced',
+  '[B51] [B53] appending %s marks replaced in-flight entries as unwritten',
   (_, from, terms, all, to) => {
     const made = unstable({ entries: [1, 1, 1], accepted: true })
     made.truncateAndAppend(entriesOf(from, ...terms))
@@ -105,7 +105,7 @@ test.each<[string, number, readonly number[], string, readonly number[]]>([
   },
 )
 
-test('[B55] a snapshot takes the place of everything and has to be written first', () => {
+test('[B55] a snapshot replaces all entries and is written first', () => {
   const made = unstable({ entries: [1, 1], accepted: true })
   const snapshot = snapshotOf(2, 9)
   made.restore(snapshot)
@@ -120,13 +120,13 @@ test('[B55] a snapshot also replaces one that is being written', () => {
   expect(made.nextSnapshot()).toBe(snapshot)
 })
 
-test('[B53] what is not under way yet is written all the same when something behind it is replaced', () => {
+test('[B53] entries not yet in flight are still written when later ones are replaced', () => {
   const made = unstable({ entries: [1, 1, 1] })
   made.truncateAndAppend(entriesOf(7, 2))
   expect(namesOf(made.nextEntries())).toBe('1/5 1/6 2/7')
 })
 
-test('[B90] what was handed out is not changed by what is appended later', () => {
+test('[B90] entries that were handed out are not changed by later appends', () => {
   const made = unstable({ entries: [1, 1] })
   const handed = made.nextEntries()
   made.truncateAndAppend(entriesOf(6, 3, 3))

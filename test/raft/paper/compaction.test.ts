@@ -3,7 +3,7 @@ import { entriesOf, snapshotOf, votersAlone } from '../../support/entries.ts'
 import { Group } from '../../support/group.ts'
 import { Member, message } from '../../support/member.ts'
 
-test('(§7) a member makes a snapshot of what it has applied on its own, and its log begins behind it', () => {
+test('(§7) a member snapshots its applied state by itself, and its log starts after the snapshot', () => {
   const group = new Group()
   group.elect(1n)
   for (const text of ['a', 'b']) group.propose(1n, text)
@@ -37,7 +37,7 @@ test('(§7) a snapshot holds the newest configuration in its prefix of the log',
   })
 })
 
-test('(§7) a leader sends a snapshot only where the next entry to send is gone', () => {
+test('(§7) a leader sends a snapshot only if the next entry to send is compacted', () => {
   const group = new Group()
   group.elect(1n)
   group.isolate(3n)
@@ -56,7 +56,7 @@ test('(§7) a snapshot beyond a member’s log replaces the whole log', () => {
   expect([member.log, member.commit]).toEqual(['', 3])
 })
 
-test('(§7) of a snapshot that describes a prefix of its log a member keeps what follows', () => {
+test('(§7) a member that receives a snapshot of a prefix of its log keeps the later entries', () => {
   const member = new Member({ entries: entriesOf(1, 1, 1, 1, 1), hardState: { term: 1 } })
   member.receive(message('MsgSnap', 2n, { to: 1n, term: 3, snapshot: snapshotOf(1, 3) }))
   expect([member.log, member.commit]).toEqual(['1/1 1/2 1/3 1/4', 3])

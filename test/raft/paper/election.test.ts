@@ -43,7 +43,7 @@ test.each<[number, readonly NodeId[], readonly NodeId[], string]>([
   [4, [2n], [3n], 'candidate'],
   [4, [2n, 3n], [], 'leader'],
 ])(
-  '(§5.2) of %i members, with votes of %s and refusals of %s, a candidate is %s',
+  '(§5.2) of %i members, with votes of %s and rejections of %s, a candidate is %s',
   (size, granted, refused, role) => {
     const ids = [1n, 2n, 3n, 4n, 5n].slice(0, size)
     const member = new Member({ confState: votersAlone(...ids) })
@@ -64,7 +64,7 @@ test('(§5.2) the votes that count are those for the candidate’s own term', ()
   expect(member.role).toBe('leader')
 })
 
-test('(§5.2) a member votes once in a term, for whoever asked first', () => {
+test('(§5.2) a member votes once in a term, for the first candidate that asks', () => {
   const member = new Member()
   expect(member.receive(vote(2n, 1))).toMatchObject([{ type: 'MsgVoteResp', reject: false }])
   expect(member.receive(vote(3n, 1))).toMatchObject([{ type: 'MsgVoteResp', reject: true }])

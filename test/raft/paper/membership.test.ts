@@ -56,7 +56,7 @@ test('(thesis §4.1) a member is removed with one entry, and the quorum shrinks'
   expect(group.member(1n).texts).toEqual(['alone'])
 })
 
-test('(thesis §4.1) one change at a time: a second one is taken for an empty entry until the first is applied', () => {
+test('(thesis §4.1) a second change is replaced by an empty entry until the first is applied', () => {
   const group = new Group()
   group.elect(1n)
   const { node } = group.member(1n)
@@ -133,7 +133,7 @@ test('(§6, thesis §4.2.2) a leader may also step down as soon as its removal i
   expect(group.member(1n).tick(5 * electionTick)).toEqual([]) // and never campaigns again
 })
 
-test('(§6, thesis §4.2.3) a removed member that campaigns disturbs nobody who hears a leader', () => {
+test('(§6, thesis §4.2.3) a removed member that campaigns does not disturb members in contact with a leader', () => {
   const group = new Group({ config: { checkQuorum: true } })
   group.elect(1n)
   group.cut(1n, 3n)

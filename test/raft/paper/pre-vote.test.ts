@@ -24,7 +24,7 @@ test('(thesis §9.6) only with the consent of a majority does it raise its term 
   expect(asked.map(({ type }) => type)).toEqual(['MsgVote', 'MsgVote'])
 })
 
-test('(thesis §9.6) refused by a majority, it follows again in its old term', () => {
+test('(thesis §9.6) rejected by a majority, it follows again in its old term', () => {
   const member = new Member({ hardState: { term: 4 }, ...preVote })
   member.campaign()
   for (const from of [2n, 3n]) {

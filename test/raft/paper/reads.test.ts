@@ -40,7 +40,7 @@ test('(thesis §6.4, step 1) before its first commit a leader does not know what
   expect(answered(fresh)).toEqual([[1, 1]])
 })
 
-test('(thesis §6.4, step 2) a read is served from the commit index of when it was asked, or later', () => {
+test('(thesis §6.4, step 2) a read is served from the commit index at the time of the request, or later', () => {
   const made = leader()
   const [beat] = request(made, 1)
   made.propose('a')

@@ -29,7 +29,7 @@ test('(§5.3) an entry is committed and applied once a majority has it, and not 
   expect([leader.commit, namesOf(leader.applied)]).toEqual([1, '1/1'])
 })
 
-test('(§5.3) a member that is slow or gone holds nobody up', () => {
+test('(§5.3) a slow or offline member does not block commits', () => {
   const group = new Group({ confState: five })
   group.elect(1n)
   group.isolate(4n)
@@ -136,7 +136,7 @@ function agreement(one: readonly Entry[], other: readonly Entry[]): number {
   return at === -1 ? one.length : at
 }
 
-test('(§5.3) Log Matching: equal index and term means equal logs up to there, whatever is lost on the way', () => {
+test('(§5.3) Log Matching: equal index and term means equal logs up to there, whichever messages are lost', () => {
   const action = fc.record({
     who: fc.constantFrom(1n, 2n, 3n),
     what: fc.constantFrom('campaign', 'propose', 'propose', 'tick', 'isolate', 'heal'),

@@ -94,7 +94,7 @@ test('(§5.4.2, figure 8e) with an entry of its own term on a majority, all befo
   expect(group.member(5n).log.startsWith('1/1 2/2 4/3')).toBe(true)
 })
 
-test('(§5.4.3) State Machine Safety: nobody applies anything else at an index', () => {
+test('(§5.4.3) State Machine Safety: no member applies a different entry at the same index', () => {
   const group = new Group()
   group.elect(1n)
   group.propose(1n, 'a')
@@ -123,7 +123,7 @@ test('(§5.5) a duplicate append has no effect', () => {
   expect([member.log, member.commit, namesOf(member.applied)]).toEqual(['1/1 1/2', 1, '1/1'])
 })
 
-test('(§5.5) a follower that was gone is caught up when it is back, from what it wrote', () => {
+test('(§5.5) a follower that restarts catches up from its written log', () => {
   const group = new Group()
   group.elect(1n)
   group.propose(1n, 'a')
@@ -135,7 +135,7 @@ test('(§5.5) a follower that was gone is caught up when it is back, from what i
   expect(group.member(3n).texts).toEqual(['a', 'b', 'c'])
 })
 
-test('(§5.5) a request for a vote is asked again, in a new term, until somebody answers', () => {
+test('(§5.5) a vote request is repeated, in a new term, until a member responds', () => {
   const member = new Member()
   const terms = [1, 2, 3].map(() => member.tick(electionTick).find(({ to }) => to === 2n)?.term)
   expect(terms).toEqual([1, 2, 3])

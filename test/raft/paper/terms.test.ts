@@ -18,7 +18,7 @@ const roles: readonly [string, () => Member][] = [
 ]
 
 test.each(roles)(
-  '(§5.1) a %s that hears of a higher term takes it on and follows',
+  '(§5.1) a %s that sees a higher term adopts it and becomes a follower',
   (role, make) => {
     const member = make()
     expect([member.role, member.term]).toEqual([role, 3])

@@ -18,7 +18,7 @@ test('(thesis §3.10) leadership moves to the target in the next term, and nothi
   expect(group.member(1n).texts).toEqual(['a', 'b'])
 })
 
-test('(thesis §3.10, step 1) while it hands over, a leader takes no proposals', () => {
+test('(thesis §3.10, step 1) a leader accepts no proposals during a transfer', () => {
   const leader = leaderOf()
   leader.node.transferLeader(2n)
   expect(dropped(leader)).toBe(true)
@@ -35,7 +35,7 @@ test('(thesis §3.10, step 2) the target gets all of the log first, and campaign
   expect(told.map(({ type }) => type)).toContain('MsgTimeoutNow')
 })
 
-test('(thesis §3.10, step 3) the target campaigns at once, whatever its clock says', () => {
+test('(thesis §3.10, step 3) the target campaigns at once, without waiting for its timeout', () => {
   const group = new Group()
   group.elect(1n)
   const target = group.member(2n)
@@ -46,7 +46,7 @@ test('(thesis §3.10, step 3) the target campaigns at once, whatever its clock s
   ])
 })
 
-test('(thesis §3.10) the old leader steps down when it hears of the new term', () => {
+test('(thesis §3.10) the old leader steps down when it sees the new term', () => {
   const group = new Group()
   group.elect(1n)
   group.member(1n).node.transferLeader(2n)

@@ -48,7 +48,7 @@ test('in a joint configuration both halves must have reached an index', () => {
   expect(tracker.committed()).toBe(4)
 })
 
-test('[B22] the quorum is active when enough voters were heard, learners aside', () => {
+test('[B22] the quorum is active when enough voters were active, ignoring learners', () => {
   const tracker = trackerOf({ voters: [1n, 2n, 3n], learners: [4n] })
   const silence = (id: NodeId) =>
     Object.assign(tracker.progressOf(id) ?? {}, { recentActive: false })

@@ -46,7 +46,7 @@ test('[B37] a probing peer gets one append with entries, and empty ones without 
   expect([peer.next, peer.inflights.count]).toEqual([4, 0])
 })
 
-test('[B38] a replicating peer is sent ahead of its answers until the window is full', () => {
+test('[B38] appends to a replicating peer are pipelined until the window is full', () => {
   const peer = progress({ match: 3 })
   becomeReplicate(peer)
   appendSent(peer, 2, 20)
@@ -55,7 +55,7 @@ test('[B38] a replicating peer is sent ahead of its answers until the window is 
   expect([peer.next, peer.inflights.count, isPaused(peer)]).toEqual([7, 2, true])
 })
 
-test('[B39] an empty append to a full window leaves it paused and takes no place in it', () => {
+test('[B39] an empty append to a full window leaves it paused and takes no slot', () => {
   const peer = progress({ match: 3 })
   becomeReplicate(peer)
   appendSent(peer, 1, 10)
@@ -81,18 +81,14 @@ test('[B66] sending a snapshot sets the pending, next and sent-commit indices', 
 })
 
 test.each<[string, Partial<Progress>, number]>([
-  ['from replicate, after what is certain', { state: 'replicate', match: 1, next: 5 }, 2],
+  ['from replicate, after the match index', { state: 'replicate', match: 1, next: 5 }, 2],
   [
-    'from a snapshot, behind it',
+    'from a snapshot, after its index',
     { state: 'snapshot', match: 1, next: 11, pendingSnapshot: 10 },
     11,
   ],
-  ['from a snapshot that came to nothing', { state: 'snapshot', match: 1, next: 11 }, 2],
-  [
-    'from a snapshot that is already passed',
-    { state: 'snapshot', match: 12, pendingSnapshot: 10 },
-    13,
-  ],
+  ['from a failed snapshot', { state: 'snapshot', match: 1, next: 11 }, 2],
+  ['from an outdated snapshot', { state: 'snapshot', match: 12, pendingSnapshot: 10 }, 13],
 ])('[B67] probing begins %s', (_, fields, next) => {
   const peer = progress(fields)
   peer.appendsPaused = true
@@ -141,7 +137,7 @@ test.each<[ProgressState, number, number, number, number, boolean, number]>([
   ['probe', 0, 10, 9, 2, true, 3],
   ['probe', 0, 10, 9, 0, true, 1],
   ['snapshot', 0, 10, 8, 8, false, 10],
-])('[B32] in %s with match %i and next %i, a refusal of %i with hint %i counts: %s', (...row) => {
+])('[B32] in %s with match %i and next %i, a rejection of %i with hint %i counts: %s', (...row) => {
   const [state, match, next, rejected, hint, counts, nextAfter] = row
   const peer = progress({ state, match, next, appendsPaused: true })
   expect(recordRejection(peer, rejected, hint)).toBe(counts)

@@ -95,7 +95,7 @@ test.each(kinds)('decoding arbitrary bytes never throws: $name', (kind) => {
   )
 })
 
-test.each(kinds)('damaged bytes never throw, and what decodes is stable: $name', (kind) => {
+test.each(kinds)('damaged bytes never throw, and decoded values round-trip: $name', (kind) => {
   const damage = fc.record({ at: fc.nat(), to: fc.nat({ max: 255 }), cut: fc.option(fc.nat()) })
   fc.assert(
     fc.property(kind.values, damage, (value, { at, to, cut }) => {
@@ -134,7 +134,7 @@ test('encodings that omit unset fields decode the same, with packed or unpacked 
   )
 })
 
-test('[B42] the size that limits count is the length of what is written', () => {
+test('[B42] the size used for limits equals the encoded length', () => {
   fc.assert(
     fc.property(any.entries, any.messages, (entry, message) => {
       expect(encodedEntrySize(entry)).toBe(encodeEntry(entry).length)
@@ -144,7 +144,7 @@ test('[B42] the size that limits count is the length of what is written', () => 
   )
 })
 
-test('what was decoded does not change when the buffer is used again', () => {
+test('a decoded value does not change when the buffer is reused', () => {
   const entry = { type: 'EntryNormal', term: 1, index: 2, data: Uint8Array.of(3, 4) } as const
   const bytes = encodeEntry(entry)
   const decoded = decodeEntry(bytes)

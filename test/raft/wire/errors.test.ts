@@ -36,15 +36,18 @@ const numberFields = [
   ['Message', 11, 'rejectHint', decodeMessage],
 ] as const
 
-test.each(numberFields)('%s field %i: 2^53-1 is taken and one more is out of range', (...row) => {
-  const [, number, field, decodeIt] = row
-  const taken = decodeIt(varintField(number, safeMax))
-  expect(taken).toMatchObject({ ok: true, value: { [field]: Number.MAX_SAFE_INTEGER } })
-  for (const value of [safeMax + 1n, 2n ** 63n, 2n ** 64n - 1n]) {
-    const error = { kind: 'out-of-range', at: 1, field }
-    expect(decodeIt(varintField(number, value))).toEqual({ ok: false, error })
-  }
-})
+test.each(numberFields)(
+  '%s field %i: 2^53-1 is accepted and one more is out of range',
+  (...row) => {
+    const [, number, field, decodeIt] = row
+    const taken = decodeIt(varintField(number, safeMax))
+    expect(taken).toMatchObject({ ok: true, value: { [field]: Number.MAX_SAFE_INTEGER } })
+    for (const value of [safeMax + 1n, 2n ** 63n, 2n ** 64n - 1n]) {
+      const error = { kind: 'out-of-range', at: 1, field }
+      expect(decodeIt(varintField(number, value))).toEqual({ ok: false, error })
+    }
+  },
+)
 
 test('ids keep all 64 bits', () => {
   for (const vote of [safeMax, safeMax + 1n, 2n ** 63n, 2n ** 64n - 1n]) {
@@ -71,7 +74,7 @@ test.each([
   ['an unknown list longer than what is there', 'a2060561', 'truncated'],
   ['an unknown fixed32 cut short', 'a506010203', 'truncated'],
   ['an unknown fixed64 cut short', 'a10601020304050607', 'truncated'],
-])('a hard state is refused that has %s', (_, bytes, kind) => {
+])('a hard state is rejected if it has %s', (_, bytes, kind) => {
   expect(decodeHardState(hex(bytes))).toMatchObject({ ok: false, error: { kind } })
 })
 
@@ -101,7 +104,7 @@ test('a nested message that comes in two parts is merged', () => {
   })
 })
 
-test('a length past the end of a message within a message is refused, though the bytes go on', () => {
+test('a length past the end of a nested message is rejected, though more bytes follow', () => {
   // entries of 2 bytes, in which the data claim 4; behind them the message goes on
   expect(decodeMessage(hex('3a02 2204 10011802'))).toMatchObject({ error: { kind: 'truncated' } })
 })
@@ -141,7 +144,7 @@ test('an unknown type is rejected unless it is to be kept, and then round-trips'
   }
 })
 
-test('a type above 32 bits loses what is above, as in every protobuf', () => {
+test('a type above 32 bits is truncated, as in every protobuf', () => {
   expect(decodeEntry(varintField(1, 2n ** 32n + 1n))).toMatchObject({
     value: { type: 'EntryConfChange' },
   })

@@ -51,7 +51,7 @@ test('the vector checker expects an out-of-range error only for numbers that are
   expect(judge({ ...row, hex: beyond, hexPresence: beyond, decoded })).toBeNull()
 })
 
-test('a file that holds no vectors is refused with the reason', () => {
+test('a file that holds no vectors is rejected with the reason', () => {
   expect(parseVectors('{').ok).toBe(false)
   expect(parseVectors('{}')).toEqual({ ok: false, error: 'not a list of vectors' })
   expect(parseVectors('[{"name":"x"}]')).toEqual({ ok: false, error: 'row 0 is not a vector' })

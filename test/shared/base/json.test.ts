@@ -7,7 +7,7 @@ import {
   writeJson,
 } from '../../../src-shared/base/json.ts'
 
-test('a value comes back from its bytes; what is not JSON in UTF-8 is undefined', () => {
+test('a value round-trips through its bytes; invalid JSON or UTF-8 is undefined', () => {
   expect(readJson(writeJson({ a: [1, '😀', null] }))).toEqual({ a: [1, '😀', null] })
   expect(readJson(new Uint8Array(0))).toBe(undefined)
   expect(readJson(Uint8Array.of(0x7b))).toBe(undefined)

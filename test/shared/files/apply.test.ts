@@ -60,7 +60,7 @@ test('[F1] a name belongs to one content, whatever its case', () => {
   expect(shown()).toEqual(['Über/Photo.PNG a active 1', 'new.png b active 2'])
 })
 
-test('two folders that were brought in may use one path for two pictures', () => {
+test('two imported folders may use one path for two images', () => {
   const { give, shown } = world()
   give(add(named('image.png', one, 'Vault'), named('image.png', other, 'Work')))
   expect(shown()).toEqual(['Vault/image.png a active 1', 'Work/image.png b active 1'])
@@ -81,7 +81,7 @@ test('[F2] a file is trashed or restored only by a command that saw its current 
   expect(give({ ...mark, path: 'other.png', base: 3, as: 'trashed' })).toEqual({ kind: 'no-file' })
 })
 
-test('[F3] a late copy of an addition does not bring back what was purged since; a new one does', () => {
+test('[F3] a late duplicate of an addition does not restore a purged file; a new addition does', () => {
   const { give, shown } = world()
   const first = add(named('photo.png'))
   give(first)
@@ -92,7 +92,7 @@ test('[F3] a late copy of an addition does not bring back what was purged since;
   expect(shown()).toEqual(['photo.png b active 4'])
 })
 
-test('names that no file system takes are refused for all, and the whole command with them', () => {
+test('a name that is invalid on file systems rejects the whole command on every member', () => {
   const { give, shown } = world()
   const long = `${'ä'.repeat(128)}.png`
   const odd = ['', '/a.png', 'a//b.png', '../a.png', 'a/.', 'a\\b.png', 'a\nb.png', '\ud800', long]

@@ -164,6 +164,6 @@ test.each([
   '![[',
   '==a ',
   '\\',
-])('finds the link after 200,000 units of %j', (unit) => {
+])('finds the link after 200,000 characters of %j', (unit) => {
   expect(paths(`x ${unit.repeat(200_000 / unit.length)}\n\n![](a.png)`)).toEqual(['a.png'])
 })

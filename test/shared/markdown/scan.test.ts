@@ -49,7 +49,7 @@ test('a block id names its paragraph or item, or the block before it', () => {
   ])
 })
 
-test('lists tasks with the place of their state, not those in code or comments', () => {
+test('lists tasks with the position of their checkbox, not those in code or comments', () => {
   const text =
     '- [ ] a **b**\r\n  more\r\n> 1. [?] c\r\n\r\n```\r\n- [ ] no\r\n```\r\n%%\r\n- [ ] no\r\n%%\r\n'
   expect(tasksOf(text).map((task) => [task.text, task.isDone, text[task.stateSpan.from]])).toEqual([
@@ -92,13 +92,13 @@ test('a text that cannot hold the thing is not parsed', () => {
 
 const oneLine = (text: string | null) => text?.replace(/\s+/g, ' ').trim()
 
-test('everyday Markdown takes the shortcut', () => {
+test('everyday Markdown takes the fast path', () => {
   const text =
     '# A\r\n\n- [ ] **b** [[c|d]]\n\t- `e` [f](g_h.md)\n\n1. i_j\n2. 5% & k\n\n> l\n---\n```js\n*m*\n```'
   expect(oneLine(simplePlainText(text, 0, () => false))).toBe('A b d e f i_j 5% & k l *m*')
 })
 
-test('the shortcut gives what the parser gives, or nothing', () => {
+test('the fast path gives the parser’s result, or nothing', () => {
   const lead = fc.constantFrom(
     '',
     '',

@@ -82,7 +82,7 @@ test('a rename is compare-and-set on the record', () => {
   expect(rename('x', 5, '1', '77').result).toEqual({ kind: 'no-device' })
 })
 
-test('a removed device renames nobody', () => {
+test('a removed device cannot rename a member', () => {
   const gone = applyMemberChange(table(), removed('20'), context('20', null), 7)
   const rename = { kind: 'device.rename' as const, id: '1', name: 'x', base: 1, client: '20', at }
   expect(applyDeviceCommand(gone, rename, 9).result).toEqual({ kind: 'removed' })
@@ -142,7 +142,7 @@ test('a context comes back equal', () => {
   )
 })
 
-test('contexts beyond their limits, damaged or newer are refused', () => {
+test('contexts beyond their limits, damaged or newer are rejected', () => {
   const good = { id: '2', name: 'Lap', addresses: ['h:1'], pin: null, by: '1' }
   const through = (context: MemberContext) => decodeMemberContext(encodeMemberContext(context))
   const long = 'a'.repeat(addressLengthMax)

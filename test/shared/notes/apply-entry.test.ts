@@ -30,7 +30,7 @@ function entriesOf(command: Command): readonly Uint8Array[] {
 const long = (overrides: Partial<Extract<NoteCommand, { kind: 'note.create' }>> = {}) =>
   create({ body: 'long '.repeat(entryBytesMax / 2), ...overrides })
 
-test('a command in one entry is applied at its place in the log', () => {
+test('a command in one entry is applied at its log position', () => {
   const log = new Entries()
   expect(log.apply(null)).toEqual({ kind: 'empty' })
   expect(log.apply(new Uint8Array())).toEqual({ kind: 'empty' })
@@ -146,7 +146,7 @@ test('a half-sent command is included in the state digest', () => {
   expect(digestHex(one_.state.digest)).not.toBe(digestHex(two_.state.digest))
 })
 
-test('a removed device takes its half-sent command with it, and its later parts are not kept', () => {
+test('removing a device drops its half-sent command and ignores its later parts', () => {
   const log = new Entries()
   const added = { added: [one, two], removed: [], kept: [] }
   const context = { id: two, name: 'Two', addresses: [], pin: null, by: one }

@@ -35,7 +35,7 @@ test('a creation makes revision 1, a change the next', () => {
   expect(log.note).toMatchObject({ rev: 2, index: 2, body: 'hello world', updatedAt: at })
 })
 
-test('[A1] exactly the next seq of (client, note) is applied, a repeat answers what it got', () => {
+test('[A1] only the next seq of (client, note) is applied, and a repeat gets its earlier result', () => {
   const log = new Log()
   log.apply(create())
   expect(log.apply(change({ seq: 3 })).result).toEqual({ kind: 'gap', expected: 2 })
@@ -52,7 +52,7 @@ test('[A1] seqs count for each client by itself', () => {
   expect(log.apply(change({ client: two, seq: 1 })).result).toMatchObject({ kind: 'applied' })
 })
 
-test('[A2] a change is applied to its own revision only, whoever comes second is stale and nothing is overwritten (joplin#10117, logseq#10019)', () => {
+test('[A2] a change applies only to its base revision; a second one is stale and overwrites nothing (joplin#10117, logseq#10019)', () => {
   const log = new Log()
   log.apply(create())
   log.apply(change())
@@ -63,7 +63,7 @@ test('[A2] a change is applied to its own revision only, whoever comes second is
   expect(log.note.seqs[two]).toBe(undefined)
 })
 
-test('a change that does not fit is refused and counted as nothing', () => {
+test('a change that does not fit is rejected and consumes no seq', () => {
   const log = new Log()
   log.apply(create({ body: 'a😀' }))
   for (const changes of [[4], [2, [1]], [2, [0, 'x'], 1], [[9, 'x']]] as const) {
@@ -74,7 +74,7 @@ test('a change that does not fit is refused and counted as nothing', () => {
   expect(log.note.body).toBe('a😎')
 })
 
-test('a second creation of a note is refused and changes nothing', () => {
+test('a second creation of a note is rejected and changes nothing', () => {
   const log = new Log()
   log.apply(create())
   const second = log.apply(create({ client: two, body: 'other' }))
@@ -106,7 +106,7 @@ test('[A3] a purged note never comes back, not even by its own creation arriving
   expect(log.state.notes.size).toBe(0)
 })
 
-test('a trashed note takes edits, and comes back with them', () => {
+test('a trashed note accepts edits, and is restored with them', () => {
   const log = new Log()
   log.apply(create())
   log.apply(command('note.trash', { seq: 2 }))
@@ -179,7 +179,7 @@ test('a command that changes nothing is counted and leaves the note otherwise as
   expect(log.note).toEqual({ ...before, seqs: { [one]: { seq: 5, at, rev: 1, index: 5 } } })
 })
 
-test('the commands of a removed device are refused', () => {
+test('the commands of a removed device are rejected', () => {
   const log = new Log()
   log.apply(create())
   const gone = { name: 'Old', addresses: [], pin: null, addedAt: 1, changedAt: 2, removedAt: 2 }
@@ -278,7 +278,7 @@ test('each limit is enforced at its edge', () => {
   }
 })
 
-test('a body is bounded in bytes, not in units', () => {
+test('a body is limited in bytes, not in UTF-16 units', () => {
   const log = new Log()
   const fits = 'é'.repeat(bodyBytesMax / 2)
   expect(log.apply(create({ body: `${fits}a` })).result.kind).toBe('invalid')
@@ -288,7 +288,7 @@ test('a body is bounded in bytes, not in units', () => {
   expect(log.apply(change({ changes: [fits.length, [0, big]] })).result.kind).toBe('applied')
 })
 
-test('what merges into one note may exceed what one device may type, up to a limit; shrinking is always allowed', () => {
+test('a merged note may exceed one device’s size limit, up to a higher one; shrinking is always allowed', () => {
   const log = new Log()
   const chunk = 'x'.repeat(bodyBytesMax)
   log.apply(create({ body: chunk }))
@@ -308,7 +308,7 @@ test('what merges into one note may exceed what one device may type, up to a lim
   )
 })
 
-test('tags of several devices unite beyond what one may give, up to a limit', () => {
+test('merged tags of several devices may exceed one device’s limit, up to a higher one', () => {
   const log = new Log()
   log.apply(create())
   const tags = (seq: number, count: number) =>
@@ -339,7 +339,7 @@ test('the hash chain depends on every command that changed the note and on its l
   for (const chain of chains) expect(chain).toMatch(/^[0-9a-f]{64}$/)
 })
 
-test('the digest of a state depends on what is in it, not on the order it came in', () => {
+test('the digest of a state depends on its content, not on insertion order', () => {
   const other = 'b'.repeat(32)
   const build = (ids: readonly string[]) => {
     const log = new Log()

@@ -67,33 +67,36 @@ test.each([
   ['too short for the text', [text - 1, [0, 'x']]],
   ['past the end', [text + 1, [0, 'x']]],
   ['a deletion past the end', [[text + 1]]],
-  ['the largest numbers there are', [Number.MAX_SAFE_INTEGER, [1], Number.MAX_SAFE_INTEGER]],
+  ['the largest numbers', [Number.MAX_SAFE_INTEGER, [1], Number.MAX_SAFE_INTEGER]],
   ['into a surrogate pair', [5, [0, 'x'], text - 5]],
-  ['half of a pair taken out', [4, [1], text - 5]],
-])('a change that does not fit (%s) is refused everywhere and counts for nothing', (_, changes) => {
-  expect(sameOnAll(changing(changes))).toMatchObject(['note', { kind: 'invalid' }])
-})
+  ['half of a surrogate pair deleted', [4, [1], text - 5]],
+])(
+  'a change that does not fit (%s) is rejected on every member and has no effect',
+  (_, changes) => {
+    expect(sameOnAll(changing(changes))).toMatchObject(['note', { kind: 'invalid' }])
+  },
+)
 
 test.each([
   ['a fraction', [1.5, [0, 'x']]],
   ['a negative length', [-1, [0, 'x']]],
-  ['a length that is a text', ['4', [0, 'x']]],
-  ['a length that no number is', [Number.NaN]],
-  ['half of a pair put in', [text, [0, '\ud83d']]],
+  ['a string as length', ['4', [0, 'x']]],
+  ['a length that is not a number', [Number.NaN]],
+  ['half of a surrogate pair inserted', [text, [0, '\ud83d']]],
   ['a line feed within a line', [text, [0, 'a\nb']]],
   ['sections in sections', [[0, ['x']]]],
   ['an object', { 0: 4, length: 1 }],
   ['nothing', null],
-  ['more sections than there may be', Array.from({ length: sectionsMax + 1 }, () => [0, 'x'])],
+  ['too many sections', Array.from({ length: sectionsMax + 1 }, () => [0, 'x'])],
 ])('an invalid change set (%s) is skipped by every member', (_, changes) => {
   expect(sameOnAll(changing(changes))).toMatchObject({ kind: 'malformed' })
 })
 
 test.each([
-  ['a base that is still to come', changing([text, [0, 'x']], 2 ** 40), 'stale'],
-  ['a number that is still to come', changing([text, [0, 'x']], 1, 2 ** 40), 'gap'],
-  ['a number that was used', changing([text, [0, 'x']], 1, 1), 'duplicate'],
-  ['a note of nobody', tuple('trash', 'f'.repeat(32), two, 1, at), 'no-note'],
+  ['a future base revision', changing([text, [0, 'x']], 2 ** 40), 'stale'],
+  ['a future seq', changing([text, [0, 'x']], 1, 2 ** 40), 'gap'],
+  ['a used seq', changing([text, [0, 'x']], 1, 1), 'duplicate'],
+  ['an unknown note', tuple('trash', 'f'.repeat(32), two, 1, at), 'no-note'],
   ['a second creation', tuple('create', noteId, two, 1, at, null, '', [], {}, null), 'invalid'],
   [
     'too long a title',
@@ -114,7 +117,7 @@ test.each([
     ),
     'invalid',
   ],
-])('%s is answered alike everywhere, and changes nothing', (_, entry, kind) => {
+])('%s has the same result on every member, and changes nothing', (_, entry, kind) => {
   expect(sameOnAll(entry)).toMatchObject(['note', { kind }])
 })
 

@@ -118,7 +118,7 @@ test('a burst of typing makes an entry of under 150 bytes', () => {
   expect(entry?.length).toBeLessThan(150)
 })
 
-test('[C1] no entry carries more than its limit; what fits in one stays whole', () => {
+test('[C1] no entry exceeds its limit, and a command that fits in one is not split', () => {
   const short = entriesOf(create({ body: '' }))[0]?.length ?? 0
   const edge = entryBytesMax - (short - 1) // Without the byte of version.
   expect(entriesOf(create({ body: 'x'.repeat(edge) })).length).toBe(1)
@@ -130,7 +130,7 @@ test('[C1] no entry carries more than its limit; what fits in one stays whole', 
   )
 })
 
-test('a body of 8 MiB passes whatever is in it, and takes no more than its bytes in the log', () => {
+test('a body of 8 MiB with any content is accepted, and takes no more than its size in the log', () => {
   for (const unit of ['\u0001', '漢', '😀']) {
     const bytes = toUtf8(unit).length
     const command = create({ body: unit.repeat(Math.floor(bodyBytesMax / bytes)) })
@@ -149,7 +149,7 @@ test('a change of as many sections as there may be passes, with texts of every k
   expect(through(command)).toEqual(command)
 })
 
-test('a command longer than any buffer is refused before it leaves', () => {
+test('a command longer than any buffer is rejected before it is sent', () => {
   expect(encodeCommand(create({ body: 'x'.repeat(commandBytesMax) }))).toEqual({
     ok: false,
     error: { kind: 'too-long' },
@@ -197,7 +197,7 @@ test('an entry of a newer version is reported as newer, whatever follows', () =>
   })
 })
 
-test('tuples that are not commands are refused', () => {
+test('tuples that are not commands are rejected', () => {
   const good = ['change', noteId, one, 2, at, 1, [5]]
   const bad: unknown[] = [
     null,

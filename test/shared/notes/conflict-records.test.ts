@@ -226,7 +226,7 @@ test('the first resolution wins, the later one is rejected and dropped, and late
   expect(theirs.catchUp().text).toBe(log.note.body)
 })
 
-test('[D1] a command that takes the number of a rejected choice is sent only once the outbox holds it', () => {
+test('[D1] a command that reuses the seq of a rejected choice is sent only once the outbox holds it', () => {
   const { mine, theirs, receipt } = merged()
   const changes = replacing(mine.text.length, 5, 16, 'oat milk')
   choose(mine, { receipt: receipt.index, as: 'mine', changes }).type('bread', ' and butter')

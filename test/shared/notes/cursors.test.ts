@@ -20,7 +20,7 @@ function shownOn(desk: Desk, from: Desk, words: string): string | null {
   return head === undefined ? null : `${desk.text.slice(0, head)}|${desk.text.slice(head)}`
 }
 
-test('a cursor stands behind the same words on the other screen, whatever is pending on either', () => {
+test('a cursor is shown after the same word on the other device, whatever edits are pending on either', () => {
   const [here, there] = shared('one two three')
   expect(shownOn(there, here, 'two')).toBe('one two| three')
   here.type('one', ' HERE')

@@ -54,7 +54,7 @@ test('a line too long to compare keeps its common prefix and suffix', () => {
   expect(diff(`a${one}b\n`, `a${other}b\n`)).toEqual([1, [one.length, other], 2])
 })
 
-test('of a long line that changed within a short stretch only the words that changed are replaced', () => {
+test('in a long line with changes close together, only the changed words are replaced', () => {
   const long = 'x '.repeat(refineLengthMax)
   const kept = 2 * refineLengthMax
   expect(diff(`${long}one two three ${long}`, `${long}1 two 3 ${long}`)).toEqual([
@@ -112,7 +112,7 @@ test('lines that moved far apart and lines that changed everywhere stay within b
   expect(lengthAfter(diff(before, reversed))).toBe(reversed.length)
 })
 
-test('two texts without a common past are both kept, line by line', () => {
+test('two texts without a common ancestor are both kept, line by line', () => {
   fc.assert(
     fc.property(text(20), text(20), (theirs, mine) => {
       const both = union(theirs, mine)
@@ -177,14 +177,14 @@ test('a deletion mapped over a diff does not bring the deleted text back', () =>
   )
 })
 
-test('what lies between two insertions stays where it is, however short', () => {
+test('text between two insertions is kept, however short', () => {
   expect(diff('ab 漢 cd', 'ab X漢Y cd')).toEqual([3, [0, 'X'], 1, [0, 'Y'], 3])
   expect(diff('hello', 'hXelYlo')).toEqual([1, [0, 'X'], 2, [0, 'Y'], 2])
   expect(diff('hXelYlo', 'hello')).toEqual([1, [1], 2, [1], 2])
   expect(diff('a😀', 'a😁😀')).toEqual([1, [0, '😁'], 2])
 })
 
-test('a text that changed in more places than a change may have is replaced by the line, or as a whole', () => {
+test('a diff with more sections than a change allows is replaced by lines, or as a whole', () => {
   const text = (lines: number, word: string) =>
     Array.from({ length: lines }, (_, n) => `${n}\n${word} b ${word} d ${word}\n`).join('')
   for (const lines of [sectionsMax / 6, sectionsMax / 2].map(Math.ceil)) {

@@ -12,7 +12,7 @@ import { settled, started } from './document-scene.ts'
 
 // ---- what the group decided --------------------------------------------------------------------------------------
 
-test('[D4] a foreign change maps what is pending, and windows get it as it looks on the screen', () => {
+test('[D4] a remote change maps the pending edits, and windows get it in screen positions', () => {
   const log = started('one two')
   const desk = Desk.open(log, one).type('one', ' and a half')
   const before = desk.text
@@ -34,7 +34,7 @@ test('the outbox is given a change instead of the text, unless it has very many 
   expect([replayedSectionsMax / 2, replayedSectionsMax / 2 + 1].map(isGiven)).toEqual([true, false])
 })
 
-test('at the same position local text stays with what was typed locally before it', () => {
+test('at the same position, local text stays next to earlier local typing', () => {
   const log = started('')
   const desk = Desk.open(log, one).type('', 'ab')
   desk.apply([change({ client: two, seq: 1, base: 1, changes: [[0, 'XY']] })])
@@ -91,7 +91,7 @@ test('a gap result for an outdated form of a command triggers no resend', () => 
   expect(desk.send()).toEqual([])
 })
 
-test('an own command is confirmed by the note, whether or not its answer was seen', () => {
+test('a local command is confirmed by the note, whether or not its response arrived', () => {
   const log = started()
   const desk = settled(log).type('.', 'a')
   for (const each of desk.send()) log.apply(each)
@@ -197,7 +197,7 @@ test('a member that lost its cache keeps the newer text on the screen until the 
   expect(advance(lost, log.note).text).toBe('.minehello')
 })
 
-test('a command mapped by another version of the app is taken as the group has it', () => {
+test('a command mapped by another version of the app is accepted as committed', () => {
   const log = started('one two')
   const desk = settled(log)
   desk.type('one', ' MINE').send()
@@ -213,7 +213,7 @@ test('a command mapped by another version of the app is taken as the group has i
   expect(log.note.body.match(/MINE/g)?.length).toBe(1)
 })
 
-test('a note that is brought under an id that the group has already: equal text is nothing, different text is kept both', () => {
+test('migrating a note whose id the group already has changes nothing if the text is equal, and keeps both if not', () => {
   const log = started('# List\nmilk\n')
   const same = Desk.create(log, one, '# List\nmilk\n').catchUp()
   expect(same.pending.commands).toEqual([])
@@ -302,7 +302,7 @@ test('a result for an outdated form of a command discards nothing', () => {
   }
 })
 
-test('words too many for one creation are rescued in several commands', () => {
+test('edits too long for one creation are rescued in several commands', () => {
   const log = started()
   const desk = Desk.open(log, one)
   const lengthMax = Math.floor(bodyBytesMax / 3)
@@ -320,7 +320,7 @@ test('words too many for one creation are rescued in several commands', () => {
 
 // ---- windows -----------------------------------------------------------------------------------------------------
 
-test('a push whose answer was lost can be tried again: its own steps are among what it missed', () => {
+test('a push whose response was lost can be retried: the missed steps include its own', () => {
   const desk = Desk.open(started(), one)
   const steps = [{ author: 'w1', changes: [5, [0, '!']] }]
   const pushed = push(desk.document, 0, steps, at)
@@ -329,7 +329,7 @@ test('a push whose answer was lost can be tried again: its own steps are among w
   expect(again).toEqual({ ok: false, error: { kind: 'behind', missed: steps } })
 })
 
-test('a window that is behind gets what came between, in order; one that is too far behind opens again', () => {
+test('a window that is behind gets the missed steps in order; one that is too far behind reopens the note', () => {
   let { document } = Desk.open(started(''), one)
   for (let typed = 0; typed <= stepsMax; typed++) {
     const changes = replacing(document.text.length, 0, 0, 'x')
@@ -359,7 +359,7 @@ test('the steps that are kept for windows are bounded in text, too', () => {
   expect(missedSince(document, 0)).toBe(null)
 })
 
-test('steps that do not fit are refused whole, and nothing changes', () => {
+test('steps that do not fit are rejected whole, and nothing changes', () => {
   const { document } = Desk.open(started('a😀'), one)
   const odd = [[null], [{ 0: 3 }], [3, ['0', 'x']]]
   const bad: unknown[] = [[2, [1]], [9], 'x', [3, [0, '\ud83d']], [[1, 'b'], 1], ...odd]

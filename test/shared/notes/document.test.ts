@@ -28,7 +28,7 @@ test('a burst is one command with the next sequence number and the current rev a
   expect(desk.text).toBe('hello world')
 })
 
-test('[Q2] what was sent is not composed with what is typed after it', () => {
+test('[Q2] a sent command is not composed with later typing', () => {
   const desk = Desk.open(started(), one).type('hello', ' a')
   const [sent] = desk.send()
   desk.type(' a', 'b')
@@ -49,7 +49,7 @@ test('[Q1] metadata rides in the same queue and does not count as a revision', (
   expect(desk.log.note).toMatchObject({ body: 'hello!?', title: 'T', rev: 3 })
 })
 
-test('what was typed and deleted again before it left never becomes a command (siyuan#18906)', () => {
+test('text typed and deleted before sending never becomes a command (siyuan#18906)', () => {
   const desk = Desk.open(started(), one).type('hello', 'x').type('hello', '', 1)
   expect(desk.pending.commands).toEqual([])
   desk.editMetadata({ kind: 'title', title: 'T' }).type('hello', 'x').type('hello', '', 1)
@@ -87,7 +87,7 @@ test('no-op metadata edits create no command, and a superseded one is replaced',
   expect(draftOfDocument(desk.document)).toMatchObject({ title: 'B', tags: ['x'] })
 })
 
-test('a new note takes in what is typed until its creation leaves', () => {
+test('a new note’s creation absorbs typing until it is sent', () => {
   const log = new Log()
   const desk = Desk.create(log, one, '# A').type('# A', 'bc')
   expect(desk.pending.commands).toMatchObject([{ kind: 'note.create', seq: 1, body: '# Abc' }])
@@ -106,7 +106,7 @@ test('a note deleted before its creation left leaves nothing behind', () => {
   expect(typed).toMatchObject({ ok: false, error: { kind: 'refused' } })
 })
 
-test('a purge takes the place of everything that has not left yet, and ends the editing', () => {
+test('a purge replaces all unsent commands, and ends the editing', () => {
   const desk = settled(started())
   desk.type('.', 'a').send()
   desk

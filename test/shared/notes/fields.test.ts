@@ -87,7 +87,7 @@ test('concurrent changes of two fields are both kept, in a fixed order', () => {
   ])
 })
 
-test('setting what is set makes no command; one that comes all the same is counted and changes nothing', () => {
+test('setting a field to its value makes no command; such a command consumes its seq and changes nothing', () => {
   const [log, left, right] = shared()
   left.editMetadata(set('notebook', 'Kitchen')).settle()
   right.catchUp().editMetadata(set('notebook', 'Kitchen'))

@@ -68,7 +68,7 @@ test.each([
   ['a title', { kind: 'note.title', title: 'New', before: null }],
   ['a tag', { kind: 'note.tags', add: ['new'], remove: [] }],
   ['a pin', { kind: 'note.set', field: 'pinned', merge: 'last', value: true }],
-])('[A7] the log refuses a purge whose author has not seen %s', (_what, change) => {
+])('[A7] the log rejects a purge whose author has not seen %s', (_what, change) => {
   const log = newLog()
   log.create('1', 1, 'Work')
   log.send('1', 1, { kind: 'note.trash' })

@@ -132,7 +132,7 @@ test('seed 809003832: a later command does not move the line of an earlier one, 
   expect(log.note.body.trimEnd().split('\n').toSorted()).toEqual(['Buy milk', 'Water plants'])
 })
 
-test('a move that a later command takes back does not move the line of another device', () => {
+test('a move that a later command undoes does not move the line of another device', () => {
   const { log, mine, theirs } = begun('Call Tom\nBuy milk\n')
   mine.type('', 'Buy milk\nCall Tom\n', mine.text.length).send(1)
   mine.type('', '', 'Buy milk\n'.length)

@@ -95,7 +95,7 @@ test('typing joins the last command up to a size limit, then starts a new one', 
   expect(addChanges(joined, header, [[0, 'z'], text.length + 2]).commands.length).toBe(2)
 })
 
-test('a long paste that is taken back before it left leaves nothing behind', () => {
+test('a long paste that is undone before it is sent leaves no command', () => {
   const text = 'x'.repeat(2 * composedWeightMax)
   const pasted = addChanges(waiting(1), header, [[0, text], 1])
   const typed = addChanges(pasted, header, [text.length, [0, 'y'], 1])

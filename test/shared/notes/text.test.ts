@@ -42,7 +42,7 @@ function plain(before: string, changes: Changes): string {
   return after.join('')
 }
 
-test('splice does what the change set says, unit by unit, lone CRs and pairs included', () => {
+test('splice matches the change set for every UTF-16 unit, lone CRs and surrogate pairs included', () => {
   fc.assert(
     fc.property(edit(), ({ before, changes }) => {
       expect(splice(before, changes)).toBe(plain(before, changes))
@@ -113,7 +113,7 @@ test('an insertion survives whatever the other side deletes (PEERS 4.3: edit ins
   expect(splice(splice(before, deletion), map(insertion, deletion))).toBe('alpha XXgamma')
 })
 
-test('of two insertions at one place the one mapped with `before` comes first', () => {
+test('of two insertions at one position the one mapped with `before` comes first', () => {
   const a = replacing(2, 1, 1, 'A')
   const b = replacing(2, 1, 1, 'B')
   expect(splice(splice('xy', a), map(b, a))).toBe('xABy')
@@ -133,7 +133,7 @@ test('composing many in pairs is composing them in a row', () => {
   expect(splice('', composeAll(row as [Changes, ...Changes[]]))).toBe(splice('', one))
 })
 
-test('CR is a unit like any other, LF is what joins lines', () => {
+test('CR is an ordinary character, and only LF separates lines', () => {
   expect(splice('', [[0, 'a\r', 'b']])).toBe('a\r\nb')
   expect(replacing(0, 0, 0, 'a\r\nb')).toEqual([[0, 'a\r', 'b']])
   expect(compose([[0, 'a\r', 'b']], [2, [1], 1])).toEqual([[0, 'a\rb']])

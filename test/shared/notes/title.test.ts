@@ -14,7 +14,7 @@ test('a title is the one in front matter, else the name of the file, else the fi
   expect(derivedTitle('---\ntitle:\n---\nfirst')).toBe('first')
 })
 
-test('a preview begins behind front matter, and behind a heading that says the title again', () => {
+test('a preview starts after front matter, and after a heading that repeats the title', () => {
   const text = '---\ntitle: Plan\n---\n\n# Plan\n\nGo.'
   expect(preview(text, null, 'x.md')).toBe('Go.')
   expect(preview('# Other\nGo.', null, 'Plan.md')).toBe('Other Go.')
@@ -53,7 +53,7 @@ test.each([
   ['| a | b |\n|---|---|\n| 1 | 2 |', 'a b 1 2'],
   ['```js\ncode(1)\n```\n---\nend', 'code(1) end'],
   ['snake_case_name, 2 * 3 and 2*3, [ ] open', 'snake_case_name, 2 * 3 and 2*3, [ ] open'],
-])('a preview shows the words and not the marks: %j', (text, shown) => {
+])('a preview shows the text without markup: %j', (text, shown) => {
   expect(preview(text, 'Given')).toBe(shown)
 })
 

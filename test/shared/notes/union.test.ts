@@ -6,7 +6,7 @@ import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 const lines = fc.array(fc.constantFrom('eggs', 'milk', 'oil', 'salt'), { maxLength: 6 })
 const text = fc.tuple(lines, fc.constantFrom('\n', '')).map(([all, end]) => all.join('\n') + end)
 
-test('two texts without a common past lead to one that has every line of both, none run together', () => {
+test('the union of two unrelated texts has every line of both, none joined', () => {
   fc.assert(
     fc.property(text, text, (theirs, mine) => {
       const { fromTheirs, fromMine } = union(theirs, mine)

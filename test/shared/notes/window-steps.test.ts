@@ -53,7 +53,7 @@ test.each([
   ['writes into it', [6, [0, 'x'], 1], 'splits a surrogate pair'],
   ['was made for the text before the first', [5, [0, 'x']], 'do not add up'],
   ['changes nothing, and has the wrong length', [5], 'do not add up'],
-])('a push whose second step %s is refused', (_, changes, reason) => {
+])('a push whose second step %s is rejected', (_, changes, reason) => {
   const both = [[5, [0, '🙂']], changes].map((each) => ({ author: 'w', changes: each }))
   expect(push(opened(), 0, both, at)).toMatchObject({
     error: { kind: 'refused', reason: expect.stringContaining(reason) },

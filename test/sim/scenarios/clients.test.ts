@@ -60,7 +60,7 @@ test('41 (etcd#9067): without a leader a write is saved at once, and committed w
   await endWell(world)
 })
 
-test('42 (rabbitmq/ra#145, curvine#676): a device that lost power with commands on their way sends them again, and each counts once', async () => {
+test('42 (rabbitmq/ra#145, curvine#676): a device that lost power with commands in flight resends them, and each applies once', async () => {
   const world = await openStory()
   await writeThrough(world, await leaderOf(world))
   for (let round = 0; round < 6; round++) {

@@ -40,7 +40,7 @@ test('22 (etcd#3504, etcd#13509): a wiped device is rejected under its old id an
   await endWell(world)
 })
 
-test('22 (etcd#20269): of two processes with one identity the copy is refused, and the device goes on', async () => {
+test('22 (etcd#20269): of two processes with one identity the copy is rejected, and the device goes on', async () => {
   const world = await openStory()
   const device = await followerOf(world)
   const image = device.disk.copy()
@@ -53,7 +53,7 @@ test('22 (etcd#20269): of two processes with one identity the copy is refused, a
   await endWell(world)
 })
 
-test('22 (etcd#10254): a backup that is started in place of its device is refused, however long nobody else led', async () => {
+test('22 (etcd#10254): a backup started in place of its device is rejected, also after the leader crashed', async () => {
   const world = await openStory({ churn: 'asked' })
   const device = await followerOf(world)
   const image = device.disk.copy()

@@ -123,7 +123,7 @@ test('23 (etcd FAQ): a joiner is added as a learner, so a group with one member 
   expect(world.process(4).machine.index).toBeGreaterThan(0)
 })
 
-test('41, 42 (etcd#3587, cockroach#10602): what was on its way when the leader died is applied once', async () => {
+test('41, 42 (etcd#3587, cockroach#10602): a command in flight when the leader dies is applied once', async () => {
   const world = await openStory()
   for (let round = 0; round < 6; round++) {
     const leader = await leaderOf(world)

@@ -149,7 +149,7 @@ test('6 (etcd 7b8cdf3): a freshly started member that knows no leader votes at o
   await endWell(world)
 })
 
-test('7 (etcd#20418): a leader that slept and was replaced answers no read from before', async () => {
+test('7 (etcd#20418): a leader that slept and was replaced serves no stale read', async () => {
   const world = await openStory()
   const sleeper = await leaderOf(world)
   await writeThrough(world, sleeper)
@@ -225,7 +225,7 @@ test('seed 806201085: a candidate whose term is not on its disk does not win by 
   await endWell(world)
 })
 
-test('a member that waits for an update takes no snapshot, and so votes on', async () => {
+test('a member that waits for an update installs no snapshot, and so keeps voting', async () => {
   const world = await openStory({ snapshotEntries: 5, trailingEntries: 0 })
   const leader = await leaderOf(world)
   const [outdated] = others(world, leader)

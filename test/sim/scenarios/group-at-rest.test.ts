@@ -73,7 +73,7 @@ test('a frozen leader is also replaced when its links stay open', async () => {
   await endWell(world)
 })
 
-test('a read that nobody confirms gives up in its ordinary time', async () => {
+test('an unconfirmed read times out after the usual time', async () => {
   const { world, leader, follower } = await atRest()
   world.pause(leader, 30_000)
   let isOver = false

@@ -74,7 +74,7 @@ test('15 (etcd bd3c759): a joint configuration is left once, also where other en
   await endWell(world)
 })
 
-test('15 (etcd#14538): everybody hears at once that a joint configuration was left', async () => {
+test('15 (etcd#14538): all members learn at once that a joint configuration was left', async () => {
   const world = await openStory({ founders: 3, newcomers: 2 })
   const leader = await withLearners(world)
   await change(leader, [
@@ -136,7 +136,7 @@ test('15 (raft-rs#416): a leaving voter accepts a snapshot that lists it only am
   await endWell(world)
 })
 
-test('16 (etcd 5eb0a8c): a change that is refused is not taken for the way out of a joint configuration', async () => {
+test('16 (etcd 5eb0a8c): a rejected change is not mistaken for leaving a joint configuration', async () => {
   const world = await openStory({ newcomers: 2 })
   const leader = await withLearners(world)
   await change(

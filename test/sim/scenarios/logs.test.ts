@@ -130,7 +130,7 @@ test('37 (cockroach#31618): a leader at its uncommitted-size limit accepts propo
   await endWell(world)
 })
 
-test('38 (etcd#10063, cockroach#28918): what is committed at once and does not fit one page is applied whole and in order', async () => {
+test('38 (etcd#10063, cockroach#28918): entries committed together that exceed one page are all applied in order', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   await world.run(1_000)
@@ -148,7 +148,7 @@ test('38 (etcd#10063, cockroach#28918): what is committed at once and does not f
   await endWell(world)
 })
 
-test('39 (canonical/raft#353, #357): elections go on around a member that is being brought a snapshot', async () => {
+test('39 (canonical/raft#353, #357): elections proceed while a member receives a snapshot', async () => {
   const world = await openStory({ snapshotEntries: 3, trailingEntries: 0, delayMsMax: 60 })
   for (let round = 0; round < 6; round++) {
     const leader = await leaderOf(world)
@@ -188,7 +188,7 @@ test('19 (raft-rs#269): a brand-new member starts from a snapshot and then votes
   await endWell(world)
 })
 
-test('35 (canonical/raft#264): what a killed process had written and not synced is synced before anybody builds on it', async () => {
+test('35 (canonical/raft#264): a killed process’s unsynced writes are synced before anything relies on them', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   const killed = oneOf(others(world, leader))

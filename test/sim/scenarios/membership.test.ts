@@ -148,7 +148,7 @@ test('18 (etcd#21737): updating a learner does not promote it, and the member ta
   }
 })
 
-test('19 (etcd#10864): a voter that comes back to a snapshot in which it is a learner takes it', async () => {
+test('19 (etcd#10864): a returning voter installs a snapshot in which it is a learner', async () => {
   const world = await openStory({ founders: 4, snapshotEntries: 4, trailingEntries: 0 })
   const leader = await leaderOf(world)
   const [away] = others(world, leader)
@@ -163,7 +163,7 @@ test('19 (etcd#10864): a voter that comes back to a snapshot in which it is a le
   expect(away.confState().learners).toEqual([BigInt(away.id)])
 })
 
-test('20 (canonical/raft#250): a change that was never agreed is gone when a snapshot replaces the log that held it', async () => {
+test('20 (canonical/raft#250): an uncommitted change is dropped when a snapshot replaces the log that held it', async () => {
   const world = await openStory({ newcomers: 1, snapshotEntries: 4, trailingEntries: 0 })
   const old = await leaderOf(world)
   isolate(world, old)
@@ -225,7 +225,7 @@ test('21 (logcabin#205, hashicorp/raft#524): a leader that removes itself is fol
   await endWell(world)
 })
 
-test('23 (etcd FAQ, etcd#21669): a second device that is not there yet stops nobody', async () => {
+test('23 (etcd FAQ, etcd#21669): a second device that has not started yet does not block the group', async () => {
   const world = await openStory({ founders: 1, newcomers: 1 })
   const only = await leaderOf(world)
   await change(only, [['AddLearnerNode', 2]])

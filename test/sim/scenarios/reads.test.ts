@@ -17,7 +17,7 @@ function oneOf(members: readonly Member[]): Member {
   return first
 }
 
-test('8 (etcd 926a44a, raft-rs#141): a leader whose clock stands still answers no read from before its successor', async () => {
+test('8 (etcd 926a44a, raft-rs#141): a deposed leader whose clock has stopped serves no stale read', async () => {
   const world = await openStory()
   const old = await leaderOf(world)
   await writeThrough(world, old)
@@ -35,7 +35,7 @@ test('8 (etcd 926a44a, raft-rs#141): a leader whose clock stands still answers n
   await endWell(world)
 })
 
-test('7 (etcd#20418, redisraft#19): the late answer to an earlier read does not answer a later one', async () => {
+test('7 (etcd#20418, redisraft#19): a late response to an earlier read does not confirm a later one', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   const reader = oneOf(others(world, leader))
@@ -86,7 +86,7 @@ test('7 (etcd#21375, #21387): the confirmation of an earlier read does not confi
   await endWell(world)
 })
 
-test('7: a follower that is slow to apply answers a read when it has what the read must see', async () => {
+test('7: a follower that is slow to apply serves a read only after applying the read index', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   const slow = oneOf(others(world, leader))
@@ -153,7 +153,7 @@ test('51 (freenet#2976): after eight hours of sleep the group is ready within th
   await endWell(world)
 })
 
-test('51 (vorta#2537): a leader that slept, and whose clock says that no time went by, reads nothing before a majority was heard', async () => {
+test('51 (vorta#2537): a leader whose clock hid a sleep serves no read before a majority responds', async () => {
   const world = await openStory()
   const sleeper = await leaderOf(world)
   await writeThrough(world, sleeper)

@@ -80,7 +80,7 @@ test('a voter offline for a day is swapped with the most available learner in on
   expect(away.standing).toBe('up')
 })
 
-test('two voters that are away are exchanged a day apart, also where another leads by then', async () => {
+test('two offline voters are replaced a day apart, also if the leader changes meanwhile', async () => {
   const world = await openStory({ ...short, founders: 7 })
   let leader = await leaderOf(world)
   await asked(world, world.process(leader.id).group.setVoterLimit(5))

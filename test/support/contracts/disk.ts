@@ -10,7 +10,7 @@ export function diskContract(name: string, make: () => Promise<Disk>): void {
     test(`${name}: ${claim}`, async () => run(await make()))
   }
 
-  it('what was written is read', async (disk) => {
+  it('reads back written bytes', async (disk) => {
     expect(await disk.write('a', 0, bytes('hello'))).toBe(5)
     expect(text(await disk.read('a', 0, 5))).toBe('hello')
     expect(text(await disk.read('a', 1, 3))).toBe('el')
@@ -44,7 +44,7 @@ export function diskContract(name: string, make: () => Promise<Disk>): void {
     expect(text(await disk.read('a', 0, 9))).toBe('he\0\0')
   })
 
-  it('a renamed file takes the place of the one before', async (disk) => {
+  it('a rename replaces an existing file', async (disk) => {
     await disk.write('a', 0, bytes('new'))
     await disk.write('b', 0, bytes('old, and longer'))
     await disk.sync('a')
@@ -85,7 +85,7 @@ export function diskContract(name: string, make: () => Promise<Disk>): void {
     await disk.syncDir('dir')
   })
 
-  it('says that a file is missing', async (disk) => {
+  it('reports a missing file', async (disk) => {
     const missing = { name: 'DiskFailed', failure: 'missing', file: 'gone' }
     await expect(disk.read('gone', 0, 1)).rejects.toMatchObject(missing)
     await expect(disk.sync('gone')).rejects.toMatchObject(missing)

@@ -58,7 +58,7 @@ const text = (maxLength: number) =>
     .map((parts) => parts.join(''))
 const step = fc.record({ at: fc.nat(), cut: fc.nat(6), insert: text(2), cursor: fc.nat() })
 
-test('drawing only the changed blocks gives what drawing everything gives', () => {
+test('drawing only the changed blocks equals drawing everything', () => {
   const mode = fc.constantFrom('live' as const, 'reading' as const)
   const property = fc.property(
     text(20),
@@ -86,7 +86,7 @@ test('drawing only the changed blocks gives what drawing everything gives', () =
   fc.assert(property, { numRuns: 700, seed: 1, endOnFailure: true })
 })
 
-test('a footnote is numbered in a note of up to `numberedLengthMax` units, and shows its label in a longer one', () => {
+test('a footnote is numbered in a note of up to `numberedLengthMax` characters, and shows its label in a longer one', () => {
   const shownIn = (units: number) => {
     const doc = '[^rye]\n\n'.padEnd(units, `${'word '.repeat(200)}\n\n`)
     const state = parsed(EditorState.create({ doc, extensions }))

@@ -32,7 +32,7 @@ function around(doc: string, at: number): string[] {
   return names
 }
 
-test('a line above the limit is plain, and what stands around it is still Markdown', () => {
+test('a line above the limit is plain text, and the lines around it are still Markdown', () => {
   const atLimit = `*${'x'.repeat(lineLengthMax - 2)}*`
   expect(around(atLimit, 5)).toContain('Emphasis')
   const doc = `# One\n\nbefore it *a*\n*${'x'.repeat(lineLengthMax)}*\n*b* after it\n\n## Two\n`
@@ -49,7 +49,7 @@ test('a paragraph ends before the line that would take it beyond the limit', () 
   expect(around(withLine(paragraphLengthMax - 2), 10)).not.toContain('Emphasis')
 })
 
-test('what is nested too deeply is plain from there on', () => {
+test('content nested too deeply is plain text', () => {
   const doc = `${'> '.repeat(1_000)}x\n\n# After\n`
   expect(around(doc, 1_500).filter((name) => name === 'Blockquote')).toHaveLength(nestingMax)
   expect(around(doc, doc.indexOf('After'))).toContain('ATXHeading1')
@@ -152,7 +152,7 @@ test.each([
   ['HTML with CR LF', `<div>\r\n\r\n${many}`],
   ['a paragraph', many],
   ['a table', `| a |\n|---|\n${many.replaceAll(/.+/g, '| $& |')}`],
-])('%s of any length is taken in steps', (_, doc) => {
+])('%s of any length is parsed in steps', (_, doc) => {
   const state = EditorState.create({ doc, extensions: [boundedMarkdown()] })
   const parser = state.facet(language)?.parser
   const parse = parser?.startParse(new DocInput(state.doc))

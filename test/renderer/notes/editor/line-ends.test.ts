@@ -33,7 +33,7 @@ test('in a text of LF lines, Enter is a line feed', () => {
   expect(typed(stateOf('one\ntwo', 1), '\n').doc.toString()).toBe('o\nne\ntwo')
 })
 
-test('a change that would take half of a line end leaves it, or takes both', () => {
+test('a change never splits a CR LF: it keeps or deletes both characters', () => {
   const enter = stateOf('one\r\ntwo').update({
     changes: { from: 3, to: 4, insert: stateOf('').toText('\n') },
     selection: { anchor: 4 },

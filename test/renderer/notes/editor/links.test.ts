@@ -59,7 +59,7 @@ test('the confirmation names the host, in the form that cannot be mistaken', () 
   expect(destination(new URL('mailto:mira%40example.org'))).toBe('mira@example.org')
 })
 
-test('a mail address takes no files along, however the field is written', () => {
+test('a mailto link attaches no files, however the field is written', () => {
   const address =
     'mailto:mira@example.org?subject=Rye;%20more&Attach=/etc/hosts&%61ttachment=x&body=b'
   expect(safeLink(address)?.href).toBe('mailto:mira@example.org?subject=Rye;%20more&body=b')

@@ -84,7 +84,7 @@ test.each([
   ['1. one\n\t1. two|\n\t2. three', '1. one\n2. two|\n\t1. three'],
   ['> - one\n>   - two|', '> - one\n> - two|'],
   ['- one|', '- one|'],
-])('Shift-Tab in %j takes it back', (before, result) => {
+])('Shift-Tab in %j outdents the item', (before, result) => {
   expect(after(unnest, before)).toBe(result)
 })
 

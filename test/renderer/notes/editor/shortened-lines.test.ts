@@ -30,7 +30,7 @@ test('only a line above the limit is shown in part, wherever it stands among oth
   expect([from > short.length, to]).toEqual([true, short.length + long.length])
 })
 
-test('what is around a cursor is shown, whatever is typed before it', () => {
+test('text around a cursor stays visible, whatever is typed before it', () => {
   let state = opened(`${long}${long}`)
   const at = uncollapsedLengthMax
   state = state.update({ selection: { anchor: at } }).state

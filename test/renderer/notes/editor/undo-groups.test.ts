@@ -69,7 +69,7 @@ test('one undo reverts a restored version, and the next reverts earlier typing',
   expect(desk.redo()).toBe('alpha beta')
 })
 
-test('undoing a restore keeps what others wrote inside it', () => {
+test('undoing a restore keeps remote edits inside it', () => {
   const now = 'One fine day.\n\nThe new ending is longer.\n'
   const old = 'One day.\n\nThe old ending.\n'
   const desk = new Desk(now).become(old)
@@ -86,7 +86,7 @@ test('undoing a restore keeps what others wrote inside it', () => {
   expect(redone).toContain('And a line of mine.')
 })
 
-test('a line that was moved goes back with what others wrote in it', () => {
+test('undoing a line move keeps remote edits in the line', () => {
   const desk = new Desk('- one\n- two\n- three').run(asOneUndoStep(moveLineUp), '- two')
   expect(desk.text).toBe('- two\n- one\n- three')
   desk.elsewhere('- two', '- two apples').elsewhere('- one', '- one pear')

@@ -24,7 +24,7 @@ test('a width in a table keeps its bar escaped', () => {
   expect(sizedTo('![[a.png\\|120]]', 300, '\\|')).toBe('![[a.png\\|300]]')
 })
 
-test('another file takes the place of one wherever the text shows it, and nowhere in code', () => {
+test('replacing a file updates every embed of it, except in code', () => {
   const doc =
     '![a.png](a.png) and ![[a.png|300]]\n`![](a.png)` [other](b.png) ![][1] ![][1]\n\n[1]: a.png'
   const changes = relinking(doc, (link) =>
@@ -39,7 +39,7 @@ test('another file takes the place of one wherever the text shows it, and nowher
   )
 })
 
-test('a picture may name its file at another place of the text', () => {
+test('an image may name its file in a link definition elsewhere in the text', () => {
   const doc = '![Red][1] ![Door][] ![none]\n\n[1]: <my photo.png>\n[door]: d.png "Door"\n'
   expect(
     linksOf(doc)

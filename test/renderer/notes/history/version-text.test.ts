@@ -4,7 +4,7 @@ import {
   isComparable,
 } from '../../../../src-renderer/notes/history/version-text.tsx'
 
-test('differences are marked up to `deletedLengthMax` deleted units, however long the note is', () => {
+test('differences are marked up to `deletedLengthMax` deleted characters, however long the note is', () => {
   const rest = 'A line that stays.\n'.repeat(10_000)
   const deleting = (units: number) => isComparable(`${'x'.repeat(units)}\n${rest}`, rest)
   expect([deleting(deletedLengthMax), deleting(deletedLengthMax + 1)]).toEqual([true, false])

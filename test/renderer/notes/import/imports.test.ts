@@ -101,7 +101,7 @@ test('cancelling while files are sent stops sending; cancelling the import shows
   expect(importing.imports.get()).toMatchObject({ kind: 'done', report: { isCancelled: true } })
 })
 
-test('a zip that unpacks to far more than its size is asked about, and not sent again', async () => {
+test('a zip that unpacks to far more than its size needs confirmation, and is not uploaded again', async () => {
   const { imports, names } = importsWith({
     'imports/preview': ({ confirmed }: { confirmed?: true }) =>
       confirmed ? ok(preview) : fail({ kind: 'to-confirm', message: 'It is large.' }),

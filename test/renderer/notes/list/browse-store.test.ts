@@ -77,7 +77,7 @@ test('if the count is lost, the number of the query before does not stay', async
   expect(browse.get().counted).toMatchObject({ total: searchHits, isComplete: false })
 })
 
-test('a letter that is typed and taken back does not lose the count', async () => {
+test('typing and deleting a letter does not lose the count', async () => {
   const { browse, found } = browsing()
   browse.search('m')
   await vi.advanceTimersByTimeAsync(10)
@@ -87,7 +87,7 @@ test('a letter that is typed and taken back does not lose the count', async () =
   expect(found().total).toBe(1_000)
 })
 
-test('all hits stay, also if they were asked for before the count and a note changes meanwhile', async () => {
+test('all hits stay loaded, also if they were requested before the count and a note changes meanwhile', async () => {
   const { browse, device, found } = browsing()
   browse.search('m')
   const whole = browse.whole()
@@ -98,9 +98,9 @@ test('all hits stay, also if they were asked for before the count and a note cha
 })
 
 test.each([
-  ['the device is gone', ({ device }: Browsing) => Object.assign(device, { isGone: true })],
+  ['the device disconnects', ({ device }: Browsing) => Object.assign(device, { isGone: true })],
   ['the query is cleared', ({ browse }: Browsing) => browse.search('')],
-  ['another place is shown', ({ browse }: Browsing) => browse.show({ kind: 'trash' })],
+  ['another view is opened', ({ browse }: Browsing) => browse.show({ kind: 'trash' })],
 ])('the list is not reported as complete if meanwhile %s', async (_what, happen) => {
   const scene = browsing()
   scene.browse.search('m')
@@ -112,7 +112,7 @@ test.each([
   expect(await whole).toBe(false)
 })
 
-test('a search that is renewed while all hits load asks for all hits too', async () => {
+test('a search that restarts while all hits load requests all hits too', async () => {
   const { browse, device, found } = browsing()
   device.allMs = 1_005
   browse.search('m')

@@ -42,7 +42,7 @@ test('pinned notes come first, then the most recently edited', () => {
   expect(ids(rowsOf(all, { kind: 'trash' }, '', []))).toEqual(['away'])
 })
 
-test('a search shows what was found, in that order', () => {
+test('a search shows its hits in their order', () => {
   const all = map(note('Rye bread'), note('Butter'), note('Rye fields'))
   const hit = (id: string) => ({ id, excerpt: 'with rye' })
   const rows = rowsOf(all, { kind: 'all' }, ' RYE ', [hit('Butter'), hit('Rye bread')])
@@ -55,7 +55,7 @@ test('a hit in a note outside the current view is not shown', () => {
   expect(ids(rowsOf(all, { kind: 'all' }, 'x', hits))).toEqual(['kept'])
 })
 
-test('tags are counted over what is not in the trash', () => {
+test('tag counts leave out trashed notes', () => {
   const all = map(
     note('a', { tags: ['b', 'a'] }),
     note('b', { tags: ['b'], pinned: true, reviews: 2 }),
@@ -79,7 +79,7 @@ test('notes with unreviewed conflicts have their own list', () => {
   expect(ids(rowsOf(all, { kind: 'review' }, '', []))).toEqual(['a'])
 })
 
-test('a notebook shows its notes alone, and is counted over what is not in the trash', () => {
+test('a notebook shows only its notes, and its count leaves out trashed ones', () => {
   const all = map(
     note('a', { notebook: 'Kitchen' }),
     note('b', { notebook: 'kitchen 2' }),

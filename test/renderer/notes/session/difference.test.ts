@@ -27,7 +27,7 @@ test('the difference of two texts leads from one to the other, and splits no sur
   )
 })
 
-test('equal texts have no difference, and an insertion is as large as what was inserted', () => {
+test('equal texts have no difference, and an insertion is no larger than the inserted text', () => {
   expect(difference(text('same'), text('same')).empty).toBe(true)
   expect(sizeOf(difference(text('one three'), text('one two three')))).toBe(4)
 })

@@ -16,7 +16,7 @@ test('only a text above `chunkLength` takes several turns', async () => {
   expect((await opened('x'.repeat(chunkLength + 1))).pauses).toBeGreaterThan(0)
 })
 
-test.each(['\n', '\r', '\r\n', '\n\n', '😀'])('a piece may end at or inside %j', async (mark) => {
+test.each(['\n', '\r', '\r\n', '\n\n', '😀'])('a chunk may end at or inside %j', async (mark) => {
   for (const before of [chunkLength - 2, chunkLength - 1, chunkLength]) {
     const text = `${'x'.repeat(before)}${mark}`.repeat(3)
     expect((await opened(text)).doc.toJSON()).toEqual(textOf(text).toJSON())
@@ -36,7 +36,7 @@ async function halfOpen() {
   return { authority, session }
 }
 
-test('what is written elsewhere while a long text opens is not missed', async () => {
+test('remote edits made while a long text opens are not missed', async () => {
   const { authority, session } = await halfOpen()
   authority.elsewhere(0, 0, 'new ')
   await authority.settle()

@@ -49,7 +49,7 @@ test('an early text that arrives after the real one is ignored', async () => {
   expect(session.text).toBe('milk!')
 })
 
-test('what is typed while a push is on its way goes with the next one, and nothing goes twice', async () => {
+test('text typed while a push is in flight goes with the next one, and nothing is sent twice', async () => {
   const authority = new Authority('')
   const view = await openView(authority)
   for (const [at, letter] of [...'hello'].entries()) view.type(at, letter)
@@ -136,7 +136,7 @@ test('remote writers are reported periodically, not on each keystroke', async ()
   expect(told).toBe(1)
 })
 
-test('a foreign change waits for the end of a composition, and then is taken in', async () => {
+test('a remote change waits for the end of a composition, and is then applied', async () => {
   const authority = new Authority('x')
   const view = await openView(authority)
   view.composing = true
@@ -170,7 +170,7 @@ test('keystrokes of a lost connection are kept and sent on return', async () => 
   expect(authority.text.toString()).toBe('>abc')
 })
 
-test('a push whose answer was lost is not made again', async () => {
+test('a push whose response was lost is not applied twice', async () => {
   const authority = new Authority('a')
   const view = await openView(authority)
   authority.isMute = true
@@ -253,7 +253,7 @@ test('versions of a restarted main process are not confused with earlier ones of
   expect(authority.text.toString()).toBe('zzab')
 })
 
-test('after a restart, a push whose answer was lost is still not made again', async () => {
+test('a push whose response was lost is not applied twice after a restart', async () => {
   const authority = new Authority('first line\nsecond')
   const view = await openView(authority)
   authority.isMute = true
@@ -271,7 +271,7 @@ test('after a restart, a push whose answer was lost is still not made again', as
   expect(view.session.version).toBe(authority.version)
 })
 
-test('the start of a longer push is not made again, if an earlier push had brought it', async () => {
+test('the start of a longer push is not applied twice if an earlier push delivered it', async () => {
   const authority = new Authority('Hanging')
   const view = await openView(authority)
   // The main process hangs: the first push waits in a socket that the window gives up.
@@ -337,7 +337,7 @@ test('a rejected title is reported and returned to the field', async () => {
   expect([session.title.get(), session.status.get().unsent]).toEqual([null, 0])
 })
 
-test('a refused push keeps the words and says why', async () => {
+test('a rejected push keeps the edits and reports the reason', async () => {
   const authority = new Authority('a')
   const view = await openView(authority)
   authority.refusal = { kind: 'stopped', message: 'The disk is full.' }
@@ -412,7 +412,7 @@ test('an event that was missed is noticed and fetched', async () => {
   expect(view.text).toBe('abc')
 })
 
-test('a step that comes both as an event and as an answer is taken once', async () => {
+test('a step that arrives both as an event and in a response is applied once', async () => {
   const authority = new Authority('abc')
   const view = await openView(authority)
   // As long as before, so that nothing but its number tells the second one.
@@ -440,7 +440,7 @@ test('a carriage return counts as an ordinary character', async () => {
   expect(authority.text.toString()).toBe('>one\r\ntwo\r\n')
 })
 
-test('whatever the order of typing, cuts, lost answers and foreign changes, all end with the same text and no word lost', async () => {
+test('any order of typing, disconnects, lost responses and remote changes converges with no word lost', async () => {
   const action = fc.oneof(
     fc.record({ kind: fc.constant('type' as const), who: fc.nat(1), at: fc.nat() }),
     fc.record({ kind: fc.constant('foreign' as const), at: fc.nat() }),
@@ -503,7 +503,7 @@ test.each([
   [1, 1 + pushStepsMax],
   [1, pushStepsMax],
 ])(
-  'stored with %i steps under way, %i arrived before the reload: each keystroke is there once',
+  'stored with %i steps in flight, %i arrived before the reload: each keystroke appears once',
   async (sent, arrived) => {
     const authority = new Authority('Title\n')
     const view = await openView(authority)
@@ -525,7 +525,7 @@ test.each([
 )
 
 test.each([0, pushStepsMax])(
-  'stored with %i steps under way, none arrived: words stay although another device made the same deletion',
+  'stored with %i steps in flight, none arrived: edits survive although another device made the same deletion',
   async (sent) => {
     const [gone, typed] = ['-'.repeat(pushStepsMax - 8), 'PIN 4711 and what was typed after it']
     const authority = new Authority(`Title\n${gone}`)

@@ -70,7 +70,7 @@ test('the merged words do not depend on which side came first', () => {
   )
 })
 
-test('what both changed alike is changed once', () => {
+test('a change that both sides made is applied once', () => {
   fc.assert(
     fc.property(editedOffline, ({ base, one }) => {
       expect(merge(base, one, one)).toEqual({ text: one, conflicts: [] })
