@@ -70,7 +70,7 @@ test('a notice from the shell is shown until it is read, also after a restart', 
 test('opening a directory in use fails with an error that names it', async () => {
   const dir = await house.newDir()
   await house.start('Laptop', dir)
-  const error = await house.start('Second', dir).catch((refused: Error) => refused.message)
+  const error = await house.start('Second', dir).catch((error: Error) => error.message)
   expect(error).toContain('in-use')
   expect(error).toContain(dir)
 })

@@ -94,8 +94,8 @@ test('a wrong code is rejected, three wrong tries invalidate it, and a right one
   const request = (digits: string) =>
     a.pairing.add({ ref: null, address, code: digits, bring: false })
   for (const left of ['Wrong code. 2 attempts left.', '1 attempt left', 'No attempts left']) {
-    const refused = errorOf(await request(wrong))
-    expect(refused).toMatchObject({ kind: 'wrong-code', message: expect.stringContaining(left) })
+    const error = errorOf(await request(wrong))
+    expect(error).toMatchObject({ kind: 'wrong-code', message: expect.stringContaining(left) })
   }
   expect(errorOf(await request(code ?? ''))).toMatchObject({ kind: 'code-burnt' })
   expect((await b.pairing.state()).state).toBe('burnt')

@@ -21,7 +21,7 @@ async function usedDir(): Promise<string> {
   return dir
 }
 
-async function refused(dataDir: string): Promise<DeviceOpenError> {
+async function openErrorOf(dataDir: string): Promise<DeviceOpenError> {
   const listen = { host: '127.0.0.1', port: 0 }
   return errorOf(await openDevice({ dataDir, defaultName: 'x', listen, discovery: false }))
 }
@@ -29,7 +29,7 @@ async function refused(dataDir: string): Promise<DeviceOpenError> {
 test('a log without its identity is rejected, and nothing is changed', async () => {
   const dir = await usedDir()
   await rm(join(dir, 'identity'), { recursive: true })
-  expect(await refused(dir)).toMatchObject({ kind: 'damaged' })
+  expect(await openErrorOf(dir)).toMatchObject({ kind: 'damaged' })
   expect(await readdir(dir)).not.toContain('identity')
 })
 
@@ -38,7 +38,7 @@ test('a directory of release 7101224 with a damaged identity is rejected, and st
   const older = '{"format":"quire-identity","version":2,"identity":{},"crc32":0}'
   await writeFile(join(dir, 'identity/identity.json'), older)
   const before = await contents(dir)
-  const { kind, message } = await refused(dir)
+  const { kind, message } = await openErrorOf(dir)
   expect(kind).toBe('damaged')
   expect(message).toContain('identity/identity.json: it does not match its checksum')
   const { code, stdout } = await quire(['doctor', '--data-dir', dir])
@@ -61,7 +61,7 @@ async function contents(dir: string): Promise<readonly (readonly [string, string
 test('a directory with an identity and notes but no log is rejected', async () => {
   const dir = await usedDir()
   await rm(join(dir, 'wal'), { recursive: true })
-  const { kind, message } = await refused(dir)
+  const { kind, message } = await openErrorOf(dir)
   expect(kind).toBe('damaged')
   expect(message).toContain('wal is missing')
 })
@@ -84,7 +84,7 @@ test('a damaged log is rejected with file and advice', async () => {
   const [segment] = (await readdir(join(dir, 'wal'))).filter((name) => name.endsWith('.wal'))
   const name = segment ?? (await readdir(join(dir, 'wal')))[0] ?? ''
   await writeFile(join(dir, 'wal', name), Buffer.alloc(4_096, 0xff))
-  const { kind, message } = await refused(dir)
+  const { kind, message } = await openErrorOf(dir)
   expect(kind).toBe('damaged')
   expect(message).toContain(name)
 })
@@ -92,13 +92,13 @@ test('a damaged log is rejected with file and advice', async () => {
 test('settings of a newer version are rejected with an error that names the file', async () => {
   const dir = await usedDir()
   await writeFile(join(dir, 'settings.json'), '{"version":9}')
-  expect(await refused(dir)).toMatchObject({ kind: 'newer' })
+  expect(await openErrorOf(dir)).toMatchObject({ kind: 'newer' })
 })
 
 test('a directory that cannot be created gives an error message', async () => {
   const dir = await house.newDir()
   await writeFile(join(dir, 'file'), '')
-  expect(await refused(join(dir, 'file', 'below'))).toMatchObject({ kind: 'disk' })
+  expect(await openErrorOf(join(dir, 'file', 'below'))).toMatchObject({ kind: 'disk' })
 })
 
 test('a port in use fails the start and releases the directory', async () => {

@@ -25,11 +25,11 @@ test('[scenario 22] a lone device with a truncated log does not continue, and it
   writeFileSync(segment, early)
   for (let n = 0; n < 2; n++) {
     const options = { dataDir, listen: { host: '127.0.0.1', port: 0 }, discovery: false }
-    const refused = await openDevice(options)
-    expect(refused.ok).toBe(false)
-    if (refused.ok) return
-    expect(refused.error.message).toContain('wal/mark knows that it once reached entry')
-    expect(refused.error.message).toContain('--export')
+    const rejected = await openDevice(options)
+    expect(rejected.ok).toBe(false)
+    if (rejected.ok) return
+    expect(rejected.error.message).toContain('wal/mark knows that it once reached entry')
+    expect(rejected.error.message).toContain('--export')
   }
   expect(readFileSync(segment)).toEqual(early)
   const disk = new NodeDisk(dataDir)

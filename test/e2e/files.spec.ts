@@ -198,7 +198,7 @@ test('purging a note can purge its files too, and they stay if the note stays', 
     await shoot('purge')
     await dialog.getByRole('button', { name: 'Delete permanently' }).click()
   }
-  const calls = await here.evaluateHandle(refuseFirstPurge)
+  const calls = await here.evaluateHandle(rejectFirstPurge)
   await purge()
   await expect(here.getByText('Not just now.').first()).toBeVisible()
   expect(await calls.jsonValue()).not.toContain('files/mark')
@@ -212,14 +212,14 @@ test('purging a note can purge its files too, and they stay if the note stays', 
 })
 
 /** Runs in the page. The list that it returns fills with the names of all calls. */
-function refuseFirstPurge(): string[] {
+function rejectFirstPurge(): string[] {
   const calls: string[] = []
   const { send } = WebSocket.prototype
   WebSocket.prototype.send = function (frame) {
     const { id, call } = JSON.parse(String(frame))
-    const isRefused = call === 'notes/purge' && !calls.includes(call)
+    const isRejected = call === 'notes/purge' && !calls.includes(call)
     calls.push(call)
-    if (!isRefused) return send.call(this, frame)
+    if (!isRejected) return send.call(this, frame)
     const response = { ok: false, error: { kind: 'not-now', message: 'Not just now.' } }
     const data = JSON.stringify({ id, answer: response })
     setTimeout(() => this.dispatchEvent(new MessageEvent('message', { data })))

@@ -84,7 +84,7 @@ function scene(seed = 1, isLong = false) {
     window,
     code,
     pair,
-    refuse: (now: string | null) => {
+    block: (now: string | null) => {
       reason = now
     },
     joinsBy: (how: typeof joining) => {
@@ -220,17 +220,17 @@ test('tries that are never finished do not keep a long code alive beyond its two
 })
 
 test('a device that is adding another cannot join, reports that, and its code stays valid', async () => {
-  const { window, code, pair, refuse } = scene()
-  refuse('It is adding a device itself.')
+  const { window, code, pair, block } = scene()
+  block('It is adding a device itself.')
   expect(await pair(code)).toMatchObject({
     ok: false,
     error: { kind: 'not-allowed', message: 'It is adding a device itself.' },
   })
   await settle()
   expect(window.state).toMatchObject({ kind: 'waiting', triesLeft: triesMax })
-  refuse(null)
+  block(null)
   const met = await paired(pair(code))
-  refuse('It began just now.')
+  block('It began just now.')
   expect(await met.confirm(host)).toMatchObject({ ok: false, error: { kind: 'not-allowed' } })
 })
 

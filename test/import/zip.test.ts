@@ -77,11 +77,11 @@ test.each([
   '\x1b[2J.md',
 ])('the entry %j is rejected and the next file is read', async (evil) => {
   for (const system of [0, 3]) {
-    const [refused, taken] = await told([
+    const [rejected, taken] = await told([
       { name: evil, data: 'evil', system },
       { name: 'good.md', data: 'good' },
     ])
-    expect(refused?.[1]).toMatch(/^It/)
+    expect(rejected?.[1]).toMatch(/^It/)
     expect(taken).toEqual(['good.md', 'good'])
   }
 })
@@ -134,8 +134,8 @@ test.each<[string, RawEntry, string]>([
     'damaged',
   ],
 ])('an entry is rejected and the next file is read: %s', async (_, entry, reason) => {
-  const [refused, taken] = await told([entry, { name: 'good.md', data: 'good' }])
-  expect(refused).toEqual([entry.name, expect.stringContaining(reason)])
+  const [rejected, taken] = await told([entry, { name: 'good.md', data: 'good' }])
+  expect(rejected).toEqual([entry.name, expect.stringContaining(reason)])
   expect(taken).toEqual(['good.md', 'good'])
 })
 
@@ -143,13 +143,13 @@ test('a file may be as long as a note plus a byte order mark, and no longer', as
   const data = Buffer.alloc(mergedBodyBytesMax + 3, 0x61)
   const [fits] = await members(rawZip([{ name: 'a.md', data, isPacked: true }]))
   expect(fits?.kind).toBe('file')
-  const [refused] = await told([
+  const [rejected] = await told([
     { name: 'a.md', claims: { size: mergedBodyBytesMax + 4, method: 8 } },
   ])
-  expect(refused).toEqual(['a.md', 'It is larger than 32 MiB.'])
+  expect(rejected).toEqual(['a.md', 'It is larger than 32 MiB.'])
 })
 
-async function refusal(
+async function importError(
   bytes: AsyncIterable<Uint8Array>,
   disk = new WatchedDisk(),
   isConfirmed = true,
@@ -165,8 +165,8 @@ async function refusal(
 
 test('a zip is accepted at the limit of entries, and rejected whole above it', async () => {
   const entry = { name: 'a.png' }
-  expect(await refusal(inChunks(rawZip([entry], archiveEntriesMax), 1 << 20))).toBeNull()
-  const error = await refusal(inChunks(rawZip([entry], archiveEntriesMax + 1), 1 << 20))
+  expect(await importError(inChunks(rawZip([entry], archiveEntriesMax), 1 << 20))).toBeNull()
+  const error = await importError(inChunks(rawZip([entry], archiveEntriesMax + 1), 1 << 20))
   expect(error).toMatchObject({
     kind: 'too-large',
     message: 'The zip contains more than 100,000 files.',
@@ -176,9 +176,9 @@ test('a zip is accepted at the limit of entries, and rejected whole above it', a
 test('a zip bomb is rejected by its declared size before unpacking', async () => {
   const entry = { name: 'a.md', isPacked: true, claims: { size: mergedBodyBytesMax } }
   expect(
-    await refusal(inChunks(rawZip([entry], archiveTextBytesMax / mergedBodyBytesMax))),
+    await importError(inChunks(rawZip([entry], archiveTextBytesMax / mergedBodyBytesMax))),
   ).toBeNull()
-  const error = await refusal(
+  const error = await importError(
     inChunks(rawZip([entry], archiveTextBytesMax / mergedBodyBytesMax + 1)),
   )
   expect(error).toMatchObject({
@@ -195,7 +195,7 @@ test('a highly compressed zip is imported only after confirmation', async () => 
       { name: 'picture.png', data: Buffer.alloc(stored) },
     ])
   const asked = (zip: Uint8Array, isConfirmed = false) =>
-    refusal(inChunks(zip, 1 << 20), new WatchedDisk(), isConfirmed)
+    importError(inChunks(zip, 1 << 20), new WatchedDisk(), isConfirmed)
   expect(await asked(zipOf(unconfirmedBytesMax))).toBeNull()
   const larger = unconfirmedBytesMax + 2
   expect(await asked(zipOf(larger))).toMatchObject({
@@ -239,7 +239,7 @@ test('reading stops when a zip exceeds the size limit', async () => {
       isStopped = true
     }
   }
-  const error = await refusal(endless(), disk)
+  const error = await importError(endless(), disk)
   expect(error).toMatchObject({ kind: 'too-large', message: 'The file is larger than 4 GiB.' })
   expect(written).toBe(uploadBytesMax)
   expect(isStopped).toBe(true)
@@ -253,7 +253,7 @@ test('a non-zip or truncated zip is rejected with a message', async () => {
     whole.slice(0, -5),
     new Uint8Array(100),
   ]) {
-    expect(await refusal(inChunks(bytes))).toMatchObject({ kind: 'malformed' })
+    expect(await importError(inChunks(bytes))).toMatchObject({ kind: 'malformed' })
   }
 })
 

@@ -71,8 +71,8 @@ test('[J6] later requests do not overtake a batch that hit a full disk', async (
   await turn()
   const saves = Promise.allSettled([first, journal.save(null, entries(3, 3))])
   open()
-  const refused = { status: 'rejected', reason: { failure: 'full' } }
-  expect(await saves).toMatchObject([refused, refused])
+  const rejected = { status: 'rejected', reason: { failure: 'full' } }
+  expect(await saves).toMatchObject([rejected, rejected])
   await journal.save(null, entries(1, 3))
   expect((await opened(disk.crash(() => false))).recovered.entries).toEqual(entries(1, 3))
 })

@@ -354,9 +354,9 @@ test('a newer format is reported as newer, not as damage', async () => {
     content.writeUInt32LE(2, 8)
     content.writeUInt32LE(crc32(content.subarray(0, 12)), 12)
     copy.tamper(name, content)
-    const refused = await openError(copy)
-    expect(refused).toMatchObject({ kind: 'newer-format', file: name })
-    expect(refused.advice).toContain('Update')
+    const error = await openError(copy)
+    expect(error).toMatchObject({ kind: 'newer-format', file: name })
+    expect(error.advice).toContain('Update')
   }
 })
 

@@ -263,9 +263,9 @@ test('truncating an idle member’s log is detected at every length', async () =
   for (let length = 0; length < whole.length; length++) {
     const cut = disk.crash(() => false)
     cut.tamper(segment, whole.subarray(0, length))
-    const refused = await openError(cut)
-    kinds.add(length <= segmentHeaderBytes ? 'header' : refused.kind)
-    expect(refused.file).toBe(segment)
+    const error = await openError(cut)
+    kinds.add(length <= segmentHeaderBytes ? 'header' : error.kind)
+    expect(error.file).toBe(segment)
     expect((await examineJournal(cut)).verdict).toBe('damaged')
   }
   expect([...kinds].sort()).toEqual(['behind-its-mark', 'header'])

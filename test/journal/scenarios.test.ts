@@ -23,10 +23,10 @@ test('[scenario 22] a member whose log lost durable entries may not continue unr
   await second.journal.save(hardState(4, 3, 9n), entries(3, 5, 4))
   await second.journal.close()
   disk.tamper(segment, backup)
-  const refused = await openError(disk)
-  expect(refused).toMatchObject({ kind: 'behind-its-mark', file: segment, entryIndex: 3 })
-  expect(refused.message).toContain('entry 5')
-  expect(refused.advice).toContain('as a new device')
+  const error = await openError(disk)
+  expect(error).toMatchObject({ kind: 'behind-its-mark', file: segment, entryIndex: 3 })
+  expect(error.message).toContain('entry 5')
+  expect(error.advice).toContain('as a new device')
 })
 
 test('[scenario 26] nothing is acknowledged before it is on the disk: a group of one, cut at every call', async () => {

@@ -38,9 +38,9 @@ test('a flipped bit in the last batch is never mistaken for a torn write', async
     rotten[at] = (rotten[at] ?? 0) ^ (patterns[at % patterns.length] ?? 1)
     const copy = disk.copy()
     copy.tamper(segment, rotten)
-    const refused = await openError(copy)
-    expect(refused, `byte ${at}`).toMatchObject({ kind: 'damaged', file: segment })
-    expect(refused.message).toContain('no piece of it is missing')
+    const error = await openError(copy)
+    expect(error, `byte ${at}`).toMatchObject({ kind: 'damaged', file: segment })
+    expect(error.message).toContain('no piece of it is missing')
     expect(copy.files().get(segment)?.equals(rotten)).toBe(true) // nothing was cut
     if (at % 50 === 0) expect((await examineJournal(copy)).verdict).toBe('damaged')
   }

@@ -37,13 +37,13 @@ async function byName(member: Machine, joiner: Machine, table: Table): Promise<v
 async function byAddress(member: Machine, joiner: Machine, table: Table): Promise<void> {
   const { lan } = joiner
   await table.step(`no multicast reaches ${joiner.name}; its address is typed`, async () => {
-    for (const { at } of [member, joiner]) lan.refuse(at, multicastIn)
+    for (const { at } of [member, joiner]) lan.block(at, multicastIn)
     const { code, address } = await showCode(joiner)
     const wrong = code === '000000' ? '111111' : '000000'
     const said = await member.device.call('POST', '/v1/devices', { address, code: wrong })
     if (said.status !== 403) throw new Error(`a wrong code was answered with ${said.status}`)
     const pairedMs = await timed(() => admit(member, joiner, { address, code }))
-    for (const { at } of [member, joiner]) lan.refuse(at)
+    for (const { at } of [member, joiner]) lan.block(at)
     if (pairedMs > pairedMsMax) throw new Error(`paired only after ${pairedMs} ms`)
     return `a wrong code is 403; a member ${pairedMs} ms after the right one`
   })

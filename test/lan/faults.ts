@@ -34,7 +34,7 @@ function split(parts: readonly (readonly Machine[])[]): () => Promise<unknown> {
 
 function heal(machines: readonly Machine[]): () => Promise<unknown> {
   return async () => {
-    for (const { lan, at } of machines) lan.refuse(at)
+    for (const { lan, at } of machines) lan.block(at)
   }
 }
 
@@ -101,7 +101,7 @@ export const faults: readonly Fault[] = [
     name: 'a third of all packets lost',
     linkedMsMax: convergedMsMax,
     begin: async ({ machines }) => {
-      for (const { lan, at } of machines) lan.refuse(at, 'numgen random mod 100 < 30 drop')
+      for (const { lan, at } of machines) lan.block(at, 'numgen random mod 100 < 30 drop')
       return heal(machines)
     },
   },

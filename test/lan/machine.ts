@@ -57,7 +57,7 @@ export class Machine {
 
   /** Hears nothing from the others; they hear it. */
   deafTo(others: readonly Machine[]): void {
-    this.lan.refuse(this.at, ...others.map(({ address }) => `ip saddr ${address} drop`))
+    this.lan.block(this.at, ...others.map(({ address }) => `ip saddr ${address} drop`))
   }
 
   async end(): Promise<void> {

@@ -25,7 +25,7 @@ export interface Lan {
   /** `ip` on a machine. */
   ip(machine: number, ...args: readonly string[]): void
   /** What a machine does not let in, as rules of nftables; none: everything comes in again. */
-  refuse(machine: number, ...rules: readonly string[]): void
+  block(machine: number, ...rules: readonly string[]): void
   /** Pulls its cable, or puts it back. */
   cable(machine: number, isIn: boolean): void
   /** Gives it another address in place of the one that it has. */
@@ -115,7 +115,7 @@ export function makeLan(machines: number): Lan {
     nameOf: name,
     delay: (machine, ms, jitterMs) => slowed(hub, machine, { ms, jitterMs }),
     ip: (machine, ...args) => ip('-n', name(machine), ...args),
-    refuse: (machine, ...rules) => {
+    block: (machine, ...rules) => {
       const lines = rules.map((rule) => `  ${rule}\n`).join('')
       const table = `table inet lan {\n chain in {\n  type filter hook input priority 0;\n${lines} }\n}\n`
       const input = `flush ruleset\n${rules.length === 0 ? '' : table}`

@@ -190,10 +190,10 @@ test('the first address is dialled alone, for `headStartMs` or until it fails', 
 
 test('`rejectionLogLinesMax` refused connections are logged in a minute', async () => {
   const { address, clock, log } = await joiner()
-  const refusals = () => log.lines.filter((line) => line.includes('refused')).length
+  const rejections = () => log.lines.filter((line) => line.includes('refused')).length
   for (let at = 0; at <= rejectionLogLinesMax; at++) await upgradeStatus(address, {})
-  expect(refusals()).toBe(rejectionLogLinesMax)
+  expect(rejections()).toBe(rejectionLogLinesMax)
   clock.advance(60_000)
   await upgradeStatus(address, {})
-  expect(refusals()).toBe(rejectionLogLinesMax + 1)
+  expect(rejections()).toBe(rejectionLogLinesMax + 1)
 })

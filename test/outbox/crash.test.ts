@@ -161,13 +161,13 @@ test('a full disk at any call loses nothing, and the outbox resumes when there i
     const { outbox } = await opened(disk, 2_000)
     const expected = new Map<string, PendingNote>([[noteId(9), kept]])
     const roll = dice(free)
-    let refusals = 0
+    let rejectedWrites = 0
     for (let turn = 0; turn < 40; turn++) {
       const next = nextOf(noteId(roll(4)), expected.get(noteId(roll(4))), roll)
       const [failure] = await failures([outbox.put(next)])
       if (failure === undefined) expected.set(next.noteId, next)
       else expect(failure).toMatchObject({ failure: 'full' })
-      if (failure !== undefined) refusals += 1
+      if (failure !== undefined) rejectedWrites += 1
     }
     // The same at any moment: killed now, or given space.
     expect(sorted((await opened(disk.afterKill())).pending)).toEqual(sorted(expected.values()))
@@ -179,7 +179,7 @@ test('a full disk at any call loses nothing, and the outbox resumes when there i
     const { pending, notices } = await opened(disk.afterPowerCut(() => false))
     expect(notices).toEqual([])
     expect(sorted(pending)).toEqual(sorted(expected.values()))
-    if (free === 0) expect(refusals).toBe(40)
+    if (free === 0) expect(rejectedWrites).toBe(40)
   }
 })
 

@@ -108,8 +108,8 @@ test('a log of a newer version is rejected and left unchanged', async () => {
   const { crc32 } = await import('node:zlib')
   new DataView(bytes.buffer).setUint32(20, crc32(bytes.subarray(0, 20)), true)
   disk.put(name as string, bytes)
-  const refused = await openOutbox(disk, { dir })
-  expect(refused).toEqual({ ok: false, error: { kind: 'newer', file: name, version: 4 } })
+  const rejected = await openOutbox(disk, { dir })
+  expect(rejected).toEqual({ ok: false, error: { kind: 'newer', file: name, version: 4 } })
   expect(disk.get(name as string)).toEqual(bytes)
 })
 
@@ -118,8 +118,8 @@ test('an unreadable disk fails the open with an error that names the cause', asy
   const { outbox } = await opened(disk)
   await outbox.put(pendingNote(a))
   disk.fails = (verb) => (verb === 'read' ? 'broken' : null)
-  const refused = await openOutbox(disk, { dir })
-  expect(refused).toMatchObject({
+  const rejected = await openOutbox(disk, { dir })
+  expect(rejected).toMatchObject({
     ok: false,
     error: { kind: 'unreadable', file: disk.fileNames()[0] },
   })

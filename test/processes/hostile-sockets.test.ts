@@ -146,14 +146,14 @@ test('exhausting all connections neither locks the owner out nor closes the owne
 
 test('a refused connection is not kept alive, and one that never finishes its request is closed', async () => {
   const api = portOf(device.ready.api)
-  const [slow, refused] = [await plain(api), await plain(api)]
+  const [slow, rejected] = [await plain(api), await plain(api)]
   slow.resume().write('GET / HT')
-  refused.write(`GET /v1/status HTTP/1.1\r\nHost: ${api.host}:${api.port}\r\n\r\n`)
-  const [response] = (await once(refused, 'data')) as [Buffer]
+  rejected.write(`GET /v1/status HTTP/1.1\r\nHost: ${api.host}:${api.port}\r\n\r\n`)
+  const [response] = (await once(rejected, 'data')) as [Buffer]
   expect(response.toString()).toMatch(/^HTTP\/1\.1 401 .*connection: close/is)
-  await until('the refused one to be ended', () => refused.readableEnded, idleTimeoutMs / 2)
+  await until('the refused one to be ended', () => rejected.readableEnded, idleTimeoutMs / 2)
   await until('the slow one to be ended', () => slow.readableEnded, idleTimeoutMs / 2)
-  for (const socket of [slow, refused]) socket.destroy()
+  for (const socket of [slow, rejected]) socket.destroy()
 })
 
 test('a client that goes in the middle of a body, ours or its own, ends nothing but its call', async () => {

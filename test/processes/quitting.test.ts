@@ -44,10 +44,10 @@ test('adding a device while the leader is stopped is 409, and the same code work
   try {
     const { body: shown } = await nas.call('POST', '/v1/pairing')
     leader.signal('SIGSTOP')
-    const refused = await other.call<{ detail: string }>('POST', '/v1/devices', shown)
+    const rejected = await other.call<{ detail: string }>('POST', '/v1/devices', shown)
     leader.signal('SIGCONT')
-    expect(refused.status).toBe(409)
-    expect(refused.body.detail).toContain('The code is still valid.')
+    expect(rejected.status).toBe(409)
+    expect(rejected.body.detail).toContain('The code is still valid.')
     await leaderOf(group.devices)
     expect((await other.call('POST', '/v1/devices', shown)).status).toBe(201)
   } finally {

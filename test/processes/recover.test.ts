@@ -91,8 +91,8 @@ test('a removed device is cut off, its old directory cannot come back, and it is
     expect(removed.status).toBe(200)
     await until('it knows', async () => (await status(lost)).device.role === 'removed')
     await laptop.call('PUT', `/v1/notes/${body.id}`, { body: 'without it' })
-    const refused = await lost.call<{ type: string }>('POST', '/v1/notes', { body: 'no' })
-    expect([refused.status, refused.body.type]).toEqual([410, 'urn:quire:problem:removed'])
+    const rejected = await lost.call<{ type: string }>('POST', '/v1/notes', { body: 'no' })
+    expect([rejected.status, rejected.body.type]).toEqual([410, 'urn:quire:problem:removed'])
 
     await lost.end('SIGKILL')
     await lost.start()

@@ -85,11 +85,13 @@ test('when one of two devices is restored from a backup, the other advises Recov
 
 test('a restored device knows after a restart that it was rejected, and so does the device that rejected it', async () => {
   const { first, last } = await restored('Laptop', 'Desktop')
-  const refusal = 'reconnected with an older copy'
-  await until('it is refused', async () => (await statusOf(first)).sentence.includes(refusal))
+  const errorMessage = 'reconnected with an older copy'
+  await until('it is refused', async () => (await statusOf(first)).sentence.includes(errorMessage))
   for (const each of [first, last]) await each.end('SIGTERM')
   await last.start()
   expect((await statusOf(last)).trouble).toContain('Add it again with a new code')
   await first.start()
-  await until('it says so again', async () => (await statusOf(first)).sentence.includes(refusal))
+  await until('it says so again', async () =>
+    (await statusOf(first)).sentence.includes(errorMessage),
+  )
 })

@@ -142,11 +142,11 @@ test('hundreds of real documents go in on one device and are the same on all thr
     },
   })
   expect(response.status).toBe(200)
-  const refused = response.body.refused.map(({ path }) => path)
-  expect(refused).toContain('own/no-text.md')
+  const rejected = response.body.refused.map(({ path }) => path)
+  expect(rejected).toContain('own/no-text.md')
   const { attached } = response.body.files
   expect(attached).toEqual(['own/a.png'])
-  expect(response.body.imported).toBe(files.size - refused.length - attached.length)
+  expect(response.body.imported).toBe(files.size - rejected.length - attached.length)
   await sameOn([0, 1, 2])
 })
 

@@ -47,8 +47,8 @@ test('[B14] a majority of rejections makes a candidate a follower of the same te
 
 test('[B14] a majority of rejections returns a pre-candidate to follower in its term', () => {
   const member = candidate({ preVote: true })
-  const refusals = [2n, 3n, 4n].map((from) => ({ ...preVote(from, true), term: 0 }) as Message)
-  for (const rejection of refusals) member.receive(rejection)
+  const rejections = [2n, 3n, 4n].map((from) => ({ ...preVote(from, true), term: 0 }) as Message)
+  for (const rejection of rejections) member.receive(rejection)
   expect([member.role, member.term, member.vote]).toEqual(['follower', 0, 0n])
 })
 

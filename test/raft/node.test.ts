@@ -89,8 +89,8 @@ test('[B61] a proposal that waits fails when it is cancelled, and when the node 
   ]
   const stopped = node.proposeConfChange(change)
   cancel.abort()
-  const refused = { ok: false, error: { kind: 'cancelled' } }
-  expect(await Promise.all(cancelled)).toEqual([refused, refused])
+  const rejected = { ok: false, error: { kind: 'cancelled' } }
+  expect(await Promise.all(cancelled)).toEqual([rejected, rejected])
   node.stop()
   expect(await stopped).toEqual({ ok: false, error: { kind: 'stopped' } })
   expect(await node.propose(bytes)).toEqual({ ok: false, error: { kind: 'stopped' } })

@@ -62,10 +62,10 @@ describe('[B59] founding a group', () => {
     })
 
     test('is not completed by other founders, nor repeated once it is committed', () => {
-      const refused = { ok: false, error: 'log-not-empty' }
-      expect(restarted(1).bootstrap([{ id: 2n, context: null }])).toEqual(refused)
-      expect(restarted(2).bootstrap(peers.slice(0, 1))).toEqual(refused)
-      expect(restarted(2, 2).bootstrap(peers)).toEqual(refused)
+      const rejected = { ok: false, error: 'log-not-empty' }
+      expect(restarted(1).bootstrap([{ id: 2n, context: null }])).toEqual(rejected)
+      expect(restarted(2).bootstrap(peers.slice(0, 1))).toEqual(rejected)
+      expect(restarted(2, 2).bootstrap(peers)).toEqual(rejected)
     })
   })
 

@@ -100,14 +100,14 @@ test('two incarnations never share a read context', () => {
 
 test('an unconfirmed read fails at its timeout, and when the member stops', async () => {
   const { reads } = world()
-  let isRefused = false
+  let isRejected = false
   const late = reads.read(2).then((outcome) => {
-    isRefused = true
+    isRejected = true
     return outcome
   })
   reads.tick()
   await Promise.resolve()
-  expect(isRefused).toBe(false)
+  expect(isRejected).toBe(false)
   reads.tick()
   expect(await late).toEqual({ ok: false, error: { kind: 'no-majority' } })
   const stopped = reads.read(2)

@@ -46,8 +46,8 @@ test('invalid options are rejected with a reason and exit code 2', async () => {
     [['--peer-host', 'nas.local'], '--peer-host'],
     [['--peer-host', '192.0.2'], '--peer-host'],
   ] as const) {
-    const refused = await quire(['serve', ...args])
-    expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining(reason) })
+    const rejected = await quire(['serve', ...args])
+    expect(rejected).toMatchObject({ code: 2, stderr: expect.stringContaining(reason) })
   }
   for (const host of ['192.0.2.1', '::1', '2001:db8::1']) {
     const parsed = parseServeOptions(['--peer-host', host], '/', {})

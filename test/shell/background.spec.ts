@@ -141,9 +141,9 @@ test('a click on the icon while Quire ends starts it anew', async () => {
 test('a folder that cannot be created and an unhandled error are both reported', async () => {
   const file = join(machine.home, 'file')
   writeFileSync(file, '')
-  const refused = machine.start(['--data-dir', join(file, 'notes')])
-  expect(await refused.answer('Quit')).toBe('Quire couldn’t start')
-  expect(await refused.ended).toBe(1)
+  const rejected = machine.start(['--data-dir', join(file, 'notes')])
+  expect(await rejected.answer('Quit')).toBe('Quire couldn’t start')
+  expect(await rejected.ended).toBe(1)
 
   const shell = machine.start()
   await shell.opened()

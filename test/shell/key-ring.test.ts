@@ -19,7 +19,7 @@ type Storage = Pick<
 /** As Chromium seals on Linux: with the secret service's key (v11), or with one that everybody knows (v10). */
 class PaperRing implements Storage {
   hasService: boolean
-  isRefused = false
+  isDenied = false
 
   constructor(hasService: boolean) {
     this.hasService = hasService
@@ -30,13 +30,13 @@ class PaperRing implements Storage {
   }
 
   async encryptStringAsync(plain: string): Promise<Buffer> {
-    if (this.isRefused) throw new Error('refused')
+    if (this.isDenied) throw new Error('refused')
     return Buffer.from(`${this.hasService ? 'v11' : 'v10'}${[...plain].reverse().join('')}`)
   }
 
   async decryptStringAsync(sealed: Buffer) {
     const text = sealed.toString()
-    const isOpen = text.startsWith('v10') || (this.hasService && !this.isRefused)
+    const isOpen = text.startsWith('v10') || (this.hasService && !this.isDenied)
     if (!isOpen) throw new Error('Error while decrypting')
     return { shouldReEncrypt: false, result: [...text.slice(3)].reverse().join('') }
   }
@@ -64,9 +64,9 @@ test('outside Linux there is a single key ring, whatever its backend', async () 
   for (const platform of ['darwin', 'win32']) {
     expect((await ringOf(new PaperRing(false), platform)).caution).toBe(null)
   }
-  const refused = new PaperRing(true)
-  refused.isRefused = true
-  expect((await ringOf(refused, 'darwin')).vault.name).toBe(fileVault.name)
+  const denyingRing = new PaperRing(true)
+  denyingRing.isDenied = true
+  expect((await ringOf(denyingRing, 'darwin')).vault.name).toBe(fileVault.name)
 })
 
 /** One identity through starts on a machine whose key ring changes. */

@@ -62,7 +62,7 @@ export class Links implements MemberNetwork {
   /** Whose hello was welcome, by session. */
   readonly #welcome = new Map<string, DeviceId>()
   /** Who was refused is not judged again before this moment. */
-  readonly #refusedUntil = new Map<string, number>()
+  readonly #rejectedUntil = new Map<string, number>()
   readonly #lastReceivedAt = new Map<DeviceId, number>()
   readonly #requests = new Map<DeviceId, PendingRequests>()
   readonly #snapshots: SnapshotTraffic
@@ -222,7 +222,7 @@ export class Links implements MemberNetwork {
 
   /** The removed are told so, and heard no more. Who was a stranger may be a member now. */
   membersChanged(): void {
-    this.#refusedUntil.clear()
+    this.#rejectedUntil.clear()
     for (const record of this.#options.members()) {
       if (record.removedAt === null || record.id === this.#options.self.nodeId) continue
       if (!this.#forget(record.id)) continue
@@ -259,11 +259,11 @@ export class Links implements MemberNetwork {
   /** A frame has come from another process. Answers how its link would end, with a goodbye; null: it was heard. */
   receive(from: Links, bytes: Uint8Array): Bye | null {
     const { clock } = this.#options
-    if ((this.#refusedUntil.get(from.session) ?? 0) > clock.now()) return null
+    if ((this.#rejectedUntil.get(from.session) ?? 0) > clock.now()) return null
     if (!this.#welcome.has(from.session)) {
       const bye = this.#connect(from.hello(), from)
       if (bye !== null) {
-        this.#refusedUntil.set(from.session, clock.now() + redialMsMin)
+        this.#rejectedUntil.set(from.session, clock.now() + redialMsMin)
         return bye
       }
     }

@@ -152,7 +152,7 @@ export class Network implements Transport {
     }
     const bye = station.receive(from, frame)
     if (bye === null || !this.isOpen(to, from.incarnation.id)) return
-    const refuse = (): void => from.onRejected(bye, station)
-    schedule.after(this.delay(to, from.incarnation.id), 'refused', from.incarnation, refuse)
+    const reject = (): void => from.onRejected(bye, station)
+    schedule.after(this.delay(to, from.incarnation.id), 'refused', from.incarnation, reject)
   }
 }

@@ -150,8 +150,8 @@ test('a leader sends its state if its own is verified in time, and refuses other
   expect(await sent).toEqual(ok(null))
   expect(took()).toEqual(['send to 2'])
   now.canSend = false
-  const refused = peers.handle('2', sendRequest, { above: 9 })
+  const rejected = peers.handle('2', sendRequest, { above: 9 })
   clock.advance(aheadMs)
-  expect(await refused).toMatchObject({ ok: false, error: { kind: 'not-now' } })
+  expect(await rejected).toMatchObject({ ok: false, error: { kind: 'not-now' } })
   expect(took()).toEqual([])
 })

@@ -58,8 +58,8 @@ export function parseCases(text: string): Outcome<readonly Case[], ParseFailure>
     if (!parsed.ok) return fail({ line: start + 1, reason: parsed.error })
     const { command, args } = parsed.value
     if (command === 'subtest') {
-      const refused = nest(open, args)
-      if (refused !== null) return fail({ line: start + 1, reason: refused })
+      const error = nest(open, args)
+      if (error !== null) return fail({ line: start + 1, reason: error })
       continue
     }
     const inputFrom = at

@@ -34,7 +34,7 @@ const voteResultNames: Readonly<Record<VoteResult, string>> = {
 }
 // Zero is an item that was left out, in both commands; it can therefore not be an index.
 const leftOut = 0
-const refusing = 1
+const rejecting = 1
 const granting = 2
 
 /** Every case stands alone. */
@@ -149,7 +149,7 @@ function parseItem(value: string): number {
 function parseVote(value: string): number {
   if (value === '_') return leftOut
   if (value === 'y') return granting
-  if (value === 'n') return refusing
+  if (value === 'n') return rejecting
   throw new Error(`unknown vote: ${value}`)
 }
 

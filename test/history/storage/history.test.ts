@@ -387,7 +387,7 @@ test('a note purged while this device was offline leaves no history', async () =
 })
 
 /** Lets the history of a new note meet a full disk, which then has space again. */
-async function refuseOnce(disk: LyingDisk, history: History): Promise<void> {
+async function failOnce(disk: LyingDisk, history: History): Promise<void> {
   new Author().begin('', history)
   disk.fault = ({ verb }) => (verb === 'write' ? { kind: 'fail', failure: 'full' } : null)
   await history.flush()
@@ -404,7 +404,7 @@ test.each([
   const [, before, over, isDropped] = given
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
-  if (before !== 'nothing') await refuseOnce(disk, history)
+  if (before !== 'nothing') await failOnce(disk, history)
   if (before === 'remove') history.purged(noteId)
   if (before === 'recover' || before === 'remove') await history.flush()
   const long = 'x'.repeat(bodyBytesMax)
@@ -448,14 +448,14 @@ test('many unwritten notes are a backlog, unless the disk needs the space of the
   expect(history.hasBacklog).toBe(false)
   createAll(history, [''], 2 + backlogNotesMax)
   expect(history.hasBacklog).toBe(true)
-  await refuseOnce(disk, history)
+  await failOnce(disk, history)
   expect(history.hasBacklog).toBe(false)
 })
 
 test('pending versions of a purged note do not count against the limit', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
-  await refuseOnce(disk, history)
+  await failOnce(disk, history)
   history.purged(noteId)
   for (let units = 0; units < waitingLengthMax; units += bodyBytesMax) {
     new Author().begin('x'.repeat(bodyBytesMax), history)

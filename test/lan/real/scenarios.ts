@@ -156,7 +156,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     on(['anna', 'bert', 'cleo'], async ({ lan }, machines) => {
       await grouped(machines)
       const [anna, ...others] = machines as [Machine, Machine, Machine]
-      for (const { at } of machines) lan.refuse(at, 'udp dport 5353 drop')
+      for (const { at } of machines) lan.block(at, 'udp dport 5353 drop')
       for (const { at } of machines) lan.ip(at, 'link', 'set', 'eth0', 'down')
       for (const { at } of machines) {
         lan.ip(at, 'addr', 'flush', 'dev', 'eth0')
@@ -186,11 +186,11 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
         await ufw(lan, 3, '--force', 'enable')
         const { code } = await showCode(cleo)
         const ref = await refOf(anna, cleo)
-        const refused = await anna.device.call<{ detail: string }>('POST', '/v1/devices', {
+        const rejected = await anna.device.call<{ detail: string }>('POST', '/v1/devices', {
           ref,
           code,
         })
-        if (!refused.body.detail.includes('A firewall on')) throw new Error(refused.body.detail)
+        if (!rejected.body.detail.includes('A firewall on')) throw new Error(rejected.body.detail)
         await cleo.device.call('DELETE', '/v1/pairing')
         const shown = await anna.device.call<{ code: string; address: string }>(
           'POST',
@@ -206,7 +206,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
         if (came.status !== 201) throw new Error(JSON.stringify(came.body))
         await until('all links', () => areLinked(machines), linkedMsMax)
         const ms = await noteEverywhere(machines, noteMsMax)
-        return `“${refused.body.detail}” ${inMs(ms)}`
+        return `“${rejected.body.detail}” ${inMs(ms)}`
       },
       (lan) => prepareUfw(lan, 3),
     ),

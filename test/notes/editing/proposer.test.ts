@@ -189,8 +189,8 @@ test('a change overtaken by another is rebased and proposed again', async () => 
 test('a full disk stops proposals, is reported, and they resume when there is space', async () => {
   const { desk, log, id } = await deskWithNote('before')
   desk.disk.capacity = 0
-  const refused = await desk.writes.putText(id, { body: 'after', baseRev: null }, now)
-  expect(refused).toMatchObject({ ok: false, error: { kind: 'stopped' } })
+  const rejected = await desk.writes.putText(id, { body: 'after', baseRev: null }, now)
+  expect(rejected).toMatchObject({ ok: false, error: { kind: 'stopped' } })
   expect(desk.blocked).toEqual(['full'])
   expect(desk.sent).toEqual([])
   desk.clock.advance(diskRetryMs)
@@ -210,8 +210,8 @@ test('a full disk stops proposals, is reported, and they resume when there is sp
 test('a failed fsync is reported once and stops all proposals', async () => {
   const { desk, id } = await deskWithNote('before')
   desk.disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)
-  const refused = await desk.writes.putText(id, { body: 'after', baseRev: null }, now)
-  expect(refused.ok).toBe(false)
+  const rejected = await desk.writes.putText(id, { body: 'after', baseRev: null }, now)
+  expect(rejected.ok).toBe(false)
   expect(desk.failures.length).toBeGreaterThan(0)
   desk.disk.fault = () => null
   desk.clock.advance(diskRetryMs)

@@ -19,8 +19,8 @@ test('more than twenty notes are deleted only when it was confirmed, and come ba
   const trashed = async () => (await device.notes.all()).filter((note) => note.trashed).length
   for (const call of ['notes/trash', 'notes/purge'] as const) {
     for (const request of [{ ids }, { ids, confirmed: false }]) {
-      const refused = await window[call](request, 'w')
-      expect(refused).toMatchObject({ ok: false, error: { kind: 'not-now' } })
+      const rejected = await window[call](request, 'w')
+      expect(rejected).toMatchObject({ ok: false, error: { kind: 'not-now' } })
     }
   }
   expect(await trashed()).toBe(0)

@@ -136,9 +136,9 @@ test('[B73] adding an existing voter changes nothing', () => {
 
 test('[B74] the last voter cannot be removed or demoted', () => {
   for (const text of ['r1', 'l1']) {
-    const refused = { ok: false, error: { kind: 'no-voters-left' } }
-    expect(changeSimply(basis(grown('v1 l2')), changes(text))).toEqual(refused)
-    expect(enterJoint(basis(grown('v1 l2')), true, changes(text))).toEqual(refused)
+    const rejected = { ok: false, error: { kind: 'no-voters-left' } }
+    expect(changeSimply(basis(grown('v1 l2')), changes(text))).toEqual(rejected)
+    expect(enterJoint(basis(grown('v1 l2')), true, changes(text))).toEqual(rejected)
   }
 })
 

@@ -44,12 +44,12 @@ test.each<[number, readonly NodeId[], readonly NodeId[], string]>([
   [4, [2n, 3n], [], 'leader'],
 ])(
   '(§5.2) of %i members, with votes of %s and rejections of %s, a candidate is %s',
-  (size, granted, refused, role) => {
+  (size, granted, rejected, role) => {
     const ids = [1n, 2n, 3n, 4n, 5n].slice(0, size)
     const member = new Member({ confState: votersAlone(...ids) })
     member.campaign()
     for (const id of granted) member.receive(message('MsgVoteResp', id, { to: 1n, term: 1 }))
-    for (const id of refused)
+    for (const id of rejected)
       member.receive(message('MsgVoteResp', id, { to: 1n, term: 1, reject: true }))
     expect(member.role).toBe(role)
   },

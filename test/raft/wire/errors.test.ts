@@ -133,14 +133,14 @@ test('an unknown type is rejected unless it is to be kept, and then round-trips'
     expect(kept.value.type).toBe(String(number))
     expect(Buffer.from(encodeEntry(kept.value)).toString('hex')).toBe(`${bytes}10001800`)
   }
-  for (const refused of [
+  for (const rejected of [
     decodeMessage(hex('0818')),
     decodeMessage(hex('3a020803')),
     decodeConfChange(hex('1004')),
     decodeConfChangeV2(hex('0803')),
     decodeConfChangeV2(hex('12020804')),
   ]) {
-    expect(refused).toMatchObject({ ok: false, error: { kind: 'unknown-type' } })
+    expect(rejected).toMatchObject({ ok: false, error: { kind: 'unknown-type' } })
   }
 })
 
@@ -181,14 +181,14 @@ test('encoding an invalid type is a bug', () => {
 
 test('every decoding error has a message', () => {
   const outer = encodeMessage(newMessage('MsgApp', { term: 1 }))
-  const refusals = [
+  const errors = [
     decodeMessage(outer.subarray(0, 1)),
     decodeHardState(hex('0001')),
     decodeHardState(varintField(1, 2n ** 53n)),
     decodeEntry(hex('0863')),
     decodeMessage(nested(nestingMax + 1)),
-  ].map((refused) => (refused.ok ? '' : describeWireError(refused.error)))
-  expect(refusals).toEqual([
+  ].map((rejected) => (rejected.ok ? '' : describeWireError(rejected.error)))
+  expect(errors).toEqual([
     'the bytes end inside of a field at 1',
     'a field number is out of range at 0',
     'term is above 2^53-1 at 1',

@@ -16,9 +16,9 @@ const texts: Readonly<Record<string, string>> = {
   'temporarily-unavailable': 'snapshot is temporarily unavailable',
 }
 
-export function describeStepError(refused: StepError | string): string {
-  if (typeof refused === 'string') return texts[refused] ?? refused
-  return refused.kind === 'malformed' ? refused.claim : (texts[refused.kind] ?? refused.kind)
+export function describeStepError(error: StepError | string): string {
+  if (typeof error === 'string') return texts[error] ?? error
+  return error.kind === 'malformed' ? error.claim : (texts[error.kind] ?? error.kind)
 }
 
 /** The value of what went well; the error of what did not ends the command. */

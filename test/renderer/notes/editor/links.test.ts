@@ -12,7 +12,7 @@ const opened = [
   'https://[2001:db8::1]/',
 ]
 
-const refused = [
+const unsafeLinks = [
   '',
   ' ',
   'example.org',
@@ -49,7 +49,7 @@ test.each(opened)('%s may be opened', (address) => {
   expect(safeLink(address)).not.toBe(null)
 })
 
-test.each(refused)('%j is not opened', (address) => {
+test.each(unsafeLinks)('%j is not opened', (address) => {
   expect(safeLink(address)).toBe(null)
 })
 

@@ -331,9 +331,9 @@ test('a rejected title is reported and returned to the field', async () => {
   const authority = new Authority('a')
   const { session } = await openView(authority)
   authority.refusal = { kind: 'does-not-fit', message: 'A title is short.' }
-  const refused = session.retitle('x'.repeat(900))
+  const rejected = session.retitle('x'.repeat(900))
   await authority.settle()
-  expect(await refused).toEqual(authority.refusal)
+  expect(await rejected).toEqual(authority.refusal)
   expect([session.title.get(), session.status.get().unsent]).toEqual([null, 0])
 })
 
