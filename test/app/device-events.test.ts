@@ -5,7 +5,7 @@ import { HandClock } from '../net/hand-clock.ts'
 
 function events() {
   const clock = new HandClock()
-  const asked: string[] = []
+  const requests: string[] = []
   const made = new DeviceEvents({
     clock,
     status: () => {
@@ -15,48 +15,48 @@ function events() {
       throw new Error('nobody hears of it')
     },
     summary: (id) => {
-      asked.push(id)
+      requests.push(id)
       return null
     },
   })
   made.begin()
-  return { clock, asked, made }
+  return { clock, requests, made }
 }
 
 test('note lists and statuses are not computed without a subscriber', () => {
-  const { clock, asked, made } = events()
+  const { clock, requests, made } = events()
   const received: DeviceEvent[] = []
   made.subscribe((event) => received.push(event), ['device'])
   made.notes(['1', '2'])
   made.status()
   made.emit({ name: 'device', event: { id: '7' } })
   clock.advance(1_000)
-  expect(asked).toEqual([])
+  expect(requests).toEqual([])
   expect(received).toEqual([{ name: 'device', event: { id: '7' } }])
 })
 
 test('a subscriber without a filter gets every event until it unsubscribes', () => {
-  const { clock, asked, made } = events()
+  const { clock, requests, made } = events()
   const received: DeviceEvent[] = []
   const stop = made.subscribe((event) => received.push(event))
   made.notes(['1', '2'])
   clock.advance(1_000)
-  expect(asked).toEqual(['1', '2'])
+  expect(requests).toEqual(['1', '2'])
   expect(received).toEqual([{ name: 'notes', event: { changed: [], gone: ['1', '2'] } }])
   stop()
   made.notes(['3'])
   clock.advance(1_000)
-  expect(asked).toEqual(['1', '2'])
+  expect(requests).toEqual(['1', '2'])
 })
 
 test('rapid changes of a note emit one event at once, then throttled ones, ending with the final state', () => {
-  const { clock, asked, made } = events()
+  const { clock, requests, made } = events()
   made.subscribe(() => undefined, ['notes'])
   for (let key = 0; key < 4; key++) {
     made.notes([`${key}`])
     clock.advance(listGapMs / 5)
   }
-  expect(asked).toEqual(['0'])
+  expect(requests).toEqual(['0'])
   clock.advance(listGapMs)
-  expect(asked).toEqual(['0', '1', '2', '3'])
+  expect(requests).toEqual(['0', '1', '2', '3'])
 })

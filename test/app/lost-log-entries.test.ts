@@ -24,7 +24,7 @@ const identity = { ...soloIdentity(random, 'Laptop'), bootCounter: 1 }
 
 async function started(disk: LyingDisk) {
   const wirings: NetworkWiring[] = []
-  const asked: string[] = []
+  const requests: string[] = []
   const member = value(
     await openMembership({
       disk,
@@ -40,7 +40,7 @@ async function started(disk: LyingDisk) {
       network: (wiring) => {
         wirings.push(wiring)
         return idle<MemberNetwork>({
-          request: (to: string, name: string) => asked.push(`${to} ${name}`),
+          request: (to: string, name: string) => requests.push(`${to} ${name}`),
         })
       },
       isPresenceOn: () => false,
@@ -50,17 +50,17 @@ async function started(disk: LyingDisk) {
     }),
   )
   await member.lifecycle.start()
-  return { member, asked, hear: wirings[0]?.events.onMessage ?? nothing }
+  return { member, requests, hear: wirings[0]?.events.onMessage ?? nothing }
 }
 
 test('a member that lacks an entry it acknowledged reports it and halts, also after a restart', async () => {
   const disk = new LyingDisk()
   await disk.makeDir('identity')
-  const { member, asked, hear } = await started(disk)
+  const { member, requests, hear } = await started(disk)
   expect(member.self.isFenced).toBe(false)
   hear(newMessage('MsgHeartbeat', { from: 2n, term: 9, commit: 99 }))
   expect(member.self.isFenced).toBe(true)
-  expect(asked).toEqual([`2 ${outdatedRequest}`])
+  expect(requests).toEqual([`2 ${outdatedRequest}`])
   await member.lifecycle.close()
   expect((await started(disk)).member.self.isFenced).toBe(true)
 })

@@ -96,8 +96,8 @@ test('an edit of an older revision merges and never overwrites', async () => {
 test('an invalid write is rejected with a reason and changes nothing', async () => {
   const device = await house.start('Laptop')
   const { id } = applied(await device.notes.create({ body: 'four' }, wait))
-  const kind = async (asked: Promise<Parameters<typeof errorOf>[0]>) =>
-    (errorOf(await asked) as { kind: string }).kind
+  const kind = async (pending: Promise<Parameters<typeof errorOf>[0]>) =>
+    (errorOf(await pending) as { kind: string }).kind
   const change = (changes: never[] | (number | [number, ...string[]])[], baseRev = 1) =>
     device.notes.changeText(id, { baseRev, changes }, wait)
   expect(await kind(change([3]))).toBe('does-not-fit')

@@ -13,14 +13,14 @@ afterEach(() => {
 })
 
 /** A site on this machine; what is asked of it is remembered. */
-async function site(reply: RequestListener): Promise<{ at: string; asked: string[] }> {
-  const asked: string[] = []
+async function site(reply: RequestListener): Promise<{ at: string; requests: string[] }> {
+  const requests: string[] = []
   server = createServer((request, response) => {
-    asked.push(request.url ?? '')
+    requests.push(request.url ?? '')
     reply(request, response)
   })
   await new Promise<void>((resolve) => server?.listen(0, '127.0.0.1', resolve))
-  return { at: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, asked }
+  return { at: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, requests }
 }
 
 const anywhere = { scopeOf: () => 'public' }
@@ -39,7 +39,7 @@ test('an image is downloaded with its type and name, also after a redirect', asy
 })
 
 test('a non-image, a missing image and a redirect loop fail with an error message', async () => {
-  const { at, asked } = await site(({ url }, response) => {
+  const { at, requests } = await site(({ url }, response) => {
     if (url === '/page') response.end('<!doctype html>')
     else if (url === '/round') response.writeHead(302, { location: '/round' }).end()
     else response.writeHead(404).end()
@@ -51,11 +51,11 @@ test('a non-image, a missing image and a redirect loop fail with an error messag
   expect(await reason('/page')).toContain('isn’t an image')
   expect(await reason('/gone')).toContain('status 404')
   expect(await reason('/round')).toContain('status 302')
-  expect(asked.filter((path) => path === '/round')).toHaveLength(6)
+  expect(requests.filter((path) => path === '/round')).toHaveLength(6)
 })
 
 test('local services are never requested, even through a host name or redirect', async () => {
-  const { at, asked } = await site((_request, response) => response.end(png))
+  const { at, requests } = await site((_request, response) => response.end(png))
   const port = new URL(at).port
   for (const address of [
     at,
@@ -64,7 +64,7 @@ test('local services are never requested, even through a host name or redirect',
     'file:///etc/hosts',
   ])
     expect(await webPicture(address)).toMatchObject({ ok: false })
-  expect(asked).toEqual([])
+  expect(requests).toEqual([])
   for (const own of [
     '127.8.9.1',
     '0.0.0.0',
@@ -136,7 +136,7 @@ test('cancelling the read closes the connection', async () => {
 })
 
 test('a public server may not redirect to a private address, a private one may', async () => {
-  const { at, asked } = await site(({ url }, response) => {
+  const { at, requests } = await site(({ url }, response) => {
     if (url === '/moved') response.writeHead(302, { location: '/nas.png' }).end()
     else response.end(png)
   })
@@ -146,6 +146,6 @@ test('a public server may not redirect to a private address, a private one may',
   await expect(download(`${at}/moved`, { scopeOf })).rejects.toThrow(
     'redirects to a private address',
   )
-  expect(asked).toEqual(['/moved'])
+  expect(requests).toEqual(['/moved'])
   expect(await download(`${at}/moved`, { scopeOf: () => 'private' })).toBe(png.length)
 })

@@ -33,7 +33,12 @@ function textOf(n: number, notes: number): string {
 
 export async function benchLinks(print: (line: object) => void): Promise<void> {
   for (const notes of sizes) {
-    print({ notes, links: notes * linksPerNote, ...(await built(notes)), ...(await asked(notes)) })
+    print({
+      notes,
+      links: notes * linksPerNote,
+      ...(await built(notes)),
+      ...(await measureRequests(notes)),
+    })
   }
 }
 
@@ -68,7 +73,7 @@ async function built(count: number) {
   return { namesCpuMs, linksCpuMs, indexMiB }
 }
 
-async function asked(count: number) {
+async function measureRequests(count: number) {
   const house = new Household()
   const dir = await mkdtemp(join(tmpdir(), 'quire-bench-links-'))
   try {

@@ -80,14 +80,14 @@ async function typed(device: HeadlessDevice) {
   const { api, token } = device.apiFile()
   const socket = new WebSocket(api + windowPath, [windowProtocol, tokenProtocolPrefix + token])
   await once(socket, 'open')
-  let asked = 0
+  let requestCount = 0
   const timed = async (request: object, times: number[]): Promise<SearchResult> => {
     const begun = performance.now()
-    socket.send(JSON.stringify({ id: ++asked, call: 'notes/search', ask: request }))
+    socket.send(JSON.stringify({ id: ++requestCount, call: 'notes/search', ask: request }))
     for await (const [data] of on(socket, 'message')) {
       const { id, problem, answer } = JSON.parse(String(data))
       if (problem !== undefined) throw new Error(problem.message)
-      if (id !== asked) continue
+      if (id !== requestCount) continue
       times.push(performance.now() - begun)
       return answer
     }

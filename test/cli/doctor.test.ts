@@ -174,9 +174,9 @@ test('doctor exits with 3 for a directory that is in use or missing', async () =
     ['--data-dir', path, '--fix'],
     ['stray'],
   ]) {
-    const asked = await doctor(...args)
-    expect(asked.said).toMatch(/--data-dir|--help/)
-    expect(asked.status).toBe(3)
+    const result = await doctor(...args)
+    expect(result.said).toMatch(/--data-dir|--help/)
+    expect(result.status).toBe(3)
   }
 })
 

@@ -203,11 +203,11 @@ test('leadership is transferred to the requested device', async () => {
   const devices = await house.group('A', 'B', 'C')
   const [status] = await house.settled(devices)
   const next = devices.find(({ id }) => id !== status?.cluster.leaderId)
-  const asking = devices.find((device) => device !== next)
-  if (next === undefined || asking === undefined) throw new Error('two')
-  value(await asking.group.lead(next.id))
-  expect((await asking.status()).cluster.leaderId).toBe(next.id)
-  expect(errorOf(await asking.group.lead('12345'))).toMatchObject({ kind: 'unknown-device' })
+  const requester = devices.find((device) => device !== next)
+  if (next === undefined || requester === undefined) throw new Error('two')
+  value(await requester.group.lead(next.id))
+  expect((await requester.status()).cluster.leaderId).toBe(next.id)
+  expect(errorOf(await requester.group.lead('12345'))).toMatchObject({ kind: 'unknown-device' })
 })
 
 test('a device name is replicated and persisted', async () => {

@@ -6,7 +6,7 @@ import { never } from './support/window-proxy.ts'
 /** Files and unsaved work in states that a real device rarely reaches: slow, refused, full, very many. */
 
 const text = (page: Page) => page.locator('.cm-content')
-const asksOnLeaving = (page: Page) =>
+const promptsOnLeaving = (page: Page) =>
   page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
 
 interface Brought {
@@ -58,7 +58,7 @@ test('leaving prompts at once when the tab cannot store unconfirmed edits', asyn
   device.proxy.responses['notes/push'] = never
   await page.clock.setFixedTime(Date.now())
   await page.keyboard.type('a')
-  expect(await asksOnLeaving(page)).toBe(false)
+  expect(await promptsOnLeaving(page)).toBe(false)
   await page.evaluate(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException('full', 'QuotaExceededError')
@@ -67,7 +67,7 @@ test('leaving prompts at once when the tab cannot store unconfirmed edits', asyn
   await page.keyboard.type('b')
   // A clock that is set back must not make the words look too new to store.
   await page.clock.setFixedTime(Date.now() - 3_600_000)
-  expect(await asksOnLeaving(page)).toBe(true)
+  expect(await promptsOnLeaving(page)).toBe(true)
 })
 
 test('leaving the page asks for confirmation while a file is being added', async ({
@@ -76,9 +76,9 @@ test('leaving the page asks for confirmation while a file is being added', async
 }) => {
   await bring(page, 'paste', { names: ['a.png'] })
   await expect.poll(device.text).toContain('a.png')
-  await expect.poll(() => asksOnLeaving(page)).toBe(false)
+  await expect.poll(() => promptsOnLeaving(page)).toBe(false)
   await bring(page, 'paste', { names: ['slow.png'] })
-  expect(await asksOnLeaving(page)).toBe(true)
+  expect(await promptsOnLeaving(page)).toBe(true)
 })
 
 test('each of several added files is linked when stored, and every rejection is shown', async ({

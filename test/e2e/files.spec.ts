@@ -13,7 +13,7 @@ const complaints: string[] = []
 
 const text = (page: Page) => page.locator('.cm-content')
 
-async function asked(device: Device, method: string, path: string, body?: unknown) {
+async function callApi(device: Device, method: string, path: string, body?: unknown) {
   const { origin, hash } = new URL(device.open)
   const response = await fetch(origin + path, {
     method,
@@ -58,8 +58,8 @@ async function bring(page: Page, how: 'paste' | 'drop', name: string, type: stri
 
 test.beforeAll(async ({ browser }) => {
   ;[laptop, desktop] = await Promise.all([devices.start('Laptop'), devices.start('Desktop')])
-  const code = await asked(desktop, 'POST', '/v1/pairing')
-  await asked(laptop, 'POST', '/v1/devices', code)
+  const code = await callApi(desktop, 'POST', '/v1/pairing')
+  await callApi(laptop, 'POST', '/v1/devices', code)
   context = await browser.newContext({ viewport: { width: 1440, height: 900 } })
   const open = async (device: Device): Promise<Page> => {
     const page = await context.newPage()
@@ -131,19 +131,19 @@ test('an image can be replaced by another', async () => {
 })
 
 test('a web image is loaded only when the user asks for it', async () => {
-  const asked: string[] = []
-  context.on('request', (request) => asked.push(request.url()))
+  const requests: string[] = []
+  context.on('request', (request) => requests.push(request.url()))
   await text(here).press('Control+End')
   await here.keyboard.type('\n![Harbour](https://pictures.invalid/harbour.png)\n')
   await expect(here.getByText('Loading this image connects to pictures.invalid.')).toBeVisible()
-  expect(asked.filter((url) => url.includes('pictures.invalid'))).toEqual([])
+  expect(requests.filter((url) => url.includes('pictures.invalid'))).toEqual([])
   const answering = here.waitForResponse(/web\?address=/)
   await here.getByRole('button', { name: 'Show image', exact: true }).click()
   expect((await answering).status(), 'the device has tried').toBe(409)
   await expect(here.getByText('Couldn’t load the image from pictures.invalid.')).toBeVisible({
     timeout: 60_000,
   })
-  expect(asked.map((url) => new URL(url).host)).not.toContain('pictures.invalid')
+  expect(requests.map((url) => new URL(url).host)).not.toContain('pictures.invalid')
 })
 
 test('a non-image file shows as a card that can be saved, and a missing file is named', async () => {
@@ -205,7 +205,9 @@ test('purging a note can purge its files too, and they stay if the note stays', 
   await purge()
   await expect
     .poll(async () => {
-      const { files } = (await asked(desktop, 'GET', '/v1/files')) as { files: { path: string }[] }
+      const { files } = (await callApi(desktop, 'GET', '/v1/files')) as {
+        files: { path: string }[]
+      }
       return files.map(({ path }) => path)
     })
     .toEqual(['bread.svg'])

@@ -51,10 +51,10 @@ async function openPrinted(page: Page, on = device): Promise<void> {
 }
 
 /** Reloads, and answers the question that comes with it. */
-async function reloadAsked(page: Page, meanwhile: () => void = () => {}): Promise<void> {
-  const asked = page.waitForEvent('dialog')
+async function reloadAndConfirm(page: Page, meanwhile: () => void = () => {}): Promise<void> {
+  const dialog = page.waitForEvent('dialog')
   const reloaded = page.reload()
-  const question = await asked
+  const question = await dialog
   expect(question.type()).toBe('beforeunload')
   await question.accept()
   meanwhile()
@@ -104,7 +104,7 @@ test('a hung process is reported within three seconds, closing prompts, and a re
   await expect(badge(page)).toContainText('Not saved yet', { timeout: 3_000 })
   await expect(sentence(page)).toContainText('Not saved yet')
   await expect(sentence(page)).toContainText('Quire isn’t responding.')
-  await reloadAsked(page, () => device.signal('SIGCONT'))
+  await reloadAndConfirm(page, () => device.signal('SIGCONT'))
   await expect(text(page)).toHaveText('Hanging by a thread')
   await expect.poll(() => bodyOf(id)).toBe('Hanging by a thread')
   await expect(badge(page)).toHaveText('On all 3 devices')
@@ -181,7 +181,7 @@ test('edits saved but not acknowledged before a kill appear once after a reload'
   // Somebody wrote at both ends meanwhile.
   const before = await bodyOf(id)
   await device.call('PUT', `/v1/notes/${id}`, { body: `More.\n\nNot ${before}` })
-  await reloadAsked(page)
+  await reloadAndConfirm(page)
   await openPrinted(page)
   await expect(text(page)).toContainText('Not Twice told')
   await until('it is there once', async () => (await bodyOf(id)) === 'More.\n\nNot Twice told')
@@ -218,7 +218,7 @@ test('a draft typed while the process hangs becomes exactly one note', async ({ 
   device.signal('SIGSTOP')
   await page.keyboard.type('Out of nothing')
   await expect(page.getByText('Not saved yet:')).toBeVisible({ timeout: 3_000 })
-  await reloadAsked(page, () => device.signal('SIGCONT'))
+  await reloadAndConfirm(page, () => device.signal('SIGCONT'))
   await expect(page.getByRole('option', { name: 'Out of nothing' })).toHaveCount(1, {
     timeout: 30_000,
   })
@@ -275,7 +275,7 @@ test('reloading the page during IME composition keeps the composed text, once', 
   device.signal('SIGSTOP')
   await compose('へん')
   await expect(badge(page)).toContainText('Not saved yet')
-  await reloadAsked(page, () => device.signal('SIGCONT'))
+  await reloadAndConfirm(page, () => device.signal('SIGCONT'))
   await expect(text(page)).toHaveText('Composed:にほへん')
   await expect.poll(() => bodyOf(id)).toBe('Composed:にほへん')
 })
@@ -321,7 +321,7 @@ test('a full disk during typing is reported, closing prompts, and the edits are 
     await page.keyboard.insertText(words)
     await expect(badge(page)).toContainText('Not saved yet: the disk is full', { timeout: 3_000 })
     await expect(sentence(page)).toContainText('The disk is full')
-    await reloadAsked(page)
+    await reloadAndConfirm(page)
     await expect(text(page)).toContainText('Crammed in in')
     await expect(badge(page)).toContainText('Not saved yet')
     // What is in memory only goes with the process; the page still has it.

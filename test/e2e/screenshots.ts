@@ -79,7 +79,7 @@ async function photograph(state: State, round: typeof sizes): Promise<number> {
       }
       for (const colorScheme of ['dark', 'light'] as const) {
         await turn(page, colorScheme)
-        const found = await ask(axes[colorScheme])
+        const found = await runAxe(axes[colorScheme])
         complaints.push(...found.map((each) => `${at}-${colorScheme}: ${each}`))
       }
     }
@@ -122,7 +122,7 @@ function settled(page: Page): Promise<void> {
   return page.waitForTimeout(250)
 }
 
-async function ask(axe: AxeBuilder): Promise<readonly string[]> {
+async function runAxe(axe: AxeBuilder): Promise<readonly string[]> {
   const found = await axe.analyze()
   return found.violations.map(
     ({ id, help, nodes }) =>

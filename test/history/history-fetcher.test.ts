@@ -22,16 +22,16 @@ interface Member {
   advance(ms: number): void
 }
 
-/** Members that ask one another directly; `asked` tells who was. */
+/** Members that ask one another directly; `requests` tells who was. */
 function members(histories: Record<string, ReturnType<typeof openHistory>>) {
-  const asked: string[] = []
+  const requests: string[] = []
   const offline = new Set<string>()
   const all = new Map<string, Member>()
   for (const [id, { history, clock }] of Object.entries(histories)) {
     const peers = new Peers({
       online: () => [...all.keys()].filter((other) => other !== id && !offline.has(other)),
       request: async (to, name, body) => {
-        asked.push(to)
+        requests.push(to)
         const response = await all.get(to)?.peers.handle(id, name, body)
         if (response === undefined) return fail({ kind: 'unreachable' })
         return response.ok ? response : fail({ kind: 'rejected', error: response.error })
@@ -41,7 +41,7 @@ function members(histories: Record<string, ReturnType<typeof openHistory>>) {
     all.set(id, { fetcher, peers, history, advance: (ms) => clock.advance(ms) })
   }
   const member = (id: string): Member => all.get(id) as Member
-  return { member, asked, offline }
+  return { member, requests, offline }
 }
 
 function withHistory(body = 'one'): { author: Author; holder: ReturnType<typeof openHistory> } {
@@ -59,38 +59,38 @@ test('a note received in a snapshot gets its history from a peer that has it', a
   const { author, holder } = withHistory()
   const empty = openHistory(new LyingDisk(), [author.note])
   const joiner = openHistory(new LyingDisk(), [author.note])
-  const { member, asked } = members({ '1': empty, '2': holder, '3': joiner })
+  const { member, requests } = members({ '1': empty, '2': holder, '3': joiner })
   member('3').fetcher.scheduleScan(snapshotScanMs)
   member('3').advance(snapshotScanMs)
   await settle()
-  expect(asked).toEqual(['1', '2'])
+  expect(requests).toEqual(['1', '2'])
   expect((await joiner.history.read(author.note)).isComplete).toBe(true)
   member('3').advance(idleScanMs)
   await settle()
-  expect(asked).toHaveLength(2)
+  expect(requests).toHaveLength(2)
 })
 
 test('a long history is fetched in chunks', async () => {
   const { author, holder } = withHistory('x'.repeat(2 * chunkBytesMax))
   const joiner = openHistory(new LyingDisk(), [author.note])
-  const { member, asked } = members({ '2': holder, '3': joiner })
+  const { member, requests } = members({ '2': holder, '3': joiner })
   expect(await member('3').fetcher.fetch(noteId)).toBe(true)
-  expect(asked.length).toBeGreaterThanOrEqual(3)
+  expect(requests.length).toBeGreaterThanOrEqual(3)
 })
 
 test('nothing is requested while no peer is connected, and the fetch is retried later', async () => {
   const { author, holder } = withHistory()
   const joiner = openHistory(new LyingDisk(), [author.note])
-  const { member, asked, offline } = members({ '2': holder, '3': joiner })
+  const { member, requests, offline } = members({ '2': holder, '3': joiner })
   offline.add('2')
   member('3').fetcher.scheduleScan(firstScanMs)
   member('3').advance(firstScanMs)
   await settle()
-  expect(asked).toEqual([])
+  expect(requests).toEqual([])
   offline.delete('2')
   member('3').advance(idleScanMs)
   await settle()
-  expect(asked).toEqual(['2'])
+  expect(requests).toEqual(['2'])
   expect(await joiner.history.lacking(1)).toEqual([])
 })
 

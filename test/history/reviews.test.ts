@@ -75,11 +75,11 @@ test('a conflict record is re-merged only once across edits and review requests'
     runs++
     return noOffload.run(work, ...args)
   }
-  const asking = ['x', 'y', 'z'].map((letter) => {
+  const requests = ['x', 'y', 'z'].map((letter) => {
     mine.type('', letter).settle()
     return withMerges(historyOf(log.note, []), { ...noOffload, lengthMin: 0, run })
   })
-  expect((await Promise.all(asking)).map(({ merges }) => merges.size)).toEqual([1, 1, 1])
+  expect((await Promise.all(requests)).map(({ merges }) => merges.size)).toEqual([1, 1, 1])
   expect(runs).toBe(1)
 })
 

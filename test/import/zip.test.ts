@@ -194,17 +194,17 @@ test('a highly compressed zip is imported only after confirmation', async () => 
       { name: 'b.md', isPacked: true, claims: { size: size / 2 } },
       { name: 'picture.png', data: Buffer.alloc(stored) },
     ])
-  const asked = (zip: Uint8Array, isConfirmed = false) =>
+  const errorOfZip = (zip: Uint8Array, isConfirmed = false) =>
     importError(inChunks(zip, 1 << 20), new WatchedDisk(), isConfirmed)
-  expect(await asked(zipOf(unconfirmedBytesMax))).toBeNull()
+  expect(await errorOfZip(zipOf(unconfirmedBytesMax))).toBeNull()
   const larger = unconfirmedBytesMax + 2
-  expect(await asked(zipOf(larger))).toMatchObject({
+  expect(await errorOfZip(zipOf(larger))).toMatchObject({
     kind: 'to-confirm',
     message: 'This 1 KiB zip expands to 64 MiB, which will be stored on every device.',
   })
-  expect(await asked(zipOf(larger), true)).toBeNull()
+  expect(await errorOfZip(zipOf(larger), true)).toBeNull()
   // Not more than may be expected of a zip of this size.
-  expect(await asked(zipOf(larger, Math.ceil(larger / (unconfirmedGrowthMax - 1))))).toBeNull()
+  expect(await errorOfZip(zipOf(larger, Math.ceil(larger / (unconfirmedGrowthMax - 1))))).toBeNull()
 })
 
 test('the entries imported from a zip in a folder match those counted', async () => {

@@ -24,17 +24,17 @@ test('an incremental snapshot holds only the changes, and reads as the full stat
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
-  const asked: number[] = []
+  const requests: number[] = []
   const big = 'x'.repeat(10_000)
   await journal.saveSnapshot(metadata(3), state({ a: big, b: 'two', c: 'three' }), 0)
   const changed = {
     records(since: number) {
-      asked.push(since)
+      requests.push(since)
       return state({}, { b: 'TWO', c: null, d: 'four' }).records(since)
     },
   }
   await journal.saveSnapshot(metadata(6), changed, 0)
-  expect(asked).toEqual([3])
+  expect(requests).toEqual([3])
   const sizes = (await disk.list('snap')).map((file) => file.size)
   expect(sizes[1]).toBeLessThan(400)
   const whole = { a: big, b: 'TWO', d: 'four' }
@@ -76,10 +76,10 @@ test('a chain of several files reads as the whole, none of them left out', async
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
   const [a, b, c] = ['a'.repeat(9000), 'b'.repeat(2500), 'c'.repeat(500)]
-  const asked: number[] = []
+  const requests: number[] = []
   const changed = (changes: Record<string, string | null>) => ({
     records(since: number) {
-      asked.push(since)
+      requests.push(since)
       return state({}, changes).records(since === 0 ? 1 : since)
     },
   })
@@ -87,7 +87,7 @@ test('a chain of several files reads as the whole, none of them left out', async
   await journal.saveSnapshot(metadata(4), changed({ b, c: 'old', gone: null }), 0)
   await journal.saveSnapshot(metadata(6), changed({ c }), 0)
   await journal.saveSnapshot(metadata(8), changed({ d: 'new' }), 0)
-  expect(asked).toEqual([0, 2, 4, 6])
+  expect(requests).toEqual([0, 2, 4, 6])
   expect((await disk.list('snap')).length).toBe(4)
   expect(await contentIn(journal)).toEqual({ a, b, c, d: 'new' })
   const again = await opened(disk.crash(() => false))

@@ -191,23 +191,23 @@ test('socket errors are recorded per interface until the next attempt, and logge
 
 test('a new session repeats its query after one and three seconds', () => {
   const { sessions, clock } = scene()
-  const asked = [0, 1, 2, 3].map((second) => {
+  const requests = [0, 1, 2, 3].map((second) => {
     if (second > 0) clock.advance(1_000)
     return sessions[0]?.questions
   })
-  expect(asked).toEqual([1, 2, 2, 3])
+  expect(requests).toEqual([1, 2, 2, 3])
 })
 
 test('[N8] a goodbye only triggers a query: a responding device stays, a silent one is dropped in seconds', () => {
   const { answer, goodbye, discovery, clock, sessions } = scene()
   answer()
   answer({ instance: 'f'.repeat(16), source: '10.77.0.3', addresses: ['10.77.0.3'] })
-  const asked = sessions[0]?.questions ?? 0
+  const questionCount = sessions[0]?.questions ?? 0
   goodbye('0123456789abcdef')
   goodbye('f'.repeat(16))
   expect(discovery.list()).toHaveLength(2)
   clock.advance(1_000)
-  expect(sessions[0]?.questions).toBe(asked + 1)
+  expect(sessions[0]?.questions).toBe(questionCount + 1)
   answer()
   clock.advance(goodbyeMs + 1_000)
   expect(discovery.list().map(({ addresses }) => addresses)).toEqual([['10.77.0.2:4711']])
@@ -216,13 +216,13 @@ test('[N8] a goodbye only triggers a query: a responding device stays, a silent 
 test('[N8] a flood of goodbyes triggers at most one query a second', () => {
   const { answer, goodbye, clock, sessions, discovery } = scene()
   answer()
-  const asked = sessions[0]?.questions ?? 0
+  const questionCount = sessions[0]?.questions ?? 0
   for (let second = 0; second < 8; second++) {
     for (let at = 0; at < 1_000; at++) goodbye('0123456789abcdef')
     clock.advance(1_000)
     answer()
   }
-  expect((sessions[0]?.questions ?? 0) - asked).toBe(8)
+  expect((sessions[0]?.questions ?? 0) - questionCount).toBe(8)
   expect(discovery.list()).toHaveLength(1)
 })
 

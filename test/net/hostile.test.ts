@@ -368,15 +368,15 @@ test('a response to an unknown request is dropped', async () => {
 
 test('a flood of requests gets busy responses while the first ones are still handled', async () => {
   const { a } = await scene()
-  let asked = 0
+  let requestCount = 0
   a.onRequest = () => {
-    asked += 1
+    requestCount += 1
     return new Promise(() => undefined)
   }
   const peer = await greeted(a)
   for (let id = 1; id <= 100; id++) peer.send({ kind: 'request', id, name: 'n', body: null })
   await until(() => peer.received.filter(({ kind }) => kind === 'response').length === 36)
-  expect(asked).toBe(64)
+  expect(requestCount).toBe(64)
 })
 
 test('a flooding member is paused for a while and then read again', async () => {

@@ -63,8 +63,8 @@ test('[N15] a pipe is refused to strangers, to the removed, and to members that 
   const a = await device('1', { clock: new HandClock() })
   a.table = [member('1'), member('2'), member('3', { removedAt: 7, removedBy: '1' })]
   a.network.start()
-  const asked = { 'Sec-WebSocket-Protocol': bytesProtocol }
-  for (const id of ['2', '3', '9']) expect(await upgradeStatus(a.address, asked, id)).toBe(403)
+  const headers = { 'Sec-WebSocket-Protocol': bytesProtocol }
+  for (const id of ['2', '3', '9']) expect(await upgradeStatus(a.address, headers, id)).toBe(403)
 })
 
 test('a member that cannot be reached for a pipe is not tried again while its link stands', async () => {

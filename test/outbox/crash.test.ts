@@ -25,7 +25,7 @@ async function work(disk: WatchedDisk, seed: number, expected: Expected): Promis
   const { outbox, pending } = await opened(disk, 2_000)
   const now = new Map(pending.map((each) => [each.noteId, each]))
   for (let turn = 0; turn < 12; turn++) {
-    const asked = Array.from({ length: 1 + roll(3) }, () => {
+    const changes = Array.from({ length: 1 + roll(3) }, () => {
       const id = noteId(roll(4))
       const before = now.get(id)
       const next = roll(4) === 0 ? null : nextOf(id, before, roll)
@@ -44,7 +44,7 @@ async function work(disk: WatchedDisk, seed: number, expected: Expected): Promis
         for (let at = 0; at < last; at++) states[at] = states[last] ?? null
       })
     })
-    if ((await failures(asked)).length > 0) return
+    if ((await failures(changes)).length > 0) return
   }
   await outbox.close()
 }

@@ -19,20 +19,20 @@ async function hosted(device: Device) {
 }
 
 /** A shows a code, and N types it. */
-async function asked(a: Device, n: Device, bring = false) {
+async function requestJoin(a: Device, n: Device, bring = false) {
   const { code, address } = await hosted(a)
   const adding = n.pairing.add({ ref: null, address, code: code ?? '', bring })
   return { adding, code, address }
 }
 
-const isAsked = (a: Device) => async () => (await a.pairing.state()).state === 'asking'
+const isPrompting = (a: Device) => async () => (await a.pairing.state()).state === 'asking'
 
 test('an unreachable joiner types a member’s code and is admitted by the user there', async () => {
   const [a, b] = (await house.group('A', 'B')) as [Device, Device]
   const n = await house.start('N')
   const { id } = applied(await n.notes.create({ body: 'of N' }, wait))
-  const { adding } = await asked(a, n, true)
-  await until('somebody is asked', isAsked(a))
+  const { adding } = await requestJoin(a, n, true)
+  await until('somebody is asked', isPrompting(a))
   expect(await a.pairing.state()).toMatchObject({ isHost: true, detail: 'Add N to your devices?' })
   // Nothing of the group has left it yet.
   expect((await a.status()).members).toHaveLength(2)
@@ -52,8 +52,8 @@ test('a rejected joiner stays unchanged, and the code is used up', async () => {
   const [a] = (await house.group('A', 'B')) as [Device, Device]
   const n = await house.start('N')
   const before = n.id
-  const { adding, code, address } = await asked(a, n)
-  await until('somebody is asked', isAsked(a))
+  const { adding, code, address } = await requestJoin(a, n)
+  await until('somebody is asked', isPrompting(a))
   await a.pairing.respond(false)
   expect(errorOf(await adding)).toMatchObject({ message: 'A declined to add this device.' })
   expect(n.id).toBe(before)
@@ -66,15 +66,15 @@ test('a joiner with notes is asked first whether to bring them, and the code sta
   const [a] = (await house.group('A', 'B')) as [Device, Device]
   const n = await house.start('N')
   applied(await n.notes.create({ body: 'of N' }, wait))
-  const { adding } = await asked(a, n)
+  const { adding } = await requestJoin(a, n)
   expect(errorOf(await adding)).toMatchObject({ kind: 'newcomer-has-notes' })
   expect((await a.pairing.state()).state).toBe('waiting')
 })
 
 async function letIn(a: Device, n: Device, ...others: Device[]): Promise<void> {
   const before = n.id
-  const { adding } = await asked(a, n, true)
-  await Promise.race([until('somebody is asked', isAsked(a)), adding.then(value)])
+  const { adding } = await requestJoin(a, n, true)
+  await Promise.race([until('somebody is asked', isPrompting(a)), adding.then(value)])
   await a.pairing.respond(true)
   expect(value(await adding).deviceId).not.toBe(before)
   await house.settled([a, n, ...others])
@@ -163,7 +163,9 @@ test('a device left behind by Recover rejoins by a member’s code and is asked 
   await house.settled([a])
   b = await house.start('B', dir)
   const { id } = value(await b.notes.create({ body: 'of B' }, { ms: 0 }))
-  expect(errorOf(await (await asked(a, b)).adding)).toMatchObject({ kind: 'newcomer-has-notes' })
+  expect(errorOf(await (await requestJoin(a, b)).adding)).toMatchObject({
+    kind: 'newcomer-has-notes',
+  })
   await letIn(a, b)
   await until('its note came along', async () => (await textOf(a, id)) === 'of B')
 })

@@ -191,11 +191,11 @@ test('no message on the window’s socket crashes the process, even with a valid
   const request = ['GET /v1/window HTTP/1.1', host, ...upgrade, ...more, '', ''].join('\r\n')
   const nested = `${'['.repeat(50_000)}${']'.repeat(50_000)}`
   const texts = ['', 'null', '{}', nested, '{"id":1,"call":"toString","ask":null}']
-  const asks = ['notes/open', 'notes/push', 'notes/create'].map(
+  const requests = ['notes/open', 'notes/push', 'notes/create'].map(
     (call) => `{"id":1,"call":"${call}","ask":${nested}}`,
   )
   const frames = [
-    ...[...texts, ...asks].map((text) => maskedFrame(Buffer.from(text))),
+    ...[...texts, ...requests].map((text) => maskedFrame(Buffer.from(text))),
     Buffer.from('no frame at all'),
     Buffer.from([0x81, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff]),
     Buffer.from([0x81, 0xfe, 0x10]),

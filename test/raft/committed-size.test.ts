@@ -38,16 +38,16 @@ test('[B46] without its own limit, the apply batch is limited to the message siz
 test('[B46] with asynchronous writes the limit covers all entries not yet reported as applied', () => {
   const config = { maxCommittedSizePerReady: 3 * one, asyncStorageWrites: true }
   const member = new Member({ entries, hardState: { term: 1, commit: 6 }, config })
-  const asked: Message[] = []
+  const requests: Message[] = []
   const takeWork = () => {
     const work = member.node.hasReady() ? member.node.ready().messages : []
     const apply = work.find(({ type }) => type === 'MsgStorageApply')
-    if (apply !== undefined) asked.push(apply)
+    if (apply !== undefined) requests.push(apply)
     return apply === undefined ? '' : namesOf(apply.entries)
   }
   expect(takeWork()).toBe('1/1 1/2 1/3')
   expect(takeWork()).toBe('')
-  for (const response of asked.flatMap(({ responses }) => responses)) member.step(response)
+  for (const response of requests.flatMap(({ responses }) => responses)) member.step(response)
   expect(takeWork()).toBe('1/4 1/5 1/6')
 })
 

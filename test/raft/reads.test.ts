@@ -345,7 +345,8 @@ describe('[B87] with leases', () => {
 
 test('waiting reads are limited, and further ones are dropped with a warning', () => {
   for (const leader of [leaderOf(), committedLeader()]) {
-    for (let asked = 0; asked < pendingReadsMax; asked++) leader.node.readIndex(Uint8Array.of(1))
+    for (let requestCount = 0; requestCount < pendingReadsMax; requestCount++)
+      leader.node.readIndex(Uint8Array.of(1))
     expect(leader.logger.said('reads wait already')).toBe(false)
     leader.node.readIndex(Uint8Array.of(1))
     expect(leader.logger.said(`1 ${pendingReadsMax} reads wait already; dropping another`)).toBe(

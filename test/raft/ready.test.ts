@@ -140,9 +140,9 @@ describe('[B58] reported only once', () => {
 
   test('read results', () => {
     const member = leaderOf({ confState: alone })
-    const asked = Uint8Array.of(1, 2, 3)
-    member.node.readIndex(asked)
-    expect(member.node.ready().readStates).toEqual([{ index: 1, requestContext: asked }])
+    const context = Uint8Array.of(1, 2, 3)
+    member.node.readIndex(context)
+    expect(member.node.ready().readStates).toEqual([{ index: 1, requestContext: context }])
     member.node.advance()
     expect([member.node.peek().readStates, member.node.hasReady()]).toEqual([[], false])
   })

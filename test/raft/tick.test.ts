@@ -128,8 +128,8 @@ test('[B33] a heartbeat never carries more than the leader’s commit index', ()
 
 test('[B8] a pre-candidate retries after a full timeout, not on every tick', () => {
   const member = new Member({ config: { preVote: true } })
-  const asked = Array.from({ length: 2 * electionTick }, () => member.tick().length > 0)
-  expect(asked.flatMap((isAsking, at) => (isAsking ? [at + 1] : []))).toEqual([
+  const requests = Array.from({ length: 2 * electionTick }, () => member.tick().length > 0)
+  expect(requests.flatMap((isCampaigning, at) => (isCampaigning ? [at + 1] : []))).toEqual([
     electionTick,
     2 * electionTick,
   ])

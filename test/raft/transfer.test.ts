@@ -175,9 +175,9 @@ describe('[B82] a request to take over leadership', () => {
 
   test('starts an election at once, without a pre-vote, marked as a transfer', () => {
     const member = new Member({ hardState: { term: 1 }, config: { preVote: true } })
-    const asked = member.receive(word)
+    const requests = member.receive(word)
     expect([member.role, member.term]).toEqual(['candidate', 2])
-    expect(asked.map(({ type, to, context }) => [type, to, context])).toEqual([
+    expect(requests.map(({ type, to, context }) => [type, to, context])).toEqual([
       ['MsgVote', 2n, transferContext],
       ['MsgVote', 3n, transferContext],
     ])
@@ -186,10 +186,10 @@ describe('[B82] a request to take over leadership', () => {
   test('is the only kind of election marked as a transfer', () => {
     const member = new Member()
     expect(member.campaign().map(({ context }) => context)).toEqual([null, null])
-    const asking = new Member({ config: { preVote: true } })
-    asking.campaign()
-    const asked = asking.receive(message('MsgPreVoteResp', 2n, { to: 1n, term: 1 }))
-    expect(asked.map(({ type, context }) => [type, context])).toEqual([
+    const requester = new Member({ config: { preVote: true } })
+    requester.campaign()
+    const requests = requester.receive(message('MsgPreVoteResp', 2n, { to: 1n, term: 1 }))
+    expect(requests.map(({ type, context }) => [type, context])).toEqual([
       ['MsgVote', null],
       ['MsgVote', null],
     ])

@@ -193,8 +193,8 @@ test('a process that hangs keeps its socket open, and is noticed within three se
   expect(bridge.connection.get().kind).toBe('lost')
   await expect(bridge.call('notes/list', null)).rejects.toBeInstanceOf(LostConnection)
   // It goes on: what was asked before is answered through the same socket, in its order.
-  const [, asked, second] = world.last.sent
-  world.last.hears({ id: asked?.id, answer: [] })
+  const [, request, second] = world.last.sent
+  world.last.hears({ id: request?.id, answer: [] })
   world.last.hears({ id: second?.id, answer: null })
   expect(await push).toEqual([])
   await turn()

@@ -6,7 +6,7 @@ import { readJson } from '../../src-main/serve/body.ts'
 
 test('requests that arrive in one pass of the event loop go on together, in their order', async () => {
   const events: string[] = []
-  const asking = ['1', '2'].map(async (body) => {
+  const requests = ['1', '2'].map(async (body) => {
     const headers = { 'content-type': 'application/json' }
     const request = Object.assign(new PassThrough(), { headers })
     // Node runs the microtasks between two such callbacks, as it does between two sockets.
@@ -17,6 +17,6 @@ test('requests that arrive in one pass of the event loop go on together, in thei
     await readJson(request as unknown as IncomingMessage, z.number())
     events.push(`read ${body}`)
   })
-  await Promise.all(asking)
+  await Promise.all(requests)
   expect(events).toEqual(['arrived 1', 'arrived 2', 'read 1', 'read 2'])
 })

@@ -15,22 +15,22 @@ function connection() {
     responses.push(new PassThrough())
     return connections.admitRequest(socket, responses.at(-1) as unknown as ServerResponse)
   }
-  const askOften = (length: number) => Array.from({ length }, request)
-  return { connections, socket, responses, ask: request, askOften }
+  const requestMany = (length: number) => Array.from({ length }, request)
+  return { connections, socket, responses, ask: request, requestMany }
 }
 
 test('an unauthenticated client may pipeline `pipelinedMax` requests and is disconnected at the next', () => {
-  const { socket, responses, ask, askOften } = connection()
-  expect(askOften(pipelinedMax)).not.toContain(false)
+  const { socket, responses, ask, requestMany } = connection()
+  expect(requestMany(pipelinedMax)).not.toContain(false)
   responses[0]?.emit('close')
   expect([ask(), socket.destroyed]).toEqual([true, false])
   expect([ask(), socket.destroyed]).toEqual([false, true])
 })
 
 test('an authenticated client may pipeline more requests', () => {
-  const { connections, socket, askOften } = connection()
+  const { connections, socket, requestMany } = connection()
   connections.proven(socket)
-  expect(askOften(2 * pipelinedMax)).not.toContain(false)
+  expect(requestMany(2 * pipelinedMax)).not.toContain(false)
 })
 
 test('beyond `connectionsMax` the oldest connection that has not proven itself is told to retry', () => {

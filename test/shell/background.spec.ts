@@ -158,13 +158,13 @@ test('a page that crashes repeatedly is no longer reloaded, and that is reported
   const shell = machine.start()
   await shell.opened()
   // More often than it takes, for a busy machine may need a minute for a few deaths.
-  const isAsked = () =>
+  const isPrompting = () =>
     shell.run(async ({ stand, BrowserWindow }) => {
       const isLoaded = BrowserWindow.getAllWindows()[0]?.webContents.isLoadingMainFrame() === false
       if (isLoaded) await stand.pages[0]?.goto('chrome://crash').catch(() => undefined)
       return stand.dialogs.length > 0
     })
-  await expect.poll(isAsked, { timeout: 0, intervals: [200] }).toBe(true)
+  await expect.poll(isPrompting, { timeout: 0, intervals: [200] }).toBe(true)
   const detail = await shell.run(({ stand }) => stand.dialogs[0]?.detail)
   expect(detail).toContain('keeps crashing')
   expect(await shell.answer('Quit')).toBe('Something went wrong')

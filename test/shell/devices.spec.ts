@@ -20,14 +20,14 @@ test.afterEach(async () => {
 /** A call of the contract, as the page makes it. */
 function call(shell: Shell, name: string, request: unknown = null): Promise<unknown> {
   return shell.run(
-    async ({ stand }, [called, asked]) =>
+    async ({ stand }, [called, args]) =>
       stand.pages[0]?.evaluate(
         ([n, a]) =>
           (globalThis as unknown as { quire: { call(n: string, a: unknown): unknown } }).quire.call(
             n as string,
             a,
           ),
-        [called, asked],
+        [called, args],
       ),
     [name, request] as const,
   )

@@ -81,8 +81,8 @@ export function addFileAt(world: World, member: Member): void {
   const bytes = picture(dice.below(picturesMax))
   const name = dice.pick(names)
   const hash = createHash('sha256').update(bytes).digest('hex')
-  const asked = Symbol(name)
-  world.added.waiting.set(asked, incarnation)
+  const request = Symbol(name)
+  world.added.waiting.set(request, incarnation)
   process.attachments
     .put({ source: '', path: name }, [bytes])
     .then((added) => {
@@ -94,7 +94,7 @@ export function addFileAt(world: World, member: Member): void {
       if (!(error instanceof DiskFailed))
         world.accuse('adding a file does not throw', String(error))
     })
-    .finally(() => world.added.waiting.delete(asked))
+    .finally(() => world.added.waiting.delete(request))
 }
 
 function picture(number: number): Buffer {

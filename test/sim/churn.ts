@@ -22,14 +22,14 @@ export function requestChange(world: World): void {
   if (what === 'add') return invite(world, host)
   if (what === 'remove') world.leaving.add(Number(id))
   world.log(`${host.id} asks to ${what} ${id}`)
-  const asked = {
+  const actions = {
     remove: () => group.remove(id, null),
     lead: () => group.lead(id),
     vote: () => group.letVote(id),
     wish: () => group.setVoterLimit(dice.pick([3, 5, 'all'] as const)),
     rename: () => group.rename(id, `device ${id} of ${world.schedule.now}`),
   }[what]()
-  asked
+  actions
     .then((outcome) => world.log(`${host.id} is told: ${outcome.ok ? 'done' : outcome.error.kind}`))
     .catch((error: unknown) => world.accuse('an ask does not throw', String(error)))
 }

@@ -8,7 +8,7 @@ import type { World } from './world.ts'
 
 /** How often it is looked whether a copy can begin, and a lost device is asked to be removed. */
 const pollMs = 200
-const askMs = 1_500
+const requestTimeoutMs = 1_500
 
 export function copySomebody(world: World): void {
   const { dice, schedule } = world
@@ -53,7 +53,7 @@ export function lose(world: World, member: Member): void {
     })
     if (host === undefined || host.process === null) {
       const isOver = world.running.some(({ process }) => (process?.leader ?? 0n) !== 0n)
-      if (!isOver) return world.schedule.after(1_000 * askMs, 'asks', null, request)
+      if (!isOver) return world.schedule.after(1_000 * requestTimeoutMs, 'asks', null, request)
       world.lost = null
       const [first] = world.running
       if (world.injectsFaults && first !== undefined) invite(world, first)
@@ -63,9 +63,9 @@ export function lose(world: World, member: Member): void {
       .remove(id, null)
       .then((outcome) => world.log(`${id} is ${outcome.ok ? 'removed' : 'not removed yet'}`))
       .catch((error: unknown) => world.accuse('an ask does not throw', String(error)))
-    world.schedule.after(1_000 * askMs, 'asks', null, request)
+    world.schedule.after(1_000 * requestTimeoutMs, 'asks', null, request)
   }
-  world.schedule.after(1_000 * askMs, 'asks', null, request)
+  world.schedule.after(1_000 * requestTimeoutMs, 'asks', null, request)
 }
 
 function bootIn(files: ReadonlyMap<string, Buffer>): number | null {

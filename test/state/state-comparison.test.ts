@@ -100,7 +100,7 @@ function devices(...letters: string[]) {
     for (let n = 0; n < times; n++) all[self]?.tick()
     await turns()
   }
-  return { all, peers, judged, asked: peerIds, letters, versions, tick }
+  return { all, peers, judged, requests: peerIds, letters, versions, tick }
 }
 
 test('a comparison is made soon after the start and every hour', async () => {
@@ -118,16 +118,16 @@ test('a comparison is made soon after the start and every hour', async () => {
 })
 
 test('a comparison without any peer is retried sooner', async () => {
-  const { judged, versions, asked, tick } = devices('a', 'b')
+  const { judged, versions, requests, tick } = devices('a', 'b')
   versions[1] = '2'
   await tick(0, firstCompareTicks)
   expect(judged[0]).toEqual(['alone'])
   await tick(0, compareAgainTicks)
-  expect(asked).toHaveLength(2)
+  expect(requests).toHaveLength(2)
 })
 
 test('a device that finds a difference notifies the other, and the notifications end', async () => {
-  const { judged, asked, tick } = devices('a', 'b')
+  const { judged, requests, tick } = devices('a', 'b')
   await tick(0, firstCompareTicks)
   expect(judged).toEqual([['disputed'], []])
   await tick(1, 1)
@@ -135,7 +135,7 @@ test('a device that finds a difference notifies the other, and the notifications
   await tick(0, 1)
   await tick(1, 1)
   await tick(0, 1)
-  expect(asked.filter((line) => line.includes('differs'))).toEqual([
+  expect(requests.filter((line) => line.includes('differs'))).toEqual([
     '0 state/differs 1',
     '1 state/differs 0',
   ])

@@ -62,7 +62,7 @@ function scene() {
   return { clock, conditions, now, peers, mending: repair, tick, took }
 }
 
-const asks = ['set aside', 'hold', `${sendRequest} {"above":9} to 2`]
+const requestSteps = ['set aside', 'hold', `${sendRequest} {"above":9} to 2`]
 
 test('a diverged device that is elected transfers leadership, then takes the new leader’s state', async () => {
   const { now, mending, tick, took } = scene()
@@ -74,7 +74,7 @@ test('a diverged device that is elected transfers leadership, then takes the new
   expect(took()).toEqual(['hand over', 'hand over'])
   now.leader = '2'
   await tick()
-  expect(took()).toEqual(asks)
+  expect(took()).toEqual(requestSteps)
   mending.restored(10)
   await turns()
   expect(took()).toEqual(['let in', 'mended'])
@@ -98,7 +98,7 @@ test.each<[string, (now: { leader: string | null; last: number }) => void]>([
     const { conditions, now, tick, took } = scene()
     now.leader = '2'
     await tick()
-    expect(took()).toEqual(asks)
+    expect(took()).toEqual(requestSteps)
     happens(now)
     conditions.check()
     await turns()

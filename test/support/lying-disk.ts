@@ -241,15 +241,15 @@ export class LyingDisk implements Disk {
   /** The disk as it may be found after a crash; `survives` is asked once for each pending thing. */
   crash(survives: (pending: number) => boolean): LyingDisk {
     const after = new LyingDisk(this.#sector)
-    let asked = 0
+    let requestCount = 0
     const contents = new Map<Inode, Inode>()
     for (const node of this.#nodes()) {
       const kept = new Content(node.durable.share())
-      for (const chunk of this.#chunks(node)) if (survives(asked++)) kept.apply(chunk)
+      for (const chunk of this.#chunks(node)) if (survives(requestCount++)) kept.apply(chunk)
       contents.set(node, new Inode(kept.share()))
     }
     const names: Names = new Map(this.#durableNames)
-    for (const naming of this.#pendingNames) if (survives(asked++)) rename(names, naming)
+    for (const naming of this.#pendingNames) if (survives(requestCount++)) rename(names, naming)
     for (const [name, node] of names) {
       if (!isReachable(names, name)) continue
       const kept = node === null ? null : (contents.get(node) ?? null)

@@ -50,9 +50,9 @@ export async function longMerge(bytesWanted: number): Promise<LongMerge> {
 async function waitsUntilCommitted(device: HeadlessDevice): Promise<number[]> {
   const waits: number[] = []
   for (;;) {
-    const asked = performance.now()
+    const requestedAt = performance.now()
     const { body } = await device.call<{ notes: { rev: number }[] }>('GET', '/v1/notes?limit=1')
-    waits.push(performance.now() - asked)
+    waits.push(performance.now() - requestedAt)
     if (body.notes[0]?.rev === 3) return waits
     await new Promise((resume) => setTimeout(resume, 5))
   }

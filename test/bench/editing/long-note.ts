@@ -84,7 +84,7 @@ function textOf(word: string, bytes: number): string {
 }
 
 /** In a thread of its own, because this one is busy with the long text too. */
-const asking = `
+const pollerSource = `
   const { parentPort, workerData } = require('node:worker_threads')
   const ask = ({ api, token }) => new Promise((done) => {
     const headers = { authorization: 'Bearer ' + token }
@@ -108,17 +108,17 @@ async function longestWait(
   devices: readonly HeadlessDevice[],
   step: () => Promise<void>,
 ): Promise<number> {
-  const asker = new Worker(asking, {
+  const poller = new Worker(pollerSource, {
     eval: true,
     workerData: devices.map((each) => each.apiFile()),
   })
   try {
-    await once(asker, 'message')
+    await once(poller, 'message')
     await step()
-    asker.postMessage(null)
-    const [longest] = await once(asker, 'message')
+    poller.postMessage(null)
+    const [longest] = await once(poller, 'message')
     return Math.round(longest)
   } finally {
-    await asker.terminate()
+    await poller.terminate()
   }
 }

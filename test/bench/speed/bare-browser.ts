@@ -53,9 +53,9 @@ type CdpCall = <T = object>(method: string, params?: object, sessionId?: string)
 async function protocolAt(address: string): Promise<CdpCall> {
   const socket = new WebSocket(address)
   await once(socket, 'open')
-  let asked = 0
+  let requestCount = 0
   return async (method, params, sessionId) => {
-    const own = ++asked
+    const own = ++requestCount
     socket.send(JSON.stringify({ id: own, method, params, sessionId }))
     for await (const [data] of on(socket, 'message')) {
       const { id, result, error } = JSON.parse(String(data))

@@ -24,8 +24,8 @@ export async function quire(
 ): Promise<Contender> {
   const { devices, close } = await startGroup(['Laptop', 'Desktop', 'NAS'], host)
   const leader = await leaderOf(devices)
-  const asked = at === 'leader' ? leader : (devices.find((each) => each !== leader) ?? leader)
-  const { api, token } = asked.apiFile()
+  const target = at === 'leader' ? leader : (devices.find((each) => each !== leader) ?? leader)
+  const { api, token } = target.apiFile()
   const writer = async () => {
     const body = 'x'.repeat(editBytes)
     const { id } = await params<{ id: string }>('POST', `${api}/v1/notes`, { body }, token)

@@ -47,12 +47,12 @@ function follower() {
 }
 
 function leader() {
-  const asked: { readonly end: number; answer(): void }[] = []
+  const requests: { readonly end: number; answer(): void }[] = []
   const held = { here: 0, elsewhere: 0 }
   const holds = (where: keyof typeof held, bytes: number): void => {
     held[where] = Math.max(held[where], bytes)
     const committed = Math.min(held.here, held.elsewhere)
-    while (asked[0] !== undefined && asked[0].end <= committed) asked.shift()?.answer()
+    while (requests[0] !== undefined && requests[0].end <= committed) requests.shift()?.answer()
   }
   const sockets = followers.map((other) =>
     connect({ host, port: Number(other), rejectUnauthorized: false })
@@ -69,7 +69,7 @@ function leader() {
   return httpServer({ keepAliveTimeout: 0 }, (request, response) => {
     request.once('data', (bytes: Buffer) => {
       end += bytes.length
-      asked.push({ end, answer: () => response.end('{}') })
+      requests.push({ end, answer: () => response.end('{}') })
       append(bytes)
     })
   })

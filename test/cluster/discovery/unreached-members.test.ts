@@ -49,15 +49,15 @@ test('a connection or silence clears the unreachable state, and a brief disconne
 
 test('the member list is not read while the device is still loading its group', () => {
   const clock = new HandClock()
-  let asked = 0
+  let requestCount = 0
   const unlinked = () => {
-    asked += 1
+    requestCount += 1
     return []
   }
   const unreachable = new UnreachedMembers({ clock, unlinked, changed: () => undefined })
   clock.advance(3 * unreachablePollMs)
-  expect(asked).toBe(0)
+  expect(requestCount).toBe(0)
   unreachable.start()
   clock.advance(unreachablePollMs)
-  expect(asked).toBe(1)
+  expect(requestCount).toBe(1)
 })

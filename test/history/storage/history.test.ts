@@ -117,13 +117,13 @@ async function firstCall(
   const { history, clock } = openHistory(disk)
   const author = new Author().begin('one', history)
   await history.flush()
-  let isAsked = false
+  let isRequested = false
   disk.fault = ({ verb }) => {
-    isAsked ||= verb === expected
+    isRequested ||= verb === expected
     return null
   }
   let ms = 0
-  for (; !isAsked; ms += 100) {
+  for (; !isRequested; ms += 100) {
     action(author, history, ms)
     clock.advance(100)
     await new Promise((done) => setImmediate(done))

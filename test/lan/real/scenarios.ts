@@ -198,9 +198,9 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
         )
         const { address, code: own } = shown.body
         const coming = cleo.device.call('POST', '/v1/devices', { address, code: own })
-        const asks = async () =>
+        const isPrompting = async () =>
           (await anna.device.call<{ state: string }>('GET', '/v1/pairing')).body.state === 'asking'
-        await until('the question whether it is let in', asks)
+        await until('the question whether it is let in', isPrompting)
         await anna.device.call('POST', '/v1/pairing/answer', { welcome: true })
         const came = await coming
         if (came.status !== 201) throw new Error(JSON.stringify(came.body))

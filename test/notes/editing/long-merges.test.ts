@@ -23,7 +23,7 @@ async function apart() {
   await turns()
   await desk.commit(log)
   await other.learn(log)
-  const asked: { readonly merging: Merging; readonly finish: () => Promise<void> }[] = []
+  const requests: { readonly merging: Merging; readonly finish: () => Promise<void> }[] = []
   desk.longMerges = (merging) =>
     new Promise((resolve) => {
       const { document, note, received, offlineUpTo } = merging
@@ -31,34 +31,34 @@ async function apart() {
         resolve(advance(document, note, received, offlineUpTo))
         return turns()
       }
-      asked.push({ merging, finish })
+      requests.push({ merging, finish })
     })
   const write = async (who: Desk, from: string, to: string) => {
     const body = (who.documents.get(id)?.text ?? who.machine.state.notes.get(id)?.body) as string
     value(await who.writes.putText(id, { body: body.replace(from, to), baseRev: null }, now))
     await turns()
   }
-  return { desk, other, log, id, asked, write }
+  return { desk, other, log, id, requests, write }
 }
 
 test('local and remote edits during a long merge each appear once', async () => {
-  const { desk, other, log, id, asked, write } = await apart()
+  const { desk, other, log, id, requests, write } = await apart()
   await write(desk, 'Ann', 'Ann today')
   desk.sent.length = 0
   await write(other, 'milk', 'fresh milk')
   await other.commit(log)
   await desk.learn(log)
-  expect(asked).toHaveLength(1)
+  expect(requests).toHaveLength(1)
   expect(desk.documents.get(id)?.text).toBe(`Call Ann today\n${page}milk\n`)
 
   await write(desk, 'today', 'today, please')
   await write(other, 'fresh', 'fresh, cold')
   await other.commit(log)
   await desk.learn(log)
-  expect(asked).toHaveLength(1)
-  await asked[0]?.finish()
-  expect(asked).toHaveLength(2)
-  await asked[1]?.finish()
+  expect(requests).toHaveLength(1)
+  await requests[0]?.finish()
+  expect(requests).toHaveLength(2)
+  await requests[1]?.finish()
   const merged = `Call Ann today, please\n${page}fresh, cold milk\n`
   expect(desk.documents.get(id)?.text).toBe(merged)
 
@@ -68,7 +68,7 @@ test('local and remote edits during a long merge each appear once', async () => 
 })
 
 test('purging a note during its merge turns the local edits into a new note', async () => {
-  const { desk, other, log, id, asked, write } = await apart()
+  const { desk, other, log, id, requests, write } = await apart()
   await write(desk, 'Ann', 'Ann today')
   await write(other, 'milk', 'fresh milk')
   await other.commit(log)
@@ -77,19 +77,19 @@ test('purging a note during its merge turns the local edits into a new note', as
   await turns()
   await other.commit(log)
   await desk.learn(log)
-  await asked[0]?.finish()
+  await requests[0]?.finish()
   const left = [...desk.documents.withPending()].map(({ text }) => text)
   expect(left).toEqual([`Call Ann today\n${page}milk\n`])
   expect(desk.gaveUp).toHaveLength(1)
 })
 
 test('a long merge runs on the main thread when no worker is available', async () => {
-  const { desk, other, log, asked, write } = await apart()
+  const { desk, other, log, requests, write } = await apart()
   await write(desk, 'Ann', 'Ann today')
   await write(other, 'milk', 'fresh milk')
   await other.commit(log)
   await desk.learn(log)
-  const { merging } = asked[0] ?? {}
+  const { merging } = requests[0] ?? {}
   if (merging === undefined) throw new Error('nothing is merged')
   const warned: string[] = []
   const said = { debug: () => undefined, warn: (line: string) => warned.push(line) }

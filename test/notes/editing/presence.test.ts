@@ -32,14 +32,14 @@ function scene() {
   const log = new Log()
   log.apply(create({ body: 'one two three' }))
   const document = openDocument({ noteId, client: '1', note: log.note, pending: null, version: 7 })
-  const asked: { to: string; body: unknown; answer: () => void }[] = []
+  const requests: { to: string; body: unknown; answer: () => void }[] = []
   const state = { isOn: true, online: ['2'], changes: 0 }
   const peers = new Peers({
     online: () => state.online,
     request: (to, name, body) => {
       expect(name).toBe(presenceRequest)
       return new Promise((settle) => {
-        asked.push({ to, body, answer: () => settle(ok(null)) })
+        requests.push({ to, body, answer: () => settle(ok(null)) })
       })
     },
   })
@@ -55,65 +55,65 @@ function scene() {
   const hear = (body: unknown) => peers.handle('2', presenceRequest, body)
   const here = (at: number) => ({ id: noteId, version: 7, cursors: [caret(at)] })
   const answerAll = async () => {
-    for (const { answer } of asked) answer()
+    for (const { answer } of requests) answer()
     await turns()
   }
-  return { clock, presence, hear, asked, state, here, answerAll }
+  return { clock, presence, hear, requests, state, here, answerAll }
 }
 
 const said = (at: number) => ({ places: [{ note: noteId, rev: 1, cursors: [[at, at]] }] })
 
 test('[E13] a moving cursor is sent at once, then at most ten times a second, newest only', async () => {
-  const { clock, presence, asked, here, answerAll } = scene()
+  const { clock, presence, requests, here, answerAll } = scene()
   for (let at = 0; at < 5; at++) presence.report('w', here(at))
   clock.advance(0)
-  expect(asked.map(({ body }) => body)).toEqual([said(4)])
+  expect(requests.map(({ body }) => body)).toEqual([said(4)])
   await answerAll()
   for (let at = 5; at < 9; at++) presence.report('w', here(at))
   clock.advance(presenceGapMs - 1)
-  expect(asked).toHaveLength(1)
+  expect(requests).toHaveLength(1)
   clock.advance(1)
-  expect(asked.map(({ body }) => body)).toEqual([said(4), said(8)])
+  expect(requests.map(({ body }) => body)).toEqual([said(4), said(8)])
 })
 
 test('an unresponsive member gets no updates, and the newest one once it responds', async () => {
-  const { clock, presence, asked, here, answerAll } = scene()
+  const { clock, presence, requests, here, answerAll } = scene()
   presence.report('w', here(1))
   clock.advance(0)
   for (let at = 2; at < 9; at++) {
     presence.report('w', here(at))
     clock.advance(presenceGapMs)
   }
-  expect(asked).toHaveLength(1)
+  expect(requests).toHaveLength(1)
   await answerAll()
   clock.advance(presenceGapMs)
-  expect(asked.map(({ body }) => body)).toEqual([said(1), said(8)])
+  expect(requests.map(({ body }) => body)).toEqual([said(1), said(8)])
   await answerAll()
   clock.advance(presenceGapMs * 3)
-  expect(asked).toHaveLength(2)
+  expect(requests).toHaveLength(2)
 })
 
 test('updates to two members that respond in turn come to an end', async () => {
-  const { clock, presence, asked, state, here } = scene()
+  const { clock, presence, requests, state, here } = scene()
   state.online = ['2', '3']
   presence.report('w', here(1))
   clock.advance(0)
   presence.report('w', here(2))
   for (let n = 0; n < 20; n++) {
-    asked[n]?.answer()
+    requests[n]?.answer()
     await turns()
     clock.advance(presenceGapMs)
   }
-  expect(asked.map(({ to }) => to)).toEqual(['2', '3', '2', '3'])
+  expect(requests.map(({ to }) => to)).toEqual(['2', '3', '2', '3'])
 })
 
 test('presence is refreshed periodically and expires without a refresh', async () => {
-  const { clock, presence, hear, asked, state, here, answerAll } = scene()
+  const { clock, presence, hear, requests, state, here, answerAll } = scene()
   presence.report('w', here(1))
   clock.advance(0)
   await answerAll()
   clock.advance(presenceRenewMs + 1_000)
-  expect(asked).toHaveLength(2)
+  expect(requests).toHaveLength(2)
   await hear(said(5))
   expect(presence.present()).toEqual([{ id: '2', note: noteId, cursors: [caret(5)], version: 7 }])
   const before = state.changes
@@ -142,21 +142,21 @@ test('remote cursors shifted by edits emit throttled events, and none when there
 })
 
 test('closing a window or losing a member removes its cursors', async () => {
-  const { clock, presence, hear, asked, here } = scene()
+  const { clock, presence, hear, requests, here } = scene()
   presence.report('w', null)
   clock.advance(0)
-  expect(asked).toEqual([])
+  expect(requests).toEqual([])
   presence.report('w', here(1))
   presence.report('w', null)
   clock.advance(0)
-  expect(asked.map(({ body }) => body)).toEqual([{ places: [] }])
+  expect(requests.map(({ body }) => body)).toEqual([{ places: [] }])
   await hear(said(5))
   presence.onConnectionChange('2', false)
   expect(presence.present()).toEqual([])
 })
 
 test('turning presence off clears it, sends nothing more and shows nobody', async () => {
-  const { clock, presence, hear, asked, state, here, answerAll } = scene()
+  const { clock, presence, hear, requests, state, here, answerAll } = scene()
   presence.report('w', here(1))
   await hear(said(5))
   clock.advance(0)
@@ -164,12 +164,12 @@ test('turning presence off clears it, sends nothing more and shows nobody', asyn
   state.isOn = false
   presence.turned()
   clock.advance(presenceGapMs)
-  expect(asked.at(-1)?.body).toEqual({ places: [] })
+  expect(requests.at(-1)?.body).toEqual({ places: [] })
   expect(await hear(said(5))).toEqual(ok(null))
   expect(presence.present()).toEqual([])
   await answerAll()
   clock.advance(presenceRenewMs * 3)
-  expect(asked).toHaveLength(2)
+  expect(requests).toHaveLength(2)
 })
 
 test('presence with too many notes or cursors is rejected', async () => {

@@ -11,7 +11,7 @@ afterAll(() => house.close())
 const listIn = (dataDir: string) => join(dataDir, 'notes/list.json')
 
 /** What a window asks as soon as it is there, and whether the log was being read when the first rows came. */
-function askedBy(device: Device, id: string) {
+function firstCallsOf(device: Device, id: string) {
   const calls = handlers(device)
   const first = calls['notes/first'](null, 'w').then((rows) => {
     return { rows, isEarly: device.whenOpen() !== null }
@@ -37,13 +37,13 @@ test('after a crash the cached list shows at once, and a note opens with its las
   await until('a copy of what a crash leaves', copied)
   await writeFile(listIn(crashed), oldList)
 
-  let asked: ReturnType<typeof askedBy> | null = null
+  let firstCalls: ReturnType<typeof firstCallsOf> | null = null
   await house.start('Laptop', crashed, {
     early: (device) => {
-      asked = askedBy(device, id)
+      firstCalls = firstCallsOf(device, id)
     },
   })
-  const [first, opened, list] = await (asked as unknown as ReturnType<typeof askedBy>)
+  const [first, opened, list] = await (firstCalls as unknown as ReturnType<typeof firstCallsOf>)
   expect(first).toMatchObject({ isEarly: true, rows: [{ id, title: 'old words' }] })
   expect(first.rows[0]).not.toHaveProperty('durability')
   expect(value(opened).text).toBe('new words')

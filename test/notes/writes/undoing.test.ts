@@ -23,19 +23,22 @@ test('an import over a note is one undo step in the requesting window only', asy
   })
   const [note] = await device.notes.all()
   const id = note?.id ?? ''
-  const asking = await DeskWindow.open(device, id)
+  const requester = await DeskWindow.open(device, id)
   const other = await DeskWindow.open(device, id)
-  value(await calls['files/import'](files('bread\nmilk\n'), asking.name))
-  await until('all see it', () => asking.text === 'bread\nmilk\n' && other.text === asking.text)
+  value(await calls['files/import'](files('bread\nmilk\n'), requester.name))
+  await until(
+    'all see it',
+    () => requester.text === 'bread\nmilk\n' && other.text === requester.text,
+  )
   applied(await device.notes.putText(id, { body: 'bread\nmilk\ntea\n', baseRev: null }, wait))
-  await until('and more', () => asking.text.endsWith('tea\n'))
+  await until('and more', () => requester.text.endsWith('tea\n'))
   expect(other.undo()).toBe(false)
-  expect(asking.undo()).toBe(true)
-  expect(asking.text).toBe('eggs\nmilk\ntea\n')
-  await until('the other sees that', () => other.text === asking.text)
-  asking.redo()
-  expect(asking.text).toBe('bread\nmilk\ntea\n')
-  asking.close()
+  expect(requester.undo()).toBe(true)
+  expect(requester.text).toBe('eggs\nmilk\ntea\n')
+  await until('the other sees that', () => other.text === requester.text)
+  requester.redo()
+  expect(requester.text).toBe('bread\nmilk\ntea\n')
+  requester.close()
   other.close()
 })
 

@@ -8,9 +8,9 @@ const both = { config: { preVote: true, checkQuorum: true } }
 
 test('(thesis §9.6) a pre-candidate keeps its term and vote', () => {
   const member = new Member({ hardState: { term: 4 }, ...preVote })
-  const asked = member.tick(electionTick)
+  const requests = member.tick(electionTick)
   expect([member.role, member.term, member.vote]).toEqual(['pre-candidate', 4, 0n])
-  expect(asked).toMatchObject([
+  expect(requests).toMatchObject([
     { type: 'MsgPreVote', to: 2n, term: 5 },
     { type: 'MsgPreVote', to: 3n, term: 5 },
   ])
@@ -19,9 +19,9 @@ test('(thesis §9.6) a pre-candidate keeps its term and vote', () => {
 test('(thesis §9.6) only with the consent of a majority does it raise its term and campaign', () => {
   const member = new Member({ hardState: { term: 4 }, ...preVote })
   member.campaign()
-  const asked = member.receive(message('MsgPreVoteResp', 2n, { to: 1n, term: 5 }))
+  const requests = member.receive(message('MsgPreVoteResp', 2n, { to: 1n, term: 5 }))
   expect([member.role, member.term, member.vote]).toEqual(['candidate', 5, 1n])
-  expect(asked.map(({ type }) => type)).toEqual(['MsgVote', 'MsgVote'])
+  expect(requests.map(({ type }) => type)).toEqual(['MsgVote', 'MsgVote'])
 })
 
 test('(thesis §9.6) rejected by a majority, it follows again in its old term', () => {
@@ -36,8 +36,8 @@ test('(thesis §9.6) rejected by a majority, it follows again in its old term', 
 test('(thesis §9.6) a pre-vote may be granted to several members and is not recorded', () => {
   const member = new Member(preVote)
   for (const from of [2n, 3n]) {
-    const asked = message('MsgPreVote', from, { to: 1n, term: 1 })
-    expect(member.receive(asked)).toMatchObject([{ type: 'MsgPreVoteResp', reject: false }])
+    const request = message('MsgPreVote', from, { to: 1n, term: 1 })
+    expect(member.receive(request)).toMatchObject([{ type: 'MsgPreVoteResp', reject: false }])
   }
   expect([member.term, member.vote]).toEqual([0, 0n])
 })
@@ -52,8 +52,8 @@ test.each([
   (term, index, isGiven) => {
     const entries = entriesOf(1, ...Array<number>(index - 1).fill(1), term)
     const member = new Member({ entries, hardState: { term: 3 }, ...preVote })
-    const asked = message('MsgPreVote', 2n, { to: 1n, term: 4, index: 1, logTerm: 2 })
-    expect(member.receive(asked)).toMatchObject([{ type: 'MsgPreVoteResp', reject: !isGiven }])
+    const request = message('MsgPreVote', 2n, { to: 1n, term: 4, index: 1, logTerm: 2 })
+    expect(member.receive(request)).toMatchObject([{ type: 'MsgPreVoteResp', reject: !isGiven }])
   },
 )
 
@@ -61,10 +61,12 @@ test('(thesis §9.6) a pre-vote is granted only without recent contact from a le
   const group = new Group(both)
   group.elect(1n)
   group.tick(1n)
-  const asked = message('MsgPreVote', 3n, { to: 2n, term: 2, index: 9, logTerm: 1 })
-  expect(group.member(2n).receive(asked)).toEqual([])
+  const request = message('MsgPreVote', 3n, { to: 2n, term: 2, index: 9, logTerm: 1 })
+  expect(group.member(2n).receive(request)).toEqual([])
   group.member(2n).tick(electionTick) // campaigns itself by now, and hears nobody
-  expect(group.member(2n).receive(asked)).toMatchObject([{ type: 'MsgPreVoteResp', reject: false }])
+  expect(group.member(2n).receive(request)).toMatchObject([
+    { type: 'MsgPreVoteResp', reject: false },
+  ])
 })
 
 test('(thesis §9.6) a member that was cut off raises no term, and disturbs nobody when it is back', () => {

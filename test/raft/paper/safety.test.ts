@@ -60,11 +60,11 @@ test('(§5.4.2, figure 8c-d) an old entry on a majority is not committed, and ma
   group.isolate(5n)
   // Member 1 leads term 4. Its own entry arrives where it is refused for want of the one of term 2;
   // that one is sent then and arrives, and what follows is lost.
-  const asked = new Set([2n])
+  const candidates = new Set([2n])
   group.loses = ({ to, entries }) => {
     if (!entries.some(({ term }) => term === 4)) return false
-    const isLost = asked.has(to)
-    asked.add(to)
+    const isLost = candidates.has(to)
+    candidates.add(to)
     return isLost
   }
   group.elect(1n)

@@ -39,8 +39,8 @@ test('(thesis §3.10, step 3) the target campaigns at once, without waiting for 
   const group = new Group()
   group.elect(1n)
   const target = group.member(2n)
-  const asked = target.receive(message('MsgTimeoutNow', 1n, { to: 2n, term: 1 }))
-  expect(asked.map(({ type, to, term }) => `${type} ${to} ${term}`)).toEqual([
+  const requests = target.receive(message('MsgTimeoutNow', 1n, { to: 2n, term: 1 }))
+  expect(requests.map(({ type, to, term }) => `${type} ${to} ${term}`)).toEqual([
     'MsgVote 1 2',
     'MsgVote 3 2',
   ])

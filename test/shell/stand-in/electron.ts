@@ -91,7 +91,7 @@ export const session = {
 }
 
 export const ipcMain = {
-  handle: (channel: string, response: (event: object, ...asks: unknown[]) => unknown): void => {
+  handle: (channel: string, response: (event: object, ...args: unknown[]) => unknown): void => {
     if (ipcHandlers.has(channel)) throw new Error(`a second handler for '${channel}'`)
     ipcHandlers.set(channel, response)
   },
@@ -105,7 +105,7 @@ function showMessageBox(...given: readonly unknown[]): Promise<{ response: numbe
     stand.say(`nobody sees: ${options.message}`)
     return new Promise(() => undefined)
   }
-  stand.asked.push(options)
+  stand.messageBoxes.push(options)
   stand.isBlocked = parent === undefined && process.platform === 'darwin'
   return new Promise((resolve) => {
     const press = (label: string): void => {
@@ -132,7 +132,8 @@ export const dialog = {
     stand.say(`saved as ${defaultPath}`)
     return { canceled: false, filePath: defaultPath }
   },
-  showErrorBox: (message: string, detail: string) => void stand.asked.push({ message, detail }),
+  showErrorBox: (message: string, detail: string) =>
+    void stand.messageBoxes.push({ message, detail }),
 }
 
 export const Menu = {

@@ -39,13 +39,13 @@ const { STAND_IN_SOCKET: socket } = process.env
 if (socket !== undefined) {
   rmSync(socket, { force: true })
   createServer({ allowHalfOpen: true }, (test) => {
-    let asked = ''
+    let body = ''
     test.on('data', (bytes) => {
-      asked += bytes
+      body += bytes
     })
     test.on('error', () => undefined) // the test has its answer, or is over
     test.on('end', async () => {
-      const { act, argument } = JSON.parse(asked)
+      const { act, argument } = JSON.parse(body)
       // biome-ignore lint/security/noGlobalEval: it is the test's own function.
       const run = async () => ({ value: await globalThis.eval(`(${act})`)(electron, argument) })
       const response = await run().catch((error: Error) => ({ error: error.message }))

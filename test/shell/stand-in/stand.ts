@@ -32,7 +32,7 @@ class Stand extends EventEmitter {
   readonly log: string[] = []
   /** Not answered yet, and all that ever were. */
   readonly dialogs: OpenDialog[] = []
-  readonly asked: MessageBoxOptions[] = []
+  readonly messageBoxes: MessageBoxOptions[] = []
   /** Opened outside: addresses and folders. */
   readonly opened: string[] = []
   readonly copied: string[] = []

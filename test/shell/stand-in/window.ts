@@ -11,7 +11,7 @@ import { app, isPrevented, needsReady, windows } from './life.ts'
 import { stand } from './stand.ts'
 
 type Handle = (request: Request) => Promise<Response> | Response
-type IpcHandler = (event: object, ...asks: unknown[]) => unknown
+type IpcHandler = (event: object, ...args: unknown[]) => unknown
 
 export const schemes = new Map<string, Handle>()
 export const ipcHandlers = new Map<string, IpcHandler>()
@@ -41,13 +41,13 @@ export async function startBrowser(): Promise<void> {
     handleSIGHUP: false,
   })
   await browser.route('**/*', async (route) => {
-    const asked = inner(route.request().url())
-    const handle = schemes.get(new URL(asked).protocol.slice(0, -1))
+    const url = inner(route.request().url())
+    const handle = schemes.get(new URL(url).protocol.slice(0, -1))
     if (handle === undefined) {
-      stand.say(`network ${asked}`)
+      stand.say(`network ${url}`)
       return route.abort()
     }
-    const response = await handle(new Request(asked, { headers: route.request().headers() }))
+    const response = await handle(new Request(url, { headers: route.request().headers() }))
     const body = Buffer.from(await response.arrayBuffer())
     await route.fulfill({
       status: response.status,
@@ -120,11 +120,11 @@ class WebContents extends EventEmitter {
     if (browser === null) throw new Error('the browser runs')
     const before = this.page
     const page = await browser.newPage()
-    await page.exposeBinding('asking', ({ frame }, channel: string, ...asked: unknown[]) => {
+    await page.exposeBinding('asking', ({ frame }, channel: string, ...args: unknown[]) => {
       const response = ipcHandlers.get(channel)
       if (response === undefined) throw new Error(`No handler registered for '${channel}'`)
       const senderFrame = { url: inner(frame.url()), parent: frame.parentFrame() }
-      return response({ sender: this, senderFrame }, ...asked)
+      return response({ sender: this, senderFrame }, ...args)
     })
     await page.addInitScript(sandboxed(readFileSync(this.#preload, 'utf8')))
     await this.#permit(page)

@@ -6,7 +6,7 @@ import type { Machine } from './machine.ts'
 /** A network share without locks, on which a data directory lies: whoever opens it there finds only what others wrote down. */
 export class Share {
   #record: OwnerRecord | null = null
-  #isAsked = false
+  #isHeartbeatRequested = false
   #owners = 0
 
   /** The directory as one process sees it, whose time is its own. */
@@ -22,9 +22,9 @@ export class Share {
       remove: async () => {
         this.#record = null
       },
-      isHeartbeatRequested: () => this.#isAsked,
-      requestHeartbeat: async (isAsked) => {
-        this.#isAsked = isAsked
+      isHeartbeatRequested: () => this.#isHeartbeatRequested,
+      requestHeartbeat: async (isRequested) => {
+        this.#isHeartbeatRequested = isRequested
       },
       createRecord: async (isLocked) => {
         const pid = ++this.#owners

@@ -352,9 +352,9 @@ export class JoiningWorld {
   }
 
   /** Lets time pass until there is an answer; null: there was none in time, or it threw. */
-  async ask<T>(asked: Promise<T> | undefined, ms: number): Promise<T | null> {
-    let [response, isOver] = [null as T | null, asked === undefined]
-    asked
+  async ask<T>(pending: Promise<T> | undefined, ms: number): Promise<T | null> {
+    let [response, isOver] = [null as T | null, pending === undefined]
+    pending
       ?.then((given) => {
         response = given
       })

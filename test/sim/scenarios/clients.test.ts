@@ -52,10 +52,10 @@ test('41 (etcd#9067): without a leader a write is saved at once, and committed w
   const leader = await leaderOf(world)
   for (const member of others(world, leader)) world.crash(member, forGood)
   await world.until(() => !leader.isLeader, 10_000)
-  const asked = world.schedule.now
+  const requestedAt = world.schedule.now
   const word = writeAt(world, leader, 0)
   expect(await world.until(() => word?.told === 'saved', 1_000)).toBe(true)
-  expect((world.schedule.now - asked) / 1_000).toBeLessThan(300)
+  expect((world.schedule.now - requestedAt) / 1_000).toBeLessThan(300)
   world.crash(leader, 100)
   await endWell(world)
 })

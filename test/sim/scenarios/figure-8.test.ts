@@ -14,7 +14,7 @@ function appendsOnly(ways: readonly string[], entriesMax: number) {
 
 async function leads(world: World, id: number): Promise<void> {
   const member = world.member(id)
-  for (let asked = 0; asked < 100 && !member.isLeader; asked++) {
+  for (let requestCount = 0; requestCount < 100 && !member.isLeader; requestCount++) {
     member.process?.replica.campaign()
     await world.run(100)
   }

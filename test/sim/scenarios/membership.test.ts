@@ -67,14 +67,14 @@ test('14 (etcd#12134, raft-rs#226): a member with an unapplied committed change 
   await confBecomes(world, [leader], '1 2 3 + 4')
   await world.run(1_000)
   expect(confOf(slow)).toBe('1 2 3 +')
-  const asked: Message[] = []
+  const requested: Message[] = []
   world.network.censor = (message) => {
-    if (requests.has(message.type) && message.from === BigInt(slow.id)) asked.push(message)
+    if (requests.has(message.type) && message.from === BigInt(slow.id)) requested.push(message)
     return message
   }
   world.process(slow.id).replica.campaign()
   await world.run(200)
-  expect(asked).toEqual([])
+  expect(requested).toEqual([])
   goOn()
   world.start(world.member(4))
   await endWell(world)
@@ -106,14 +106,18 @@ test('17 (etcd db54973, hashicorp/raft#483): an isolated learner requests no vot
   world.start(learner)
   await confBecomes(world, [leader, learner], '1 2 3 + 4')
   const { term } = leader
-  let asked = 0
+  let requested = 0
   world.network.censor = (message) => {
-    if (requests.has(message.type) && message.from === 4n) asked++
+    if (requests.has(message.type) && message.from === 4n) requested++
     return message
   }
   for (const { id } of others(world, learner)) world.network.cut(id, 4)
   await world.run(10_000)
-  expect({ asked, term: leader.term, own: learner.term }).toEqual({ asked: 0, term, own: term })
+  expect({ asked: requested, term: leader.term, own: learner.term }).toEqual({
+    asked: 0,
+    term,
+    own: term,
+  })
   await endWell(world)
 })
 
@@ -190,16 +194,16 @@ test('21 (logcabin#56, influxdb#872): a member unaware of its removal changes ne
   const { term } = leader
   // What the others have to say does not reach it, what it asks reaches them.
   for (const { id } of rest) world.network.heal(removed.id, id)
-  let asked = 0
+  let requested = 0
   world.network.censor = (message) => {
-    if (requests.has(message.type) && message.from === BigInt(removed.id)) asked++
+    if (requests.has(message.type) && message.from === BigInt(removed.id)) requested++
     return message
   }
   for (let times = 0; times < 40; times++) {
     removed.process?.replica.campaign()
     await world.run(50)
   }
-  expect(asked).toBeGreaterThan(0)
+  expect(requested).toBeGreaterThan(0)
   expect({ term: leader.term, isLeader: leader.isLeader }).toEqual({ term, isLeader: true })
   await endWell(world)
 })
@@ -210,16 +214,16 @@ test('21 (logcabin#205, hashicorp/raft#524): a leader that removes itself is fol
   await change(old, [['RemoveNode', old.id]])
   const rest = others(world, old)
   await confBecomes(world, rest, `${rest.map(({ id }) => id).join(' ')} +`)
-  let asked = 0
+  let requested = 0
   world.network.censor = (message) => {
-    if (requests.has(message.type) && message.from === BigInt(old.id)) asked++
+    if (requests.has(message.type) && message.from === BigInt(old.id)) requested++
     return message
   }
   while (old.process !== null) {
     old.process.replica.campaign()
     await world.run(50)
   }
-  expect(asked).toBe(0)
+  expect(requested).toBe(0)
   const next = await leaderOf(world, [old.id])
   await writeThrough(world, next)
   await endWell(world)

@@ -33,9 +33,12 @@ async function threeOf(founders: number): Promise<{ world: World; leader: Member
 }
 
 /** A person asks for it there, and time goes on meanwhile. */
-async function asked(world: World, asking: Promise<Outcome<null, ApiError>>): Promise<void> {
+async function awaitRequest(
+  world: World,
+  request: Promise<Outcome<null, ApiError>>,
+): Promise<void> {
   let response: Outcome<null, ApiError> | null = null
-  void asking.then((outcome) => {
+  void request.then((outcome) => {
     response = outcome
   })
   await world.until(() => response !== null, 20_000)
@@ -83,7 +86,7 @@ test('a voter offline for a day is swapped with the most available learner in on
 test('two offline voters are replaced a day apart, also if the leader changes meanwhile', async () => {
   const world = await openStory({ ...short, founders: 7 })
   let leader = await leaderOf(world)
-  await asked(world, world.process(leader.id).group.setVoterLimit(5))
+  await awaitRequest(world, world.process(leader.id).group.setVoterLimit(5))
   await confsUntil(world, leader, () => votersOf(leader).length === 5)
   await world.run(2 * dayMs)
   const [first, second, next] = othersVoting(world, leader)
@@ -93,7 +96,7 @@ test('two offline voters are replaced a day apart, also if the leader changes me
   await confsUntil(world, leader, () => awayOnes().length === 1)
   const exchangedAt = world.schedule.now / 1_000
   await confsUntil(world, leader, () => leader.confState().votersOutgoing.length === 0)
-  await asked(world, world.process(leader.id).group.lead(String(next.id)))
+  await awaitRequest(world, world.process(leader.id).group.lead(String(next.id)))
   leader = await leaderOf(world, [leader.id])
   await confsUntil(world, leader, () => awayOnes().length === 0)
   expect(world.schedule.now / 1_000 - exchangedAt).toBeGreaterThanOrEqual(dayMs)
@@ -122,10 +125,10 @@ test('a learner is promoted on request, and five vote when the limit is five', a
   const [copy] = copiesOf(world, leader)
   if (!copy) throw new Error('there are copies')
   const { group } = world.process(copy.id)
-  await asked(world, group.letVote(String(copy.id)))
+  await awaitRequest(world, group.letVote(String(copy.id)))
   expect(votersOf(leader)).toContain(copy.id)
   expect(votersOf(leader)).toHaveLength(3)
-  await asked(world, group.setVoterLimit(5))
+  await awaitRequest(world, group.setVoterLimit(5))
   await confsUntil(world, leader, () => votersOf(leader).length === 5)
   await endWell(world)
 })

@@ -57,9 +57,9 @@ test('a device that restarts while a long text opens is asked for the text again
 test('a note that is deleted while its long text opens stays missing', async () => {
   const { authority, session } = await halfOpen()
   session.purged()
-  const asked = vi.spyOn(authority, 'call')
+  const calls = vi.spyOn(authority, 'call')
   await authority.settle()
-  expect(asked).not.toHaveBeenCalled()
+  expect(calls).not.toHaveBeenCalled()
   expect(session.status.get().phase).toBe('missing')
 })
 
