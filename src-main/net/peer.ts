@@ -151,9 +151,9 @@ export class PeerMember {
     this.#measure(slowdown)
     const now = this.#clock.now()
     if (now - this.#lastReceivedAt >= silentMs) return this.terminate('silent')
-    const unanswered = this.#awaitingReplySince === null ? 0 : now - this.#awaitingReplySince
+    const awaitedMs = this.#awaitingReplySince === null ? 0 : now - this.#awaitingReplySince
     if (this.#pingedAt === null) {
-      if (now - this.#lastReceivedAt < pingMs && unanswered < noResponseMs) return
+      if (now - this.#lastReceivedAt < pingMs && awaitedMs < noResponseMs) return
       this.checkAlive()
     } else if (now - this.#pingedAt >= suspectMs - noResponseMs) this.#setOnline(false)
   }

@@ -45,7 +45,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   const records = () => [record]
   const ports = { contents, clock, log, peers, pipes, records, arrived: () => undefined }
   const fetcher = new Fetcher(ports)
-  const answerAll = async (): Promise<void> => {
+  const respondToAll = async (): Promise<void> => {
     for (const response of open.splice(0)) response()
     await turns()
   }
@@ -55,17 +55,17 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   expect(open).toHaveLength(chunksAhead)
 
   fetcher.throttle()
-  await answerAll()
+  await respondToAll()
   for (let n = 0; n < 5; n++) {
     clock.advance(restMs)
     await turns()
     expect(open.length).toBeLessThanOrEqual(1)
-    await answerAll()
+    await respondToAll()
     expect(open).toHaveLength(0)
   }
   clock.advance(throttleMs)
   await turns()
-  await answerAll()
+  await respondToAll()
   expect(open).toHaveLength(chunksAhead)
   fetcher.close()
 })

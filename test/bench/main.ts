@@ -36,8 +36,8 @@ async function main(): Promise<void> {
   for (const name of named.length > 0 ? named : existing) {
     const print = (line: object): void => console.log(JSON.stringify({ bench: name, ...line }))
     const bench = await benchNamed(name)
-    const answered = await bench(print)
-    for (const line of Array.isArray(answered) ? answered : []) print(line)
+    const result = await bench(print)
+    for (const line of Array.isArray(result) ? result : []) print(line)
   }
 }
 

@@ -8,10 +8,10 @@ import { HandClock } from '../net/hand-clock.ts'
 
 /** A copy of member 2 is refused while the link to member 2 is open. Then that link closes. Returns who was removed. */
 async function removedAfterACopy({
-  answers,
+  responds,
   confesses = false,
 }: {
-  answers: boolean
+  responds: boolean
   confesses?: boolean
 }): Promise<readonly string[]> {
   const removed: string[] = []
@@ -20,7 +20,7 @@ async function removedAfterACopy({
   const peers: Peers = new Peers({
     online: () => ['2'],
     request: async (_to, name, body) =>
-      answers && (await peers.handle('1', name, body)).ok ? ok(null) : fail({ kind: 'timed-out' }),
+      responds && (await peers.handle('1', name, body)).ok ? ok(null) : fail({ kind: 'timed-out' }),
   })
   const outdated = new OutdatedMembers({
     peers,
@@ -42,15 +42,15 @@ async function removedAfterACopy({
 }
 
 test('an original that responds after its clone was rejected stays a member, also when it goes offline', async () => {
-  expect(await removedAfterACopy({ answers: true })).toEqual([])
+  expect(await removedAfterACopy({ responds: true })).toEqual([])
 })
 
 test('a member whose link was dead already is removed when that is noticed', async () => {
-  expect(await removedAfterACopy({ answers: false })).toEqual(['2'])
+  expect(await removedAfterACopy({ responds: false })).toEqual(['2'])
 })
 
 test('a member that calls itself outdated is removed, although it still answers', async () => {
-  expect(await removedAfterACopy({ answers: true, confesses: true })).toEqual(['2'])
+  expect(await removedAfterACopy({ responds: true, confesses: true })).toEqual(['2'])
 })
 
 test.each([

@@ -137,9 +137,9 @@ test('a web image is loaded only when the user asks for it', async () => {
   await here.keyboard.type('\n![Harbour](https://pictures.invalid/harbour.png)\n')
   await expect(here.getByText('Loading this image connects to pictures.invalid.')).toBeVisible()
   expect(requests.filter((url) => url.includes('pictures.invalid'))).toEqual([])
-  const answering = here.waitForResponse(/web\?address=/)
+  const response = here.waitForResponse(/web\?address=/)
   await here.getByRole('button', { name: 'Show image', exact: true }).click()
-  expect((await answering).status(), 'the device has tried').toBe(409)
+  expect((await response).status(), 'the device has tried').toBe(409)
   await expect(here.getByText('Couldn’t load the image from pictures.invalid.')).toBeVisible({
     timeout: 60_000,
   })

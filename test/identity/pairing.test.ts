@@ -461,11 +461,11 @@ test('of a flood of codes the joiner checks only three', async () => {
 test('a long code allows one attempt per `longTryMs`', async () => {
   const { code, pair, clock } = scene(1, true)
   const guess = code.replace(/^./, (digit) => String((Number(digit) + 1) % 10))
-  let answered = 0
-  for (let tries = 0; tries < 3; tries++) void pair(guess).then(() => answered++)
+  let responseCount = 0
+  for (let tries = 0; tries < 3; tries++) void pair(guess).then(() => responseCount++)
   for (const expected of [1, 2, 3]) {
     await settle()
-    expect(answered).toBe(expected)
+    expect(responseCount).toBe(expected)
     clock.advance(longTryMs)
   }
 })

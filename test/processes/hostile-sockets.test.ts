@@ -304,17 +304,17 @@ testOnLinux('unread asset responses do not each hold memory', async () => {
 test('an unauthenticated client that pipelines requests without reading is disconnected', async () => {
   const to = portOf(device.apiFile().api)
   const socket = await plain(to)
-  let answered = 0
+  let responseCount = 0
   socket.on('data', (data) => {
-    answered += String(data).split('HTTP/1.1 200').length - 1
+    responseCount += String(data).split('HTTP/1.1 200').length - 1
   })
   const request = `GET / HTTP/1.1\r\nHost: ${to.host}:${to.port}\r\n\r\n`
   socket.write(request.repeat(2 * pipelinedMax))
   await until(
     'its end',
-    async () => socket.readableEnded || socket.destroyed || answered > pipelinedMax,
+    async () => socket.readableEnded || socket.destroyed || responseCount > pipelinedMax,
   )
   socket.destroy()
-  expect(answered).toBeLessThanOrEqual(pipelinedMax)
+  expect(responseCount).toBeLessThanOrEqual(pipelinedMax)
   await responses()
 })

@@ -61,13 +61,13 @@ const turn = (): Promise<void> => new Promise((go) => setImmediate(go))
 test('[B61] a proposal waits while there is no leader, and goes on when one is elected', async () => {
   const alone = nodeOf([1n])
   const { readys } = drive(alone)
-  let answered = false
+  let hasResolved = false
   const proposed = alone.node.propose(bytes).then((outcome) => {
-    answered = true
+    hasResolved = true
     return outcome
   })
   await turn()
-  expect(answered).toBe(false)
+  expect(hasResolved).toBe(false)
   alone.node.campaign()
   expect(await proposed).toEqual({ ok: true, value: undefined })
   await turn()

@@ -10,28 +10,28 @@ const usual: ClosingState = {
 }
 const unsent = 1
 
-function answers(standing: Partial<ClosingState>): string | readonly string[] {
+function choices(standing: Partial<ClosingState>): string | readonly string[] {
   const closing = closingOf({ ...usual, ...standing })
-  return typeof closing === 'string' ? closing : closing.choices.map(([, answer]) => answer)
+  return typeof closing === 'string' ? closing : closing.choices.map(([, choice]) => choice)
 }
 
 test('a lone device quits with its last window, and a group member asks once whether to keep running', () => {
-  expect(answers({ others: 0 })).toBe('quit')
-  expect(answers({})).toEqual(['quit', 'stay', 'hide'])
-  expect(answers({ others: 0, hasKeys: true })).toEqual(['quit', 'stay', 'hide'])
-  expect(answers({ keepsRunning: 'yes' })).toBe('hide')
-  expect(answers({ keepsRunning: 'no' })).toBe('quit')
+  expect(choices({ others: 0 })).toBe('quit')
+  expect(choices({})).toEqual(['quit', 'stay', 'hide'])
+  expect(choices({ others: 0, hasKeys: true })).toEqual(['quit', 'stay', 'hide'])
+  expect(choices({ keepsRunning: 'yes' })).toBe('hide')
+  expect(choices({ keepsRunning: 'no' })).toBe('quit')
 })
 
 test('without a tray the only window is never hidden', () => {
   const withoutTray = (['ask', 'yes', 'no'] as const).map((keepsRunning) =>
-    answers({ keepsRunning, hasTray: false }),
+    choices({ keepsRunning, hasTray: false }),
   )
   expect(withoutTray).toEqual([['quit', 'stay', 'minimise'], 'minimise', 'quit'])
 })
 
 test('quitting with unsynced edits prompts and can be cancelled', () => {
-  expect(answers({ keepsRunning: 'no', unsent })).toEqual(['quit', 'stay'])
-  expect(answers({ unsent })).toEqual(['quit', 'stay', 'hide'])
-  expect(answers({ keepsRunning: 'yes', unsent })).toBe('hide')
+  expect(choices({ keepsRunning: 'no', unsent })).toEqual(['quit', 'stay'])
+  expect(choices({ unsent })).toEqual(['quit', 'stay', 'hide'])
+  expect(choices({ keepsRunning: 'yes', unsent })).toBe('hide')
 })

@@ -11,7 +11,7 @@ export interface Word {
   noteId: string | null
   /** By the world's clock; Infinity while nobody knows that the group has it. */
   readonly called: number
-  answered: number
+  returned: number
 }
 
 /** The first of the characters: CJK ideographs, one unit each. */
@@ -37,7 +37,7 @@ export class History {
       taken: 'not',
       noteId: null,
       called,
-      answered: Number.POSITIVE_INFINITY,
+      returned: Number.POSITIVE_INFINITY,
     }
     this.#words.push(word)
     return word
@@ -47,7 +47,7 @@ export class History {
   acknowledge(word: Word, as: 'saved' | 'applied', at: { index: number; now: number }): void {
     if (word.told !== 'applied') word.told = as
     if (as === 'saved') return
-    word.answered = at.now
+    word.returned = at.now
     this.acknowledgedIndex = Math.max(this.acknowledgedIndex, at.index)
   }
 

@@ -77,9 +77,9 @@ function devices(...letters: string[]) {
       online,
       request: async (to, name, body) => {
         peerIds.push(`${self} ${name} ${to}`)
-        const answered = await peers[Number(to)]?.handle(String(self), name, body)
-        if (answered === undefined) return fail({ kind: 'unreachable' })
-        return answered.ok ? answered : fail({ kind: 'rejected', error: answered.error })
+        const response = await peers[Number(to)]?.handle(String(self), name, body)
+        if (response === undefined) return fail({ kind: 'unreachable' })
+        return response.ok ? response : fail({ kind: 'rejected', error: response.error })
       },
     })
   })

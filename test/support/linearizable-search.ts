@@ -12,7 +12,7 @@ export interface Step {
   readonly kind: 'write' | 'append' | 'read'
   readonly tokens: bigint
   called: number
-  answered: number
+  returned: number
   /** Who was the last to ask that found what only this makes: until then nothing may take it away. */
   lastReader: Step | null
 }
@@ -27,41 +27,41 @@ export interface Prepared {
 /** The calls and answers that are left, by time, as a linked list; the head is at 0. */
 class Timeline {
   readonly step: Int32Array
-  readonly isAnswer: Uint8Array
+  readonly isReturn: Uint8Array
   readonly next: Int32Array
   readonly #last: Int32Array
-  readonly #answerOf: Int32Array
+  readonly #returnOf: Int32Array
 
   constructor(steps: readonly Step[]) {
     const events = steps
-      .flatMap(({ called, answered }, step) => [
-        { step, at: called, isAnswer: 0 },
-        { step, at: answered, isAnswer: 1 },
+      .flatMap(({ called, returned }, step) => [
+        { step, at: called, isReturn: 0 },
+        { step, at: returned, isReturn: 1 },
       ])
-      .sort((a, b) => (a.at === b.at ? a.isAnswer - b.isAnswer : a.at - b.at))
+      .sort((a, b) => (a.at === b.at ? a.isReturn - b.isReturn : a.at - b.at))
     this.step = Int32Array.from([-1, ...events.map(({ step }) => step)])
-    this.isAnswer = Uint8Array.from([0, ...events.map(({ isAnswer }) => isAnswer)])
+    this.isReturn = Uint8Array.from([0, ...events.map(({ isReturn }) => isReturn)])
     this.next = Int32Array.from(this.step, (_, at) => (at < events.length ? at + 1 : 0))
     this.#last = Int32Array.from(this.step, (_, at) => (at === 0 ? events.length : at - 1))
-    this.#answerOf = new Int32Array(steps.length)
-    events.forEach(({ step, isAnswer }, at) => {
-      if (isAnswer === 1) this.#answerOf[step] = at + 1
+    this.#returnOf = new Int32Array(steps.length)
+    events.forEach(({ step, isReturn }, at) => {
+      if (isReturn === 1) this.#returnOf[step] = at + 1
     })
   }
 
   /** Takes out the call at this place, and its answer. */
   take(call: number): void {
     this.#unlink(call)
-    this.#unlink(this.#answerAt(call))
+    this.#unlink(this.#returnAt(call))
   }
 
   putBack(call: number): void {
-    this.#link(this.#answerAt(call))
+    this.#link(this.#returnAt(call))
     this.#link(call)
   }
 
-  #answerAt(call: number): number {
-    return this.#answerOf[this.step[call] as number] as number
+  #returnAt(call: number): number {
+    return this.#returnOf[this.step[call] as number] as number
   }
 
   #unlink(at: number): void {
@@ -115,7 +115,7 @@ export class Search {
       this.#count++
       const step = this.#stepAt(at)
       if (step === null) return { kind: 'linearizable', steps: this.#count }
-      if (this.#timeline.isAnswer[at] === 1) {
+      if (this.#timeline.isReturn[at] === 1) {
         const call = this.#takeBack(step)
         if (call === null) return { kind: 'violated', steps: this.#count, why: this.#reason }
         at = next[call] as number
@@ -130,7 +130,7 @@ export class Search {
   /** Null: the list has ended, or nothing is left but what nobody knows of. */
   #stepAt(at: number): Step | null {
     const step = this.#steps[this.#timeline.step[at] as number]
-    const isOpen = this.#timeline.isAnswer[at] === 1 && step?.answered === Number.POSITIVE_INFINITY
+    const isOpen = this.#timeline.isReturn[at] === 1 && step?.returned === Number.POSITIVE_INFINITY
     return isOpen ? null : (step ?? null)
   }
 
@@ -163,8 +163,8 @@ export class Search {
 
   /** Every read that may come now and finds what is there. */
   #placeReads(): void {
-    const { next, isAnswer } = this.#timeline
-    for (let at = next[0] as number; at !== 0 && isAnswer[at] === 0; at = next[at] as number) {
+    const { next, isReturn } = this.#timeline
+    for (let at = next[0] as number; at !== 0 && isReturn[at] === 0; at = next[at] as number) {
       this.#count++
       const step = this.#stepAt(at)
       if (step?.kind !== 'read' || step.tokens !== this.#content) continue

@@ -5,14 +5,14 @@ import { seededRandom } from './seeded-random.ts'
 
 const unknown = Number.POSITIVE_INFINITY
 
-function write(called: number, answered: number, ...tokens: string[]): Operation {
-  return { action: { kind: 'write', tokens }, called, answered }
+function write(called: number, returned: number, ...tokens: string[]): Operation {
+  return { action: { kind: 'write', tokens }, called, returned }
 }
-function append(called: number, answered: number, token: string): Operation {
-  return { action: { kind: 'append', token }, called, answered }
+function append(called: number, returned: number, token: string): Operation {
+  return { action: { kind: 'append', token }, called, returned }
 }
-function read(called: number, answered: number, ...found: string[]): Operation {
-  return { action: { kind: 'read' }, called, answered, found }
+function read(called: number, returned: number, ...found: string[]): Operation {
+  return { action: { kind: 'read' }, called, returned, found }
 }
 
 test('an empty history and a sequential one are linearizable', () => {
@@ -109,7 +109,7 @@ function honestHistory(random: Random, shape: Shape): Operation[] {
       operation: {
         action: isRead ? { kind: 'read' } : change,
         called,
-        answered: isLost ? unknown : end,
+        returned: isLost ? unknown : end,
         name: `${n} of ${client}`,
       },
     })
@@ -138,19 +138,19 @@ function mutated(history: readonly Operation[], random: Random): Operation[] {
     changed[at] = { ...operation, found: next }
   } else {
     const called = Math.max(0, operation.called + random.below(41) - 20)
-    changed[at] = { ...operation, called, answered: Math.max(called + 1, operation.answered) }
+    changed[at] = { ...operation, called, returned: Math.max(called + 1, operation.returned) }
   }
   return changed
 }
 
 /** Every order there is, of every choice of those that nobody knows of. */
 function bruteForce(history: readonly Operation[], initial: readonly string[] = []): boolean {
-  const isKnown = ({ answered }: Operation): boolean => answered !== unknown
+  const isKnown = ({ returned }: Operation): boolean => returned !== unknown
   const goesOn = (left: readonly Operation[], content: ReadonlySet<string>): boolean => {
     if (!left.some(isKnown)) return true
     return left.some((next) => {
       const rest = left.filter((each) => each !== next)
-      if (rest.some(({ answered }) => answered < next.called)) return false
+      if (rest.some(({ returned }) => returned < next.called)) return false
       const { action } = next
       if (action.kind === 'write') return goesOn(rest, new Set(action.tokens))
       if (action.kind === 'append') return goesOn(rest, new Set([...content, action.token]))
@@ -198,7 +198,7 @@ test.each([
     if (names > 0) continue
     const reads = history.filter(({ found }) => (found?.length ?? 0) > 0)
     const stale = reads[reads.length >> 1] as Operation
-    const late = { ...stale, called: 1_000_000, answered: 1_000_001 }
+    const late = { ...stale, called: 1_000_000, returned: 1_000_001 }
     expect(judge([...history, late], { stepsMax }).kind, `seed ${seed}`).toBe('violated')
   }
 })

@@ -19,7 +19,7 @@ export interface Operation {
   /** On any clock that all operations share. An answer and a call of the same moment overlap. */
   readonly called: number
   /** Infinity: nobody knows whether it happened, or will happen yet. */
-  readonly answered: number
+  readonly returned: number
   /** What a read that was answered found, in any order. */
   readonly found?: readonly string[]
   /** For whoever reads of it. */
@@ -53,17 +53,17 @@ function prepare(operations: readonly Operation[], initial: readonly string[]): 
     tokens.reduce((sum, token) => sum | (bits.get(token) ?? 0n), 0n)
   const steps: Step[] = []
   for (const operation of operations) {
-    const { action, called, answered, found = [] } = operation
+    const { action, called, returned, found = [] } = operation
     const { kind } = action
     if (kind === 'read') {
-      if (answered === Number.POSITIVE_INFINITY) continue
+      if (returned === Number.POSITIVE_INFINITY) continue
       const strange = found.find((token) => !bits.has(token))
       if (strange !== undefined) return `${nameOf(operation)}: nobody wrote ${strange}`
       if (new Set(found).size < found.length)
         return `${nameOf(operation)}: something is there twice`
     }
     const tokens = bitsOf(kind === 'read' ? found : made(action))
-    steps.push({ name: nameOf(operation), kind, tokens, called, answered, lastReader: null })
+    steps.push({ name: nameOf(operation), kind, tokens, called, returned, lastReader: null })
   }
   narrow(steps, unique)
   const reason = obviousViolation(steps, unique)
@@ -89,7 +89,7 @@ function narrow(steps: readonly Step[], unique: bigint): void {
     if (step.kind === 'read' || own === 0n) continue
     for (const read of reads) {
       if ((read.tokens & own) !== 0n) {
-        step.answered = Math.min(step.answered, read.answered)
+        step.returned = Math.min(step.returned, read.returned)
         if (read.called > (step.lastReader?.called ?? -1)) step.lastReader = read
       } else if (isGrowing) step.called = Math.max(step.called, read.called)
     }
@@ -100,13 +100,13 @@ function narrow(steps: readonly Step[], unique: bigint): void {
 function obviousViolation(steps: readonly Step[], unique: bigint): string | null {
   for (const step of steps) {
     const { lastReader, name } = step
-    if (step.answered < step.called) return `${name} is seen too early or too late`
+    if (step.returned < step.called) return `${name} is seen too early or too late`
     if (lastReader === null) continue
     const own = step.tokens & unique
     const between = steps.find((other) => {
       const isLasting =
         other.kind === 'append' || (other.kind === 'read' && (other.tokens & own) !== 0n)
-      return !isLasting && step.answered < other.called && other.answered < lastReader.called
+      return !isLasting && step.returned < other.called && other.returned < lastReader.called
     })
     if (between !== undefined) {
       return `${lastReader.name} finds ${name}, in spite of ${between.name}`
@@ -116,10 +116,10 @@ function obviousViolation(steps: readonly Step[], unique: bigint): string | null
 }
 
 /** Nobody knows whether it happened, and nobody saw it: the others can be put in order with it if and only if without it. */
-function isWithoutTrace({ kind, tokens, answered }: Step, unique: bigint): boolean {
-  return kind !== 'read' && answered === Number.POSITIVE_INFINITY && (tokens & unique) !== 0n
+function isWithoutTrace({ kind, tokens, returned }: Step, unique: bigint): boolean {
+  return kind !== 'read' && returned === Number.POSITIVE_INFINITY && (tokens & unique) !== 0n
 }
 
-function nameOf({ name, action, called, answered }: Operation): string {
-  return `${name ?? action.kind} [${called}, ${answered}]`
+function nameOf({ name, action, called, returned }: Operation): string {
+  return `${name ?? action.kind} [${called}, ${returned}]`
 }

@@ -60,8 +60,8 @@ export class Chronicle {
   }
 
   /** Somebody begins to call. */
-  begin(id: string | null, field: Field, entry: Omit<Operation, 'called' | 'answered'>): Entry {
-    const operation = { ...entry, called: performance.now(), answered: Number.POSITIVE_INFINITY }
+  begin(id: string | null, field: Field, entry: Omit<Operation, 'called' | 'returned'>): Entry {
+    const operation = { ...entry, called: performance.now(), returned: Number.POSITIVE_INFINITY }
     const begun: Entry = { operation, told: 'nothing' }
     if (id !== null) this.#story(id)[field].push(begun)
     else if (field === 'title') this.#unnamed.push(begun)
@@ -71,7 +71,7 @@ export class Chronicle {
   /** The call was answered. */
   end(entry: Entry, told: Acknowledgement, found?: readonly string[]): void {
     entry.told = told
-    if (told === 'applied') entry.operation.answered = performance.now()
+    if (told === 'applied') entry.operation.returned = performance.now()
     if (found !== undefined) entry.operation.found = found
   }
 
@@ -141,8 +141,8 @@ export class Chronicle {
     const lines: string[] = []
     for (const { id, text, title } of this.#notes.values()) {
       for (const { operation, told } of [...text, ...title]) {
-        const { action, called, answered, found, name } = operation
-        lines.push(JSON.stringify({ id, name, action, called, answered, told, found }))
+        const { action, called, returned, found, name } = operation
+        lines.push(JSON.stringify({ id, name, action, called, returned, told, found }))
       }
     }
     return lines.join('\n')

@@ -77,9 +77,9 @@ async function newTab(request: CdpCall, isFirstVisit: boolean): Promise<Tab> {
       const look = () => document.querySelector('${selector}') ? found(Date.now()) : requestAnimationFrame(look)
       look()
     })`
-    type Answer = { result: { value: number } }
+    type Evaluation = { result: { value: number } }
     const params = { expression, awaitPromise: true }
-    return (await request<Answer>('Runtime.evaluate', params, sessionId)).result.value
+    return (await request<Evaluation>('Runtime.evaluate', params, sessionId)).result.value
   }
   const close = () =>
     isFirstVisit

@@ -54,21 +54,21 @@ function scene() {
   })
   const hear = (body: unknown) => peers.handle('2', presenceRequest, body)
   const here = (at: number) => ({ id: noteId, version: 7, cursors: [caret(at)] })
-  const answerAll = async () => {
+  const respondToAll = async () => {
     for (const { answer } of requests) answer()
     await turns()
   }
-  return { clock, presence, hear, requests, state, here, answerAll }
+  return { clock, presence, hear, requests, state, here, respondToAll }
 }
 
 const said = (at: number) => ({ places: [{ note: noteId, rev: 1, cursors: [[at, at]] }] })
 
 test('[E13] a moving cursor is sent at once, then at most ten times a second, newest only', async () => {
-  const { clock, presence, requests, here, answerAll } = scene()
+  const { clock, presence, requests, here, respondToAll } = scene()
   for (let at = 0; at < 5; at++) presence.report('w', here(at))
   clock.advance(0)
   expect(requests.map(({ body }) => body)).toEqual([said(4)])
-  await answerAll()
+  await respondToAll()
   for (let at = 5; at < 9; at++) presence.report('w', here(at))
   clock.advance(presenceGapMs - 1)
   expect(requests).toHaveLength(1)
@@ -77,7 +77,7 @@ test('[E13] a moving cursor is sent at once, then at most ten times a second, ne
 })
 
 test('an unresponsive member gets no updates, and the newest one once it responds', async () => {
-  const { clock, presence, requests, here, answerAll } = scene()
+  const { clock, presence, requests, here, respondToAll } = scene()
   presence.report('w', here(1))
   clock.advance(0)
   for (let at = 2; at < 9; at++) {
@@ -85,10 +85,10 @@ test('an unresponsive member gets no updates, and the newest one once it respond
     clock.advance(presenceGapMs)
   }
   expect(requests).toHaveLength(1)
-  await answerAll()
+  await respondToAll()
   clock.advance(presenceGapMs)
   expect(requests.map(({ body }) => body)).toEqual([said(1), said(8)])
-  await answerAll()
+  await respondToAll()
   clock.advance(presenceGapMs * 3)
   expect(requests).toHaveLength(2)
 })
@@ -108,10 +108,10 @@ test('updates to two members that respond in turn come to an end', async () => {
 })
 
 test('presence is refreshed periodically and expires without a refresh', async () => {
-  const { clock, presence, hear, requests, state, here, answerAll } = scene()
+  const { clock, presence, hear, requests, state, here, respondToAll } = scene()
   presence.report('w', here(1))
   clock.advance(0)
-  await answerAll()
+  await respondToAll()
   clock.advance(presenceRenewMs + 1_000)
   expect(requests).toHaveLength(2)
   await hear(said(5))
@@ -156,18 +156,18 @@ test('closing a window or losing a member removes its cursors', async () => {
 })
 
 test('turning presence off clears it, sends nothing more and shows nobody', async () => {
-  const { clock, presence, hear, requests, state, here, answerAll } = scene()
+  const { clock, presence, hear, requests, state, here, respondToAll } = scene()
   presence.report('w', here(1))
   await hear(said(5))
   clock.advance(0)
-  await answerAll()
+  await respondToAll()
   state.isOn = false
   presence.turned()
   clock.advance(presenceGapMs)
   expect(requests.at(-1)?.body).toEqual({ places: [] })
   expect(await hear(said(5))).toEqual(ok(null))
   expect(presence.present()).toEqual([])
-  await answerAll()
+  await respondToAll()
   clock.advance(presenceRenewMs * 3)
   expect(requests).toHaveLength(2)
 })

@@ -25,14 +25,14 @@ async function withOpenNote(): Promise<{ disk: LyingDisk; device: Device; id: st
 /** Types one letter into the empty note; tells whether there is an answer yet. */
 async function typing(device: Device, id: string) {
   const { version } = value(await device.windows.open(id, 'w'))
-  const state = { isAnswered: false }
+  const state = { hasResponded: false }
   const response = device.windows.push(
     { id, version, steps: [{ author: 'w', changes: [[0, 'x']] }] },
     'w',
   )
-  const done = response.then((answered) => {
-    state.isAnswered = true
-    return answered
+  const done = response.then((response) => {
+    state.hasResponded = true
+    return response
   })
   return { state, done }
 }
@@ -46,7 +46,7 @@ test('a push is acknowledged only once its steps are on disk', async () => {
   disk.fault = ({ verb, name }) => (verb === 'sync' && name.startsWith('outbox/') ? held : null)
   const { state, done } = await typing(device, id)
   await turns()
-  expect(state.isAnswered).toBe(false)
+  expect(state.hasResponded).toBe(false)
   disk.fault = () => null
   free(null)
   expect((await done).ok).toBe(true)
@@ -57,7 +57,7 @@ test('a push is not acknowledged until a full disk has space again', async () =>
   disk.capacity = 0
   const { state, done } = await typing(device, id)
   await turns()
-  expect(state.isAnswered).toBe(false)
+  expect(state.hasResponded).toBe(false)
   disk.capacity = Number.POSITIVE_INFINITY
   expect((await done).ok).toBe(true)
 })

@@ -23,7 +23,7 @@ function confirm(member: Member, from: bigint, beat: Message | undefined): void 
   member.receive(message('MsgHeartbeatResp', from, { to: 1n, term: member.term, context }))
 }
 
-function answered(member: Member): readonly (readonly [number | undefined, number])[] {
+function readResults(member: Member): readonly (readonly [number | undefined, number])[] {
   return member.reads.map(({ index, requestContext }) => [requestContext[0], index] as const)
 }
 
@@ -37,7 +37,7 @@ test('(thesis §6.4, step 1) before its first commit a leader does not know what
     2n,
     sent.find(({ type }) => type === 'MsgHeartbeat'),
   )
-  expect(answered(fresh)).toEqual([[1, 1]])
+  expect(readResults(fresh)).toEqual([[1, 1]])
 })
 
 test('(thesis §6.4, step 2) a read is served from the commit index at the time of the request, or later', () => {
@@ -48,7 +48,7 @@ test('(thesis §6.4, step 2) a read is served from the commit index at the time 
     made.receive(message('MsgAppResp', peer, { to: 1n, term: 1, index: 2 }))
   expect(made.commit).toBe(2)
   for (const peer of [2n, 3n]) confirm(made, peer, beat)
-  expect(answered(made)).toEqual([[1, 1]])
+  expect(readResults(made)).toEqual([[1, 1]])
 })
 
 test('(thesis §6.4, step 3) a majority has to answer a heartbeat that was sent after the read was asked', () => {
@@ -56,12 +56,12 @@ test('(thesis §6.4, step 3) a majority has to answer a heartbeat that was sent 
   const before = made.tick().find(({ type }) => type === 'MsgHeartbeat')
   const [beat] = request(made, 1)
   for (const peer of [2n, 3n, 4n]) confirm(made, peer, before)
-  expect(answered(made)).toEqual([])
+  expect(readResults(made)).toEqual([])
   confirm(made, 2n, beat)
   confirm(made, 2n, beat)
-  expect(answered(made)).toEqual([])
+  expect(readResults(made)).toEqual([])
   confirm(made, 3n, beat)
-  expect(answered(made)).toEqual([[1, 1]])
+  expect(readResults(made)).toEqual([[1, 1]])
 })
 
 test('(thesis §6.4) one round of heartbeats confirms every read that was asked before it', () => {
@@ -69,7 +69,7 @@ test('(thesis §6.4) one round of heartbeats confirms every read that was asked 
   for (const byte of [1, 2, 3]) request(made, byte)
   const [beat] = made.tick()
   for (const peer of [4n, 5n]) confirm(made, peer, beat)
-  expect(answered(made)).toEqual([
+  expect(readResults(made)).toEqual([
     [1, 1],
     [2, 1],
     [3, 1],
@@ -94,8 +94,8 @@ test('(thesis §6.4) a follower serves a read with the index that it asks its le
   group.propose(1n, 'a')
   group.member(3n).node.readIndex(Uint8Array.of(9))
   group.settle()
-  expect(answered(group.member(3n))).toEqual([[9, 2]])
-  expect(answered(group.member(1n))).toEqual([])
+  expect(readResults(group.member(3n))).toEqual([[9, 2]])
+  expect(readResults(group.member(1n))).toEqual([])
 })
 
 test('(thesis §6.4) a joint configuration confirms a read by both its majorities', () => {
@@ -106,9 +106,9 @@ test('(thesis §6.4) a joint configuration confirms a read by both its majoritie
   const [beat] = request(made, 1)
   confirm(made, 2n, beat)
   confirm(made, 3n, beat)
-  expect(answered(made)).toEqual([])
+  expect(readResults(made)).toEqual([])
   confirm(made, 5n, beat)
-  expect(answered(made)).toEqual([[1, 1]])
+  expect(readResults(made)).toEqual([[1, 1]])
 })
 
 test('(thesis §6.4.1) with a lease a read needs no round: nobody else can lead before it runs out', () => {
@@ -118,7 +118,7 @@ test('(thesis §6.4.1) with a lease a read needs no round: nobody else can lead 
   const sent = group.sent.length
   group.member(1n).node.readIndex(Uint8Array.of(1))
   group.settle()
-  expect([answered(group.member(1n)), group.sent.length]).toEqual([[[1, 1]], sent])
+  expect([readResults(group.member(1n)), group.sent.length]).toEqual([[[1, 1]], sent])
   group.isolate(1n)
   for (const id of [2n, 3n]) group.member(id).node.tick()
   group.elect(2n)

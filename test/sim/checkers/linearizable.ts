@@ -5,7 +5,7 @@ import type { Word } from '../history.ts'
 export interface Look {
   readonly member: number
   readonly called: number
-  readonly answered: number
+  readonly returned: number
   readonly found: ReadonlyMap<string, readonly Word[]>
 }
 
@@ -64,12 +64,12 @@ function homesOf(words: readonly Word[], looks: readonly Look[]): Map<Word, Set<
   return homes
 }
 
-function writing({ character, member, called, answered }: Word): Operation {
+function writing({ character, member, called, returned }: Word): Operation {
   const name = `the word of ${member} at ${called}`
-  return { action: { kind: 'append', token: character }, called, answered, name }
+  return { action: { kind: 'append', token: character }, called, returned, name }
 }
 
-function reading({ member, called, answered }: Look, there: readonly Word[]): Operation {
+function reading({ member, called, returned }: Look, there: readonly Word[]): Operation {
   const found = there.map(({ character }) => character)
-  return { action: { kind: 'read' }, called, answered, found, name: `a read of ${member}` }
+  return { action: { kind: 'read' }, called, returned, found, name: `a read of ${member}` }
 }

@@ -96,9 +96,9 @@ export class Device {
     return this.#boots * 2 ** 32 + this.#openings++ * 2 ** 20
   }
 
-  pushWindow(window: Window, isAnswerLost: boolean): void {
+  pushWindow(window: Window, isResponseLost: boolean): void {
     const before = this.document(window.noteId)
-    this.documents.set(window.noteId, window.push(before, this.#clock(), isAnswerLost))
+    this.documents.set(window.noteId, window.push(before, this.#clock(), isResponseLost))
   }
 
   shownTags(noteId: string): readonly string[] {

@@ -40,8 +40,8 @@ export class Window {
     this.#state = this.#state.update({ changes: { from, to, insert } }).state
   }
 
-  /** Pushes what it has; with `isAnswerLost` it never learns what became of it. Answers the document afterwards. */
-  push(document: Document, at: string, isAnswerLost: boolean): Document {
+  /** Pushes what it has; with `isResponseLost` it never learns what became of it. Answers the document afterwards. */
+  push(document: Document, at: string, isResponseLost: boolean): Document {
     const steps = sendableUpdates(this.#state).map(({ author, changes }) => ({
       author,
       changes: changes.toJSON() as unknown,
@@ -49,13 +49,13 @@ export class Window {
     if (steps.length === 0) return document
     const pushed = push(document, this.#version, steps, at)
     if (pushed.ok) {
-      if (!isAnswerLost) this.pull(pushed.value)
+      if (!isResponseLost) this.pull(pushed.value)
       return pushed.value
     }
     if (pushed.error.kind === 'refused') throw new Error(`refused: ${pushed.error.reason}`)
     if (pushed.error.kind === 'too-large') throw new Error('nobody types so much here')
     if (pushed.error.kind === 'reopen') throw new Error('a window of this process must not be lost')
-    if (!isAnswerLost) this.#receive(pushed.error.missed)
+    if (!isResponseLost) this.#receive(pushed.error.missed)
     return document
   }
 

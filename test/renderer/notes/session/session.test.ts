@@ -222,12 +222,12 @@ test('remote steps that arrive during a pending push are applied after it, in or
     version: view.session.version,
     steps: [{ author: 'window-1', changes: [1, [0, 'b']] }],
   }
-  const [answered] = authority.waiting.splice(0)
+  const [pending] = authority.waiting.splice(0)
   authority.answer('notes/push', push)
   authority.elsewhere(2, 2, 'c')
   expect(view.text).toBe('ab')
   // The same push again: it is told that it is behind, and finds its own step in what it missed.
-  answered?.()
+  pending?.()
   await authority.settle()
   expect(view.text).toBe('abc')
   expect(authority.text.toString()).toBe('abc')
