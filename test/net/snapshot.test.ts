@@ -41,7 +41,7 @@ function scene(size: number) {
     queueMicrotask(() => {
       const decoded = decodeFrame(carried)
       if (!decoded.ok) throw new Error(decoded.error)
-      if (direction === 'there') hear(decoded.value as SnapshotFrame)
+      if (direction === 'there') receive(decoded.value as SnapshotFrame)
       else response(decoded.value as SnapshotFrame)
     })
   }
@@ -57,7 +57,7 @@ function scene(size: number) {
     arrived: (_message, staged) => arrived.push(staged),
     reply: (_to, frame) => carry('back', frame),
   })
-  const hear = (frame: SnapshotFrame) => {
+  const receive = (frame: SnapshotFrame) => {
     if (frame.kind === 'offer') {
       downloader.offer({ from: '1', stream: frame.stream, size: frame.size, message })
     } else if (frame.kind === 'chunk') {
@@ -92,7 +92,7 @@ function scene(size: number) {
     faults,
     downloader,
     sender,
-    hear,
+    hear: receive,
     chunks: () => sent.filter((frame) => frame.kind === 'chunk'),
     cut: () => {
       isCut = true

@@ -71,7 +71,7 @@ async function seen(what: string, check: () => boolean): Promise<void> {
 
 const invitationOf = ({ dataDir }: HeadlessDevice) => join(dataDir, 'joining', 'invitation.json')
 const isInvited = (device: HeadlessDevice) => existsSync(invitationOf(device))
-const isHeard = (device: HeadlessDevice) =>
+const isConfirmed = (device: HeadlessDevice) =>
   isInvited(device) && /"isHeard":true/.test(readFileSync(invitationOf(device), 'utf8'))
 
 async function areOne(all: readonly HeadlessDevice[], voters: number): Promise<void> {
@@ -92,7 +92,7 @@ async function areOne(all: readonly HeadlessDevice[], voters: number): Promise<v
 
 for (const [step, isThere] of [
   ['it has the invitation', isInvited],
-  ['the group has heard from it', isHeard],
+  ['the group has heard from it', isConfirmed],
   [
     'one membership takes the other’s place',
     ({ dataDir }) => existsSync(join(dataDir, 'switch.json')),

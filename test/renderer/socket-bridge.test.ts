@@ -53,7 +53,7 @@ class World implements SocketPorts {
     this.last.onopen?.()
     const hello = this.last.sent.shift()
     expect(hello?.call).toBe('status/alive')
-    this.last.hears({ id: hello?.id, answer: { install } })
+    this.last.receive({ id: hello?.id, answer: { install } })
     await turn()
   }
   /** Closes the last socket and runs the retry that follows; the answer is its delay. */
@@ -79,7 +79,7 @@ class FakeSocket implements SocketLike {
     this.sent.push(JSON.parse(data))
   }
   close() {}
-  hears(frame: unknown) {
+  receive(frame: unknown) {
     this.onmessage?.({ data: JSON.stringify(frame) })
   }
 }
@@ -98,8 +98,8 @@ test('responses are matched to their calls in any order', async () => {
   const second = bridge.call('notes/list', null)
   const [one, two] = world.last.sent
   expect(world.last.sent.map(({ call }) => call)).toEqual(['notes/close', 'notes/list'])
-  world.last.hears({ id: two?.id, answer: [] })
-  world.last.hears({ id: one?.id, answer: null })
+  world.last.receive({ id: two?.id, answer: [] })
+  world.last.receive({ id: one?.id, answer: null })
   expect(await first).toBe(null)
   expect(await second).toEqual([])
 })
@@ -107,7 +107,7 @@ test('responses are matched to their calls in any order', async () => {
 test('an error response rejects its call, with its kind', async () => {
   const { world, bridge } = await opened()
   const call = bridge.call('notes/list', null)
-  world.last.hears({ id: world.last.sent[0]?.id, problem: { kind: 'malformed', message: 'no' } })
+  world.last.receive({ id: world.last.sent[0]?.id, problem: { kind: 'malformed', message: 'no' } })
   await expect(call).rejects.toMatchObject({ kind: 'malformed', message: 'no' })
   await expect(call).rejects.toBeInstanceOf(CallProblem)
 })
@@ -116,10 +116,10 @@ test('events reach their subscribers, and unknown events are ignored', async () 
   const { world, bridge } = await opened()
   const received: unknown[] = []
   const stop = bridge.subscribe('notes', (event) => received.push(event))
-  world.last.hears({ hear: 'notes', event: { changed: [], gone: ['a'] } })
-  world.last.hears({ hear: 'something-new', event: 1 })
+  world.last.receive({ hear: 'notes', event: { changed: [], gone: ['a'] } })
+  world.last.receive({ hear: 'something-new', event: 1 })
   stop()
-  world.last.hears({ hear: 'notes', event: { changed: [], gone: ['b'] } })
+  world.last.receive({ hear: 'notes', event: { changed: [], gone: ['b'] } })
   expect(received).toEqual([{ changed: [], gone: ['a'] }])
 })
 
@@ -185,7 +185,7 @@ test('a process that hangs keeps its socket open, and is noticed within three se
   world.pass()
   const [beat] = world.last.sent
   expect(beat?.call).toBe('status/alive')
-  world.last.hears({ id: beat?.id, answer: null })
+  world.last.receive({ id: beat?.id, answer: null })
   await turn()
   const push = bridge.call('notes/list', null)
   world.pass()
@@ -194,8 +194,8 @@ test('a process that hangs keeps its socket open, and is noticed within three se
   await expect(bridge.call('notes/list', null)).rejects.toBeInstanceOf(LostConnection)
   // It goes on: what was asked before is answered through the same socket, in its order.
   const [, request, second] = world.last.sent
-  world.last.hears({ id: request?.id, answer: [] })
-  world.last.hears({ id: second?.id, answer: null })
+  world.last.receive({ id: request?.id, answer: [] })
+  world.last.receive({ id: second?.id, answer: null })
   expect(await push).toEqual([])
   await turn()
   expect(bridge.connection.get()).toEqual({ kind: 'open', visit: 2 })
@@ -207,7 +207,7 @@ test('a page that was suspended lets queued responses arrive before timing out',
   world.pass()
   world.pass(3_600_000)
   expect(bridge.connection.get().kind).toBe('open')
-  world.last.hears({ id: world.last.sent[0]?.id, answer: null })
+  world.last.receive({ id: world.last.sent[0]?.id, answer: null })
   await turn()
   expect(bridge.connection.get()).toEqual({ kind: 'open', visit: 1 })
 })
@@ -227,8 +227,8 @@ test('events from a different device at the same address are ignored, also befor
   bridge.subscribe('status', (status) => received.push(status))
   await world.fail()
   world.last.onopen?.()
-  world.last.hears({ hear: 'status', event: 'of a stranger' })
+  world.last.receive({ hear: 'status', event: 'of a stranger' })
   await world.visit('desktop')
-  world.last.hears({ hear: 'status', event: 'of a stranger' })
+  world.last.receive({ hear: 'status', event: 'of a stranger' })
   expect(received).toEqual([])
 })

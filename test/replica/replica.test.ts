@@ -285,15 +285,15 @@ test('a clean stop also saves a commit index that was applied while the disk was
   const entry = (at: number, text: string) => {
     return { type: 'EntryNormal', term, index: at, data: new TextEncoder().encode(text) } as const
   }
-  const hears = { from: 1n, to: 2n, term }
+  const envelope = { from: 1n, to: 2n, term }
   const first = { index, logTerm, commit: index, entries: [entry(index + 1, 'agreed')] }
-  replica.receive(newMessage('MsgApp', { ...hears, ...first }))
+  replica.receive(newMessage('MsgApp', { ...envelope, ...first }))
   await world.settle()
   journal.hold()
   const second = { index: index + 1, logTerm: term, entries: [entry(index + 2, 'not yet')] }
-  replica.receive(newMessage('MsgApp', { ...hears, ...second, commit: index }))
+  replica.receive(newMessage('MsgApp', { ...envelope, ...second, commit: index }))
   await world.settle()
-  replica.receive(newMessage('MsgHeartbeat', { ...hears, commit: index + 1 }))
+  replica.receive(newMessage('MsgHeartbeat', { ...envelope, commit: index + 1 }))
   await world.settle()
   expect([journal.waiting, machine.applied]).toEqual([1, ['agreed']])
   const stopped = replica.stop()

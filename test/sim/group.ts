@@ -66,7 +66,7 @@ export async function group(
     minutes === undefined ? Number.MAX_SAFE_INTEGER : Date.now() + Number(minutes) * 60_000
   const started = performance.now()
   const totals = noTotals()
-  const hear = (report: Report): void => {
+  const onReport = (report: Report): void => {
     add(totals, report)
     for (const violation of report.violations) console.log(`seed ${report.seed}: ${violation}`)
   }
@@ -77,12 +77,13 @@ export async function group(
   const troubles = options.get('profile')
   const profile: Profile | undefined =
     troubles === undefined ? undefined : { ...quietProfile, ...JSON.parse(troubles) }
-  if (options.has('trace')) hear(await worlds[world](first, (line) => console.log(line), profile))
-  else if (options.has('first')) await untilFirst({ world, first, count, until }, totals, hear)
-  else if (count === 1) hear(await worlds[world](first, undefined, profile))
+  if (options.has('trace'))
+    onReport(await worlds[world](first, (line) => console.log(line), profile))
+  else if (options.has('first')) await untilFirst({ world, first, count, until }, totals, onReport)
+  else if (count === 1) onReport(await worlds[world](first, undefined, profile))
   else {
     const workers = Number(options.get('workers') ?? availableParallelism())
-    await runShards({ world, first, count, until }, hear, workers)
+    await runShards({ world, first, count, until }, onReport, workers)
   }
   const seconds = (performance.now() - started) / 1_000
   const eventsPerSecond = Math.round(totals.events / seconds)
@@ -95,12 +96,12 @@ export async function group(
 async function untilFirst(
   work: Seeds,
   totals: Totals,
-  hear: (report: Report) => void,
+  onReport: (report: Report) => void,
 ): Promise<void> {
   const end = work.first + work.count
   for (let seed = work.first; seed < end && Date.now() < work.until; seed++) {
     console.log(`seed ${seed}`)
-    hear(await worlds[work.world](seed))
+    onReport(await worlds[work.world](seed))
     if (totals.violations > 0) return
   }
 }

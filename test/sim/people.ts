@@ -51,7 +51,7 @@ function put(
   const wait = { ms: waitMs }
   if (isNew) {
     const note = { title: null, body: text, tags: [], fields: {}, origin: null }
-    hear(world, member, { word, taken: [], written: process.writes.create(note, wait) })
+    trackWrite(world, member, { word, taken: [], written: process.writes.create(note, wait) })
     return word
   }
   const note = dice.pick(notes)
@@ -61,7 +61,7 @@ function put(
   const changes = changeOf(world, note, text, isSettled ? world.profile.deletePercent : 0)
   const taken = world.history.take(note.id, removedBy(note.body, changes))
   const written = process.writes.changeText(note.id, { baseRev: note.rev, changes }, wait)
-  hear(world, member, { word, taken, written })
+  trackWrite(world, member, { word, taken, written })
   return word
 }
 
@@ -87,7 +87,7 @@ interface Put {
   readonly written: ReturnType<Process['writes']['create']>
 }
 
-function hear(
+function trackWrite(
   world: World,
   { id, incarnation, process }: Member,
   { word, taken, written }: Put,

@@ -17,7 +17,7 @@ const twiceEvery = 100
 /** Runs seeds, so many at a time. Whoever is done takes the next one: some take a hundred times as long as others. */
 export async function runShards(
   seeds: Seeds,
-  hear: (report: Report) => void,
+  onReport: (report: Report) => void,
   workers: number,
 ): Promise<void> {
   const end = seeds.first + seeds.count
@@ -27,9 +27,9 @@ export async function runShards(
     const shard = startShard(seeds.world)
     while (Date.now() < seeds.until && next < end) {
       const report = await shard.run(next++)
-      hear(report)
+      onReport(report)
       if (report.seed % twiceEvery === 0)
-        again = again.then(() => compare(seeds.world, report, hear))
+        again = again.then(() => compare(seeds.world, report, onReport))
     }
     await shard.stop()
   }
@@ -41,11 +41,11 @@ export async function runShards(
 async function compare(
   world: WorldName,
   before: Report,
-  hear: (report: Report) => void,
+  onReport: (report: Report) => void,
 ): Promise<void> {
   const report = await worlds[world](before.seed)
   if (before.hash === report.hash) return
-  hear({ ...report, violations: [`the same seed is the same run: ${report.seed}`] })
+  onReport({ ...report, violations: [`the same seed is the same run: ${report.seed}`] })
 }
 
 interface Shard {

@@ -116,9 +116,9 @@ test('a discovered but unreachable member is reported as firewalled, with the co
 
 test('an interface that cannot send multicast is reported, even if peers were found on another', () => {
   const failures = [{ on: 'eth1', code: 'EPERM' }]
-  const heard = found({ multicast: { ...well.multicast, failures } }, 'Device discovery')
-  expect(heard).toMatchObject({ state: 'warn' })
-  expect(heard?.detail).toBe('1 other device found. Couldn’t send on eth1 (EPERM).')
+  const discovery = found({ multicast: { ...well.multicast, failures } }, 'Device discovery')
+  expect(discovery).toMatchObject({ state: 'warn' })
+  expect(discovery?.detail).toBe('1 other device found. Couldn’t send on eth1 (EPERM).')
 })
 
 test('another program holding the multicast port is reported first', () => {

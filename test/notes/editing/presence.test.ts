@@ -52,13 +52,13 @@ function scene() {
       state.changes += 1
     },
   })
-  const hear = (body: unknown) => peers.handle('2', presenceRequest, body)
+  const receive = (body: unknown) => peers.handle('2', presenceRequest, body)
   const here = (at: number) => ({ id: noteId, version: 7, cursors: [caret(at)] })
   const respondToAll = async () => {
     for (const { answer } of requests) answer()
     await turns()
   }
-  return { clock, presence, hear, requests, state, here, respondToAll }
+  return { clock, presence, hear: receive, requests, state, here, respondToAll }
 }
 
 const said = (at: number) => ({ places: [{ note: noteId, rev: 1, cursors: [[at, at]] }] })

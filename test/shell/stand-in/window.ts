@@ -94,11 +94,11 @@ class WebContents extends EventEmitter {
   }
 
   send(channel: string, value: unknown): void {
-    const hear = ([name, received]: readonly [string, unknown]): void => {
+    const deliver = ([name, received]: readonly [string, unknown]): void => {
       const { hearing } = globalThis as unknown as { hearing?: (...received: unknown[]) => void }
       hearing?.(name, received)
     }
-    this.page?.evaluate(hear, [channel, value] as const).catch(() => undefined) // it is closing
+    this.page?.evaluate(deliver, [channel, value] as const).catch(() => undefined) // it is closing
   }
 
   async loadURL(address: string): Promise<void> {

@@ -172,7 +172,7 @@ export class Device {
   /** Applies a run of entries, then lets each document take in what happened to its note. */
   apply(
     entries: readonly LogEntry[],
-    { isHeard, isApart }: { isHeard: boolean; isApart: boolean },
+    { isReceived, isApart }: { isReceived: boolean; isApart: boolean },
   ): void {
     const received = new Map<string, AppliedChange[]>()
     const responses: Extract<Applied, { kind: 'note' }>[] = []
@@ -185,7 +185,7 @@ export class Device {
       if (applied.kind !== 'note') continue
       const { noteId } = applied.command
       const changes = received.get(noteId) ?? []
-      if (applied.change !== null && isHeard) changes.push(applied.change)
+      if (applied.change !== null && isReceived) changes.push(applied.change)
       received.set(noteId, changes)
       if (applied.command.client === this.id) responses.push(applied)
     }

@@ -265,8 +265,11 @@ export class World {
       this.#installs++
     }
     const from = device.applied + 1 - (this.#log[0]?.index ?? 0)
-    const isHeard = this.#dice.chance(80)
-    device.apply(this.#log.slice(from, from + count), { isHeard, isApart: this.#dice.chance(50) })
+    const isReceived = this.#dice.chance(80)
+    device.apply(this.#log.slice(from, from + count), {
+      isReceived,
+      isApart: this.#dice.chance(50),
+    })
     if (this.#dice.chance(10)) device.checkpoint()
   }
 

@@ -73,7 +73,7 @@ interface Ended {
 function watched(
   { directory, silenceMsMax }: { readonly directory: string; readonly silenceMsMax: number },
   words: readonly string[],
-  hear: (line: string) => void,
+  onLine: (line: string) => void,
 ): Promise<Ended> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, words, {
@@ -87,7 +87,7 @@ function watched(
     }, silenceMsMax)
     lines(child, (line) => {
       silence.refresh()
-      hear(line)
+      onLine(line)
     })
     child.stderr?.on('data', (chunk: Buffer) => {
       errors = `${errors}${chunk}`.slice(-4_000)
@@ -100,15 +100,15 @@ function watched(
   })
 }
 
-function lines(child: ChildProcess, hear: (line: string) => void): void {
+function lines(child: ChildProcess, onLine: (line: string) => void): void {
   let rest = ''
   child.stdout?.setEncoding('utf8')
   child.stdout?.on('data', (chunk: string) => {
     const found = `${rest}${chunk}`.split('\n')
     rest = found.pop() ?? ''
-    for (const line of found) hear(line)
+    for (const line of found) onLine(line)
   })
   child.stdout?.on('end', () => {
-    if (rest !== '') hear(rest)
+    if (rest !== '') onLine(rest)
   })
 }
