@@ -10,7 +10,7 @@ const named = { source: '', path: 'a.png', hash, size: 1, type: 'image/png' }
 const picture: FileRecord = { ...named, state: 'active', client: '1', at: '', changedAt: 5 }
 
 /** Device 1 has the picture, and has heard what device 2 lacks. */
-async function told(lacks: readonly string[]) {
+async function withReport(lacks: readonly string[]) {
   const [members, records] = [['1', '2'], [picture]]
   const request = async () => ok({ index: 5, lacks, isAll: true })
   const [clock, peers] = [new HandClock(), new Peers({ online: () => ['2'], request })]
@@ -35,7 +35,7 @@ async function told(lacks: readonly string[]) {
 }
 
 test('the status sentence and the badge show a new file as pending at the same time', async () => {
-  const { holders, records } = await told([])
+  const { holders, records } = await withReport([])
   expect(holders.isAnyLacking).toBe(false)
   const added = { ...picture, path: 'b.png', changedAt: 6 }
   records.push(added)
@@ -44,14 +44,14 @@ test('the status sentence and the badge show a new file as pending at the same t
 })
 
 test('no file counts as pending for a removed device', async () => {
-  const { holders, members } = await told([hash])
+  const { holders, members } = await withReport([hash])
   expect(holders.isAnyLacking).toBe(true)
   members.pop()
   expect(holders.isAnyLacking).toBe(false)
 })
 
 test('a device that fell asleep before it reported on a file may be its only holder', async () => {
-  const { holders } = await told([hash])
+  const { holders } = await withReport([hash])
   const later = { ...picture, changedAt: 6 }
   expect([holders.mayHave('2', picture), holders.mayHave('2', later)]).toEqual([false, true])
 })
@@ -60,7 +60,7 @@ test.each(['tells of a loss', 'comes back'])(
   'a device that %s is queried for its files again',
   async (reason) => {
     const lacks: string[] = []
-    const { holders, peers, poll } = await told(lacks)
+    const { holders, peers, poll } = await withReport(lacks)
     lacks.push(hash)
     await poll()
     expect(holders.has('2', picture)).toBe(true)

@@ -91,9 +91,9 @@ async function applying(notes: number) {
     client,
     at: '2026-01-01T00:00:00.000Z',
   })
-  const told = { title: null, body, tags: [], fields: {}, origin: null }
+  const content = { title: null, body, tags: [], fields: {}, origin: null }
   for (let n = 0; n < notes; n++) {
-    await machine.apply([entry({ kind: 'note.create', seq: 1, ...said(n), ...told })])
+    await machine.apply([entry({ kind: 'note.create', seq: 1, ...said(n), ...content })])
   }
   const revs = Array.from({ length: notes }, () => 1)
   let next = 0

@@ -8,12 +8,12 @@ import { termLeapMax } from '../../src-main/net/limits.ts'
 import { Peers } from '../../src-main/net/peer-requests.ts'
 
 function agreement() {
-  const told: string[] = []
+  const reported: string[] = []
   const learned: unknown[] = []
   const peers = new Peers({
     online: () => [],
     request: async (to) => {
-      told.push(to)
+      reported.push(to)
       return { ok: true, value: null }
     },
   })
@@ -25,19 +25,19 @@ function agreement() {
     },
     peers,
   })
-  return { subject, peers, told, learned }
+  return { subject, peers, reported, learned }
 }
 
 test('[R2] without a leader the commit position is resent to all, and the timer restarts at a leader’s first tick', () => {
-  const { subject, told } = agreement()
+  const { subject, reported } = agreement()
   const others = (): readonly string[] => ['2', '3']
   for (let n = 1; n < commitRepeatTicks; n++) subject.tick(false, others)
-  expect(told).toEqual([])
+  expect(reported).toEqual([])
   subject.tick(true, others)
   for (let n = 1; n < commitRepeatTicks; n++) subject.tick(false, others)
-  expect(told).toEqual([])
+  expect(reported).toEqual([])
   subject.tick(false, others)
-  expect(told).toEqual(['2', '3'])
+  expect(reported).toEqual(['2', '3'])
 })
 
 test('[R2] a reported commit position is adopted, and an invalid one is rejected', async () => {

@@ -49,10 +49,10 @@ const removedIn = (book: Roster): string[] =>
 
 test('a device never announces its own removal to others', () => {
   expect(removedIn(roster([entry('1', gone), entry('2'), entry('3', gone)]))).toEqual(['3'])
-  const told = roster([entry('1'), entry('2')])
-  told.learn([entry('1', gone), entry('4')])
-  expect(removedIn(told)).toEqual([])
-  expect(told.addressBook().map(({ id }) => id)).toEqual(['1', '2', '4'])
+  const reported = roster([entry('1'), entry('2')])
+  reported.learn([entry('1', gone), entry('4')])
+  expect(removedIn(reported)).toEqual([])
+  expect(reported.addressBook().map(({ id }) => id)).toEqual(['1', '2', '4'])
 })
 
 test('a leaving member may connect while the joint configuration includes it', () => {

@@ -54,19 +54,19 @@ test('the window reports its note and its cursor position in the confirmed text'
   await text(page).click()
   await page.keyboard.press('Control+End')
   await page.keyboard.type('!')
-  const tellings = () => device.proxy.requests('presence/tell')
+  const reports = () => device.proxy.requests('presence/tell')
   const length = async () => (await device.text()).length
-  const told = () => tellings().at(-1)
+  const lastReport = () => reports().at(-1)
   await expect.poll(length).toBe(8)
   await page.keyboard.press('ArrowLeft')
-  await expect.poll(told).toMatchObject({ id, cursors: [{ anchor: 7, head: 7 }] })
+  await expect.poll(lastReport).toMatchObject({ id, cursors: [{ anchor: 7, head: 7 }] })
   // Who types is known to stand behind what was typed: it is not said with every key.
-  const before = tellings().length
+  const before = reports().length
   await page.keyboard.type('0123456789', { delay: 5 })
   await expect.poll(length).toBe(18)
   await page.keyboard.press('ArrowLeft')
-  await expect.poll(told).toMatchObject({ id, cursors: [{ anchor: 16, head: 16 }] })
-  expect(tellings().length - before).toBeLessThan(5)
+  await expect.poll(lastReport).toMatchObject({ id, cursors: [{ anchor: 16, head: 16 }] })
+  expect(reports().length - before).toBeLessThan(5)
 })
 
 test('one setting turns off both sending and showing cursors', async ({ page, device }) => {

@@ -40,17 +40,17 @@ test.each(['../outside', '/etc/passwd', 'a/../../b', 'a//b', './a', 'a\0b', 'a\\
 )
 
 test('a slow fsync is reported with its file and duration', async () => {
-  const told: [string, number][] = []
+  const reported: [string, number][] = []
   const write = async (slowMs?: number) => {
-    const disk = new NodeDisk(root, (name, ms) => told.push([name, ms]), slowMs)
+    const disk = new NodeDisk(root, (name, ms) => reported.push([name, ms]), slowMs)
     await disk.write('slow', 0, new Uint8Array(1))
     await disk.sync('slow')
     await disk.close()
   }
   await write()
-  expect(told).toEqual([])
+  expect(reported).toEqual([])
   await write(0)
-  expect(told).toEqual([['slow', expect.any(Number)]])
+  expect(reported).toEqual([['slow', expect.any(Number)]])
 })
 
 test('no more files than the limit stay open', async () => {

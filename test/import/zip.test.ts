@@ -31,7 +31,7 @@ async function members(bytes: Uint8Array): Promise<ImportItem[]> {
 }
 
 /** Paths and texts of what was taken, paths and reasons of what was not. */
-async function told(entries: readonly RawEntry[]): Promise<[string, string][]> {
+async function outcomesOf(entries: readonly RawEntry[]): Promise<[string, string][]> {
   const found = await members(rawZip(entries))
   return found
     .filter((each) => each.kind !== 'warning' && each.kind !== 'note')
@@ -49,7 +49,7 @@ test('files are read in zip order, compressed or not, and folders are skipped', 
     { name: 'b.md', data: 'packed '.repeat(1_000), isPacked: true },
     { name: 'empty.md' },
   ]
-  expect(await told(entries)).toEqual([
+  expect(await outcomesOf(entries)).toEqual([
     ['folder.md/ä.md', 'stored'],
     ['b.md', 'packed '.repeat(1_000)],
     ['empty.md', ''],
@@ -77,7 +77,7 @@ test.each([
   '\x1b[2J.md',
 ])('the entry %j is rejected and the next file is read', async (evil) => {
   for (const system of [0, 3]) {
-    const [rejected, taken] = await told([
+    const [rejected, taken] = await outcomesOf([
       { name: evil, data: 'evil', system },
       { name: 'good.md', data: 'good' },
     ])
@@ -87,7 +87,7 @@ test.each([
 })
 
 test('a backslash from Windows is a slash', async () => {
-  expect(await told([{ name: 'a\\b.md', data: 'x', system: 0 }])).toEqual([['a/b.md', 'x']])
+  expect(await outcomesOf([{ name: 'a\\b.md', data: 'x', system: 0 }])).toEqual([['a/b.md', 'x']])
 })
 
 test('names without the flag are UTF-8 where they can be, else of the old code page', async () => {
@@ -95,11 +95,11 @@ test('names without the flag are UTF-8 where they can be, else of the old code p
     { name: 'naïve.md', flags: 0 },
     { name: Uint8Array.from([0x81, 0x2e, 0x6d, 0x64]), flags: 0 },
   ]
-  expect((await told(entries)).map(([path]) => path)).toEqual(['naïve.md', 'ü.md'])
+  expect((await outcomesOf(entries)).map(([path]) => path)).toEqual(['naïve.md', 'ü.md'])
 })
 
 test('a flagged name that is not UTF-8 is rejected', async () => {
-  const [told1] = await told([{ name: Uint8Array.from([0xe9, 0x2e, 0x6d, 0x64]) }])
+  const [told1] = await outcomesOf([{ name: Uint8Array.from([0xe9, 0x2e, 0x6d, 0x64]) }])
   expect(told1?.[1]).toBe('Its name is not valid Unicode.')
 })
 
@@ -134,7 +134,7 @@ test.each<[string, RawEntry, string]>([
     'damaged',
   ],
 ])('an entry is rejected and the next file is read: %s', async (_, entry, reason) => {
-  const [rejected, taken] = await told([entry, { name: 'good.md', data: 'good' }])
+  const [rejected, taken] = await outcomesOf([entry, { name: 'good.md', data: 'good' }])
   expect(rejected).toEqual([entry.name, expect.stringContaining(reason)])
   expect(taken).toEqual(['good.md', 'good'])
 })
@@ -143,7 +143,7 @@ test('a file may be as long as a note plus a byte order mark, and no longer', as
   const data = Buffer.alloc(mergedBodyBytesMax + 3, 0x61)
   const [fits] = await members(rawZip([{ name: 'a.md', data, isPacked: true }]))
   expect(fits?.kind).toBe('file')
-  const [rejected] = await told([
+  const [rejected] = await outcomesOf([
     { name: 'a.md', claims: { size: mergedBodyBytesMax + 4, method: 8 } },
   ])
   expect(rejected).toEqual(['a.md', 'It is larger than 32 MiB.'])

@@ -372,14 +372,14 @@ test('[scenario 34] a failed sync of a snapshot stops the journal for good', asy
 
 test('[scenario 35] a parent snapshot corrupted at run time is replaced by a full snapshot and reported', async () => {
   const disk = new LyingDisk()
-  const told: string[] = []
+  const reported: string[] = []
   const { openJournal } = await import('../../src-main/journal/open.ts')
   const { StillClock } = await import('./support/still-clock.ts')
   const { seededRandom } = await import('../support/seeded-random.ts')
   const outcome = await openJournal(disk, {
     clock: new StillClock(),
     random: seededRandom(1),
-    onNotice: (notice) => told.push(notice.kind),
+    onNotice: (notice) => reported.push(notice.kind),
   })
   if (!outcome.ok) throw new Error('it opens')
   const { journal } = outcome.value
@@ -387,7 +387,7 @@ test('[scenario 35] a parent snapshot corrupted at run time is replaced by a ful
   await journal.saveSnapshot(metadata(3), state({ a: 'three' }), 0)
   flipBit(disk, 'snap/0000000000000003-0000000000000001', 400)
   await journal.saveSnapshot(metadata(5), state({ a: 'five', b: 'x' }, { b: 'x' }), 0)
-  expect(told).toEqual(['snapshot-set-aside'])
+  expect(reported).toEqual(['snapshot-set-aside'])
   expect(await contentIn(journal)).toEqual({ a: 'five', b: 'x' })
   expect((await opened(disk)).notices).toEqual([]) // nothing counts on the rotten one any more
 })
@@ -396,10 +396,10 @@ test('damage found at startup is reported like damage found later', async () => 
   const disk = new LyingDisk()
   await (await opened(disk)).journal.close()
   disk.tamper('wal/reserve', null)
-  const told: string[] = []
-  const { notices } = await opened(disk, { onNotice: (notice) => told.push(notice.kind) })
-  expect(told).toEqual(['reserve-repaired'])
-  expect(notices.map((notice) => notice.kind)).toEqual(told)
+  const reported: string[] = []
+  const { notices } = await opened(disk, { onNotice: (notice) => reported.push(notice.kind) })
+  expect(reported).toEqual(['reserve-repaired'])
+  expect(notices.map((notice) => notice.kind)).toEqual(reported)
 })
 
 test('saving goes on while a snapshot is written', async () => {

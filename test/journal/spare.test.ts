@@ -29,21 +29,21 @@ async function filesIn(disk: LyingDisk): Promise<string[]> {
 interface Start extends OpenedJournal {
   readonly clock: StillClock
   /** Of all that is told, the kind and the file. */
-  readonly told: string[]
+  readonly reported: string[]
 }
 
 /** As the app starts: the state is restored on the way. */
 async function start(disk: LyingDisk, segmentBytesMax = 1_024): Promise<Start> {
   const clock = new StillClock()
-  const told: string[] = []
+  const reported: string[] = []
   const restore = () => () => undefined
   const onNotice = ({ kind, file }: { kind: string; file: string }) => {
-    told.push(`${kind} ${file}`)
+    reported.push(`${kind} ${file}`)
   }
   return {
     ...(await opened(disk, { clock, restore, onNotice, segmentBytesMax })),
     clock,
-    told,
+    reported,
   }
 }
 
@@ -64,7 +64,7 @@ test('a start that restores the state does not wait for the spare snapshot; it i
   expect(read).toEqual([newest])
   await checked(started)
   expect(read).toEqual([newest, spare, parent])
-  expect(started.told).toEqual([])
+  expect(started.reported).toEqual([])
   expect(await filesIn(disk)).toEqual([parent, spare, newest])
 })
 
@@ -73,9 +73,9 @@ test('a corrupt spare snapshot is reported once and quarantined', async () => {
     const disk = await specimen()
     flipBit(disk, file, 8 * 100)
     const started = await start(disk)
-    expect(started.told).toEqual([])
+    expect(started.reported).toEqual([])
     await checked(started)
-    expect(started.told).toContain(`snapshot-set-aside ${file}`)
+    expect(started.reported).toContain(`snapshot-set-aside ${file}`)
     expect(await filesIn(disk)).not.toContain(file)
     expect((await disk.list('set-aside')).map(({ name }) => `snap/${name}`)).toEqual([file])
     const again = await start(disk)
@@ -99,7 +99,7 @@ test('a missing spare snapshot is reported', async () => {
   disk.tamper(spare, null)
   const started = await start(disk)
   await checked(started)
-  expect(started.told).toContain(`snapshot-set-aside ${spare}`)
+  expect(started.reported).toContain(`snapshot-set-aside ${spare}`)
 })
 
 test('no snapshot is written before the spare is checked, and the spare is then removed as usual', async () => {
@@ -107,7 +107,7 @@ test('no snapshot is written before the spare is checked, and the spare is then 
   flipBit(disk, spare, 8 * 100)
   const started = await start(disk)
   await started.journal.saveSnapshot(metadata(8), state({}, { c: 'eight' }), 9)
-  expect(started.told[0]).toBe(`snapshot-set-aside ${spare}`)
+  expect(started.reported[0]).toBe(`snapshot-set-aside ${spare}`)
   await started.journal.close()
   const sound = await specimen()
   const { journal } = await start(sound)
@@ -138,7 +138,7 @@ test('the check removes leftovers in snap/ and keeps the parents of the spare', 
   const started = await start(disk)
   expect(await filesIn(disk)).toContain(orphan)
   await checked(started)
-  expect(started.told).toEqual([`cleaned ${orphan}`])
+  expect(started.reported).toEqual([`cleaned ${orphan}`])
   expect(await filesIn(disk)).toEqual([parent, spare, newest])
 })
 

@@ -19,12 +19,12 @@ const hastyClock: Clock = {
   every: (ms, call) => systemClock.every(ms / haste, call),
 }
 
-const told = (line: string) => void process.stderr.write(`${name}: ${line}\n`)
+const log = (line: string) => void process.stderr.write(`${name}: ${line}\n`)
 const discovery = new Discovery({
   multicast: bonjourMulticast(() => localInterfaces(), systemClock),
   clock: hastyClock,
   random: systemRandom,
-  log: { debug: () => undefined, info: () => undefined, warn: told, error: told },
+  log: { debug: () => undefined, info: () => undefined, warn: log, error: log },
   found: () => undefined,
   changed: () => {
     const seen = discovery.list().map((found) => [found.name, found.addresses[0], found.state])
@@ -46,7 +46,7 @@ process.on('SIGTERM', () => {
   discovery.close().then(
     () => process.exit(0),
     (error: unknown) => {
-      told(String(error))
+      log(String(error))
       process.exit(1)
     },
   )

@@ -58,8 +58,8 @@ test('invalid uptime hours are dropped, and the rest of the table is kept', () =
     { on: 4, of: 169 },
     { on: -1, of: 3 },
   ]) {
-    const told = encodeFrame({ kind: 'status', table: { ...table, hours } })
-    expect(decodeFrame(told)).toEqual({ ok: true, value: { kind: 'status', table } })
+    const encoded = encodeFrame({ kind: 'status', table: { ...table, hours } })
+    expect(decodeFrame(encoded)).toEqual({ ok: true, value: { kind: 'status', table } })
   }
 })
 

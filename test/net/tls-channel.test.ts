@@ -53,7 +53,7 @@ async function serving() {
 const ownKey = { key: client.keyPem, cert: client.certificatePem }
 
 /** All that a caller is told, application bytes only, until it is hung up on. */
-async function told(port: number, options: ConnectionOptions, says: string): Promise<string> {
+async function receivedBy(port: number, options: ConnectionOptions, says: string): Promise<string> {
   const socket = connect({ host: '127.0.0.1', port, rejectUnauthorized: false, ...options })
   let received = ''
   socket.on('data', (data) => {
@@ -88,7 +88,7 @@ test('both ends identify each other by pin, and share a unique secret', async ()
 
 test('a caller with a certificate is answered, and known by its key', async () => {
   const { port, accepted } = await serving()
-  expect(await told(port, ownKey, get)).toContain('secret')
+  expect(await receivedBy(port, ownKey, get)).toContain('secret')
   expect(accepted).toEqual([client.pin])
 })
 
@@ -102,7 +102,7 @@ test('a caller without a certificate receives no application data', async () => 
     'nonsense\r\n\r\n',
     `GET / HTTP/1.1\r\nX: ${'x'.repeat(100_000)}\r\n\r\n`,
   ]
-  for (const request of requests) expect(await told(port, {}, request)).toBe('')
+  for (const request of requests) expect(await receivedBy(port, {}, request)).toBe('')
   // The trap: a socket that was destroyed right after its handshake may still come as far as its request.
   expect(accepted.every((pin) => pin === null)).toBe(true)
   expect(upgrades.every((isAccepted) => !isAccepted)).toBe(true)
@@ -121,7 +121,7 @@ test('openssl without a certificate gets no application byte', async () => {
 test('only TLS 1.3 is spoken', async () => {
   const { clock, port } = await serving()
   for (const maxVersion of ['TLSv1.2', 'TLSv1.1'] as const) {
-    expect(await told(port, { ...ownKey, maxVersion, minVersion: 'TLSv1.1' }, get)).toBe('')
+    expect(await receivedBy(port, { ...ownKey, maxVersion, minVersion: 'TLSv1.1' }, get)).toBe('')
   }
   const connected = await tlsChannel(clock, client).connect('127.0.0.1', port, 3_000)
   if (!connected.ok) throw new Error(connected.error)

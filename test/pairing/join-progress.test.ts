@@ -9,14 +9,14 @@ const total = 100
 
 function scene() {
   const clock = new HandClock()
-  const told: JoiningProgress[] = []
+  const reported: JoiningProgress[] = []
   let now: JoiningProgress | null = null
   let end: boolean | null = null
   let join: () => void = () => undefined
   const joined = new Promise<void>((resolve) => {
     join = resolve
   })
-  const emit = (progress: JoiningProgress) => told.push(progress)
+  const emit = (progress: JoiningProgress) => reported.push(progress)
   void reportJoinProgress({ clock, over: joined, idleMs, progress: () => now, emit }).then(
     (isHere) => {
       end = isHere
@@ -24,7 +24,7 @@ function scene() {
   )
   return {
     clock,
-    told,
+    reported,
     join,
     comes: (done: number) => {
       now = { unit: 'bytes', done, total }
@@ -37,12 +37,12 @@ function scene() {
 }
 
 test('a slow join never times out while it progresses, and each step is reported once', async () => {
-  const { clock, told, comes, ended, join } = scene()
+  const { clock, reported, comes, ended, join } = scene()
   for (let done = 1; done <= 5; done++) {
     comes(done)
     clock.advance(idleMs - progressIntervalMs)
   }
-  expect(told.map(({ done }) => done)).toEqual([1, 2, 3, 4, 5])
+  expect(reported.map(({ done }) => done)).toEqual([1, 2, 3, 4, 5])
   expect(await ended()).toBe(null)
   join()
   expect(await ended()).toBe(true)

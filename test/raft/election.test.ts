@@ -228,9 +228,9 @@ describe('[B24] while the lease of a leader lasts', () => {
   })
 
   test('a vote for the target of a transfer is granted despite the lease', () => {
-    const told = { ...request('MsgVote', 9, 9, 9), context: transferContext }
-    expect(isGranted(follower(0).receive(told as Message))).toBe(true)
-    const other = { ...told, context: new TextEncoder().encode('CampaignTransfex') }
+    const transferVote = { ...request('MsgVote', 9, 9, 9), context: transferContext }
+    expect(isGranted(follower(0).receive(transferVote as Message))).toBe(true)
+    const other = { ...transferVote, context: new TextEncoder().encode('CampaignTransfex') }
     expect(follower(0).receive(other as Message)).toEqual([])
   })
 
@@ -241,8 +241,8 @@ describe('[B24] while the lease of a leader lasts', () => {
 
 test('[B10] a transfer target still needs an up-to-date log to get votes', () => {
   const member = new Member({ entries: entriesOf(1, 1, 2), hardState: { term: 2 } })
-  const told = { ...request('MsgVote', 3, 1, 9), context: transferContext }
-  expect(isGranted(member.receive(told as Message))).toBe(false)
+  const transferVote = { ...request('MsgVote', 3, 1, 9), context: transferContext }
+  expect(isGranted(member.receive(transferVote as Message))).toBe(false)
 })
 
 test('the transfer context is the value that all members expect', () => {

@@ -286,8 +286,8 @@ describe('[B75] a change that is applied', () => {
     leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
     expect(leader.commit).toBe(1)
     leader.node.applyConfChange(v1('ConfChangeRemoveNode', 4n))
-    const told = leader.work().filter(({ type, commit }) => type === 'MsgApp' && commit === 2)
-    expect(told.map(({ to }) => to)).toEqual([2n, 3n])
+    const messages = leader.work().filter(({ type, commit }) => type === 'MsgApp' && commit === 2)
+    expect(messages.map(({ to }) => to)).toEqual([2n, 3n])
   })
 
   test('probes new members at once, and sends no empty message to the others', () => {

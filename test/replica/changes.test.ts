@@ -105,9 +105,9 @@ test.each([
     await world.run(60)
     expect(world.leader()).toBe(undefined)
 
-    const told = world.member(Number(gone[0])).replica.lastCommitted()
-    if (told === null) throw new Error('something is agreed')
-    last.replica.learnCommitted(told)
+    const committed = world.member(Number(gone[0])).replica.lastCommitted()
+    if (committed === null) throw new Error('something is agreed')
+    last.replica.learnCommitted(committed)
     await world.run(25)
     expect(last.replica.confState).toMatchObject({ voters: [1n], votersOutgoing: [] })
     expect(world.leader()?.id).toBe(1n)

@@ -35,7 +35,7 @@ export class AddedFiles {
     this.#holders.set(hash, (this.#holders.get(hash) ?? new Set()).add(member))
   }
 
-  told(hash: string, member: number, path: string): void {
+  report(hash: string, member: number, path: string): void {
     this.#given.push({ key: fileKey({ source: '', path }), hash, member })
     this.held(hash, member)
     this.#reported.set(hash, (this.#reported.get(hash) ?? new Set()).add(member))
@@ -62,8 +62,8 @@ export class AddedFiles {
   /** Contents that somebody at one of these members was told to be safe, and nobody wanted gone. */
   named(members: readonly Member[]): readonly string[] {
     const ids = new Set(members.map(({ id }) => id))
-    return [...this.#reported].flatMap(([hash, told]) =>
-      [...told].some((id) => ids.has(id)) && !this.#purged.has(hash) ? [hash] : [],
+    return [...this.#reported].flatMap(([hash, reported]) =>
+      [...reported].some((id) => ids.has(id)) && !this.#purged.has(hash) ? [hash] : [],
     )
   }
 }
@@ -87,7 +87,7 @@ export function addFileAt(world: World, member: Member): void {
     .put({ source: '', path: name }, [bytes])
     .then((added) => {
       if (!incarnation.isAlive || !added.ok) return
-      world.added.told(hash, member.id, added.value.path)
+      world.added.report(hash, member.id, added.value.path)
       world.log(`${member.id} has added ${added.value.path}`)
     })
     .catch((error: unknown) => {

@@ -93,8 +93,8 @@ export function changeBare(world: World): void {
     const member = world.member(Number(nodeId))
     if (member.standing === 'down' && member.incarnation === null) world.start(member)
   }
-  const told = changes.map(({ type, nodeId }) => `${type} ${nodeId}`).join(', ')
-  world.log(`${leader.id} proposes ${told}`)
+  const description = changes.map(({ type, nodeId }) => `${type} ${nodeId}`).join(', ')
+  world.log(`${leader.id} proposes ${description}`)
   replica.proposeConfChange(change).catch((error: unknown) => {
     world.accuse('a change does not throw', String(error))
   })

@@ -5,7 +5,7 @@ export interface Word {
   readonly character: string
   readonly member: number
   /** saved: its device holds it durably. applied: the group has it. */
-  told: 'nothing' | 'saved' | 'applied'
+  acknowledgement: 'nothing' | 'saved' | 'applied'
   /** Somebody took it away again: asked: it may be gone. applied: it is. */
   taken: 'not' | 'asked' | 'applied'
   noteId: string | null
@@ -33,7 +33,7 @@ export class History {
     const word: Word = {
       character,
       member,
-      told: 'nothing',
+      acknowledgement: 'nothing',
       taken: 'not',
       noteId: null,
       called,
@@ -45,7 +45,7 @@ export class History {
 
   /** `index` is the log's, 0 for what is only saved. */
   acknowledge(word: Word, as: 'saved' | 'applied', at: { index: number; now: number }): void {
-    if (word.told !== 'applied') word.told = as
+    if (word.acknowledgement !== 'applied') word.acknowledgement = as
     if (as === 'saved') return
     word.returned = at.now
     this.acknowledgedIndex = Math.max(this.acknowledgedIndex, at.index)
@@ -91,7 +91,7 @@ export class History {
   }
 
   get acknowledged(): number {
-    return this.#words.filter(({ told }) => told !== 'nothing').length
+    return this.#words.filter(({ acknowledgement }) => acknowledgement !== 'nothing').length
   }
 
   /** Is there an order that explains what people wrote and read? */
@@ -109,10 +109,10 @@ export class History {
     this.#words.forEach((word, number) => {
       if (word.noteId !== null && this.#purged.has(word.noteId)) return
       const times = seen.get(word) ?? 0
-      const name = `word ${number} of ${word.member}, ${word.told}`
+      const name = `word ${number} of ${word.member}, ${word.acknowledgement}`
       if (times > 1) faults.push(`${name}, is there ${times} times`)
       if (times > 0 && word.taken === 'applied') faults.push(`${name}, has come back`)
-      const isMissing = times === 0 && word.told !== 'nothing' && word.taken === 'not'
+      const isMissing = times === 0 && word.acknowledgement !== 'nothing' && word.taken === 'not'
       if (isMissing && !isForgiven(word)) faults.push(`${name}, is lost`)
     })
     return faults

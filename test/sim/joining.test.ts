@@ -112,8 +112,8 @@ test('a cloned directory edited on its own brings its edits when it is added by 
 })
 
 test('pairing again with a member that seemed offline keeps its identity', async () => {
-  const told: string[] = []
-  const { world, machines } = await twoMachines((line) => told.push(line))
+  const reported: string[] = []
+  const { world, machines } = await twoMachines((line) => reported.push(line))
   const [host, member] = machines
   for (const joiner of [world.add(), member]) {
     await world.run(1_000)
@@ -132,7 +132,7 @@ test('pairing again with a member that seemed offline keeps its identity', async
   const added = world.pair(host, member)
   // At once, with its reason: an addition of which nothing is heard is taken back after two minutes.
   expect(await world.ask(added, 30_000)).toBe(false)
-  expect(told.filter((line) => line.includes('device 1 is told')).at(-1)).toContain(
+  expect(reported.filter((line) => line.includes('device 1 is told')).at(-1)).toContain(
     'already in a group',
   )
   await world.run(10_000)

@@ -41,15 +41,15 @@ test('seed 19: a sequence number reused after data loss does not report the seco
   const [member] = others(world, leader)
   if (member === undefined) throw new Error('there are three')
   const note = { title: null, body: 'a', tags: [], fields: {}, origin: null }
-  const told: string[] = []
+  const reported: string[] = []
   const log = (outcome: Awaited<ReturnType<typeof typeAt>>): void => {
-    told.push(outcome.ok ? outcome.value.state : outcome.error.kind)
+    reported.push(outcome.ok ? outcome.value.state : outcome.error.kind)
   }
   void world.process(member.id).writes.create(note, { ms: 30_000 }).then(log)
-  expect(await world.until(() => told.length === 1, 10_000)).toBe(true)
+  expect(await world.until(() => reported.length === 1, 10_000)).toBe(true)
   await world.run(2_000)
   void typeAt(world, member, 'b').then(log)
-  expect(await world.until(() => told.length === 2, 10_000)).toBe(true)
+  expect(await world.until(() => reported.length === 2, 10_000)).toBe(true)
   // Its outbox has let go of it; how far the group agreed is only in memory yet.
   await world.run(20)
   isolate(world, member)
@@ -59,10 +59,13 @@ test('seed 19: a sequence number reused after data loss does not report the seco
   expect(body()).toBe('a')
   void typeAt(world, member, 'c').then(log)
   await world.run(500)
-  expect(told).toEqual(['applied', 'applied'])
+  expect(reported).toEqual(['applied', 'applied'])
   world.network.healAll()
-  expect(await world.until(() => told.length === 3, 20_000)).toBe(true)
-  expect({ told: told[2], has: body().includes('c') }).toEqual({ told: 'applied', has: true })
+  expect(await world.until(() => reported.length === 3, 20_000)).toBe(true)
+  expect({ acknowledgement: reported[2], has: body().includes('c') }).toEqual({
+    acknowledgement: 'applied',
+    has: true,
+  })
   await endWell(world)
 })
 
@@ -71,9 +74,9 @@ test('seed 696: a deletion made during a snapshot transfer holds, however long o
   const leader = await leaderOf(world)
   const [member] = others(world, leader)
   if (member === undefined) throw new Error('there are three')
-  const told: string[] = []
+  const reported: string[] = []
   const log = (outcome: Awaited<ReturnType<typeof typeAt>>): void => {
-    told.push(outcome.ok ? outcome.value.state : outcome.error.kind)
+    reported.push(outcome.ok ? outcome.value.state : outcome.error.kind)
   }
   const note = { title: null, body: 'one two three', tags: [], fields: {}, origin: null }
   void world.process(leader.id).writes.create(note, { ms: 30_000 }).then(log)
@@ -82,7 +85,7 @@ test('seed 696: a deletion made during a snapshot transfer holds, however long o
   void typeAt(world, member, 'III', 'three').then(log)
   const paste = 'x'.repeat(70_000)
   void typeAt(world, leader, paste, 'one').then(log)
-  expect(await world.until(() => told.length === 2, 20_000)).toBe(true)
+  expect(await world.until(() => reported.length === 2, 20_000)).toBe(true)
   const first = (): number => leader.process?.storage.firstIndex() ?? 0
   const reached = member.process?.machine.index ?? 0
   for (let round = 0; round < 20 && first() <= reached + 1; round++) {
@@ -91,8 +94,8 @@ test('seed 696: a deletion made during a snapshot transfer holds, however long o
   expect(first()).toBeGreaterThan(reached + 1)
   expect(noteAt(member)?.body).toBe('one two three')
   world.network.healAll()
-  expect(await world.until(() => told.length === 3, 20_000)).toBe(true)
-  expect(told).toEqual(['applied', 'applied', 'applied'])
+  expect(await world.until(() => reported.length === 3, 20_000)).toBe(true)
+  expect(reported).toEqual(['applied', 'applied', 'applied'])
   const letters = noteAt(member)
     ?.body.replace(/[\u4e00-\u9fff]\n/g, '')
     .trimEnd()

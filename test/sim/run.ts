@@ -178,10 +178,11 @@ function examine(world: World): void {
   for (const what of unbounded(world)) world.accuse('what is kept is bounded', what)
   const state = members[0]?.process?.machine.state
   const texts = Array.from(state?.notes.values() ?? [], (note) => asLoaded(note).body)
-  const faults = world.history.faults(texts, ({ told, member }) => {
+  const faults = world.history.faults(texts, ({ acknowledgement, member }) => {
     const { standing, isRotten } = world.member(member)
     return (
-      told === 'saved' && (isRotten || standing !== 'up' || !members.includes(world.member(member)))
+      acknowledgement === 'saved' &&
+      (isRotten || standing !== 'up' || !members.includes(world.member(member)))
     )
   })
   for (const fault of faults.slice(0, 3)) world.accuse('every word once', fault)

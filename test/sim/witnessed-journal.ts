@@ -14,7 +14,7 @@ export interface JournalWitness {
 
 /** The real journal, and somebody who hears what it is asked and what it says to be durable. */
 export function witnessed(journal: Journal, witness: JournalWitness): Journal {
-  async function told<T>(saving: Saving, work: () => Promise<T>): Promise<T> {
+  async function withWitness<T>(saving: Saving, work: () => Promise<T>): Promise<T> {
     witness.saving(saving)
     try {
       const done = await work()
@@ -29,7 +29,7 @@ export function witnessed(journal: Journal, witness: JournalWitness): Journal {
 
   return {
     save: (hardState, entries) =>
-      told({ kind: 'save', hardState, entries }, () => journal.save(hardState, entries)),
+      withWitness({ kind: 'save', hardState, entries }, () => journal.save(hardState, entries)),
     async saveSnapshot(metadata, state, releaseUpTo) {
       await journal.saveSnapshot(metadata, state, releaseUpTo)
       witness.snapshotSaved(metadata)
@@ -37,7 +37,9 @@ export function witnessed(journal: Journal, witness: JournalWitness): Journal {
     openSnapshot: () => journal.openSnapshot(),
     receiveSnapshot: (metadata) => journal.receiveSnapshot(metadata),
     installSnapshot: (staged: StagedSnapshot): Promise<SnapshotReader> =>
-      told({ kind: 'install', metadata: staged.metadata }, () => journal.installSnapshot(staged)),
+      withWitness({ kind: 'install', metadata: staged.metadata }, () =>
+        journal.installSnapshot(staged),
+      ),
     close: () => journal.close(),
   }
 }

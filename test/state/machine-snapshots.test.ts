@@ -28,18 +28,18 @@ function create(n: number, body = `note ${n}`): NoteCommand {
 }
 
 class Bench {
-  readonly told: string[] = []
+  readonly reported: string[] = []
   readonly machine: StateMachine
   #index = 0
 
   constructor() {
     const events: MachineEvents = {
-      applied: (applied, { index }) => this.told.push(`${index} ${applied.kind}`),
+      applied: (applied, { index }) => this.reported.push(`${index} ${applied.kind}`),
       settled: () => undefined,
       members: ({ added, removed, kept }, _conf, index) =>
-        this.told.push(`${index} +${added.join()} -${removed.join()} =${kept.join()}`),
-      restored: ({ index }) => this.told.push(`${index} restored`),
-      outdated: (version, index) => this.told.push(`${index} version ${version}`),
+        this.reported.push(`${index} +${added.join()} -${removed.join()} =${kept.join()}`),
+      restored: ({ index }) => this.reported.push(`${index} restored`),
+      outdated: (version, index) => this.reported.push(`${index} version ${version}`),
     }
     this.machine = new StateMachine(events)
   }
@@ -139,7 +139,7 @@ test('an entry of a newer version stops applying for ever, and nothing behind it
     })
   await new Promise((resume) => setImmediate(resume))
   expect(isOver).toBe(false)
-  expect(bench.told.at(-1)).toBe('2 version 99')
+  expect(bench.reported.at(-1)).toBe('2 version 99')
   expect(bench.machine.state.notes.size).toBe(1)
   bench.machine.release()
   expect(await applying).toBe('Outdated')
@@ -149,7 +149,7 @@ test('an unreadable entry is skipped by all members', async () => {
   const bench = new Bench()
   const before = bench.digest
   await bench.machine.apply([bench.entry(Uint8Array.of(1, 2, 3)), bench.entry(null)])
-  expect(bench.told).toEqual(['1 malformed', '2 empty'])
+  expect(bench.reported).toEqual(['1 malformed', '2 empty'])
   expect(bench.digest).toBe(before)
 })
 
@@ -166,7 +166,7 @@ test('configuration changes fill the table of members; a removal stays as a tomb
   await bench.change({ changes: [{ type: 'ConfChangeAddNode', nodeId: 5n }] })
   await bench.change({ changes: [{ type: 'ConfChangeRemoveNode', nodeId: 5n }] })
   await bench.change({})
-  expect(bench.told).toEqual(['1 +5 - =', '2 + - =5', '3 + -5 =', '4 + - ='])
+  expect(bench.reported).toEqual(['1 +5 - =', '2 + - =5', '3 + -5 =', '4 + - ='])
   expect(bench.machine.state.members.get('5')).toMatchObject({
     name: 'Desk',
     addresses: ['127.0.0.1:9'],

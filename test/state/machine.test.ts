@@ -9,22 +9,22 @@ import { at, create, noteId, one } from '../shared/notes/commands.ts'
 
 const lengthMin = 1_000
 
-/** A note of `length` is created and edited three times, in two batches. `told` lists what happened, in order. */
+/** A note of `length` is created and edited three times, in two batches. `reported` lists what happened, in order. */
 async function applyAll(length: number) {
-  const told: string[] = []
+  const reported: string[] = []
   const offload: Offload = {
     lengthMin,
     run: (work, ...args) => {
-      told.push(work.name)
+      reported.push(work.name)
       return noOffload.run(work, ...args)
     },
-    pause: async () => void told.push('pause'),
+    pause: async () => void reported.push('pause'),
   }
   const ignore = () => undefined
   const machine = new StateMachine(
     {
-      applied: () => told.push('applied'),
-      settled: () => told.push('settled'),
+      applied: () => reported.push('applied'),
+      settled: () => reported.push('settled'),
       members: ignore,
       restored: ignore,
       outdated: ignore,
@@ -42,22 +42,22 @@ async function applyAll(length: number) {
   )
   await machine.apply(log.slice(0, 1))
   await machine.apply(log.slice(1))
-  return { machine, told }
+  return { machine, reported }
 }
 
 test('edits let other calls in whenever they have copied more than `turnLengthMax`', async () => {
   const half = turnLengthMax({ ...noOffload, lengthMin }) / 2
-  const toldAt = async (length: number) => (await applyAll(length)).told.join(' ')
-  expect(await toldAt(half)).toBe('applied settled applied applied settled pause applied settled')
-  expect(await toldAt(half + 1)).toBe(
+  const eventsAt = async (length: number) => (await applyAll(length)).reported.join(' ')
+  expect(await eventsAt(half)).toBe('applied settled applied applied settled pause applied settled')
+  expect(await eventsAt(half + 1)).toBe(
     'applied settled applied settled pause applied applied settled pause settled',
   )
 })
 
 test('a long note is encoded for a snapshot in a thread', async () => {
   for (const length of [lengthMin - 1, lengthMin]) {
-    const { machine, told } = await applyAll(length)
+    const { machine, reported } = await applyAll(length)
     await Promise.all(machine.freeze().records(0))
-    expect(told.includes('encodeNote')).toBe(length === lengthMin)
+    expect(reported.includes('encodeNote')).toBe(length === lengthMin)
   }
 })

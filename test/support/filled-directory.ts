@@ -102,14 +102,14 @@ function* commandsOf(client: string, filling: Filling): Generator<NoteCommand> {
   for (let number = 0; number < notes; number++) {
     const body = textOf(number, charsPerNote)
     lengths.push(body.length)
-    const told = { title: null, body, tags: [], fields: {}, origin: null }
+    const content = { title: null, body, tags: [], fields: {}, origin: null }
     yield {
       kind: 'note.create',
       noteId: noteIdAt(number),
       client,
       seq: 1,
       at: wall(number),
-      ...told,
+      ...content,
     }
   }
   for (let edit = 0; edit < entries - notes; edit++) {

@@ -8,7 +8,7 @@ type Field = 'text' | 'title'
 /** One call about one note, on its way. */
 export interface Entry {
   readonly operation: { -readonly [K in keyof Operation]: Operation[K] }
-  told: Acknowledgement
+  acknowledgement: Acknowledgement
 }
 
 interface NoteStory {
@@ -62,16 +62,16 @@ export class Chronicle {
   /** Somebody begins to call. */
   begin(id: string | null, field: Field, entry: Omit<Operation, 'called' | 'returned'>): Entry {
     const operation = { ...entry, called: performance.now(), returned: Number.POSITIVE_INFINITY }
-    const begun: Entry = { operation, told: 'nothing' }
+    const begun: Entry = { operation, acknowledgement: 'nothing' }
     if (id !== null) this.#story(id)[field].push(begun)
     else if (field === 'title') this.#unnamed.push(begun)
     return begun
   }
 
   /** The call was answered. */
-  end(entry: Entry, told: Acknowledgement, found?: readonly string[]): void {
-    entry.told = told
-    if (told === 'applied') entry.operation.returned = performance.now()
+  end(entry: Entry, acknowledgement: Acknowledgement, found?: readonly string[]): void {
+    entry.acknowledgement = acknowledgement
+    if (acknowledgement === 'applied') entry.operation.returned = performance.now()
     if (found !== undefined) entry.operation.found = found
   }
 
@@ -86,11 +86,11 @@ export class Chronicle {
   counts(): Record<'committed' | 'saved' | 'unknown' | 'reads', number> {
     const counts = { committed: 0, saved: 0, unknown: 0, reads: 0 }
     for (const { text, title } of this.#notes.values()) {
-      for (const { operation, told } of [...text, ...title]) {
-        if (operation.action.kind === 'read') counts.reads += told === 'applied' ? 1 : 0
-        else if (told === 'applied') counts.committed++
-        else if (told === 'saved') counts.saved++
-        else if (told === 'nothing') counts.unknown++
+      for (const { operation, acknowledgement } of [...text, ...title]) {
+        if (operation.action.kind === 'read') counts.reads += acknowledgement === 'applied' ? 1 : 0
+        else if (acknowledgement === 'applied') counts.committed++
+        else if (acknowledgement === 'saved') counts.saved++
+        else if (acknowledgement === 'nothing') counts.unknown++
       }
     }
     return counts
@@ -104,12 +104,16 @@ export class Chronicle {
       const times = new Map<string, number>()
       for (const mark of marksIn(there.get(id)?.body ?? ''))
         times.set(mark, (times.get(mark) ?? 0) + 1)
-      for (const { operation, told } of text) {
+      for (const { operation, acknowledgement } of text) {
         if (operation.action.kind !== 'append') continue
         const { token } = operation.action
         const count = times.get(token) ?? 0
-        const isWrong = told === 'nothing' ? count > 1 : count !== (told === 'refused' ? 0 : 1)
-        if (isWrong) faults.push(`${id}: ${operation.name}, ${told}: is there ${count} times`)
+        const isWrong =
+          acknowledgement === 'nothing'
+            ? count > 1
+            : count !== (acknowledgement === 'refused' ? 0 : 1)
+        if (isWrong)
+          faults.push(`${id}: ${operation.name}, ${acknowledgement}: is there ${count} times`)
         times.delete(token)
       }
       for (const token of times.keys()) faults.push(`${id}: nobody wrote ${token}`)
@@ -140,9 +144,9 @@ export class Chronicle {
   dump(): string {
     const lines: string[] = []
     for (const { id, text, title } of this.#notes.values()) {
-      for (const { operation, told } of [...text, ...title]) {
+      for (const { operation, acknowledgement } of [...text, ...title]) {
         const { action, called, returned, found, name } = operation
-        lines.push(JSON.stringify({ id, name, action, called, returned, told, found }))
+        lines.push(JSON.stringify({ id, name, action, called, returned, acknowledgement, found }))
       }
     }
     return lines.join('\n')
@@ -160,7 +164,11 @@ export class Chronicle {
 function historyOf(entries: readonly Entry[]): readonly Operation[] {
   const isRead = ({ operation }: Entry): boolean => operation.action.kind === 'read'
   return entries
-    .filter((entry) => entry.told !== 'refused' && (!isRead(entry) || entry.told === 'applied'))
+    .filter(
+      (entry) =>
+        entry.acknowledgement !== 'refused' &&
+        (!isRead(entry) || entry.acknowledgement === 'applied'),
+    )
     .map(({ operation }) => operation)
 }
 

@@ -79,9 +79,9 @@ export class Person {
       title,
       body: `${mark}\n`,
     })
-    const told = acknowledgementOf(response)
-    this.#chronicle.end(text, told)
-    this.#chronicle.end(naming, told)
+    const acknowledgement = acknowledgementOf(response)
+    this.#chronicle.end(text, acknowledgement)
+    this.#chronicle.end(naming, acknowledgement)
     if (response !== null && response.status < 300)
       this.#chronicle.named(response.body.id, text, naming)
   }

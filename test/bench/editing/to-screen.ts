@@ -42,11 +42,11 @@ export async function measureToScreen(
       () => edits.push(device.changeElsewhere(id, 0, 0, '.')),
     )
     await typeLetters(page, 'q', keys)
-    const told = rush.stop()
+    const reported = rush.stop()
     await Promise.all(edits)
     await page.waitForFunction((expected) => window.typing.shown.length >= expected, keys)
     const [pressed, shown] = [await pressedOn(page), await shownOn(page)]
-    return { ...figuresOf(shown.map((at, n) => at - (pressed[n] ?? at))), told }
+    return { ...figuresOf(shown.map((at, n) => at - (pressed[n] ?? at))), told: reported }
   } finally {
     await context.close()
     await device.close()

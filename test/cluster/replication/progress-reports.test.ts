@@ -28,7 +28,7 @@ test('a new leader does not report entries that are not yet on its disk', async 
       { ...each, match },
     ]),
   )
-  const told: StatusTable[] = []
+  const reported: StatusTable[] = []
   const standing = new ProgressReports({
     heartbeatMs: () => 200,
     selfId: '2',
@@ -41,13 +41,13 @@ test('a new leader does not report entries that are not yet on its disk', async 
     isJoining: () => false,
     isOnline: () => true,
     bootOf: () => 1,
-    broadcast: (table) => told.push(table),
+    broadcast: (table) => reported.push(table),
     onReport: () => undefined,
     notes: () => undefined,
     status: () => undefined,
   })
   standing.report()
-  expect(told[0]?.rows.map((row) => [row.id, row.match])).toEqual([
+  expect(reported[0]?.rows.map((row) => [row.id, row.match])).toEqual([
     ['1', match],
     ['2', held],
     ['3', match],

@@ -111,9 +111,9 @@ testIf(existsSync(joplin), `there is no ${joplin}`)(
       }),
     )
     const bench = await ImportBench.open()
-    const { refused, files: told } = await bench.import(files, 'md_frontmatter')
+    const { refused, files: fileReport } = await bench.import(files, 'md_frontmatter')
     expect(refused.map(({ path }) => path)).toEqual(['Garden/HTML note.html'])
-    expect(told.attached.length).toBeGreaterThan(0)
+    expect(fileReport.attached.length).toBeGreaterThan(0)
     const { 'Garden/HTML note.html': _page, ...rest } = files
     expect(await unpacked(bench.zip())).toEqual(hashed(rest))
   },

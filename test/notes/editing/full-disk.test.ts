@@ -27,18 +27,18 @@ async function stateOf(device: Device, id: string): Promise<string> {
 
 test('an edit rejected by a full disk is not shown as saved, in the list either, until it is written', async () => {
   const { disk, device, id } = await withNote()
-  const told: string[] = []
+  const reported: string[] = []
   device.subscribe((event) => {
     if (event.name !== 'notes') return
-    for (const note of event.event.changed) told.push(note.durability.state)
+    for (const note of event.event.changed) reported.push(note.durability.state)
   })
   disk.capacity = 0
   await device.notes.putText(id, { body: 'before and after', baseRev: null }, { ms: 0 })
   expect(await stateOf(device, id)).toBe('unsaved')
-  await until('the list is told', () => told.at(-1) === 'unsaved')
+  await until('the list is told', () => reported.at(-1) === 'unsaved')
   disk.capacity = Number.POSITIVE_INFINITY
   await until('it is saved', async () => (await stateOf(device, id)) === 'saved')
-  await until('the list is told', () => told.at(-1) === 'saved')
+  await until('the list is told', () => reported.at(-1) === 'saved')
 })
 
 test('the disk-full state lasts while the outbox has space and the log has none', async () => {

@@ -83,18 +83,18 @@ test('a write that reuses a sequence number of an earlier incarnation resolves o
   const desk = await Desk.open('1', new LyingDisk(), sure)
   desk.clock.advance(1_000)
   desk.isLed = false
-  let told: unknown = null
+  let reported: unknown = null
   const writing = desk.writes.putText(id, { body: 'zero one', baseRev: null }, { ms: 60_000 })
   void writing.then((written) => {
-    told = written
+    reported = written
   })
   await turns()
   await desk.learn(log)
-  expect(told).toBe(null)
+  expect(reported).toBe(null)
   desk.isLed = true
   desk.proposer.led(true)
   await turns()
   await desk.commit(log)
-  expect(told).toMatchObject({ ok: true, value: { state: 'applied', rev: 3 } })
+  expect(reported).toMatchObject({ ok: true, value: { state: 'applied', rev: 3 } })
   expect(desk.machine.state.notes.get(id)?.body).toBe('zero one two')
 })

@@ -8,14 +8,14 @@ const note = 'a'.repeat(32)
 /** A clock and an index in the test's hands. */
 function scene() {
   const byIndex = new NotesByIndex()
-  const told: string[] = []
+  const reported: string[] = []
   const now = { at: 5_000, index: 0, pending: [] as OpenNote[] }
   const debounced = new DebouncedStatus({
     clock: { now: () => now.at } as never,
     byIndex,
     applied: () => now.index,
     pending: () => now.pending,
-    notes: (ids) => told.push(...ids),
+    notes: (ids) => reported.push(...ids),
     status: () => undefined,
   })
   const pass = (ms: number): void => {
@@ -24,7 +24,7 @@ function scene() {
       debounced.tick()
     }
   }
-  return { steady: debounced, byIndex, told, now, pass }
+  return { steady: debounced, byIndex, reported, now, pass }
 }
 
 const pending = (since: number) =>
@@ -34,7 +34,7 @@ const pending = (since: number) =>
   }) as unknown as OpenNote
 
 test('the debounced index is unlimited for the first second, then lags by a second', () => {
-  const { steady, byIndex, told, now, pass } = scene()
+  const { steady, byIndex, reported, now, pass } = scene()
   now.index = 7
   steady.tick()
   expect(steady.index).toBe(Number.POSITIVE_INFINITY)
@@ -44,10 +44,10 @@ test('the debounced index is unlimited for the first second, then lags by a seco
   byIndex.touch(note, 8)
   pass(debounceMs - 100)
   expect(steady.index).toBe(7)
-  expect(told).toEqual([])
+  expect(reported).toEqual([])
   pass(200)
   expect(steady.index).toBe(8)
-  expect(told).toEqual([note])
+  expect(reported).toEqual([note])
 })
 
 test('during typing the index lags by a second and keeps advancing', () => {
@@ -62,12 +62,12 @@ test('during typing the index lags by a second and keeps advancing', () => {
 })
 
 test('an edit pending for a second is reported as waiting, once', () => {
-  const { steady, told, now, pass } = scene()
+  const { steady, reported, now, pass } = scene()
   steady.tick()
   now.pending = [pending(now.at)]
   pass(debounceMs - 100)
   expect(steady.waiting).toBe(0)
   pass(2 * debounceMs)
   expect(steady.waiting).toBe(1)
-  expect(told).toEqual([note])
+  expect(reported).toEqual([note])
 })

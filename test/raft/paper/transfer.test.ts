@@ -31,8 +31,8 @@ test('(thesis §3.10, step 2) the target gets all of the log first, and campaign
   leader.node.transferLeader(2n)
   const sent = leader.work()
   expect(sent.map(({ type }) => type)).not.toContain('MsgTimeoutNow')
-  const told = leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
-  expect(told.map(({ type }) => type)).toContain('MsgTimeoutNow')
+  const messages = leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
+  expect(messages.map(({ type }) => type)).toContain('MsgTimeoutNow')
 })
 
 test('(thesis §3.10, step 3) the target campaigns at once, without waiting for its timeout', () => {

@@ -7,9 +7,9 @@ test('a derived map changes identity only when an entry changes', () => {
     source,
     (state) => new Map(state.names.map((name, at) => [`${at}`, name])),
   )
-  let told = 0
+  let notifications = 0
   names.subscribe(() => {
-    told++
+    notifications++
   })
   const before = names.get()
   source.merge({ edits: 1 })
@@ -18,5 +18,5 @@ test('a derived map changes identity only when an entry changes', () => {
   expect(names.get().get('1')).toBe('Studio')
   source.merge({ names: ['Laptop'] })
   expect([...names.get()]).toEqual([['0', 'Laptop']])
-  expect(told).toBe(2)
+  expect(notifications).toBe(2)
 })

@@ -12,7 +12,7 @@ export function committedIsDurable(
   accuse: Accuse,
   members: () => ReadonlyMap<number, Witnessed>,
 ): Checker {
-  const told = new Map<number, ReportedState>()
+  const reported = new Map<number, ReportedState>()
 
   function isHeld(confState: ConfState, commit: number, term: number): boolean {
     return [confState.voters, confState.votersOutgoing].every((half) => {
@@ -25,10 +25,10 @@ export function committedIsDurable(
     ready(member, { hardState }) {
       if (hardState === null) return
       const { id, term, isLeader } = member
-      const before = told.get(id)
+      const before = reported.get(id)
       const { commit } = hardState
       const confState = member.confState()
-      told.set(id, { term, commit, confState })
+      reported.set(id, { term, commit, confState })
       if (!isLeader || (before?.term === term && before.commit >= commit)) return
       const entryTerm = member.believed.termAt(commit)
       // A leader commits by counting only what is of its own term (paper §5.4.2): a new one repeats an old commit index.

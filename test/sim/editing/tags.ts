@@ -51,11 +51,11 @@ export class Tags {
 
   /** How many are missing, and how many are there although they were taken away. */
   count(tagsOf: (noteId: string) => readonly string[]): { lost: number; duplicated: number } {
-    const told = this.#tags.filter((tag) => !tag.isForgiven)
+    const tags = this.#tags.filter((tag) => !tag.isForgiven)
     const isThere = (tag: Tag) => tagsOf(tag.noteId).includes(tag.name)
     return {
-      lost: told.filter((tag) => tag.isAdded && !isThere(tag)).length,
-      duplicated: told.filter((tag) => !tag.isAdded && isThere(tag)).length,
+      lost: tags.filter((tag) => tag.isAdded && !isThere(tag)).length,
+      duplicated: tags.filter((tag) => !tag.isAdded && isThere(tag)).length,
     }
   }
 }

@@ -75,11 +75,11 @@ export class Wires {
   }
 
   /** A process is no more. The others are told by its system, unless that went with it. */
-  died(incarnation: Incarnation, isTold: boolean): void {
+  died(incarnation: Incarnation, isNotified: boolean): void {
     for (const end of [...this.#ends]) {
       if (end.incarnation !== incarnation) continue
       this.#ends.delete(end)
-      if (isTold) this.carry(end, 'reset', () => end.other.destroy())
+      if (isNotified) this.carry(end, 'reset', () => end.other.destroy())
     }
   }
 

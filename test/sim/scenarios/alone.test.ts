@@ -18,7 +18,7 @@ test('a device killed at any moment and started alone shows every edit that was 
     const member = world.dice.pick(world.all)
     await leaderOf(world)
     const word = writeAt(world, member, 20_000)
-    expect(await world.until(() => word?.told === 'applied', 20_000)).toBe(true)
+    expect(await world.until(() => word?.acknowledgement === 'applied', 20_000)).toBe(true)
     await world.run(17 * (round % 12))
     isolate(world, member)
     world.crash(member, 1)

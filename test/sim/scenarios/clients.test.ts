@@ -27,7 +27,7 @@ test('43 (atomix#466): a device whose leader changes under every write comes thr
     world.network.censor = (message) => message
     await world.run(20)
   }
-  const isDone = (): boolean => words.every((word) => word?.told === 'applied')
+  const isDone = (): boolean => words.every((word) => word?.acknowledgement === 'applied')
   expect(await world.until(isDone, 1_000)).toBe(true)
   await endWell(world)
 })
@@ -40,7 +40,7 @@ test('43 (raft-rs#115): a write accepted by a deposed leader is kept and committ
   const next = await leaderOf(world, [old.id])
   await writeThrough(world, next)
   await world.run(1_000)
-  expect(words.map((word) => word?.told)).toEqual(['saved', 'saved', 'saved'])
+  expect(words.map((word) => word?.acknowledgement)).toEqual(['saved', 'saved', 'saved'])
   world.network.healAll()
   const at = world.process(old.id)
   expect(await world.until(() => at.proposer.sizes.commands === 0, 10_000)).toBe(true)
@@ -54,7 +54,7 @@ test('41 (etcd#9067): without a leader a write is saved at once, and committed w
   await world.until(() => !leader.isLeader, 10_000)
   const requestedAt = world.schedule.now
   const word = writeAt(world, leader, 0)
-  expect(await world.until(() => word?.told === 'saved', 1_000)).toBe(true)
+  expect(await world.until(() => word?.acknowledgement === 'saved', 1_000)).toBe(true)
   expect((world.schedule.now - requestedAt) / 1_000).toBeLessThan(300)
   world.crash(leader, 100)
   await endWell(world)
@@ -103,7 +103,7 @@ test('42 (fluree#1716): a device that was restored from a snapshot knows which o
     world.network.healAll()
     const isRestored = (): boolean => writer.durable.snapshot > snapshot
     expect(await world.until(isRestored, 10_000)).toBe(true)
-    expect(await world.until(() => word?.told === 'applied', 1_000)).toBe(true)
+    expect(await world.until(() => word?.acknowledgement === 'applied', 1_000)).toBe(true)
   }
   await endWell(world)
 })

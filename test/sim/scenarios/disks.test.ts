@@ -13,7 +13,7 @@ test('26 (etcd#14370): alone, nothing is acknowledged before the log is on disk'
   const word = writeAt(world, only, 3_000)
   expect(only.process?.replica.propose(new Uint8Array([1])).ok).toBe(true)
   await world.run(5_000)
-  expect(word?.told).toBe('nothing')
+  expect(word?.acknowledgement).toBe('nothing')
   expect(only.status()?.hardState.commit).toBe(commit)
   world.crash(only, 1)
   await endWell(world)
@@ -136,7 +136,7 @@ test('41, 42 (etcd#3587, cockroach#10602): a command in flight when the leader d
     await world.run(30)
     world.crash(leader, 700)
     world.network.censor = (message) => message
-    expect(await world.until(() => word?.told === 'applied', 30_000)).toBe(true)
+    expect(await world.until(() => word?.acknowledgement === 'applied', 30_000)).toBe(true)
   }
   await endWell(world)
 })

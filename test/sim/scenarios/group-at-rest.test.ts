@@ -55,7 +55,7 @@ test('a frozen leader of an idle group is replaced within one election once some
   const word = writeAt(world, follower, 5_000)
   await world.run(50)
   expect(idle(world)).toEqual([leader])
-  expect(await world.until(() => word?.told === 'applied', 2_200)).toBe(true)
+  expect(await world.until(() => word?.acknowledgement === 'applied', 2_200)).toBe(true)
   await endWell(world)
 })
 
@@ -110,5 +110,5 @@ test('an acknowledgement that was lost is given again', async () => {
   const word = writeAt(world, leader, 5_000)
   await world.run(100)
   world.network.censor = (message) => message
-  expect(await world.until(() => word?.told === 'applied', 500)).toBe(true)
+  expect(await world.until(() => word?.acknowledgement === 'applied', 500)).toBe(true)
 })

@@ -35,7 +35,7 @@ export async function leaderOf(world: World, without: readonly number[] = []): P
 export async function writeThrough(world: World, member: Member, ms = 20_000): Promise<void> {
   const word = writeAt(world, member, ms)
   expect(word, `member ${member.id} takes a word`).not.toBe(null)
-  const done = await world.until(() => word?.told === 'applied', ms)
+  const done = await world.until(() => word?.acknowledgement === 'applied', ms)
   expect(done, `the word of ${member.id} is applied; ${world.violations}`).toBe(true)
 }
 

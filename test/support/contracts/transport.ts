@@ -58,13 +58,13 @@ export function transportContract(name: string, connected: () => Promise<Transpo
     const group = await connected()
     const bytes = Uint8Array.from({ length: 700_001 }, (_, at) => at & 255)
     const source = reader(bytes)
-    const told: boolean[] = []
+    const reported: boolean[] = []
     group.transport('1').sendSnapshot(snapshotMessage('1', '2'), source.reader, (arrived) => {
-      told.push(arrived)
+      reported.push(arrived)
     })
-    expect(told).toEqual([])
-    await group.settled(() => told.length > 0 && group.snapshots('2').length > 0)
-    expect(told).toEqual([true])
+    expect(reported).toEqual([])
+    await group.settled(() => reported.length > 0 && group.snapshots('2').length > 0)
+    expect(reported).toEqual([true])
     expect(Buffer.compare(group.snapshots('2')[0] ?? new Uint8Array(0), bytes)).toBe(0)
     expect(source.closed()).toBe(1)
     expect(group.snapshots('3')).toEqual([])
@@ -74,13 +74,13 @@ export function transportContract(name: string, connected: () => Promise<Transpo
     const group = await connected()
     await group.isolate('2')
     const source = reader(new Uint8Array(10))
-    const told: boolean[] = []
+    const reported: boolean[] = []
     group.transport('1').sendSnapshot(snapshotMessage('1', '2'), source.reader, (arrived) => {
-      told.push(arrived)
+      reported.push(arrived)
     })
-    expect(told).toEqual([])
-    await group.settled(() => told.length > 0)
-    expect(told).toEqual([false])
+    expect(reported).toEqual([])
+    await group.settled(() => reported.length > 0)
+    expect(reported).toEqual([false])
     expect(source.closed()).toBe(1)
   })
 }

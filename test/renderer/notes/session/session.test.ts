@@ -127,13 +127,13 @@ test('a foreign change moves the cursor with its text', async () => {
 test('remote writers are reported periodically, not on each keystroke', async () => {
   const authority = new Authority('')
   const view = await openView(authority)
-  let told = 0
+  let notifications = 0
   view.session.status.subscribe(() => {
-    told++
+    notifications++
   })
   for (const letter of 'abc') authority.elsewhere(0, 0, letter)
   expect(view.text).toBe('cba')
-  expect(told).toBe(1)
+  expect(notifications).toBe(1)
 })
 
 test('a remote change waits for the end of a composition, and is then applied', async () => {
