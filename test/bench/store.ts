@@ -86,14 +86,14 @@ async function applying(notes: number) {
     if (!encoded.ok) throw new Error(encoded.error.kind)
     return { type: 'EntryNormal', term: 1, index: ++index, data: encoded.value[0] }
   }
-  const said = (number: number) => ({
+  const headerOf = (number: number) => ({
     noteId: noteId(number),
     client,
     at: '2026-01-01T00:00:00.000Z',
   })
   const content = { title: null, body, tags: [], fields: {}, origin: null }
   for (let n = 0; n < notes; n++) {
-    await machine.apply([entry({ kind: 'note.create', seq: 1, ...said(n), ...content })])
+    await machine.apply([entry({ kind: 'note.create', seq: 1, ...headerOf(n), ...content })])
   }
   const revs = Array.from({ length: notes }, () => 1)
   let next = 0
@@ -104,7 +104,13 @@ async function applying(notes: number) {
     revs[n] = base + 1
     // One letter more at the end, and one less: the text stays as long as it is.
     const changes = base % 2 === 1 ? [body.length, [0, 'x']] : [body.length, [1]]
-    return entry({ kind: 'note.change', seq: base + 1, base, changes, ...said(n) } as NoteCommand)
+    return entry({
+      kind: 'note.change',
+      seq: base + 1,
+      base,
+      changes,
+      ...headerOf(n),
+    } as NoteCommand)
   }
   const edits = async (count: number): Promise<number> => {
     const entries = Array.from({ length: count }, edit)

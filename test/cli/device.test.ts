@@ -51,7 +51,7 @@ async function served(name: string): Promise<Served> {
 
 async function run(dir: string, ...args: string[]) {
   const result = await quire(['device', '--data-dir', dir, ...args])
-  return { ...result, said: result.lines }
+  return { ...result, output: result.lines }
 }
 
 test('two devices from the command line: code, add, status, rename, lead, outbox, leave, erase', async () => {
@@ -70,25 +70,25 @@ test('two devices from the command line: code, add, status, rename, lead, outbox
     return (await b.device.status()).members.every(({ holds }) => holds === 1)
   })
   const status = await run(b.dir, 'status')
-  expect(status.said).toHaveLength(3)
+  expect(status.output).toHaveLength(3)
   expect(status.text).toMatch(/^A \(\d+\): online, voter, .*1 note$/m)
   expect(status.text).toMatch(/^B \(\d+\): .*this device/m)
   expect((await run(a.dir, 'rename', 'B', 'Study')).code).toBe(exitCodes.done)
   await until('it is called so', async () => (await b.device.status()).device.name === 'Study')
-  expect((await run(a.dir, 'lead', 'Study')).said).toEqual(['Done.'])
+  expect((await run(a.dir, 'lead', 'Study')).output).toEqual(['Done.'])
   expect((await a.device.status()).cluster.leaderId).toBe(b.device.id)
-  expect((await run(a.dir, 'vote', 'Study')).said).toEqual(['Done.'])
+  expect((await run(a.dir, 'vote', 'Study')).output).toEqual(['Done.'])
   expect((await run(a.dir, 'voters', '4')).code).toBe(exitCodes.usage)
-  expect((await run(a.dir, 'voters', '5')).said).toEqual(['Done.'])
+  expect((await run(a.dir, 'voters', '5')).output).toEqual(['Done.'])
   await until('both know it', async () => (await b.device.status()).voting.most === 5)
-  expect((await run(b.dir, 'voters', 'all')).said).toEqual(['Done.'])
-  expect((await run(a.dir, 'outbox')).said).toEqual(['All edits have synced.'])
+  expect((await run(b.dir, 'voters', 'all')).output).toEqual(['Done.'])
+  expect((await run(a.dir, 'outbox')).output).toEqual(['All edits have synced.'])
   expect((await run(a.dir, 'nearby')).code).toBe(exitCodes.done)
   expect((await run(a.dir, 'doctor')).text).toMatch(/^\[(ok|warning|error)\] /)
   expect((await run(a.dir, 'remove', 'nobody')).text).toContain('There is no device “nobody”')
 
   expect((await run(b.dir, 'erase')).code).toBe(exitCodes.failed)
-  expect((await run(b.dir, 'leave')).said).toEqual(['Done.'])
+  expect((await run(b.dir, 'leave')).output).toEqual(['Done.'])
   const result = await run(b.dir, 'erase')
   expect(result.code).toBe(exitCodes.failed)
   expect(result.text).toContain('--confirm "Study"')
@@ -98,15 +98,15 @@ test('two devices from the command line: code, add, status, rename, lead, outbox
 
 test('a waiting device prints its code, the device adding it, and when it has joined', async () => {
   const [a, b] = [await served('A'), await served('B')]
-  const said: string[] = []
+  const printed: string[] = []
   const args = ['device', '--data-dir', b.dir, 'code', '--wait']
-  const waiting = quire(args, { onOutput: (text) => said.push(text.trimEnd()) })
-  const shown = await until('a code', () => /^Code (\d{6}), address (\S+),/.exec(said[0] ?? ''))
+  const waiting = quire(args, { onOutput: (text) => printed.push(text.trimEnd()) })
+  const shown = await until('a code', () => /^Code (\d{6}), address (\S+),/.exec(printed[0] ?? ''))
   const [, code = '', address = ''] = shown
   const added = await run(a.dir, 'add', '--address', address, '--code', code)
   expect(added.code).toBe(exitCodes.done)
   expect((await waiting).code).toBe(exitCodes.done)
-  expect(said.at(-1)).toBe('This device is now in a group with A.')
+  expect(printed.at(-1)).toBe('This device is now in a group with A.')
 })
 
 test('waiting ends when the unused pairing code is withdrawn', async () => {
@@ -142,7 +142,7 @@ test('recover works on a running device and on a stopped one; anything else need
   expect((await run(a.dir, 'recover', '--confirm', 'x')).code).toBe(exitCodes.failed)
   const recovered = await run(a.dir, 'recover', '--confirm', 'A')
   expect(recovered.code).toBe(exitCodes.done)
-  expect(recovered.said[1]).toContain(join(a.dir, 'old'))
+  expect(recovered.output[1]).toContain(join(a.dir, 'old'))
 
   expect((await run(b.dir, 'status')).code).toBe(exitCodes.notRunning)
   expect((await run(b.dir, 'recover')).text).toContain('--confirm "B"')

@@ -39,9 +39,9 @@ async function closed(): Promise<string> {
   return path
 }
 
-async function doctor(...args: string[]): Promise<{ status: number; said: string }> {
+async function doctor(...args: string[]): Promise<{ status: number; output: string }> {
   const { code, text } = await quire(['doctor', ...args])
-  return { status: code, said: text.trimEnd() }
+  return { status: code, output: text.trimEnd() }
 }
 
 test('doctor prints its findings and exits with the matching code', async () => {
@@ -62,8 +62,8 @@ function contentOf(path: string): Map<string, Buffer> {
 }
 
 test('doctor exits with 0 for a cleanly closed directory', async () => {
-  const { status, said } = await doctor('--data-dir', await closed())
-  expect(said).toContain('No problems found')
+  const { status, output } = await doctor('--data-dir', await closed())
+  expect(output).toContain('No problems found')
   expect(status).toBe(0)
 })
 
@@ -71,10 +71,10 @@ test('doctor finds a torn tail repairable, and repairs it: 1, then 0', async () 
   const path = await closed()
   appendFileSync(join(path, segment), 'half a rec')
   const found = await doctor('--data-dir', path)
-  expect(found.said).toContain('never finished')
+  expect(found.output).toContain('never finished')
   expect(found.status).toBe(1)
   const repaired = await doctor('--data-dir', path, '--repair')
-  expect(repaired.said).toContain('Repaired')
+  expect(repaired.output).toContain('Repaired')
   expect(repaired.status).toBe(1)
   expect((await doctor('--data-dir', path)).status).toBe(0)
 })
@@ -84,9 +84,9 @@ test('doctor names damage by file, offset and entry index: 2, and repairs nothin
   const bytes = readFileSync(join(path, segment))
   bytes[250] = (bytes[250] ?? 0) ^ 2
   writeFileSync(join(path, segment), bytes)
-  const { status, said } = await doctor('--data-dir', path, '--repair')
-  expect(said).toMatch(new RegExp(`Damaged: ${segment}, offset \\d+, entry index \\d+`))
-  expect(said).toContain('What to do')
+  const { status, output } = await doctor('--data-dir', path, '--repair')
+  expect(output).toMatch(new RegExp(`Damaged: ${segment}, offset \\d+, entry index \\d+`))
+  expect(output).toContain('What to do')
   expect(status).toBe(2)
   expect(readFileSync(join(path, segment))).toEqual(bytes)
 })
@@ -109,10 +109,10 @@ test('doctor --repair changes nothing that it cannot prove to be torn, and exits
   for (const length of [whole.length - 3, 150]) {
     writeFileSync(join(path, segment), whole.subarray(0, length))
     const before = contentOf(path)
-    const { status, said } = await doctor('--data-dir', path, '--repair')
+    const { status, output } = await doctor('--data-dir', path, '--repair')
     expect(status).toBe(2)
-    expect(said).toContain('as a new device')
-    expect(said).toContain('--export')
+    expect(output).toContain('as a new device')
+    expect(output).toContain('--export')
     expect(contentOf(path)).toEqual(before)
   }
 })
@@ -121,13 +121,13 @@ test('doctor reports damage outside the log, and what the next start will do', a
   const path = await closed()
   writeFileSync(join(path, 'settings.json'), '{')
   const damaged = await doctor('--data-dir', path)
-  expect(damaged.said).toContain('Damaged: settings.json')
+  expect(damaged.output).toContain('Damaged: settings.json')
   expect(damaged.status).toBe(2)
   writeFileSync(join(path, 'settings.json'), '{"version":1,"name":"Desk"}')
   writeFileSync(join(path, 'import-1.zip'), 'half a zip')
   const littered = await doctor('--data-dir', path, '--repair')
-  expect(littered.said).toContain('Repairable: import-1.zip')
-  expect(littered.said).toContain('The next start repairs it')
+  expect(littered.output).toContain('Repairable: import-1.zip')
+  expect(littered.output).toContain('The next start repairs it')
   expect(littered.status).toBe(1)
 })
 
@@ -136,8 +136,8 @@ test('doctor --repair creates no log during an interrupted membership switch', a
   rmSync(join(path, 'wal'), { recursive: true })
   writeFileSync(join(path, 'switch.json'), '{"version":1}')
   const before = contentOf(path)
-  const { status, said } = await doctor('--data-dir', path, '--repair')
-  expect(said).toContain('Start Quire to finish switching')
+  const { status, output } = await doctor('--data-dir', path, '--repair')
+  expect(output).toContain('Start Quire to finish switching')
   expect(status).toBe(1)
   expect(contentOf(path)).toEqual(before)
 })
@@ -145,13 +145,13 @@ test('doctor --repair creates no log during an interrupted membership switch', a
 test('doctor exports the readable notes to a zip and overwrites no file', async () => {
   const path = await closed()
   const zip = join(root, `${made}.zip`)
-  const { status, said } = await doctor('--data-dir', path, '--export', zip)
-  expect(said).toContain(`Exported 0 notes to ${zip}`)
+  const { status, output } = await doctor('--data-dir', path, '--export', zip)
+  expect(output).toContain(`Exported 0 notes to ${zip}`)
   expect(status).toBe(0)
   const written = readFileSync(zip)
   expect(written.toString('latin1', 0, 2)).toBe('PK')
   const again = await doctor('--data-dir', path, '--export', zip)
-  expect(again.said).toContain('Couldn’t finish')
+  expect(again.output).toContain('Couldn’t finish')
   expect(again.status).toBe(3)
   expect(readFileSync(zip)).toEqual(written)
 })
@@ -159,14 +159,14 @@ test('doctor exports the readable notes to a zip and overwrites no file', async 
 test('doctor exits with 3 for a directory that is in use or missing', async () => {
   const path = await closed()
   const locked = await lockDirectory(path)
-  const { status, said } = await doctor('--data-dir', path)
-  expect(said).toContain(`process ${process.pid}`)
+  const { status, output } = await doctor('--data-dir', path)
+  expect(output).toContain(`process ${process.pid}`)
   expect(status).toBe(3)
   if (locked.ok) await locked.value.release()
   expect((await doctor('--data-dir', join(root, 'nowhere'))).status).toBe(3)
   expect(await doctor('--data-dir', join(path, segment))).toMatchObject({
     status: 3,
-    said: `There is no directory ${join(path, segment)}.`,
+    output: `There is no directory ${join(path, segment)}.`,
   })
   for (const args of [
     ['--data-dir'],
@@ -175,7 +175,7 @@ test('doctor exits with 3 for a directory that is in use or missing', async () =
     ['stray'],
   ]) {
     const result = await doctor(...args)
-    expect(result.said).toMatch(/--data-dir|--help/)
+    expect(result.output).toMatch(/--data-dir|--help/)
     expect(result.status).toBe(3)
   }
 })

@@ -21,32 +21,32 @@ test('a device announces its format version until the log has it, and again afte
   const state = newState()
   const added = { added: ['7'], removed: [], kept: [] }
   state.members = applyMemberChange(new Map(), added, context, 1)
-  const said: Uint8Array[] = []
+  const proposed: Uint8Array[] = []
   let isLed = false
   const notice = new FormatNotice({
     selfId: '7',
     clock,
     selfEntry: () => state.members.get('7'),
     isLed: () => isLed,
-    propose: (entry) => said.push(entry),
+    propose: (entry) => proposed.push(entry),
   })
   notice.tick()
-  expect(said).toEqual([])
+  expect(proposed).toEqual([])
   isLed = true
   notice.tick()
   clock.advance(formatRetryMs - 1)
   notice.tick()
-  expect(said).toHaveLength(1)
+  expect(proposed).toHaveLength(1)
   clock.advance(1)
   notice.tick()
-  expect(said).toHaveLength(2)
-  const [entry] = said
+  expect(proposed).toHaveLength(2)
+  const [entry] = proposed
   if (entry === undefined) throw new Error('it was said')
   for (const index of [2, 3]) applyEntry(state, entry, { index, term: 1 })
   expect(state.members.get('7')?.reads).toBe(commandVersion)
   clock.advance(formatRetryMs)
   notice.tick()
-  expect(said).toHaveLength(2)
+  expect(proposed).toHaveLength(2)
 })
 
 test('an invalid format announcement is rejected on every device alike', () => {

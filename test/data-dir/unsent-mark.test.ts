@@ -28,11 +28,11 @@ beforeEach(async () => {
 })
 afterAll(() => house.close())
 
-async function examined(): Promise<{ verdict: string; said: string }> {
+async function examined(): Promise<{ verdict: string; output: string }> {
   const disk = new NodeDisk(dir)
   const { verdict, findings } = await checkUp(disk)
   await disk.close()
-  return { verdict, said: findings.map(({ message }) => message).join(' ') }
+  return { verdict, output: findings.map(({ message }) => message).join(' ') }
 }
 
 test('pending edits that survive restarts are never reported as lost', async () => {
@@ -56,9 +56,9 @@ test('a dismissed loss notice is not shown again', async () => {
 
 test('a deleted outbox is reported by the check and by the next start only', async () => {
   rmSync(join(dir, 'outbox'), { recursive: true })
-  const { verdict, said } = await examined()
+  const { verdict, output } = await examined()
   expect(verdict).toBe('damaged')
-  expect(said).toContain('3 unsynced edits on this device can no longer be read.')
+  expect(output).toContain('3 unsynced edits on this device can no longer be read.')
   const a = await house.start('A', dir)
   expect((await a.status()).loss).toContain('3 unsynced edits')
   await house.stop(a)
@@ -72,10 +72,10 @@ test('an outbox truncated after a clean stop is not mistaken for a crash', async
   const [name = ''] = readdirSync(join(dir, 'outbox'))
   const file = join(dir, 'outbox', name)
   writeFileSync(file, readFileSync(file).subarray(0, -3))
-  const { verdict, said } = await examined()
+  const { verdict, output } = await examined()
   expect(verdict).toBe('damaged')
-  expect(said).toContain('1 unsynced edit on this device can no longer be read.')
-  expect(said).not.toContain('never reported as saved')
+  expect(output).toContain('1 unsynced edit on this device can no longer be read.')
+  expect(output).not.toContain('never reported as saved')
 })
 
 test('a corrupt outbox is kept under another name, and the loss is reported', async () => {

@@ -114,15 +114,15 @@ test('two people typing at the same position both keep their text', async () => 
     pageOf(desktop).keyboard.type(' [from the desktop]', { delay: 15 }),
   ])
   // No cursor is in the heading, so its mark is hidden.
-  const said = () => Promise.all([laptop, desktop, nas].map((each) => linesOn(pageOf(each))))
+  const linesOnAll = () => Promise.all([laptop, desktop, nas].map((each) => linesOn(pageOf(each))))
   await expect
     .poll(async () => {
-      const all = await said()
+      const all = await linesOnAll()
       return new Set(all).size === 1 && all[0]?.length
     })
     .toBe('Shopping\n\nmilk and eggs [from the laptop] [from the desktop]'.length)
   const letters = (value: string) => [...value].sort().join('')
-  const [shown] = await said()
+  const [shown] = await linesOnAll()
   expect(letters(shown ?? '')).toBe(
     letters('Shopping\n\nmilk and eggs [from the laptop] [from the desktop]'),
   )

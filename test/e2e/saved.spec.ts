@@ -62,17 +62,17 @@ async function reloadAndConfirm(page: Page, meanwhile: () => void = () => {}): P
 }
 
 /** Types for fifteen seconds; answers what the sentence and the badge said anew meanwhile. */
-async function saidWhileTyping(page: Page): Promise<{ sentence: string[]; badge: string[] }> {
+async function labelsWhileTyping(page: Page): Promise<{ sentence: string[]; badge: string[] }> {
   const watching = await page.evaluateHandle(() => {
     const watch = (selector: string): string[] => {
-      const said: string[] = []
+      const labels: string[] = []
       const place = document.querySelector(selector) as Element
-      new MutationObserver(() => said.push(place.textContent ?? '')).observe(place, {
+      new MutationObserver(() => labels.push(place.textContent ?? '')).observe(place, {
         childList: true,
         characterData: true,
         subtree: true,
       })
-      return said
+      return labels
     }
     return { sentence: watch('.group-sentence'), badge: watch('.note-actions [role=status]') }
   })
@@ -89,9 +89,9 @@ test('fifteen seconds of typing on healthy devices: the sentence changes at most
   await expect(badge(page)).toHaveText('On all 3 devices')
   // Where others work this machine hard its disks are late, and to say so is right: then it is no test of healthy ones.
   await expect(async () => {
-    const said = await saidWhileTyping(page)
-    expect(said.sentence.length, said.sentence.join(' | ')).toBeLessThanOrEqual(2)
-    expect(said.badge.length, said.badge.join(' | ')).toBeLessThanOrEqual(2)
+    const labels = await labelsWhileTyping(page)
+    expect(labels.sentence.length, labels.sentence.join(' | ')).toBeLessThanOrEqual(2)
+    expect(labels.badge.length, labels.badge.join(' | ')).toBeLessThanOrEqual(2)
   }).toPass({ timeout: 100_000 })
 })
 
@@ -120,7 +120,7 @@ test('the sidebar and the badge drop “Not saved yet” together', async ({ pag
     const read = (selector: string) => document.querySelector(selector)?.textContent ?? ''
     const look = (): void => {
       const both = [read('.group-sentence'), read('.note-actions [role=status]')]
-      const unsaved = both.filter((said) => said.includes('Not saved yet'))
+      const unsaved = both.filter((labels) => labels.includes('Not saved yet'))
       if (unsaved.length === 1) disagreements.push(both.join(' | '))
       requestAnimationFrame(look)
     }

@@ -40,8 +40,9 @@ async function byAddress(member: Machine, joiner: Machine, table: Table): Promis
     for (const { at } of [member, joiner]) lan.block(at, multicastIn)
     const { code, address } = await showCode(joiner)
     const wrong = code === '000000' ? '111111' : '000000'
-    const said = await member.device.call('POST', '/v1/devices', { address, code: wrong })
-    if (said.status !== 403) throw new Error(`a wrong code was answered with ${said.status}`)
+    const response = await member.device.call('POST', '/v1/devices', { address, code: wrong })
+    if (response.status !== 403)
+      throw new Error(`a wrong code was answered with ${response.status}`)
     const pairedMs = await timed(() => admit(member, joiner, { address, code }))
     for (const { at } of [member, joiner]) lan.block(at)
     if (pairedMs > pairedMsMax) throw new Error(`paired only after ${pairedMs} ms`)

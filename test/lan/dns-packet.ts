@@ -40,14 +40,14 @@ export function serviceOf(
   const host = `${instance}.local`
   const { ttl } = at
   const where = Uint8Array.from([0, 0, 0, 0, ...two(at.port), ...labels(host)])
-  const said = ['v=1', `c=${cluster}`, 's=waiting', 'n=Forged'].flatMap((text) => [
+  const txt = ['v=1', `c=${cluster}`, 's=waiting', 'n=Forged'].flatMap((text) => [
     text.length,
     ...new TextEncoder().encode(text),
   ])
   return [
     pointer(instance, ttl),
     { name, type: types.srv, ttl, data: where },
-    { name, type: types.txt, ttl, data: Uint8Array.from(said) },
+    { name, type: types.txt, ttl, data: Uint8Array.from(txt) },
     { name: host, type: types.a, ttl, data: Uint8Array.from(at.address.split('.').map(Number)) },
   ]
 }

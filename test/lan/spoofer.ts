@@ -28,7 +28,7 @@ await new Promise<void>((settle) => socket.bind(port, '0.0.0.0', settle))
 socket.addMembership(group, address)
 socket.setMulticastInterface(address)
 
-const say = (packet: Uint8Array) =>
+const send = (packet: Uint8Array) =>
   new Promise<void>((settle) => socket.send(packet, port, group, () => settle()))
 
 function madeUp(at: number): string {
@@ -37,8 +37,8 @@ function madeUp(at: number): string {
 
 async function slander(): Promise<void> {
   for (const name of received) {
-    await say(encodeAnswers([pointer(name, 0)]))
-    await say(encodeAnswers(serviceOf(name, { address, port: 6666, ttl: 120 })))
+    await send(encodeAnswers([pointer(name, 0)]))
+    await send(encodeAnswers(serviceOf(name, { address, port: 6666, ttl: 120 })))
   }
 }
 
@@ -49,7 +49,7 @@ for (let turn = 0; turn < 20; turn++) {
 for (let at = 0; at < forged; at += perPacket) {
   const names = Array.from({ length: perPacket }, (_, each) => madeUp(at + each))
   const answers = names.flatMap((name) => serviceOf(name, { address, port: 6666, ttl: 4500 }))
-  await say(encodeAnswers(answers))
+  await send(encodeAnswers(answers))
   if (at % 1_000 === 0) await wait(10)
 }
 process.stdout.write(`${JSON.stringify({ slandered: received.size, forged })}\n`)

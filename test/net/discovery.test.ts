@@ -321,10 +321,10 @@ test('the announcement holds only the given fields and fits in 256 bytes', () =>
     host: '127.0.0.1',
     port: 5,
   })
-  const said = sessions[0]?.advertised.at(-1)
-  expect(said?.instance).toMatch(/^[0-9a-f]{16}$/)
-  expect(Object.keys(said?.txt ?? {}).sort()).toEqual(['a', 'c', 'n', 's', 'v'])
-  const bytes = Object.entries(said?.txt ?? {}).reduce(
+  const advertised = sessions[0]?.advertised.at(-1)
+  expect(advertised?.instance).toMatch(/^[0-9a-f]{16}$/)
+  expect(Object.keys(advertised?.txt ?? {}).sort()).toEqual(['a', 'c', 'n', 's', 'v'])
+  const bytes = Object.entries(advertised?.txt ?? {}).reduce(
     (sum, [name, value]) => sum + 2 + name.length + Buffer.byteLength(value),
     0,
   )

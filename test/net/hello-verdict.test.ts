@@ -19,7 +19,7 @@ function key(pin: string): ChannelProof {
 const pinned = 'f'.repeat(64)
 
 function judge(
-  said: Parameters<typeof judgeHello>[0],
+  hello: Parameters<typeof judgeHello>[0],
   more: {
     proof?: ChannelProof
     incarnations?: Map<string, KnownIncarnation>
@@ -27,7 +27,7 @@ function judge(
   } = {},
 ) {
   const members = more.members ?? [member('1'), member('2')]
-  const verdict = judgeHello(said, more.proof ?? proven, {
+  const verdict = judgeHello(hello, more.proof ?? proven, {
     self,
     members,
     incarnations: more.incarnations ?? new Map(),

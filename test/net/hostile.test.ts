@@ -45,7 +45,7 @@ async function greeted(a: Device, options: object = {}): Promise<RawPeer> {
   return peer
 }
 
-function said(peer: RawPeer): string | undefined {
+function byeReason(peer: RawPeer): string | undefined {
   const bye = peer.received.find(
     (frame): frame is Extract<PeerFrame, { kind: 'bye' }> => frame.kind === 'bye',
   )
@@ -180,7 +180,7 @@ test('[N1] any frame before the hello closes the connection unread', async () =>
     peer.send(frame)
     peer.send({ kind: 'hello', hello: hello('2') })
     await until(() => peer.closed !== null)
-    expect(said(peer)).toBe('malformed')
+    expect(byeReason(peer)).toBe('malformed')
   }
   expect(a.received.messages).toEqual([])
   expect(a.received.hellos).toEqual([])
@@ -218,7 +218,7 @@ test('[24] [N2] a member that forges a sender or recipient is disconnected and l
     peer.send({ kind: 'raft', message: encodeMessage(lie) })
     peer.send({ kind: 'raft', message: encodeMessage(heartbeat('2', '1')) })
     await until(() => peer.closed !== null)
-    expect(said(peer)).toBe('malformed')
+    expect(byeReason(peer)).toBe('malformed')
     await until(() => !a.network.isOnline('2'))
   }
   expect(a.received.messages).toEqual([])
@@ -241,13 +241,13 @@ test('garbage from a member ends its link: frames of no kind, torn frames, text,
     const peer = await greeted(a)
     peer.socket.send(bytes)
     await until(() => peer.closed !== null)
-    expect(said(peer)).toBe('malformed')
+    expect(byeReason(peer)).toBe('malformed')
     await until(() => !a.network.isOnline('2'))
   }
   const peer = await greeted(a)
   peer.send({ kind: 'hello', hello: hello('2') })
   await until(() => peer.closed !== null)
-  expect(said(peer)).toBe('malformed')
+  expect(byeReason(peer)).toBe('malformed')
 })
 
 test('a frame of 1 MiB is read, one byte more closes with 1009', async () => {
@@ -287,7 +287,7 @@ test('[N4] of two links the side with the lower id keeps the newest, and closes 
   const older = await greeted(a)
   const newer = await greeted(a)
   await until(() => older.closed !== null)
-  expect(said(older)).toBe('superseded')
+  expect(byeReason(older)).toBe('superseded')
   expect(newer.closed).toBe(null)
   expect(a.received.presence).toEqual([{ id: '2', online: true }])
 })

@@ -52,9 +52,9 @@ function byeOf(peer: RawPeer) {
 }
 
 /** What a caller with this key, who says this, is told in the end. */
-async function responseTo(a: Device, key: string, says: PeerFrame): Promise<RawPeer> {
+async function responseTo(a: Device, key: string, frame: PeerFrame): Promise<RawPeer> {
   const peer = await rawPeer(a.address, {}, memberProtocol, key)
-  peer.send(says)
+  peer.send(frame)
   await until(() => peer.closed !== null)
   return peer
 }

@@ -53,14 +53,18 @@ async function serving() {
 const ownKey = { key: client.keyPem, cert: client.certificatePem }
 
 /** All that a caller is told, application bytes only, until it is hung up on. */
-async function receivedBy(port: number, options: ConnectionOptions, says: string): Promise<string> {
+async function receivedBy(
+  port: number,
+  options: ConnectionOptions,
+  request: string,
+): Promise<string> {
   const socket = connect({ host: '127.0.0.1', port, rejectUnauthorized: false, ...options })
   let received = ''
   socket.on('data', (data) => {
     received += data.toString('latin1')
   })
   socket.on('error', () => undefined)
-  socket.on('secureConnect', () => socket.write(says))
+  socket.on('secureConnect', () => socket.write(request))
   await once(socket, 'close').catch(() => undefined)
   return received
 }

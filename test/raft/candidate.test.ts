@@ -165,9 +165,9 @@ test('[B82] a candidate ignores a request to take over leadership', () => {
   const member = candidate()
   member.receive(message('MsgTimeoutNow', 2n, { to: 1n, term: 1 }))
   expect([member.role, member.term]).toEqual(['candidate', 1])
-  expect(member.logger.said('1 [term 1 state StateCandidate] ignored MsgTimeoutNow from 2')).toBe(
-    true,
-  )
+  expect(
+    member.logger.hasLogged('1 [term 1 state StateCandidate] ignored MsgTimeoutNow from 2'),
+  ).toBe(true)
 })
 
 test('[B84] a candidate ignores read requests', () => {

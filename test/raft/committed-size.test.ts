@@ -116,7 +116,7 @@ test('[B48] before a campaign, unapplied entries are searched for changes a page
   })
   member.node.campaign()
   expect(seen).toEqual([2, 2, 2, 1])
-  expect(member.logger.said('still pending configuration changes to apply')).toBe(true)
+  expect(member.logger.hasLogged('still pending configuration changes to apply')).toBe(true)
   expect(member.role).toBe('follower')
 })
 

@@ -161,7 +161,7 @@ describe('[B19] with a committed change of the configuration that is not applied
     const member = new Member({ entries, hardState: { term: 1, commit: 9 }, config })
     member.node.campaign()
     expect(member.role).toBe('follower')
-    expect(member.logger.said('still pending configuration changes to apply')).toBe(true)
+    expect(member.logger.hasLogged('still pending configuration changes to apply')).toBe(true)
     member.work()
     member.node.campaign()
     expect(member.role).toBe('candidate')
@@ -210,7 +210,7 @@ describe('[B24] while the lease of a leader lasts', () => {
     const member = follower(electionTick - 1)
     expect(member.receive(request(type, 9, 9, 9))).toEqual([])
     expect([member.term, member.lead]).toEqual([1, 3n])
-    expect(member.logger.said('lease is not expired (remaining ticks: 1)')).toBe(true)
+    expect(member.logger.hasLogged('lease is not expired (remaining ticks: 1)')).toBe(true)
   })
 
   test.each(['MsgVote', 'MsgPreVote'] as const)(

@@ -71,7 +71,7 @@ test('[B77] leadership is not handed to a learner', () => {
   leader.node.transferLeader(3n)
   expect(leader.work()).toEqual([])
   expect(leader.node.basicStatus().leadTransferee).toBe(0n)
-  expect(leader.logger.said('is learner. Ignored transferring leadership')).toBe(true)
+  expect(leader.logger.hasLogged('is learner. Ignored transferring leadership')).toBe(true)
 })
 
 test('[B77] a learner’s read is confirmed by the voters and answered', () => {

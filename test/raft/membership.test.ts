@@ -53,7 +53,7 @@ describe('[B70] a proposed change', () => {
     leader.node.proposeConfChange(v1('ConfChangeRemoveNode', 1n))
     leader.work()
     expect(lastEntry(leader)).toMatchObject({ type: 'EntryNormal', data: null })
-    expect(leader.logger.said('removed all voters')).toBe(true)
+    expect(leader.logger.hasLogged('removed all voters')).toBe(true)
   })
 
   test('waits until the entries that the leader inherited are applied', () => {
@@ -61,9 +61,9 @@ describe('[B70] a proposed change', () => {
     leader.node.proposeConfChange(v1('ConfChangeAddNode', 4n))
     leader.work()
     expect(lastEntry(leader)).toMatchObject({ type: 'EntryNormal', index: 4, data: null })
-    expect(leader.logger.said('possible unapplied conf change at index 2 (applied to 0)')).toBe(
-      true,
-    )
+    expect(
+      leader.logger.hasLogged('possible unapplied conf change at index 2 (applied to 0)'),
+    ).toBe(true)
     leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 4 }))
     leader.node.proposeConfChange(v1('ConfChangeAddNode', 4n))
     leader.work()
@@ -77,9 +77,9 @@ describe('[B70] a proposed change', () => {
     leader.node.proposeConfChange(changeOf(auto, add(4n)))
     leader.work()
     expect(lastEntry(leader)).toMatchObject({ type: 'EntryNormal', index: 3, data: null })
-    expect(leader.logger.said('possible unapplied conf change at index 2 (applied to 1)')).toBe(
-      true,
-    )
+    expect(
+      leader.logger.hasLogged('possible unapplied conf change at index 2 (applied to 1)'),
+    ).toBe(true)
   })
 
   test('is tracked at its own index among several in one proposal', () => {
@@ -95,9 +95,9 @@ describe('[B70] a proposed change', () => {
       'EntryConfChangeV2',
       'EntryNormal',
     ])
-    expect(leader.logger.said('possible unapplied conf change at index 3 (applied to 1)')).toBe(
-      true,
-    )
+    expect(
+      leader.logger.hasLogged('possible unapplied conf change at index 3 (applied to 1)'),
+    ).toBe(true)
   })
 
   test('waits until the joint configuration is left', () => {
@@ -106,7 +106,7 @@ describe('[B70] a proposed change', () => {
     leader.node.proposeConfChange(changeOf(explicit, add(4n)))
     leader.work()
     expect(lastEntry(leader)).toMatchObject({ type: 'EntryNormal', data: null })
-    expect(leader.logger.said('must transition out of joint config first')).toBe(true)
+    expect(leader.logger.hasLogged('must transition out of joint config first')).toBe(true)
     leader.node.proposeConfChange(changeOf(auto))
     leader.work()
     expect(leader.confState).toEqual(votersAlone(1n))
@@ -117,7 +117,7 @@ describe('[B70] a proposed change', () => {
     leader.node.proposeConfChange(changeOf(auto))
     leader.work()
     expect(lastEntry(leader)).toMatchObject({ type: 'EntryNormal', data: null })
-    expect(leader.logger.said('not in joint state; refusing empty conf change')).toBe(true)
+    expect(leader.logger.hasLogged('not in joint state; refusing empty conf change')).toBe(true)
   })
 
   test('of an earlier leadership holds up none of the next', () => {
@@ -159,7 +159,7 @@ describe('[B71] a joint configuration that leaves by itself', () => {
     leader.work()
     leader.node.transferLeader(3n)
     leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
-    expect(leader.logger.said('not initiating automatic transition')).toBe(true)
+    expect(leader.logger.hasLogged('not initiating automatic transition')).toBe(true)
     expect(leader.storage.lastIndex()).toBe(2)
     leader.tick(electionTick) // the transfer is given up
     leader.propose('another apply')

@@ -107,8 +107,8 @@ describe('[B83] a read at a leader', () => {
     const response = message('MsgReadIndexResp', 2n, { to: 1n, term: 1, index: 5, entries })
     follower.receive(response)
     expect(readsOf(follower)).toEqual([])
-    const said = `1 invalid format of MsgReadIndexResp from 2, entries count: ${count}`
-    expect(follower.logger.said(said)).toBe(true)
+    const line = `1 invalid format of MsgReadIndexResp from 2, entries count: ${count}`
+    expect(follower.logger.hasLogged(line)).toBe(true)
   })
 })
 
@@ -157,7 +157,9 @@ describe('[B84] before the first commit of its term', () => {
   test('a candidate ignores reads, and a follower forwards or drops them', () => {
     const follower = new Member()
     expect(params(follower, 'a')).toEqual([])
-    expect(follower.logger.said('1 no leader at term 0; dropping index reading msg')).toBe(true)
+    expect(follower.logger.hasLogged('1 no leader at term 0; dropping index reading msg')).toBe(
+      true,
+    )
     follower.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     follower.node.readIndex(bytes('a'))
     expect(follower.work()).toMatchObject([{ type: 'MsgReadIndex', to: 2n, from: 1n, term: 0 }])
@@ -332,7 +334,9 @@ describe('[B87] with leases', () => {
     follower.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     follower.node.forgetLeader()
     expect(follower.lead).toBe(2n)
-    expect(follower.logger.said('ignoring MsgForgetLeader due to ReadOnlyLeaseBased')).toBe(true)
+    expect(follower.logger.hasLogged('ignoring MsgForgetLeader due to ReadOnlyLeaseBased')).toBe(
+      true,
+    )
   })
 
   test('a follower may forget its leader when leases are off', () => {
@@ -347,11 +351,11 @@ test('waiting reads are limited, and further ones are dropped with a warning', (
   for (const leader of [leaderOf(), committedLeader()]) {
     for (let requestCount = 0; requestCount < pendingReadsMax; requestCount++)
       leader.node.readIndex(Uint8Array.of(1))
-    expect(leader.logger.said('reads wait already')).toBe(false)
+    expect(leader.logger.hasLogged('reads wait already')).toBe(false)
     leader.node.readIndex(Uint8Array.of(1))
-    expect(leader.logger.said(`1 ${pendingReadsMax} reads wait already; dropping another`)).toBe(
-      true,
-    )
+    expect(
+      leader.logger.hasLogged(`1 ${pendingReadsMax} reads wait already; dropping another`),
+    ).toBe(true)
   }
 })
 

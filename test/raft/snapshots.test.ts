@@ -34,7 +34,9 @@ test('[B63] a snapshot that the log already covers only advances the commit inde
   const responses = member.receive(snapMessage(snapshotOf(2, 2)))
   expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 2, reject: false }])
   expect([member.log, member.commit]).toEqual(['1/1 2/2 3/3', 2])
-  expect(member.logger.said('fast-forwarded commit to snapshot [index: 2, term: 2]')).toBe(true)
+  expect(member.logger.hasLogged('fast-forwarded commit to snapshot [index: 2, term: 2]')).toBe(
+    true,
+  )
 })
 
 test('[B63] any other snapshot replaces the log, and the response is its index', () => {
@@ -65,7 +67,7 @@ test.each(memberships)(
     const member = new Member({ hardState: { term: 3 } })
     member.receive(snapMessage(snapshotOf(4, 7, confState)))
     expect(member.commit).toBe(7)
-    expect(member.logger.said(`1 switched to configuration ${text}`)).toBe(true)
+    expect(member.logger.hasLogged(`1 switched to configuration ${text}`)).toBe(true)
     const { configuration } = member.node.status()
     expect(describeConfiguration({ ...configuration, autoLeave: confState.autoLeave })).toBe(text)
   },
@@ -76,9 +78,9 @@ test('[B64] a snapshot of a group that this member is not in is left alone, with
   const responses = member.receive(snapMessage(snapshotOf(4, 7, votersAlone(2n, 3n))))
   expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 0, reject: false }])
   expect([member.commit, member.storage.lastIndex()]).toEqual([0, 0])
-  expect(member.logger.said('attempted to restore snapshot but it is not in the ConfState')).toBe(
-    true,
-  )
+  expect(
+    member.logger.hasLogged('attempted to restore snapshot but it is not in the ConfState'),
+  ).toBe(true)
 })
 
 test('[B64] a snapshot makes a voter a learner, and a learner a voter that campaigns', () => {
@@ -98,7 +100,7 @@ test('[B65] a member with an unwritten snapshot does not campaign', () => {
   member.node.campaign()
   for (let tick = 0; tick < 3 * electionTick; tick++) member.node.tick()
   expect([member.role, member.term]).toEqual(['follower', 5])
-  expect(member.logger.said('1 is unpromotable and can not campaign')).toBe(true)
+  expect(member.logger.hasLogged('1 is unpromotable and can not campaign')).toBe(true)
   member.work()
   member.campaign()
   expect(member.role).toBe('leader')
@@ -171,9 +173,9 @@ test('[B66] a peer that was inactive since the last quorum check is sent no snap
   leader.node.reportUnreachable(2n)
   const sent = leader.propose('c')
   expect(sent.filter(({ to }) => to === 2n)).toEqual([])
-  expect(leader.logger.said('ignore sending snapshot to 2 since it is not recently active')).toBe(
-    true,
-  )
+  expect(
+    leader.logger.hasLogged('ignore sending snapshot to 2 since it is not recently active'),
+  ).toBe(true)
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'probe', match: 1, next: 2 })
 })
 
@@ -192,7 +194,7 @@ test('[B66] while the snapshot is being made nothing is sent, and the next occas
   const leader = compactedLeader(storage)
   storage.busy = true
   expect(leader.receive(rejection(11))).toEqual([])
-  expect(leader.logger.said('because snapshot is temporarily unavailable')).toBe(true)
+  expect(leader.logger.hasLogged('because snapshot is temporarily unavailable')).toBe(true)
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'probe', pendingSnapshot: 0 })
   expect(leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 5 }))).toEqual([])
   storage.busy = false

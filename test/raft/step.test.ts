@@ -147,7 +147,7 @@ describe('an append that was acknowledged in an earlier term', () => {
     const responses = member.node.ready().messages.flatMap((each) => each.responses)
     member.step(received('MsgHeartbeat', 2))
     for (const response of responses) if (response.to === 1n) member.step(response)
-    expect(member.logger.said('ignored entry appends from a MsgStorageAppendResp')).toBe(true)
+    expect(member.logger.hasLogged('ignored entry appends from a MsgStorageAppendResp')).toBe(true)
     // Still to be acknowledged: the next write asks for it again.
     const again = member.node.ready().messages.flatMap((each) => each.responses)
     expect(again.find(({ type }) => type === 'MsgStorageAppendResp')).toMatchObject({ index: 1 })

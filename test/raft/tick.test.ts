@@ -79,7 +79,7 @@ test.each([
 ])('[B9] a member %s', (_, options, ticks) => {
   const member = new Member(options)
   expect(ticksToCampaign(member)).toBe(ticks)
-  expect(member.logger.said('unpromotable')).toBe(false) // it does not even think of it
+  expect(member.logger.hasLogged('unpromotable')).toBe(false) // it does not even think of it
 })
 
 test('[B9] a member with a snapshot that is not written yet does not time out', () => {

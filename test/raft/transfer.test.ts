@@ -201,7 +201,7 @@ describe('[B82] a request to take over leadership', () => {
     const { term } = member
     member.receive(message('MsgTimeoutNow', 2n, { to: 1n, term }))
     expect([member.role, member.term]).toEqual([role, term])
-    expect(member.logger.said('ignored MsgTimeoutNow from 2')).toBe(true)
+    expect(member.logger.hasLogged('ignored MsgTimeoutNow from 2')).toBe(true)
   })
 
   test.each([

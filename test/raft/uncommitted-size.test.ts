@@ -20,9 +20,9 @@ test('[B44] unapplied entries may reach the limit, and one byte more is rejected
   expect([1, 2, 3].map(() => isTaken(leader))).toEqual([true, true, true])
   expect(isTaken(leader, new Uint8Array(1))).toBe(false)
   expect(leader.storage.lastIndex()).toBe(4)
-  expect(leader.logger.said('would exceed uncommitted entry size limit; dropping proposal')).toBe(
-    true,
-  )
+  expect(
+    leader.logger.hasLogged('would exceed uncommitted entry size limit; dropping proposal'),
+  ).toBe(true)
 })
 
 test('[B44] a single proposal above the limit is accepted while nothing else is pending', () => {

@@ -53,9 +53,9 @@ test('a text from a terminal is kept while the running Quire does not answer', a
   const shell = machine.start()
   await shell.opened()
   shell.child.kill('SIGSTOP')
-  const said = await machine.start(['add', 'no hurry']).output
+  const output = await machine.start(['add', 'no hurry']).output
   shell.child.kill('SIGCONT')
-  expect(said).toContain('Saved.')
+  expect(output).toContain('Saved.')
   await listed(shell, 'no hurry')
 })
 

@@ -146,9 +146,9 @@ export async function examineAdded(
   { isQuiet, waitMs }: { readonly isQuiet: () => boolean; readonly waitMs: number },
 ): Promise<void> {
   if (world.added.isNone) return
-  const isSaid = (): boolean =>
+  const isSettled = (): boolean =>
     isQuiet() && ![...world.added.waiting.values()].some(({ isAlive }) => isAlive)
-  if (!(await world.until(isSaid, waitMs)) && world.profile.kind === 'recoverable') {
+  if (!(await world.until(isSettled, waitMs)) && world.profile.kind === 'recoverable') {
     return world.accuse('every file gets its name', 'some are still on their way')
   }
   const areUp = () =>

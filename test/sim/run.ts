@@ -150,9 +150,9 @@ function isQuiet(world: World): boolean {
   return belongs(world).every(({ process, standing }) => {
     if (standing === 'refused' && world.profile.kind === 'anything') return true
     if (process?.isOpen !== true || process.machine.index !== commit) return false
-    const isSaid =
+    const isSettled =
       process.proposer.sizes.commands === 0 && process.attachments.naming.pending.length === 0
-    return process.leader === BigInt(leader.id) && isSaid
+    return process.leader === BigInt(leader.id) && isSettled
   })
 }
 

@@ -16,11 +16,11 @@ import { noteId } from '../store/examples.ts'
 import { deepDigest } from '../support/deep-digest.ts'
 
 const client = '7'
-const said = (number: number) => ({ noteId: noteId(number), client, at })
+const headerOf = (number: number) => ({ noteId: noteId(number), client, at })
 
 function create(number: number, body: string): NoteCommand {
   const metadata = { title: null, body, tags: [], fields: {}, origin: null }
-  return { kind: 'note.create', seq: 1, ...said(number), ...metadata }
+  return { kind: 'note.create', seq: 1, ...headerOf(number), ...metadata }
 }
 
 /** The next command on a note as the witness has it: a word at its end. */
@@ -29,7 +29,7 @@ function typed({ witness }: EvictionBench, number: number, word: string): NoteCo
   if (note === undefined) return create(number, word)
   const seq = (note.seqs[client]?.seq ?? 0) + 1
   const changes = [...(note.body === '' ? [] : [note.body.length]), [0, word]] as const
-  return { kind: 'note.change', seq, base: note.rev, changes, ...said(number) }
+  return { kind: 'note.change', seq, base: note.rev, changes, ...headerOf(number) }
 }
 
 function fileOf(number: number): string {
@@ -131,7 +131,7 @@ test('a frozen state returns evicted texts as they were when it was frozen', asy
   const before = deepDigest(freeze(bench.witness))
   const frozen = bench.machine.freeze()
   await bench.run(typed(bench, 1, '!'))
-  await bench.run({ kind: 'note.purge', seq: 2, ...said(2) })
+  await bench.run({ kind: 'note.purge', seq: 2, ...headerOf(2) })
   await bench.settle()
   const reading = snapshotReader()
   for (const { bytes } of await Promise.all(frozen.records(0)))
@@ -155,8 +155,8 @@ test('[W2] under any evictions, restarts and faults, texts and digests match tho
         const seq = (note?.seqs[client]?.seq ?? 0) + 1
         if (kind === 'type') await bench.run(typed(bench, number, word))
         if (kind === 'pin')
-          await bench.run({ ...setting('pinned', true, { seq }), ...said(number) })
-        if (kind === 'purge') await bench.run({ kind: 'note.purge', seq, ...said(number) })
+          await bench.run({ ...setting('pinned', true, { seq }), ...headerOf(number) })
+        if (kind === 'purge') await bench.run({ kind: 'note.purge', seq, ...headerOf(number) })
         if (kind === 'settle') await bench.settle()
         if (kind === 'read') expect(await bench.texts.note(id)).toEqual(note)
         if (kind === 'all') await bench.texts.loadAll()

@@ -21,7 +21,7 @@ export class RecordingLogger implements Logger {
   }
 
   /** Whether a line since the last `forget` holds this text. */
-  said(text: string): boolean {
+  hasLogged(text: string): boolean {
     return this.lines.some((line) => line.includes(text))
   }
 

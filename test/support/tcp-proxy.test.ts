@@ -34,7 +34,7 @@ async function dial(): Promise<Socket> {
   return socket.setEncoding('utf8').on('error', () => undefined)
 }
 
-async function said(socket: Socket, words: string): Promise<string> {
+async function roundTrip(socket: Socket, words: string): Promise<string> {
   socket.write(words)
   const [response] = await once(socket, 'data')
   return String(response)
@@ -42,8 +42,8 @@ async function said(socket: Socket, words: string): Promise<string> {
 
 test('carries bytes both ways', async () => {
   const socket = await dial()
-  expect(await said(socket, 'one')).toBe('<one>')
-  expect(await said(socket, 'two')).toBe('<two>')
+  expect(await roundTrip(socket, 'one')).toBe('<one>')
+  expect(await roundTrip(socket, 'two')).toBe('<two>')
   socket.destroy()
 })
 
@@ -54,13 +54,13 @@ function closed(socket: Socket): Promise<void> {
 
 test('a cut resets open and new connections until it is healed', async () => {
   const socket = await dial()
-  expect(await said(socket, 'one')).toBe('<one>')
+  expect(await roundTrip(socket, 'one')).toBe('<one>')
   const ended = closed(socket)
   proxy.cut()
   await ended
   await closed(createConnection({ host: '127.0.0.1', port: proxy.port }))
   proxy.heal()
-  expect(await said(await dial(), 'again')).toBe('<again>')
+  expect(await roundTrip(await dial(), 'again')).toBe('<again>')
 })
 
 test.each([
@@ -68,7 +68,7 @@ test.each([
   { there: false, back: true },
 ])('bytes that are held back ($there, $back) come late, all of them', async (stall) => {
   const socket = await dial()
-  expect(await said(socket, 'one')).toBe('<one>')
+  expect(await roundTrip(socket, 'one')).toBe('<one>')
   proxy.stall(stall)
   const early: string[] = []
   socket.on('data', (bytes) => early.push(String(bytes)))
@@ -77,7 +77,7 @@ test.each([
   const other = await TcpProxy.to((echo.address() as AddressInfo).port)
   const witness = createConnection({ host: '127.0.0.1', port: other.port })
   const ended = closed(witness)
-  for (let n = 0; n < 20; n++) expect(await said(witness, `${n}`)).toBe(`<${n}>`)
+  for (let n = 0; n < 20; n++) expect(await roundTrip(witness, `${n}`)).toBe(`<${n}>`)
   expect(early).toEqual([])
   const late = once(socket, 'data')
   proxy.heal()

@@ -12,14 +12,14 @@ test('doctor checks and exports a directory of 7101224 without converting it, an
   const { Desktop } = readFixture('7101224')
   const dir = unpack(Desktop, await house.newDir())
   const zip = join(await house.newDir(), 'notes.zip')
-  const said: string[] = []
+  const printed: string[] = []
   const doctor = (...args: string[]) =>
-    quire(['doctor', '--data-dir', dir, ...args], { onOutput: (text) => said.push(text) }).then(
+    quire(['doctor', '--data-dir', dir, ...args], { onOutput: (text) => printed.push(text) }).then(
       ({ code }) => code,
     )
   expect(await doctor('--export', zip)).toBeLessThan(2)
-  expect(said.join('\n')).toContain('The next start converts it')
-  expect(said.join('\n')).toMatch(/\d+ edits in 5 notes/)
+  expect(printed.join('\n')).toContain('The next start converts it')
+  expect(printed.join('\n')).toMatch(/\d+ edits in 5 notes/)
   expect(readFileSync(zip).includes('Only on the desktop.md')).toBe(true)
   for (const [path, content] of Object.entries(Desktop.files)) {
     expect(readFileSync(join(dir, path), 'base64')).toBe(content)

@@ -57,7 +57,7 @@ function leader() {
   const sockets = followers.map((other) =>
     connect({ host, port: Number(other), rejectUnauthorized: false })
       .setNoDelay()
-      .on('data', (said) => holds('elsewhere', Number(String(said).split(' ').at(-1)))),
+      .on('data', (data) => holds('elsewhere', Number(String(data).split(' ').at(-1)))),
   )
   const append = openLog(
     (bytes) => holds('here', bytes),

@@ -24,12 +24,12 @@ export async function avahi(lan: Lan, machine: number): Promise<ChildProcess> {
   // Its process file has one place, and each machine needs its own.
   const start = `mount -t tmpfs tmpfs /run && mkdir /run/avahi-daemon && exec avahi-daemon --no-drop-root --no-chroot --no-rlimits --file ${settings}`
   const child = lan.program(machine, 'sh', ['-c', start])
-  await said(child, /Server startup complete/)
+  await waitForOutput(child, /Server startup complete/)
   return child
 }
 
 /** Resolves once a program has said what tells that it is ready. */
-async function said(child: ChildProcess, words: RegExp): Promise<void> {
+async function waitForOutput(child: ChildProcess, words: RegExp): Promise<void> {
   let text = ''
   for (const output of [child.stdout, child.stderr]) {
     output?.on('data', (data: Buffer) => {
@@ -106,7 +106,7 @@ export function containers(lan: Lan, machine: number): void {
 /** A program that will not share the port of multicast DNS. */
 export async function hogOf5353(lan: Lan, machine: number): Promise<ChildProcess> {
   const child = lan.program(machine, 'socat', ['-d', '-d', '-u', 'UDP4-RECV:5353', '-'])
-  await said(child, /starting data transfer loop/)
+  await waitForOutput(child, /starting data transfer loop/)
   return child
 }
 

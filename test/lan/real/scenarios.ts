@@ -168,8 +168,8 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       for (const { at, device } of others) {
         const port = device.apiFile().peer.split(':').at(-1)
         const path = `/v1/devices/${device.deviceId}/address`
-        const said = await anna.device.call('POST', path, { address: `10.79.0.${at}:${port}` })
-        if (said.status !== 200) throw new Error(JSON.stringify(said.body))
+        const response = await anna.device.call('POST', path, { address: `10.79.0.${at}:${port}` })
+        if (response.status !== 200) throw new Error(JSON.stringify(response.body))
       }
       await noteEverywhere(machines, typedMsMax)
       const ms = Math.round(performance.now() - begun)
@@ -226,13 +226,13 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
           async () => (await status(anna)).sentence.includes(word),
           60_000,
         )
-        const said = await finding(anna, 'Way to bert')
-        const [, command = ''] = /(sudo ufw allow [0-9]+\/tcp)$/.exec(said) ?? []
+        const response = await finding(anna, 'Way to bert')
+        const [, command = ''] = /(sudo ufw allow [0-9]+\/tcp)$/.exec(response) ?? []
         const [, ...args] = command.split(' ').slice(1)
-        if (args.length === 0) throw new Error(said)
+        if (args.length === 0) throw new Error(response)
         await ufw(lan, 1, ...args)
         await until('all links', () => areLinked(machines), linkedMsMax)
-        return `“${said}” Once done, ${inMs(await noteEverywhere(machines, noteMsMax))}`
+        return `“${response}” Once done, ${inMs(await noteEverywhere(machines, noteMsMax))}`
       },
       (lan) => {
         for (const machine of [1, 2]) prepareUfw(lan, machine)
@@ -255,9 +255,9 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       ['anna'],
       async (_scene, machines) => {
         const [anna] = machines as [Machine]
-        const said = await finding(anna, 'Device discovery')
-        if (!said.includes('is using UDP port 5353')) throw new Error(said)
-        return `“${said}”`
+        const response = await finding(anna, 'Device discovery')
+        if (!response.includes('is using UDP port 5353')) throw new Error(response)
+        return `“${response}”`
       },
       (lan) => hogOf5353(lan, 1),
     ),

@@ -92,8 +92,8 @@ test('a long merge runs on the main thread when no worker is available', async (
   const { merging } = requests[0] ?? {}
   if (merging === undefined) throw new Error('nothing is merged')
   const warned: string[] = []
-  const said = { debug: () => undefined, warn: (line: string) => warned.push(line) }
-  const merged = await longMerges(threads(systemClock, said))(merging)
+  const logger = { debug: () => undefined, warn: (line: string) => warned.push(line) }
+  const merged = await longMerges(threads(systemClock, logger))(merging)
   expect(merged.text).toBe(`Call Ann today\n${page}fresh milk\n`)
   expect(warned).toHaveLength(1) // this runner gives a thread no TypeScript
 })

@@ -61,19 +61,19 @@ function scene() {
   return { clock, presence, hear: receive, requests, state, here, respondToAll }
 }
 
-const said = (at: number) => ({ places: [{ note: noteId, rev: 1, cursors: [[at, at]] }] })
+const reportAt = (at: number) => ({ places: [{ note: noteId, rev: 1, cursors: [[at, at]] }] })
 
 test('[E13] a moving cursor is sent at once, then at most ten times a second, newest only', async () => {
   const { clock, presence, requests, here, respondToAll } = scene()
   for (let at = 0; at < 5; at++) presence.report('w', here(at))
   clock.advance(0)
-  expect(requests.map(({ body }) => body)).toEqual([said(4)])
+  expect(requests.map(({ body }) => body)).toEqual([reportAt(4)])
   await respondToAll()
   for (let at = 5; at < 9; at++) presence.report('w', here(at))
   clock.advance(presenceGapMs - 1)
   expect(requests).toHaveLength(1)
   clock.advance(1)
-  expect(requests.map(({ body }) => body)).toEqual([said(4), said(8)])
+  expect(requests.map(({ body }) => body)).toEqual([reportAt(4), reportAt(8)])
 })
 
 test('an unresponsive member gets no updates, and the newest one once it responds', async () => {
@@ -87,7 +87,7 @@ test('an unresponsive member gets no updates, and the newest one once it respond
   expect(requests).toHaveLength(1)
   await respondToAll()
   clock.advance(presenceGapMs)
-  expect(requests.map(({ body }) => body)).toEqual([said(1), said(8)])
+  expect(requests.map(({ body }) => body)).toEqual([reportAt(1), reportAt(8)])
   await respondToAll()
   clock.advance(presenceGapMs * 3)
   expect(requests).toHaveLength(2)
@@ -114,7 +114,7 @@ test('presence is refreshed periodically and expires without a refresh', async (
   await respondToAll()
   clock.advance(presenceRenewMs + 1_000)
   expect(requests).toHaveLength(2)
-  await hear(said(5))
+  await hear(reportAt(5))
   expect(presence.present()).toEqual([{ id: '2', note: noteId, cursors: [caret(5)], version: 7 }])
   const before = state.changes
   clock.advance(presenceExpireMs - 1_000)
@@ -131,7 +131,7 @@ test('remote cursors shifted by edits emit throttled events, and none when there
   presence.moved(noteId)
   clock.advance(presenceMovedMs)
   expect(state.changes).toBe(before)
-  await hear(said(5))
+  await hear(reportAt(5))
   for (let key = 0; key < 4; key++) {
     presence.moved(noteId)
     clock.advance(presenceMovedMs / 5)
@@ -150,7 +150,7 @@ test('closing a window or losing a member removes its cursors', async () => {
   presence.report('w', null)
   clock.advance(0)
   expect(requests.map(({ body }) => body)).toEqual([{ places: [] }])
-  await hear(said(5))
+  await hear(reportAt(5))
   presence.onConnectionChange('2', false)
   expect(presence.present()).toEqual([])
 })
@@ -158,14 +158,14 @@ test('closing a window or losing a member removes its cursors', async () => {
 test('turning presence off clears it, sends nothing more and shows nobody', async () => {
   const { clock, presence, hear, requests, state, here, respondToAll } = scene()
   presence.report('w', here(1))
-  await hear(said(5))
+  await hear(reportAt(5))
   clock.advance(0)
   await respondToAll()
   state.isOn = false
   presence.turned()
   clock.advance(presenceGapMs)
   expect(requests.at(-1)?.body).toEqual({ places: [] })
-  expect(await hear(said(5))).toEqual(ok(null))
+  expect(await hear(reportAt(5))).toEqual(ok(null))
   expect(presence.present()).toEqual([])
   await respondToAll()
   clock.advance(presenceRenewMs * 3)
@@ -174,7 +174,7 @@ test('turning presence off clears it, sends nothing more and shows nobody', asyn
 
 test('presence with too many notes or cursors is rejected', async () => {
   const { hear } = scene()
-  const position = said(1).places[0]
+  const position = reportAt(1).places[0]
   const many = (count: number) => ({ places: Array.from({ length: count }, () => position) })
   expect((await hear(many(presentNotesMax))).ok).toBe(true)
   expect((await hear(many(presentNotesMax + 1))).ok).toBe(false)
@@ -183,7 +183,12 @@ test('presence with too many notes or cursors is rejected', async () => {
   })
   expect((await hear(cursors(cursorsMax))).ok).toBe(true)
   expect((await hear(cursors(cursorsMax + 1))).ok).toBe(false)
-  for (const nonsense of [null, {}, { places: [{ note: 'x', rev: 0, cursors: [] }] }, said(-1)]) {
+  for (const nonsense of [
+    null,
+    {},
+    { places: [{ note: 'x', rev: 0, cursors: [] }] },
+    reportAt(-1),
+  ]) {
     expect((await hear(nonsense)).ok, JSON.stringify(nonsense)).toBe(false)
   }
 })

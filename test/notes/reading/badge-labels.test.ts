@@ -35,7 +35,7 @@ const noteAt = 10
 const committed = 10
 
 /** The badge of a note whose last change stands at 10, and the sentence, as the device 1 works them out. */
-function said(state: State): { readonly badge: string; readonly sentence: string } {
+function labelsOf(state: State): { readonly badge: string; readonly sentence: string } {
   const { others, isLeaderless = false, pending = 0, trouble = null, removedBy } = state
   const replication = new ReplicationStatus('1')
   const rows = others.map(({ match, slept = 0 }, at) => {
@@ -178,7 +178,7 @@ test.each<[string, State, string, string]>([
     'Another device runs a newer version of Quire. Your edits are saved here; update Quire on this device to sync again.',
   ],
 ])('%s', (_, state, badge, words) => {
-  expect(said(state)).toEqual({ badge, sentence: words })
+  expect(labelsOf(state)).toEqual({ badge, sentence: words })
 })
 
 test('no badge uses technical jargon', () => {
@@ -188,7 +188,7 @@ test('no badge uses technical jargon', () => {
     { others: both(9, 3) },
   ]
   for (const state of worst) {
-    expect(said(state).sentence).not.toMatch(/quorum|term|learner|voter|commit|replica|asleep/i)
+    expect(labelsOf(state).sentence).not.toMatch(/quorum|term|learner|voter|commit|replica|asleep/i)
   }
 })
 

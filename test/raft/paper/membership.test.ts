@@ -65,7 +65,7 @@ test('(thesis §4.1) a second change is replaced by an empty entry until the fir
   group.settle()
   expect(group.member(1n).confState.learners).toEqual([4n])
   expect(
-    group.member(1n).logger.said('possible unapplied conf change at index 2 (applied to 1)'),
+    group.member(1n).logger.hasLogged('possible unapplied conf change at index 2 (applied to 1)'),
   ).toBe(true)
   propose(group, 1n, change([['ConfChangeAddLearnerNode', 5n]]))
   expect(group.member(1n).confState.learners).toEqual([4n, 5n])
@@ -77,7 +77,9 @@ test('(thesis §4.1) a new leader changes nothing before all that it found in it
   leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
   leader.node.proposeConfChange(change([['ConfChangeRemoveNode', 3n]]))
   leader.work()
-  expect(leader.logger.said('possible unapplied conf change at index 1 (applied to 0)')).toBe(true)
+  expect(leader.logger.hasLogged('possible unapplied conf change at index 1 (applied to 0)')).toBe(
+    true,
+  )
   leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 3 }))
   expect(leader.confState.voters).toEqual([1n, 2n, 3n])
   leader.node.proposeConfChange(change([['ConfChangeRemoveNode', 3n]]))

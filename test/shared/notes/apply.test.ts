@@ -169,13 +169,13 @@ test('a command that changes nothing is counted and leaves the note otherwise as
   const log = new Log()
   log.apply(create({ title: 'T' }))
   const before = log.note
-  const said = [
+  const commands = [
     command('note.title', { seq: 2, title: 'T', before: null }),
     setting('pinned', null, { seq: 3 }),
     command('note.tags', { seq: 4, add: [], remove: ['x'] }),
     command('note.restore', { seq: 5 }),
   ]
-  for (const each of said) expect(log.apply(each).result.kind).toBe('applied')
+  for (const each of commands) expect(log.apply(each).result.kind).toBe('applied')
   expect(log.note).toEqual({ ...before, seqs: { [one]: { seq: 5, at, rev: 1, index: 5 } } })
 })
 

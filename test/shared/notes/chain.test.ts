@@ -8,7 +8,7 @@ test('every command that changes the note adds a link', () => {
   const log = new Log()
   log.apply(create())
   const chains = new Set([log.note.chain])
-  const said = [
+  const commands = [
     change(),
     command('note.title', { seq: 3, title: 'T', before: null }),
     command('note.tags', { seq: 4, add: ['x'], remove: [] }),
@@ -17,11 +17,11 @@ test('every command that changes the note adds a link', () => {
     command('note.trash', { seq: 7 }),
     command('note.restore', { seq: 8 }),
   ]
-  for (const each of said) {
+  for (const each of commands) {
     expect(log.apply(each).result.kind).toBe('applied')
     chains.add(log.note.chain)
   }
-  expect(chains.size).toBe(1 + said.length)
+  expect(chains.size).toBe(1 + commands.length)
 })
 
 test('two histories with the same text and last command have different chains', () => {

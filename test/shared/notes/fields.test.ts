@@ -170,8 +170,8 @@ test('unknown or malformed fields are kept and not shown', () => {
   log.apply(setting('pinned', 'yes', { seq: 3 }))
   expect(fieldsWithDefaults(log.note.fields)).toEqual(fieldsWithDefaults({}))
   expect(log.note.fields).toEqual({ [unknown]: 'red', notebook: ' x', pinned: 'yes' })
-  const said = { pinned: true, notebook: 'Letters/Old' }
-  expect(fieldsWithDefaults(toStoredFields(said))).toMatchObject(said)
+  const fields = { pinned: true, notebook: 'Letters/Old' }
+  expect(fieldsWithDefaults(toStoredFields(fields))).toMatchObject(fields)
   expect(toStoredFields({ pinned: false, notebook: null })).toEqual({})
 })
 

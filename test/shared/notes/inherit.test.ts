@@ -38,12 +38,12 @@ test.each(
     const log = new Log()
     log.apply(create({ client: two, body: 'head\n\nlist\n' }))
     const { id: noteId, body: baseText } = log.note
-    const said = (seq: number) => ({ client: one, seq, at: `2026-01-01T00:00:0${seq}.000Z` })
+    const headerOf = (seq: number) => ({ client: one, seq, at: `2026-01-01T00:00:0${seq}.000Z` })
     const commands: NoteCommand[] = [
-      change({ ...said(1), base: 1, changes: [11, [0, 'a', '']] }),
-      change({ ...said(2), base: 2, changes: [13, [0, 'milk', '']] }),
-      { kind: 'note.tags', noteId, ...said(3), add: ['x'], remove: [] },
-      change({ ...said(4), base: 3, changes: [18, [0, 'eggs', '']] }),
+      change({ ...headerOf(1), base: 1, changes: [11, [0, 'a', '']] }),
+      change({ ...headerOf(2), base: 2, changes: [13, [0, 'milk', '']] }),
+      { kind: 'note.tags', noteId, ...headerOf(3), add: ['x'], remove: [] },
+      change({ ...headerOf(4), base: 3, changes: [18, [0, 'eggs', '']] }),
     ]
     const left = { noteId, base: 1, baseText, commands, sentCount: 1 }
     log.apply(change({ client: two, seq: 2, base: 1, changes: [[4, 'HEAD'], 7] }))
@@ -107,11 +107,11 @@ test.each([1, recentChangesMax + 1])(
     const log = new Log()
     log.apply(create({ client: two, body: 'head\n\nlist\n' }))
     const { id: noteId, body: baseText } = log.note
-    const said = (seq: number) => ({ client: one, seq, at: `2026-01-01T00:00:0${seq}.000Z` })
+    const headerOf = (seq: number) => ({ client: one, seq, at: `2026-01-01T00:00:0${seq}.000Z` })
     const commands: NoteCommand[] = [
-      change({ ...said(1), base: 1, changes: [11, [0, 'milk', '']] }),
-      { kind: 'note.tags', noteId, ...said(2), add: ['x'], remove: [] },
-      change({ ...said(3), base: 2, changes: [16, [0, 'eggs', '']] }),
+      change({ ...headerOf(1), base: 1, changes: [11, [0, 'milk', '']] }),
+      { kind: 'note.tags', noteId, ...headerOf(2), add: ['x'], remove: [] },
+      change({ ...headerOf(3), base: 2, changes: [16, [0, 'eggs', '']] }),
     ]
     const left = { noteId, base: 1, baseText, commands, sentCount: 0 }
     log.apply(change({ client: two, seq: 2, base: 1, changes: [[4, 'HEAD'], 7] }))

@@ -52,15 +52,15 @@ test('a note’s origin survives the log and a snapshot', () => {
 })
 
 test('origin fields are limited at their exact edges', () => {
-  const said = (other: Partial<ImportState>) => {
+  const resultOf = (other: Partial<ImportState>) => {
     const log = new Log()
     return log.apply(create({ origin: { ...origin, imported: { ...imported, ...other } } })).result
       .kind
   }
-  expect(said({ changes: [[0, 'x'.repeat(importChangesLengthMax - 1)]] })).toBe('applied')
-  expect(said({ changes: [[0, 'x'.repeat(importChangesLengthMax)]] })).toBe('invalid')
+  expect(resultOf({ changes: [[0, 'x'.repeat(importChangesLengthMax - 1)]] })).toBe('applied')
+  expect(resultOf({ changes: [[0, 'x'.repeat(importChangesLengthMax)]] })).toBe('invalid')
   for (const other of [{ rev: 0 }, { text: 'x' }, { source: '\ud800' }]) {
-    expect(said(other), JSON.stringify(other)).toBe('invalid')
+    expect(resultOf(other), JSON.stringify(other)).toBe('invalid')
   }
   const encoded = encodeCommand(
     command('note.origin', {

@@ -105,8 +105,8 @@ test('a member table with a voter limit round-trips', () => {
   const tables = [
     { ...desk, voterLimit, reads: 8 },
     { ...desk, reads: 8, voterLimit },
-  ].map((said) => {
-    putMembers(state, new Map(state.members).set(one, said))
+  ].map((value) => {
+    putMembers(state, new Map(state.members).set(one, value))
     return Buffer.from(bytesOf(state)[1] ?? []).toString()
   })
   expect(tables[0]).toBe(tables[1])

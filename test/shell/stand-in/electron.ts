@@ -82,10 +82,10 @@ export const session = {
     removeWordFromSpellCheckerDictionary: (word: string) => {
       stand.spelling.words.splice(stand.spelling.words.indexOf(word), 1)
     },
-    clearCache: async () => stand.say('cache cleared'),
+    clearCache: async () => stand.record('cache cleared'),
     clearStorageData: async () => {
       for (const page of stand.pages) await page.evaluate(() => localStorage.clear())
-      stand.say('storage cleared')
+      stand.record('storage cleared')
     },
   },
 }
@@ -102,7 +102,7 @@ function showMessageBox(...given: readonly unknown[]): Promise<{ response: numbe
   const options = given.at(-1) as MessageBoxOptions
   const [parent] = given.length > 1 ? (given as readonly [BrowserWindow]) : []
   if (parent?.isMinimized() || parent?.isVisible() === false) {
-    stand.say(`nobody sees: ${options.message}`)
+    stand.record(`nobody sees: ${options.message}`)
     return new Promise(() => undefined)
   }
   stand.messageBoxes.push(options)
@@ -129,7 +129,7 @@ export const dialog = {
   /** The person takes what is proposed. */
   showSaveDialog: async ({ defaultPath }: { readonly defaultPath: string }) => {
     needsReady('dialog')
-    stand.say(`saved as ${defaultPath}`)
+    stand.record(`saved as ${defaultPath}`)
     return { canceled: false, filePath: defaultPath }
   },
   showErrorBox: (message: string, detail: string) =>
@@ -186,7 +186,7 @@ export const nativeTheme = {
     return stand.isDark
   },
   set themeSource(source: string) {
-    stand.say(`theme ${source}`)
+    stand.record(`theme ${source}`)
     stand.isDark = source === 'dark'
     for (const page of stand.pages) {
       // Electron's setter cannot fail, even for a page that has crashed or is closing.

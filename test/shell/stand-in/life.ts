@@ -41,8 +41,8 @@ class App extends EventEmitter {
   getAppPath = (): string => process.argv[1] ?? ''
   /** GTK reads the icon, and cannot see into the archive. */
   setAboutPanelOptions = ({ iconPath }: { iconPath: string }): void =>
-    stand.say(iconPath.includes('app.asar') ? 'no about icon' : `about icon ${iconPath}`)
-  focus = (): void => stand.say('app focused')
+    stand.record(iconPath.includes('app.asar') ? 'no about icon' : `about icon ${iconPath}`)
+  focus = (): void => stand.record('app focused')
   setLoginItemSettings = ({
     openAtLogin,
     args,
@@ -55,7 +55,7 @@ class App extends EventEmitter {
   getLoginItemSettings = ({ args = [] }: { args?: string[] } = {}) => ({
     openAtLogin: stand.loginCommand === commandLine(args),
   })
-  showAboutPanel = (): void => stand.say('about panel')
+  showAboutPanel = (): void => stand.record('about panel')
   setAppUserModelId = (): void => undefined
   readonly commandLine = { appendSwitch: (): void => undefined }
   /** Said where it is read when the process is gone. */
@@ -111,7 +111,7 @@ class App extends EventEmitter {
 
   quit(): void {
     if (this.#isQuitting) return
-    stand.say('quit asked')
+    stand.record('quit asked')
     this.#isQuitting = !isPrevented((event) => this.emit('before-quit', event))
     if (!this.#isQuitting) return
     if (windows.size === 0) this.#shutdown()

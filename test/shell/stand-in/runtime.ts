@@ -30,7 +30,7 @@ register(`data:text/javascript,${encodeURIComponent(hook)}`)
 // The first signal quits in order; Electron then takes its handler away, so that the second one kills.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.once(signal, () => {
-    stand.say(signal)
+    stand.record(signal)
     app.quit()
   })
 }
@@ -55,7 +55,7 @@ if (socket !== undefined) {
 }
 
 // As Electron does it: what nobody handles is a warning, or a box that leaves the process as it is.
-process.on('unhandledRejection', (error) => stand.say(`unhandled: ${error}`))
+process.on('unhandledRejection', (error) => stand.record(`unhandled: ${error}`))
 const isHandled = (error: Error): boolean => process.emit('uncaughtException', error)
 await import(pathToFileURL(join(path, about.main ?? '')).href).catch((error: Error) => {
   if (!isHandled(error)) electron.dialog.showErrorBox('A JavaScript error occurred', error.message)

@@ -64,7 +64,7 @@ class Stand extends EventEmitter {
   /** Of the open windows, in the order in which they were opened. */
   readonly pages: Page[] = []
 
-  say(what: string): void {
+  record(what: string): void {
     this.log.push(what)
   }
 

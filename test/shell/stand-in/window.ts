@@ -44,14 +44,16 @@ export async function startBrowser(): Promise<void> {
     const url = inner(route.request().url())
     const handle = schemes.get(new URL(url).protocol.slice(0, -1))
     if (handle === undefined) {
-      stand.say(`network ${url}`)
+      stand.record(`network ${url}`)
       return route.abort()
     }
     const response = await handle(new Request(url, { headers: route.request().headers() }))
     const body = Buffer.from(await response.arrayBuffer())
     await route.fulfill({
       status: response.status,
-      headers: Object.fromEntries([...response.headers].map(([name, said]) => [name, known(said)])),
+      headers: Object.fromEntries(
+        [...response.headers].map(([name, value]) => [name, known(value)]),
+      ),
       body,
     })
   })
@@ -78,7 +80,7 @@ class WebContents extends EventEmitter {
   isLoadingMainFrame = (): boolean => this.#isLoading
   getURL = (): string => (this.page === null ? this.#address : inner(this.page.url()))
   setIgnoreMenuShortcuts = (ignore: boolean): void =>
-    stand.say(`menu shortcuts ${ignore ? 'off' : 'on'}`)
+    stand.record(`menu shortcuts ${ignore ? 'off' : 'on'}`)
   setWindowOpenHandler = (): void => undefined
   replaceMisspelling = (word: string): void =>
     void this.page?.keyboard.insertText(word).catch(() => undefined)
@@ -128,9 +130,9 @@ class WebContents extends EventEmitter {
     })
     await page.addInitScript(sandboxed(readFileSync(this.#preload, 'utf8')))
     await this.#permit(page)
-    page.on('pageerror', (error) => stand.say(`page error: ${error.message}`))
+    page.on('pageerror', (error) => stand.record(`page error: ${error.message}`))
     page.on('crash', () => {
-      stand.say('page died')
+      stand.record('page died')
       this.emit('render-process-gone', {}, { reason: 'crashed', exitCode: 5 })
     })
     await page.emulateMedia({ colorScheme: stand.isDark ? 'dark' : 'light' })
@@ -197,7 +199,7 @@ export class BrowserWindow extends EventEmitter {
     this.#bounds = { x, y, width, height }
     this.shown.visible = options.show !== false
     windows.add(this)
-    stand.say('window opened')
+    stand.record('window opened')
   }
 
   isDestroyed = (): boolean => this.webContents.isGone
@@ -206,7 +208,7 @@ export class BrowserWindow extends EventEmitter {
   isMaximized = (): boolean => this.shown.maximised
   isFullScreen = (): boolean => this.shown.full
   getNormalBounds = (): Rectangle => this.#bounds
-  focus = (): void => stand.say('focused')
+  focus = (): void => stand.record('focused')
   setAlwaysOnTop = (on: boolean): void => this.#set({ onTop: on })
   setFullScreen = (on: boolean): void => this.#set({ full: on })
   maximize = (): void => this.#set({ maximised: true })
@@ -239,7 +241,7 @@ export class BrowserWindow extends EventEmitter {
     this.webContents.isGone = true
     if (page !== null) stand.pages.splice(stand.pages.indexOf(page), 1)
     page?.close().catch(() => undefined) // the browser may be closing
-    stand.say('window closed')
+    stand.record('window closed')
     this.emit('closed')
     if (windows.size === 0) app.allClosed()
   }

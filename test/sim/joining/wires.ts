@@ -35,7 +35,7 @@ export class Wires {
   readonly #held: (() => void)[] = []
   #connections = 0
   /** Hears of every process that says something. */
-  said: (incarnation: Incarnation) => void = () => undefined
+  onActivity: (incarnation: Incarnation) => void = () => undefined
 
   constructor(schedule: Schedule, dice: Dice) {
     this.#schedule = schedule
@@ -190,7 +190,7 @@ class End extends Duplex {
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
     const bytes = Buffer.from(chunk)
-    if (this.incarnation.isAlive) this.#wires.said(this.incarnation)
+    if (this.incarnation.isAlive) this.#wires.onActivity(this.incarnation)
     if (this.incarnation.isAlive) this.#wires.carry(this, 'arrives', () => this.other.push(bytes))
     done()
   }

@@ -50,7 +50,7 @@ export class JoiningWorld {
   constructor(seed: number, log?: (line: string) => void) {
     this.dice = new Dice(seed)
     this.wires = new Wires(this.schedule, this.dice)
-    this.wires.said = (incarnation) => {
+    this.wires.onActivity = (incarnation) => {
       if (this.#replaced.has(incarnation))
         this.accuse('who was replaced is silent', `device ${incarnation.id}`)
     }

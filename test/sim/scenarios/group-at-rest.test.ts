@@ -31,21 +31,21 @@ function overheard(world: World): string[] {
 
 test('[E19] an idle group sends only a heartbeat every two seconds', async () => {
   const { world } = await atRest()
-  const said = overheard(world)
+  const traffic = overheard(world)
   await world.run(30_000)
-  expect(new Set(said)).toEqual(new Set(['MsgHeartbeat', 'MsgHeartbeatResp']))
-  expect(said).toHaveLength(4 * 15)
+  expect(new Set(traffic)).toEqual(new Set(['MsgHeartbeat', 'MsgHeartbeatResp']))
+  expect(traffic).toHaveLength(4 * 15)
   await endWell(world)
 })
 
 test('an edit in an idle group commits at once, wakes all members, and does not count as offline', async () => {
   const { world, follower } = await atRest()
-  const said = overheard(world)
+  const traffic = overheard(world)
   await writeThrough(world, follower, 50)
   expect(idle(world)).toEqual([])
   expect(follower.process?.contact.madeOffline(world.schedule.now / 1_000)).toBe(false)
   await comesToRest(world)
-  expect(said).not.toContain('MsgPreVote')
+  expect(traffic).not.toContain('MsgPreVote')
   await endWell(world)
 })
 

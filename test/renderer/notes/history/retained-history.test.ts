@@ -46,8 +46,11 @@ test('only versions older than the selected one can be deleted', () => {
 })
 
 test('the confirmation names the number of versions, the note, the dates and the devices', () => {
-  const said = lossSentence({ title: 'Market' }, { versionGroup: versionGroupAt(6), kept: since })
-  expect(said).toMatch(
+  const sentence = lossSentence(
+    { title: 'Market' },
+    { versionGroup: versionGroupAt(6), kept: since },
+  )
+  expect(sentence).toMatch(
     /^2 versions of “Market” saved between .*Mar.* and .*Nov.* will be deleted from all your devices/,
   )
   const one = lossSentence(

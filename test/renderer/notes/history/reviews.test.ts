@@ -5,8 +5,8 @@ import type { Review, ReviewConflict } from '../../../../src-shared/ipc/history.
 const place: ReviewConflict = { mine: 'a', theirs: 'b', now: 'ab', before: '', after: '' }
 
 function review(places: readonly ReviewConflict[] | null, others = ['2']): Review {
-  const said = { id: '3', rev: 3, deviceId: '1', at: '2026-01-01T10:00:00.000Z' }
-  return { kind: 'text', ...said, base: 1, over: [2, 2], others, places }
+  const common = { id: '3', rev: 3, deviceId: '1', at: '2026-01-01T10:00:00.000Z' }
+  return { kind: 'text', ...common, base: 1, over: [2, 2], others, places }
 }
 
 test('conflicts are counted across merges, and a merge that cannot be shown counts as one', () => {
@@ -25,7 +25,7 @@ test('more than two devices are counted', () => {
 })
 
 test('a title conflict is described as such', () => {
-  const said = { id: 'title', rev: 3, deviceId: '1', at: '2026-01-01T10:00:00.000Z' }
-  const renamed: Review = { kind: 'title', ...said, lost: 'A', title: 'B' }
+  const common = { id: 'title', rev: 3, deviceId: '1', at: '2026-01-01T10:00:00.000Z' }
+  const renamed: Review = { kind: 'title', ...common, lost: 'A', title: 'B' }
   expect(reviewSentence([renamed])).toBe('This note was renamed on two devices.')
 })

@@ -9,16 +9,16 @@ const word = fc.constantFrom(
 const words = fc.array(word, { minLength: 1, maxLength: 6 }).map((all) => all.join(' '))
 
 const line = fc.oneof(
-  { weight: 4, arbitrary: words.map((said) => `- [ ] ${said}`) },
-  { weight: 3, arbitrary: words.map((said) => `- ${said}`) },
-  { weight: 2, arbitrary: words.map((said) => `  - ${said}`) },
+  { weight: 4, arbitrary: words.map((text) => `- [ ] ${text}`) },
+  { weight: 3, arbitrary: words.map((text) => `- ${text}`) },
+  { weight: 2, arbitrary: words.map((text) => `  - ${text}`) },
   {
     weight: 4,
     arbitrary: fc
       .array(words, { minLength: 1, maxLength: 3 })
-      .map((all) => all.map((said) => `${said} here.`).join(' ')),
+      .map((all) => all.map((text) => `${text} here.`).join(' ')),
   },
-  { weight: 1, arbitrary: words.map((said) => `## ${said}`) },
+  { weight: 1, arbitrary: words.map((text) => `## ${text}`) },
   { weight: 2, arbitrary: fc.tuple(word, word, word).map((cells) => `| ${cells.join(' | ')} |`) },
   { weight: 2, arbitrary: fc.constant('') },
   { weight: 1, arbitrary: fc.constant('```') },
