@@ -49,7 +49,7 @@ export function formatLocalTime({ date, time }: LocalTime, format: string): stri
     W: Math.floor(sinceNewYear / dayMs / 7) + 1,
     Q: Math.floor(at.getUTCMonth() / 3) + 1,
   }
-  const words: Readonly<Record<string, () => string>> = {
+  const formatters: Readonly<Record<string, () => string>> = {
     YYYY: () => date.slice(0, 4),
     YY: () => date.slice(2, 4),
     GGGG: () => thursday.slice(0, 4),
@@ -63,7 +63,7 @@ export function formatLocalTime({ date, time }: LocalTime, format: string): stri
   }
   return format.replace(tokens, (token, literal?: string) => {
     const number = String(numbers[token.charAt(0)]).padStart(token.length, '0')
-    return literal ?? words[token]?.() ?? number
+    return literal ?? formatters[token]?.() ?? number
   })
 }
 

@@ -100,17 +100,17 @@ test('a device without a majority accepts an image under a local name and keeps 
 
 test('a joining device brings its images, and each note still shows the right ones', async () => {
   const [group, joiner] = [await household.start('Group'), await household.start('Newcomer')]
-  for (const [device, words] of [
+  for (const [device, text] of [
     [group, 'theirs'],
     [joiner, 'mine'],
   ] as const) {
-    value(await device.files.put('photo.png', [png(words)], wait))
-    applied(await device.notes.create({ body: `${words} ![](photo.png)` }, wait))
+    value(await device.files.put('photo.png', [png(text)], wait))
+    applied(await device.notes.create({ body: `${text} ![](photo.png)` }, wait))
   }
   await household.pair(group, joiner, true)
-  const shown = (words: string) =>
-    until(`the note with ${words}`, async () => {
-      const found = (await group.notes.all()).find(({ title }) => title.startsWith(words))
+  const shown = (text: string) =>
+    until(`the note with ${text}`, async () => {
+      const found = (await group.notes.all()).find(({ title }) => title.startsWith(text))
       if (found === undefined) return null
       const [file] = await infoOf(group, found.id)
       return file === undefined ? null : bytesAt(group, file.path)

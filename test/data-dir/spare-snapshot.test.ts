@@ -40,7 +40,7 @@ test('a corrupt spare snapshot does not delay the start and is reported later', 
   expect([machine.index, notices]).toEqual([6, []])
   clock.ring()
   await again.close()
-  const words = `snap/${spare?.name}: It is damaged: `
-  expect(notices).toEqual([expect.stringContaining(words)])
-  expect(warned).toEqual([expect.stringContaining(words)])
+  const message = `snap/${spare?.name}: It is damaged: `
+  expect(notices).toEqual([expect.stringContaining(message)])
+  expect(warned).toEqual([expect.stringContaining(message)])
 })

@@ -101,8 +101,8 @@ test('a pasted file wins over its name, path or URL, but not over other text', a
     'b.png': 'C:\\My files\\b.png',
     'c.png': 'https://x.invalid/1',
   }
-  for (const [name, words] of Object.entries(beside)) {
-    await bring(page, 'paste', { names: [name], texts: { 'text/plain': words } })
+  for (const [name, text] of Object.entries(beside)) {
+    await bring(page, 'paste', { names: [name], texts: { 'text/plain': text } })
     await expect.poll(device.text).toContain(`![](${name})`)
   }
   await bring(page, 'paste', { names: ['d.png'], texts: { 'text/plain': 'two cells' } })

@@ -189,14 +189,14 @@ for (const [locale, language, catalogue] of [
             .toEqual([])
         }
       }
-      const words = (english: string) => (language === 'en' ? english : catalogue[english])
+      const translated = (english: string) => (language === 'en' ? english : catalogue[english])
       const device = await devices.start('Laptop')
       await page.goto(device.open)
-      await expect(page.getByRole('button', { name: words('Import notes') })).toBeVisible()
+      await expect(page.getByRole('button', { name: translated('Import notes') })).toBeVisible()
       await expect(page.locator('html')).toHaveAttribute('lang', language)
       await look('first-run')
       await page.keyboard.press('Control+,')
-      await expect(page.getByRole('dialog', { name: words('Settings') })).toBeVisible()
+      await expect(page.getByRole('dialog', { name: translated('Settings') })).toBeVisible()
       await look('settings')
       await page.keyboard.press('Escape')
       await run(page, 'devices.open', catalogue)

@@ -59,11 +59,11 @@ async function openOn(browser: Browser, device: HeadlessDevice, title: string): 
 }
 
 /** Puts the cursor behind the words, by keyboard: at the end of the note, and back from there. */
-async function cursorBehind(page: Page, words: string): Promise<void> {
+async function cursorBehind(page: Page, content: string): Promise<void> {
   await text(page).focus()
   await page.keyboard.press('Control+End')
   const shown = await linesOn(page)
-  const back = shown.length - shown.indexOf(words) - words.length
+  const back = shown.length - shown.indexOf(content) - content.length
   for (let n = 0; n < back; n++) await page.keyboard.press('ArrowLeft')
 }
 

@@ -33,8 +33,8 @@ test('[scenario 40] (etcd#22214) a stalled log blocks nothing, and later reports
     const pipe = await open(path, 'r+')
     const bytes = Buffer.alloc(65_536)
     let text = ''
-    const until = async (words: string): Promise<void> => {
-      while (!text.includes(words)) {
+    const until = async (message: string): Promise<void> => {
+      while (!text.includes(message)) {
         const { bytesRead } = await pipe.read(bytes, 0, bytes.length)
         text += bytes.toString('latin1', 0, bytesRead)
       }

@@ -36,7 +36,7 @@ test('Evernote: places tasks and images, appends unreferenced files, and reports
 })
 
 test('Evernote: links across the notebooks of a zip where exactly one title fits', async () => {
-  const link = (words: string) => `<div><a href="evernote:///view/1/s1/a/a/">${words}</a></div>`
+  const link = (text: string) => `<div><a href="evernote:///view/1/s1/a/a/">${text}</a></div>`
   const zip = zipOf({
     'A.enex': enexOf(enexNote('Index', link('Far') + link('Twin'))),
     'Stack/B.enex': enexOf(enexNote('Far', ''), enexNote('Twin', '1'), enexNote('Twin', '2')),
@@ -237,7 +237,7 @@ test('Simplenote: resolves links, and gives the whole notes of a file that is cu
 })
 
 test('Standard Notes: converts Super notes and nested tags, and names files and encryption', async () => {
-  const text = (words: string, format = 0) => ({ type: 'text', text: words, format })
+  const text = (text: string, format = 0) => ({ type: 'text', text, format })
   const item = (children: object[], more = {}) => ({ type: 'listitem', children, ...more })
   const children = [
     { type: 'heading', tag: 'h2', children: [text('a <b>')] },

@@ -64,8 +64,8 @@ test('a changed first line renames the note only when the cursor leaves it', asy
   const plane = await create(device, { title: 'Plane' })
   const home = await create(device, { title: 'Home', body: '[[Plan]] [[Plane]]' })
   const window = await DeskWindow.open(device, note)
-  const type = async (words, result) => {
-    window.type(words)
+  const type = async (content, result) => {
+    window.type(content)
     await until('the keys', async () => (await text(device, note)).startsWith(result))
   }
   window.goBehind('Plan')

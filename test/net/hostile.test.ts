@@ -192,9 +192,9 @@ test('[24] [N1] another cluster and an unknown device are rejected without learn
     [hello('2', { cluster: clusterB }), 'foreign-cluster'],
     [hello('9'), 'unknown-member'],
   ] as const
-  for (const [words, reason] of cases) {
+  for (const [payload, reason] of cases) {
     const peer = await rawPeer(a.address)
-    peer.send({ kind: 'hello', hello: words })
+    peer.send({ kind: 'hello', hello: payload })
     await until(() => peer.closed !== null)
     expect(peer.received).toEqual([
       { kind: 'bye', bye: { reason, from: null, index: null, by: null } },

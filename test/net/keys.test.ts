@@ -104,11 +104,11 @@ test('[N11] a valid key with an unknown id, or with our own, is rejected', async
 
 test('[N11] a replayed hello is rejected under another key', async () => {
   const { a } = await scene()
-  const words: PeerFrame = { kind: 'hello', hello: hello('2') }
+  const frame: PeerFrame = { kind: 'hello', hello: hello('2') }
   const honest = await rawPeer(a.address)
-  honest.send(words)
+  honest.send(frame)
   await until(() => a.network.isOnline('2'))
-  const replayed = await responseTo(a, '3', words)
+  const replayed = await responseTo(a, '3', frame)
   expect(byeOf(replayed)?.reason).toBe('wrong-key')
   expect(a.network.isOnline('2')).toBe(true)
   expect(a.received.hellos).toHaveLength(1)

@@ -63,10 +63,10 @@ test('a join is abandoned after a minute without progress, at the start or midwa
 })
 
 test('join progress is formatted as readable text', () => {
-  const words = (unit: JoiningProgress['unit'], done: number, all: number) =>
+  const labelOf = (unit: JoiningProgress['unit'], done: number, all: number) =>
     formatJoinProgress({ unit, done, total: all })
-  expect(words('changes', 1_204, 10_000)).toBe('1,204 of 10,000 changes')
-  expect(words('bytes', 12_345_678, 23_000_000)).toBe('12.3 of 23.0 MB')
-  expect(words('bytes', 0, 999_999)).toBe('0 of 1,000 KB')
-  expect(words('bytes', 250_000, 1_000_000)).toBe('0.3 of 1.0 MB')
+  expect(labelOf('changes', 1_204, 10_000)).toBe('1,204 of 10,000 changes')
+  expect(labelOf('bytes', 12_345_678, 23_000_000)).toBe('12.3 of 23.0 MB')
+  expect(labelOf('bytes', 0, 999_999)).toBe('0 of 1,000 KB')
+  expect(labelOf('bytes', 250_000, 1_000_000)).toBe('0.3 of 1.0 MB')
 })

@@ -34,12 +34,12 @@ test('the id of a day never changes between releases', () => {
 })
 
 test('two offline devices make one note, with the template once and the words of both', async () => {
-  const write = async (device: HeadlessDevice, time: string, words: string) => {
+  const write = async (device: HeadlessDevice, time: string, content: string) => {
     const { status, body } = await day(device, { date: '2026-05-01', time }, '?wait=0')
     expect([status, body.state]).toEqual([202, 'created'])
     const { draft } = await read(device, body.id)
     expect(draft).toContain(`Begun at ${time}`)
-    const text = draft.replace('## Notes\n', `## Notes\n${words}\n`)
+    const text = draft.replace('## Notes\n', `## Notes\n${content}\n`)
     await device.call('PUT', `/v1/notes/${body.id}?wait=0`, { body: text })
     return body.id
   }
@@ -98,9 +98,9 @@ test('tasks are listed by note or by date, and ticked in a text that has changed
   })
   const id = await create({ body: 'Flat\n- [ ] Paint\n- [x] Move\n- [ ] Sign due: 2026-05-01\n' })
   const list = async (query = '') => (await laptop.call('GET', `/v1/tasks${query}`)).body
-  const words = async (query = '') => (await list(query)).tasks.map(({ text }) => text)
-  expect(await words()).toEqual(['Paint', 'Sign', 'Prune'])
-  expect(await words('?by=due')).toEqual(['Prune', 'Sign', 'Paint'])
+  const taskTexts = async (query = '') => (await list(query)).tasks.map(({ text }) => text)
+  expect(await taskTexts()).toEqual(['Paint', 'Sign', 'Prune'])
+  expect(await taskTexts('?by=due')).toEqual(['Prune', 'Sign', 'Paint'])
   const { tasks, total } = await list('?limit=2')
   expect([total, tasks.length]).toEqual([3, 2])
   expect(tasks[1]).toMatchObject({ noteId: id, noteTitle: 'Flat', due: '2026-05-01' })
@@ -112,9 +112,9 @@ test('tasks are listed by note or by date, and ticked in a text that has changed
     laptop.call('PATCH', `/v1/notes/${id}/tasks/${key}`, { done })
   expect([(await tick(tasks[0])).status, (await tick(tasks[1])).status]).toEqual([409, 200])
   expect((await read(laptop, id)).body).toBe('Flat\n- [x] Sign due: 2026-05-01\n- [ ] Paint it\n')
-  expect(await words()).toEqual(['Paint it', 'Prune'])
+  expect(await taskTexts()).toEqual(['Paint it', 'Prune'])
   await tick(tasks[1], false)
-  expect(await words(`?limit=${tasksLimitMax}`)).toEqual(['Sign', 'Paint it', 'Prune'])
+  expect(await taskTexts(`?limit=${tasksLimitMax}`)).toEqual(['Sign', 'Paint it', 'Prune'])
   for (const query of ['by=size', 'limit=0', `limit=${tasksLimitMax + 1}`]) {
     expect((await laptop.call('GET', `/v1/tasks?${query}`)).status).toBe(400)
   }

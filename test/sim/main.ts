@@ -7,11 +7,11 @@ const simulations: Readonly<
   Record<string, (options: ReadonlyMap<string, string>) => number | Promise<number>>
 > = { editing, group, joining: (options) => group(options, 'joining'), mutants }
 
-function optionsOf(words: readonly string[]): ReadonlyMap<string, string> {
+function optionsOf(args: readonly string[]): ReadonlyMap<string, string> {
   const options = new Map<string, string>()
-  words.forEach((word, at) => {
+  args.forEach((word, at) => {
     if (!word.startsWith('--')) return
-    const next = words[at + 1]
+    const next = args[at + 1]
     options.set(word.slice(2), next === undefined || next.startsWith('--') ? 'true' : next)
   })
   return options
@@ -19,11 +19,11 @@ function optionsOf(words: readonly string[]): ReadonlyMap<string, string> {
 
 const given = process.argv.slice(2)
 const isNamed = given[0] !== undefined && !given[0].startsWith('--')
-const [name = '', ...words] = isNamed ? given : ['group', ...given]
+const [name = '', ...args] = isNamed ? given : ['group', ...given]
 const simulation = simulations[name]
 if (simulation === undefined) {
   console.error(
     `There is no simulation "${name}". There are: ${Object.keys(simulations).join(', ')}.`,
   )
   process.exitCode = 2
-} else process.exitCode = await simulation(optionsOf(words))
+} else process.exitCode = await simulation(optionsOf(args))

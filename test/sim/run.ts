@@ -237,6 +237,6 @@ function imageOf({ process }: Member): string {
 function describe(member: Member): string {
   const { id, standing, isLeader, term, process, believed } = member
   const { machine, proposer, leader } = process ?? {}
-  const words = proposer?.sizes.commands
-  return `${id} ${standing}${isLeader ? ' leads' : ''} term ${term} last ${believed.last} applied ${machine?.index} leader ${leader} pending ${words} conf ${formatConfState(member.confState())}`
+  const pendingCount = proposer?.sizes.commands
+  return `${id} ${standing}${isLeader ? ' leads' : ''} term ${term} last ${believed.last} applied ${machine?.index} leader ${leader} pending ${pendingCount} conf ${formatConfState(member.confState())}`
 }

@@ -34,8 +34,8 @@ async function dial(): Promise<Socket> {
   return socket.setEncoding('utf8').on('error', () => undefined)
 }
 
-async function roundTrip(socket: Socket, words: string): Promise<string> {
-  socket.write(words)
+async function roundTrip(socket: Socket, text: string): Promise<string> {
+  socket.write(text)
   const [response] = await once(socket, 'data')
   return String(response)
 }

@@ -41,8 +41,8 @@ export async function tortureJoining(options: TortureOptions): Promise<TortureRe
         counts[groups === 1 ? 'one group' : 'two groups'] += 1
         counts.stuck += stuck.length
         counts.lost += lost.length
-        for (const words of [...stuck, ...lost]) {
-          failures.add(`killed after ${Math.round(ms)} ms, ${notes} notes: ${words}`)
+        for (const message of [...stuck, ...lost]) {
+          failures.add(`killed after ${Math.round(ms)} ms, ${notes} notes: ${message}`)
         }
         const verdict = `${groups} group(s), stuck: ${stuck.length}, lost: ${lost.length}`
         print(`${notes} notes, killed after ${Math.round(ms)} ms: ${verdict}`)

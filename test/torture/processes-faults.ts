@@ -20,7 +20,7 @@ export interface FaultOptions {
   readonly random: Random
   readonly print: (line: string) => void
   /** Something that should not be. */
-  readonly fail: (words: string) => void
+  readonly fail: (message: string) => void
 }
 
 /** What befalls devices, one after the other: two series of it run side by side, of processes and of what is around them. */

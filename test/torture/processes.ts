@@ -24,9 +24,9 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
   const chronicle = new Chronicle()
   const scene = await Scene.open(['Laptop', 'Desktop', 'NAS'])
   if (!scene.hasDisks) print('full disks are not tried: no small disk can be mounted here')
-  const fail = (words: string): void => {
-    print(words)
-    failures.add(words)
+  const fail = (message: string): void => {
+    print(message)
+    failures.add(message)
   }
   const troubles = new FaultInjector({ scene, random, print, fail })
   const person = (name: string, box: Box): Person =>
@@ -42,9 +42,9 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
     const notes = await Promise.all(scene.boxes.map(notesOf))
     for (const fault of unequal(notes)) fail(fault)
     const lost = chronicle.lost(notes[0] ?? [])
-    for (const words of lost) fail(words)
+    for (const message of lost) fail(message)
     const violations = chronicle.violations()
-    for (const words of violations) fail(words)
+    for (const message of violations) fail(message)
     const { committed, saved, unknown, reads } = chronicle.counts()
     const verdict = `lost: ${lost.length}, linearizable: ${violations.length === 0}`
     print(`${troubles.counts.kills} kills, ${committed + saved} acknowledged writes, ${verdict}`)
@@ -92,7 +92,7 @@ async function live({ scene, troubles, writers, readers }: Lives, seconds: numbe
 }
 
 /** Nothing waits in an outbox, nobody is in trouble, and all have applied the same. */
-async function comeToRest(scene: Scene, fail: (words: string) => void): Promise<void> {
+async function comeToRest(scene: Scene, fail: (message: string) => void): Promise<void> {
   let shown = ''
   const isAtRest = async (): Promise<boolean> => {
     const statuses = await Promise.all(scene.boxes.map(statusOf))

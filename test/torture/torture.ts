@@ -26,8 +26,8 @@ export class Failures {
   readonly shown: string[] = []
   count = 0
 
-  add(words: string): void {
+  add(message: string): void {
     this.count += 1
-    if (this.shown.length < failuresListedMax) this.shown.push(words)
+    if (this.shown.length < failuresListedMax) this.shown.push(message)
   }
 }

@@ -51,13 +51,13 @@ const list: Block = (rendering, node) => {
 
 const task: Block = (rendering, node) => {
   const isDone = sourceOf(rendering, node.getChild('TaskMarker')).charAt(1) !== ' '
-  const words = element('span', '', renderInlines(rendering, node))
+  const content = element('span', '', renderInlines(rendering, node))
   const box = element('input')
   box.type = 'checkbox'
   box.disabled = true
   box.defaultChecked = isDone
   box.setAttribute('aria-label', isDone ? t('Completed') : t('Not completed'))
-  return element('p', isDone ? 'rendered-task is-done' : 'rendered-task', box, words)
+  return element('p', isDone ? 'rendered-task is-done' : 'rendered-task', box, content)
 }
 
 const quote: Block = (rendering, node) => {
@@ -65,9 +65,13 @@ const quote: Block = (rendering, node) => {
   if (header === null) return element('blockquote', '', renderBlocks(rendering, node))
   const { kind, title } = calloutStyle(sourceOf(rendering, header.getChild('CalloutType')))
   const written = header.getChild('CalloutTitle')
-  const words = element('strong', '', written === null ? title : renderInlines(rendering, written))
+  const content = element(
+    'strong',
+    '',
+    written === null ? title : renderInlines(rendering, written),
+  )
   const { isDocument = false, isImmediate = false } = rendering.ports
-  const head = isImmediate ? [words] : [calloutIcon(kind), words]
+  const head = isImmediate ? [content] : [calloutIcon(kind), content]
   const fold = isDocument || isImmediate ? '' : sourceOf(rendering, header.getChild('CalloutFold'))
   const [tag, titleTag] =
     fold === '' ? (['blockquote', 'p'] as const) : (['details', 'summary'] as const)

@@ -88,8 +88,14 @@ const link: Inline = (rendering, node) => {
 function unlinked(rendering: Rendering, node: SyntaxNode): Node | string {
   const [open, close] = node.getChildren('LinkMark')
   if (open === undefined || close === undefined) return sourceOf(rendering, node)
-  const words = renderInlines(rendering, node, open.to, close.from)
-  return element('span', '', sourceOf(rendering, open), words, rendering.read(close.from, node.to))
+  const content = renderInlines(rendering, node, open.to, close.from)
+  return element(
+    'span',
+    '',
+    sourceOf(rendering, open),
+    content,
+    rendering.read(close.from, node.to),
+  )
 }
 
 const bareAddress: Inline = (rendering, node) => {

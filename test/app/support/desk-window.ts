@@ -66,16 +66,16 @@ export class DeskWindow {
   }
 
   /** Puts the cursor behind the first place where the words stand; null: to the very end. */
-  goBehind(words: string | null): this {
-    const at = words === null ? this.text.length : this.text.indexOf(words) + words.length
-    if (words !== null && !this.text.includes(words)) throw new Error(`there is no “${words}”`)
+  goBehind(text: string | null): this {
+    const at = text === null ? this.text.length : this.text.indexOf(text) + text.length
+    if (text !== null && !this.text.includes(text)) throw new Error(`there is no “${text}”`)
     this.#dispatch({ selection: EditorSelection.cursor(at) })
     return this
   }
 
   /** At the cursor, which then stands behind it, as with a keyboard. */
-  type(words: string): this {
-    this.#dispatch(this.session.state.replaceSelection(words))
+  type(text: string): this {
+    this.#dispatch(this.session.state.replaceSelection(text))
     return this
   }
 

@@ -7,10 +7,10 @@ import { LyingDisk, luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 
 const text = (from: Uint8Array | null): string | null => from && new TextDecoder().decode(from)
-const hashOf = (words: string): string => createHash('sha256').update(words).digest('hex')
+const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex')
 
-function chunks(...words: string[]): Uint8Array[] {
-  return words.map((word) => new TextEncoder().encode(word))
+function chunks(...text: string[]): Uint8Array[] {
+  return text.map((word) => new TextEncoder().encode(word))
 }
 
 function open(disk: LyingDisk, bytesMax?: number): { contents: Contents; lines: string[] } {
@@ -20,8 +20,8 @@ function open(disk: LyingDisk, bytesMax?: number): { contents: Contents; lines: 
   return { contents: new Contents({ disk, warn, ...limit }), lines }
 }
 
-async function added(contents: Contents, ...words: string[]): Promise<Content> {
-  const content = await contents.add('words.txt', chunks(...words))
+async function added(contents: Contents, ...text: string[]): Promise<Content> {
+  const content = await contents.add('words.txt', chunks(...text))
   if (!content.ok) throw new Error(content.error.kind)
   return content.value
 }

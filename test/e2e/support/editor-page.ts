@@ -30,39 +30,39 @@ export class EditorPage {
   /** The text that the device holds. */
   readonly saved = (): Promise<string> => this.device.text(this.id)
 
-  line(words: string | RegExp): Locator {
-    return this.page.locator('.cm-line').filter({ hasText: words })
+  line(text: string | RegExp): Locator {
+    return this.page.locator('.cm-line').filter({ hasText: text })
   }
 
   /** Waits until the line with these words reads so on the screen. */
-  async expectLine(words: string, shown: string): Promise<void> {
-    await expect(this.line(words)).toHaveText(shown, { useInnerText: true })
+  async expectLine(text: string, shown: string): Promise<void> {
+    await expect(this.line(text)).toHaveText(shown, { useInnerText: true })
   }
 
   /** Where the words are drawn. They must lie in one text node. */
-  boxOf(words: string): Promise<{ x: number; y: number; width: number; height: number }> {
-    return this.content.evaluate((content, words) => {
+  boxOf(text: string): Promise<{ x: number; y: number; width: number; height: number }> {
+    return this.content.evaluate((content, text) => {
       const walker = document.createTreeWalker(content, NodeFilter.SHOW_TEXT)
       for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-        const at = node.textContent?.indexOf(words) ?? -1
+        const at = node.textContent?.indexOf(text) ?? -1
         if (at < 0) continue
         const range = document.createRange()
         range.setStart(node, at)
-        range.setEnd(node, at + words.length)
+        range.setEnd(node, at + text.length)
         return range.getBoundingClientRect().toJSON()
       }
-      throw new Error(`“${words}” is not on the screen`)
-    }, words)
+      throw new Error(`“${text}” is not on the screen`)
+    }, text)
   }
 
-  async pointAt(words: string): Promise<void> {
-    const { x, y, width, height } = await this.boxOf(words)
+  async pointAt(text: string): Promise<void> {
+    const { x, y, width, height } = await this.boxOf(text)
     await this.page.mouse.move(x + width / 2, y + height / 2)
   }
 
   /** Clicks in the middle of the words. */
-  async click(words: string): Promise<void> {
-    await this.pointAt(words)
+  async click(text: string): Promise<void> {
+    await this.pointAt(text)
     await this.page.mouse.down()
     await this.page.mouse.up()
   }

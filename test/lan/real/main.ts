@@ -8,8 +8,8 @@ import { Table } from '../table.ts'
 import { installPrograms } from './programs.ts'
 import { scenarios } from './scenarios.ts'
 
-/** Answers how many scenarios failed. `words`: only those whose name has them. */
-export async function real(words: string): Promise<number> {
+/** Answers how many scenarios failed. `message`: only those whose name has them. */
+export async function real(message: string): Promise<number> {
   const print = (line: string) => void process.stdout.write(`${line}\n`)
   const reason = namespacesSkipReason()
   if (reason !== null) {
@@ -18,7 +18,7 @@ export async function real(words: string): Promise<number> {
   }
   installPrograms(print)
   const table = new Table()
-  const chosen = Object.entries(scenarios).filter(([name]) => name.includes(words))
+  const chosen = Object.entries(scenarios).filter(([name]) => name.includes(message))
   for (const [name, scenario] of chosen) await table.step(name, scenario)
   print(`scenarios: ${chosen.length}, broken: ${table.broken}`)
   return chosen.length === 0 ? 1 : table.broken

@@ -29,16 +29,16 @@ export async function avahi(lan: Lan, machine: number): Promise<ChildProcess> {
 }
 
 /** Resolves once a program has said what tells that it is ready. */
-async function waitForOutput(child: ChildProcess, words: RegExp): Promise<void> {
+async function waitForOutput(child: ChildProcess, pattern: RegExp): Promise<void> {
   let text = ''
   for (const output of [child.stdout, child.stderr]) {
     output?.on('data', (data: Buffer) => {
       text += data
     })
   }
-  await until(`a program to say ${words}`, () => {
+  await until(`a program to say ${pattern}`, () => {
     if (child.exitCode !== null) throw new Error(`it ended with ${child.exitCode}: ${text}`)
-    return words.test(text)
+    return pattern.test(text)
   })
 }
 

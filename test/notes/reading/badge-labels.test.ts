@@ -177,8 +177,8 @@ test.each<[string, State, string, string]>([
     'On all 3 devices',
     'Another device runs a newer version of Quire. Your edits are saved here; update Quire on this device to sync again.',
   ],
-])('%s', (_, state, badge, words) => {
-  expect(labelsOf(state)).toEqual({ badge, sentence: words })
+])('%s', (_, state, badge, label) => {
+  expect(labelsOf(state)).toEqual({ badge, sentence: label })
 })
 
 test('no badge uses technical jargon', () => {
@@ -229,8 +229,8 @@ test.each<[string, Partial<MemberStatus>, string]>([
   ['behind a firewall', { online: false, isApart: true }, 'Blocked by a firewall'],
   ['joining', { role: 'learner', holds: 812 }, 'Catching up: 812 of 1,204'],
   ['joining and offline', { role: 'learner', online: false }, 'Offline · last seen 1 h ago'],
-])('the line of a device that is %s', (_, part, words) => {
-  expect(memberLabel({ ...desktop, ...part }, 1_204, now)).toBe(words)
+])('the line of a device that is %s', (_, part, label) => {
+  expect(memberLabel({ ...desktop, ...part }, 1_204, now)).toBe(label)
 })
 
 test('the quit prompt names unsynced edits, and only when other devices are awaited', () => {

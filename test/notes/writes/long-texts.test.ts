@@ -106,7 +106,7 @@ test('a long file is merged in a thread, and its note can give the text of the f
 
 test('writes to a long note take effect in the order of their arrival, also the quick ones', async () => {
   const { desk, id, text } = await typedInto()
-  const put = (words: string) => desk.writes.putText(id, { baseRev: null, body: page + words }, now)
+  const put = (text: string) => desk.writes.putText(id, { baseRev: null, body: page + text }, now)
   const isTrashed = () =>
     desk.documents.get(id)?.pending.commands.some(({ kind }) => kind === 'note.trash')
   const writes = [put('one'), put('one two')]

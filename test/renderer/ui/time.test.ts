@@ -12,9 +12,9 @@ test.each([
   [60, '1 h', '1 h ago'],
   [60 * 11, '11 h', '11 h ago'],
   [60 * 20, 'yesterday', 'yesterday'],
-])('%d minutes ago is “%s”', (minutes, short, words) => {
+])('%d minutes ago is “%s”', (minutes, short, label) => {
   expect(relativeTime(before(minutes), now)).toBe(short)
-  expect(relativeTimePhrase(before(minutes), now)).toBe(words)
+  expect(relativeTimePhrase(before(minutes), now)).toBe(label)
 })
 
 test('older times are days and dates, with the year only where it is another', () => {

@@ -53,8 +53,8 @@ test('asleep for days while the other wrote on, then both edit: nobody’s addit
   awake.type('day 30\n', 'one more\n')
   const text = sync([asleep, awake])
   for (let day = 1; day <= 30; day++) expect(text).toContain(`day ${day}\n`)
-  for (const words of ['last words before sleep', 'first words after', 'one more']) {
-    expect(text.split(words).length).toBe(2)
+  for (const content of ['last words before sleep', 'first words after', 'one more']) {
+    expect(text.split(content).length).toBe(2)
   }
 })
 

@@ -27,15 +27,15 @@ test('each rescue creates a new note with the tags and title of the old one', ()
   const log = new Log()
   log.apply(create({ client: '1', tags: ['x'], title: 'T' }))
   const desk = Desk.open(log, one)
-  const ids = ['first', 'second'].map((words) => {
-    const [sent] = desk.type('', words).send()
+  const ids = ['first', 'second'].map((text) => {
+    const [sent] = desk.type('', text).send()
     if (sent === undefined) throw new Error('it leaves')
     const { document, rescued } = handleResult(desk.document, sent, {
       kind: 'invalid',
       reason: 'r',
     })
     expect(rescued?.commands).toMatchObject([
-      { kind: 'note.create', body: `${words}hello`, tags: ['x'], title: 'T' },
+      { kind: 'note.create', body: `${text}hello`, tags: ['x'], title: 'T' },
     ])
     desk.document = document
     desk.settle()

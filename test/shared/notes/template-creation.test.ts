@@ -53,10 +53,10 @@ test('words typed right behind the time keep that time, and need no review if no
 
 test('a template that ends with the time stays single when both add a line to it', () => {
   const log = new Log()
-  const desk = (client: string, time: string, words: string) => {
+  const desk = (client: string, time: string, text: string) => {
     const body = `# Friday\nCreated ${time}`
     const metadata = { fields: templateMark(body), at: `2026-11-20T${time}:00.000Z` }
-    return Desk.create(log, client, body, metadata).type(time, `\n${words}`)
+    return Desk.create(log, client, body, metadata).type(time, `\n${text}`)
   }
   desk('1', '08:15', 'Ran by the river.').settle()
   reconnect(desk('2', '19:40', 'Dinner with Mira.'))

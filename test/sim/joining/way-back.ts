@@ -16,13 +16,13 @@ const lastResort = 'if your other devices are lost'
 
 /** Where to go on from here, as the person in front of it reads it. */
 export function waysNamed({ trouble, sentence, device }: Status): readonly Way[] {
-  const words = trouble ?? sentence
+  const advice = trouble ?? sentence
   const ways: Way[] = []
-  if (words.includes('restart Quire')) ways.push('restart')
+  if (advice.includes('restart Quire')) ways.push('restart')
   // Who is told to wait for devices that are lost finds Recover under Devices; the sidebar names it only after a day.
-  const isRecoverNamed = words.includes('Recover') && !words.includes(lastResort)
-  if (isRecoverNamed || words.includes('Syncing resumes when')) ways.push('recover')
-  if (words.includes('new code') || device.role === 'removed') ways.push('code')
+  const isRecoverNamed = advice.includes('Recover') && !advice.includes(lastResort)
+  if (isRecoverNamed || advice.includes('Syncing resumes when')) ways.push('recover')
+  if (advice.includes('new code') || device.role === 'removed') ways.push('code')
   return ways
 }
 
@@ -69,8 +69,8 @@ export async function wayBack(world: JoiningWorld): Promise<void> {
     for (const machine of stuck) await takeWay(world, machine, usable)
     await world.run(pollMs)
   }
-  const words = await Promise.all(world.kept.map((machine) => describe(world, machine)))
-  world.accuse('the ways that the window names lead back', words.join(' | '))
+  const descriptions = await Promise.all(world.kept.map((machine) => describe(world, machine)))
+  world.accuse('the ways that the window names lead back', descriptions.join(' | '))
 }
 
 async function takeWay(

@@ -30,9 +30,9 @@ export async function trySeeds(
 ): Promise<Verdict> {
   let [begun, violation] = [0, null as string | null]
   const which = [world, '--first', '--seed', '1', '--seeds', String(seeds)]
-  const words = ['--import', 'tsx', 'test/sim/main.ts', ...which]
+  const args = ['--import', 'tsx', 'test/sim/main.ts', ...which]
   const limits = { directory, silenceMsMax: seedMsMax }
-  const ended = await watched(limits, words, (line) => {
+  const ended = await watched(limits, args, (line) => {
     if (/^seed \d+$/.test(line)) begun = Number(line.slice(5))
     else if (line.startsWith('seed ')) violation ??= line
   })
@@ -49,10 +49,10 @@ interface Results {
 
 export async function tryTests(directory: string, files: readonly string[]): Promise<Verdict> {
   const vitest = join('node_modules', 'vitest', 'vitest.mjs')
-  const words = [vitest, 'run', '--reporter=json', '--maxWorkers=1', '--bail=1', ...files]
+  const args = [vitest, 'run', '--reporter=json', '--maxWorkers=1', '--bail=1', ...files]
   const lines: string[] = []
   const limits = { directory, silenceMsMax: testsMsMax }
-  const ended = await watched(limits, words, (line) => lines.push(line))
+  const ended = await watched(limits, args, (line) => lines.push(line))
   if (ended.isSilent) return { killedBy: `${files[0]} has no end`, seeds: 0 }
   const json = lines.findLast((line) => line.startsWith('{'))
   if (json === undefined) throw new Error(`no test was run:\n${ended.errors}`)
@@ -72,11 +72,11 @@ interface Ended {
 
 function watched(
   { directory, silenceMsMax }: { readonly directory: string; readonly silenceMsMax: number },
-  words: readonly string[],
+  args: readonly string[],
   onLine: (line: string) => void,
 ): Promise<Ended> {
   return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, words, {
+    const child = spawn(process.execPath, args, {
       cwd: directory,
       stdio: ['ignore', 'pipe', 'pipe'],
     })

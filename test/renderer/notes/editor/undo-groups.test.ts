@@ -30,10 +30,10 @@ class Desk {
     command({ state: this.state, dispatch: this.dispatch })
     return this
   }
-  type(words: string, behind: string): this {
+  type(text: string, behind: string): this {
     const from = this.text.indexOf(behind) + behind.length
     const userEvent = 'input.type'
-    this.dispatch(this.state.update({ changes: { from, insert: words }, userEvent }))
+    this.dispatch(this.state.update({ changes: { from, insert: text }, userEvent }))
     return this
   }
   /** As another device does. */

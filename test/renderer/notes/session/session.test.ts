@@ -509,15 +509,15 @@ test.each([
     const view = await openView(authority)
     authority.isCut = true
     for (let n = 0; n < 2 * pushStepsMax + 50; n++) view.type(view.text.length, `${n} `)
-    const words = view.session.unsentEdits
-    if (words === null) throw new Error('nothing is unsent')
+    const edits = view.session.unsentEdits
+    if (edits === null) throw new Error('nothing is unsent')
     const typed = view.text.slice('Title\n'.length)
     // The device has restarted, with a part of the steps and another device's edit.
     const restarted = new Authority(
       `The title\n${typed.slice(0, typed.indexOf(` ${arrived} `) + 1)}`,
     )
     restarted.epoch = 'second'
-    const session = NoteSession.restored(restarted.ports('window-1'), { ...words, sent })
+    const session = NoteSession.restored(restarted.ports('window-1'), { ...edits, sent })
     void session.resume()
     await restarted.settle()
     expect(restarted.text.toString()).toBe(`The title\n${typed}`)
@@ -533,11 +533,11 @@ test.each([0, pushStepsMax])(
     authority.isCut = true
     for (const _ of gone) view.dispatch(view.state.update({ changes: { from: 6, to: 7 } }))
     for (const letter of typed.repeat(9)) view.type(view.text.length, letter)
-    const words = view.session.unsentEdits
-    if (words === null) throw new Error('nothing is unsent')
+    const edits = view.session.unsentEdits
+    if (edits === null) throw new Error('nothing is unsent')
     const restarted = new Authority('The title\n')
     void NoteSession.restored(restarted.ports('window-1'), {
-      ...words,
+      ...edits,
       sent,
       epoch: 'old',
     }).resume()
