@@ -12,7 +12,7 @@ test.each([
   ['cannot run here', '#!/bin/sh\nkill -TRAP $$\n'],
 ])(
   'where Electron’s runtime %s, npm start opens the app in the browser, and ends in order',
-  async (_why, runtime) => {
+  async (_reason, runtime) => {
     const folder = mkdtempSync(join(tmpdir(), 'quire-start-'))
     const opened = join(folder, 'opened')
     // Whatever opens an address on this system: it notes the address, whole at once.

@@ -3,9 +3,12 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
 /** What reads bytes of strangers, and the first version without the holes that are known. */
-const floors: Readonly<Record<string, { readonly version: string; readonly why: string }>> = {
-  'dns-packet': { version: '5.2.2', why: 'CVE-2021-23386: memory that was never written is sent' },
-  ws: { version: '8.21.0', why: 'tiny fragments; before that CVE-2024-37890, many headers' },
+const floors: Readonly<Record<string, { readonly version: string; readonly reason: string }>> = {
+  'dns-packet': {
+    version: '5.2.2',
+    reason: 'CVE-2021-23386: memory that was never written is sent',
+  },
+  ws: { version: '8.21.0', reason: 'tiny fragments; before that CVE-2024-37890, many headers' },
 }
 
 interface Lock {
@@ -38,6 +41,6 @@ test.each(Object.entries(floors))(
     )
     expect(copies).not.toEqual([])
     const old = copies.filter(([, { version }]) => !isAtLeast(version ?? '', floor.version))
-    expect(old, floor.why).toEqual([])
+    expect(old, floor.reason).toEqual([])
   },
 )

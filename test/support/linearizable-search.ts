@@ -2,7 +2,7 @@
 
 export type Verdict =
   | { readonly kind: 'linearizable'; readonly steps: number }
-  | { readonly kind: 'violated'; readonly steps: number; readonly why: string }
+  | { readonly kind: 'violated'; readonly steps: number; readonly reason: string }
   /** It took more steps than allowed: this counts as failed, never as passed. */
   | { readonly kind: 'undecided'; readonly steps: number }
 
@@ -117,7 +117,7 @@ export class Search {
       if (step === null) return { kind: 'linearizable', steps: this.#count }
       if (this.#timeline.isReturn[at] === 1) {
         const call = this.#takeBack(step)
-        if (call === null) return { kind: 'violated', steps: this.#count, why: this.#reason }
+        if (call === null) return { kind: 'violated', steps: this.#count, reason: this.#reason }
         at = next[call] as number
       } else if (this.#choose(at, step)) {
         this.#placeReads()

@@ -73,7 +73,7 @@ test('a search that does not end in time has not passed', () => {
 test('the failure names the operation that could not be ordered', () => {
   const named = { ...read(4, 5, 'a'), name: 'the read of the NAS' }
   const verdict = judge([write(0, 1, 'a'), write(2, 3, 'b'), named])
-  expect(verdict).toMatchObject({ why: expect.stringContaining('the read of the NAS [4, 5]') })
+  expect(verdict).toMatchObject({ reason: expect.stringContaining('the read of the NAS [4, 5]') })
 })
 
 interface Shape {

@@ -35,7 +35,7 @@ export function judge(
 ): Verdict {
   const { initial = [], stepsMax = stepsMaxDefault } = options
   const prepared = prepare(operations, initial)
-  if (typeof prepared === 'string') return { kind: 'violated', steps: 0, why: prepared }
+  if (typeof prepared === 'string') return { kind: 'violated', steps: 0, reason: prepared }
   return new Search(prepared).run(stepsMax)
 }
 

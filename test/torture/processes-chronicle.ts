@@ -133,7 +133,7 @@ export class Chronicle {
         const verdict = judge(historyOf(entries))
         if (verdict.kind === 'linearizable') continue
         const reason =
-          verdict.kind === 'violated' ? verdict.why : `undecided after ${verdict.steps}`
+          verdict.kind === 'violated' ? verdict.reason : `undecided after ${verdict.steps}`
         violations.push(`${field} of ${id}: ${reason}`)
       }
     }

@@ -68,7 +68,7 @@ export type OpenResult =
   | { readonly kind: 'recovered' }
   /** All of it came back, but not a word was said. */
   | { readonly kind: 'unnoticed' }
-  | { readonly kind: 'silent'; readonly why: string }
+  | { readonly kind: 'silent'; readonly reason: string }
 
 /**
  * Opens a directory that somebody changed. There are two right answers: a refusal that says where
@@ -80,25 +80,28 @@ export async function responseOf(specimen: Specimen, disk: Disk): Promise<OpenRe
     const { file, offset, advice, message } = outcome.error
     const isUseful = file !== '' && advice !== '' && message !== ''
     if (!isUseful || (offset === null && file.includes('/') && file.includes('-'))) {
-      return { kind: 'silent', why: `a refusal without a place: ${JSON.stringify(outcome.error)}` }
+      return {
+        kind: 'silent',
+        reason: `a refusal without a place: ${JSON.stringify(outcome.error)}`,
+      }
     }
     return { kind: 'refused' }
   }
   const { recovered, journal, notices } = outcome.value
   const start = recovered.snapshot?.index ?? 0
   if (!isSameLog(recovered.entries, specimen.entries.slice(start))) {
-    return { kind: 'silent', why: `other entries after ${start}` }
+    return { kind: 'silent', reason: `other entries after ${start}` }
   }
   const { term, vote, commit } = recovered.hardState
   const wanted = specimen.hardState
   if (term !== wanted.term || vote !== wanted.vote || commit !== wanted.commit) {
-    return { kind: 'silent', why: 'another hard state' }
+    return { kind: 'silent', reason: 'another hard state' }
   }
   const reader = await journal.openSnapshot()
   const content = reader === null ? {} : await contentOf(reader.records())
   const expected = specimen.states.get(start) ?? {}
   const isSame = JSON.stringify(sorted(content)) === JSON.stringify(sorted(expected))
-  if (!isSame) return { kind: 'silent', why: `another state at ${start}` }
+  if (!isSame) return { kind: 'silent', reason: `another state at ${start}` }
   return notices.length > 0 ? { kind: 'recovered' } : { kind: 'unnoticed' }
 }
 

@@ -207,7 +207,7 @@ async function attempt(specimen: Specimen, tally: Tally, damage: Damage): Promis
   if (response.kind === 'unnoticed' && content === null && isSound) {
     tally.counts.recovered = (tally.counts.recovered ?? 0) + 1
   } else if (response.kind === 'silent')
-    tally.failures.add(`${kind} of ${name} at ${at}: ${response.why}`)
+    tally.failures.add(`${kind} of ${name} at ${at}: ${response.reason}`)
   else if (response.kind === 'unnoticed')
     tally.failures.add(`${kind} of ${name} at ${at}: not a word`)
   else if (isSound) tally.failures.add(`${kind} of ${name} at ${at}: doctor calls it sound`)

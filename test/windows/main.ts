@@ -171,8 +171,8 @@ const steps: Readonly<Record<string, () => Promise<void>>> = {
   },
 }
 
-const whyNot = prepareWine()
-if (whyNot !== null) console.log(`skipped: the tests on Windows: ${whyNot}`)
+const skipReason = prepareWine()
+if (skipReason !== null) console.log(`skipped: the tests on Windows: ${skipReason}`)
 else {
   try {
     for (const [title, step] of Object.entries(steps)) {
