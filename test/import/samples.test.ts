@@ -63,7 +63,7 @@ function nodesIn(text: string, name: string): string[] {
 type Note = Awaited<ReturnType<typeof notesOn>>[number]
 
 /** The keys of `expected` that the note does not meet. */
-async function faultsOf(device: Device, note: Note, expected: Expected): Promise<string[]> {
+async function mismatchesOf(device: Device, note: Note, expected: Expected): Promise<string[]> {
   const { text, id } = note
   const words = plainTextOf(text).replace(/\s+/g, ' ')
   const tasks = tasksOf(text).filter((task) => task.text.trim() !== '')
@@ -133,15 +133,15 @@ test.for(samples)(
     const unused = new Set(notes)
     const particularity = (each: Expected) => (each.title ? 100 : 0) + (each.has?.length ?? 0)
     for (const each of expected.each.toSorted((a, b) => particularity(b) - particularity(a))) {
-      const faults: string[] = []
+      const problems: string[] = []
       let found: Note | undefined
       for (const note of unused) {
         if (found || (each.title && ![each.title].flat().includes(note.title))) continue
-        const own = await faultsOf(device, note, each)
+        const own = await mismatchesOf(device, note, each)
         if (own.length === 0) found = note
-        else faults.push(`${note.title}: ${own.join(', ')}`)
+        else problems.push(`${note.title}: ${own.join(', ')}`)
       }
-      expect.soft(found, `${JSON.stringify(each)}\n${faults.join('\n')}`).toBeDefined()
+      expect.soft(found, `${JSON.stringify(each)}\n${problems.join('\n')}`).toBeDefined()
       if (found) unused.delete(found)
     }
 

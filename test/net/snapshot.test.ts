@@ -28,7 +28,7 @@ function scene(size: number) {
   const arrived: StagedSnapshot[] = []
   const settled: boolean[] = []
   const sent: SnapshotFrame[] = []
-  const faults: string[] = []
+  const problems: string[] = []
   let isCut = false
   let isWanted = true
   let change: (bytes: Uint8Array, frame: SnapshotFrame) => Uint8Array | null = (whole) => whole
@@ -61,8 +61,8 @@ function scene(size: number) {
     if (frame.kind === 'offer') {
       downloader.offer({ from: '1', stream: frame.stream, size: frame.size, message })
     } else if (frame.kind === 'chunk') {
-      const fault = downloader.chunk('1', frame)
-      if (fault !== null) faults.push(fault)
+      const error = downloader.chunk('1', frame)
+      if (error !== null) problems.push(error)
     }
   }
   const sender = new SnapshotSender({
@@ -89,7 +89,7 @@ function scene(size: number) {
     arrived,
     settled,
     sent,
-    faults,
+    problems,
     downloader,
     sender,
     hear: receive,
@@ -216,7 +216,7 @@ test('a link that breaks after every few chunks delays it and nothing else', asy
 })
 
 test('[N7] a damaged chunk is sent again, and nothing damaged is written', async () => {
-  const { sender, onWire, receivers, bytes, settled, faults } = scene(6 * snapshotChunkBytes)
+  const { sender, onWire, receivers, bytes, settled, problems } = scene(6 * snapshotChunkBytes)
   let passed = 0
   onWire((whole, frame) => {
     if (frame.kind !== 'chunk' || ++passed !== 3) return whole
@@ -228,7 +228,7 @@ test('[N7] a damaged chunk is sent again, and nothing damaged is written', async
   await turns()
   expect(isSame(receivers[0], bytes)).toBe(true)
   expect(settled).toEqual([true])
-  expect(faults).toEqual([])
+  expect(problems).toEqual([])
 })
 
 test('repeated corruption ends the transfer and discards the partial snapshot', async () => {
@@ -358,16 +358,16 @@ test('a sender that was cut off leaves nothing behind', async () => {
 })
 
 test('a chunk beyond the end closes the link; an unrequested one is dropped (seed 802220659)', async () => {
-  const { downloader, sender, faults, hear, onWire } = scene(100)
+  const { downloader, sender, problems, hear, onWire } = scene(100)
   onWire((whole, frame) => (frame.kind === 'chunk' ? null : whole))
   downloader.offer({ from: '1', stream: 9, size: 5, message: snapshotMessage('1', '2') })
   hear({ kind: 'chunk', stream: 9, offset: 0, bytes: pattern(5), isIntact: true })
-  expect([faults, downloader.progress]).toEqual([[], { done: 0, total: 5 }])
+  expect([problems, downloader.progress]).toEqual([[], { done: 0, total: 5 }])
   await turns()
   sender.offer()
   await turns()
   hear({ kind: 'chunk', stream: 5, offset: 0, bytes: pattern(101), isIntact: true })
-  expect(faults.at(-1)).toBe('a chunk beyond the end of the snapshot')
+  expect(problems.at(-1)).toBe('a chunk beyond the end of the snapshot')
 })
 
 test('an acknowledgement of unsent bytes ends the transfer', async () => {

@@ -100,21 +100,21 @@ export class History {
   }
 
   /** What is wrong with these texts, all there are: acknowledged words are there, each once, the others at most once. */
-  faults(texts: readonly string[], isForgiven: (word: Word) => boolean): string[] {
+  problems(texts: readonly string[], isForgiven: (word: Word) => boolean): string[] {
     const seen = new Map<Word, number>()
     for (const word of texts.flatMap((text) => this.in(text))) {
       seen.set(word, (seen.get(word) ?? 0) + 1)
     }
-    const faults: string[] = []
+    const problems: string[] = []
     this.#words.forEach((word, number) => {
       if (word.noteId !== null && this.#purged.has(word.noteId)) return
       const times = seen.get(word) ?? 0
       const name = `word ${number} of ${word.member}, ${word.acknowledgement}`
-      if (times > 1) faults.push(`${name}, is there ${times} times`)
-      if (times > 0 && word.taken === 'applied') faults.push(`${name}, has come back`)
+      if (times > 1) problems.push(`${name}, is there ${times} times`)
+      if (times > 0 && word.taken === 'applied') problems.push(`${name}, has come back`)
       const isMissing = times === 0 && word.acknowledgement !== 'nothing' && word.taken === 'not'
-      if (isMissing && !isForgiven(word)) faults.push(`${name}, is lost`)
+      if (isMissing && !isForgiven(word)) problems.push(`${name}, is lost`)
     })
-    return faults
+    return problems
   }
 }

@@ -272,8 +272,8 @@ export class Links implements MemberNetwork {
     this.#lastReceivedAt.set(id, clock.now())
     if (!wasOnline) this.#options.events.onPresence(id, true)
     const decoded = decodeFrame(bytes)
-    const fault = decoded.ok ? this.#handleFrame(id, decoded.value, from) : decoded.error
-    if (fault !== null) throw new Error(`${this.#options.self.nodeId} hears from ${id} ${fault}`)
+    const error = decoded.ok ? this.#handleFrame(id, decoded.value, from) : decoded.error
+    if (error !== null) throw new Error(`${this.#options.self.nodeId} hears from ${id} ${error}`)
     return null
   }
 
@@ -364,7 +364,7 @@ export class Links implements MemberNetwork {
     const decoded = decodeMessage(bytes)
     if (!decoded.ok) return fail(`a message that cannot be read: ${decoded.error.kind}`)
     const between = { self: BigInt(self.nodeId), peer: BigInt(id), term: term() }
-    const fault = judgeMessage(decoded.value, between)
-    return fault === null ? ok(decoded.value) : fail(fault)
+    const error = judgeMessage(decoded.value, between)
+    return error === null ? ok(decoded.value) : fail(error)
   }
 }

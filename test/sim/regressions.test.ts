@@ -228,9 +228,9 @@ test('seed 808100840: a deleted word of a purged note may be rescued twice, thou
   const history = new History()
   const { character = '' } = history.next(1, 0) ?? {}
   history.take('note', character)
-  expect(history.faults([character, character], () => false)).toHaveLength(1)
+  expect(history.problems([character, character], () => false)).toHaveLength(1)
   history.purge('note', '')
-  expect(history.faults([character, character], () => false)).toEqual([])
+  expect(history.problems([character, character], () => false)).toEqual([])
 })
 
 test('seed 809016359: states are compared when settled, also if the group advances while a paused member reloads its texts', async () => {

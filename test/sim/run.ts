@@ -178,14 +178,14 @@ function examine(world: World): void {
   for (const what of unbounded(world)) world.accuse('what is kept is bounded', what)
   const state = members[0]?.process?.machine.state
   const texts = Array.from(state?.notes.values() ?? [], (note) => asLoaded(note).body)
-  const faults = world.history.faults(texts, ({ acknowledgement, member }) => {
+  const problems = world.history.problems(texts, ({ acknowledgement, member }) => {
     const { standing, isRotten } = world.member(member)
     return (
       acknowledgement === 'saved' &&
       (isRotten || standing !== 'up' || !members.includes(world.member(member)))
     )
   })
-  for (const fault of faults.slice(0, 3)) world.accuse('every word once', fault)
+  for (const error of problems.slice(0, 3)) world.accuse('every word once', error)
   const { violated, undecided } = world.history.judge()
   for (const note of violated.slice(0, 1)) world.accuse('histories are linearizable', note)
   world.undecided = undecided

@@ -98,7 +98,7 @@ export class Chronicle {
 
   /** What is wrong with these notes, which are all there are once everything has come to rest. */
   lost(notes: readonly Note[]): string[] {
-    const faults: string[] = []
+    const problems: string[] = []
     const there = new Map(notes.map((note) => [note.id, note]))
     for (const { id, text } of this.#notes.values()) {
       const times = new Map<string, number>()
@@ -113,16 +113,16 @@ export class Chronicle {
             ? count > 1
             : count !== (acknowledgement === 'refused' ? 0 : 1)
         if (isWrong)
-          faults.push(`${id}: ${operation.name}, ${acknowledgement}: is there ${count} times`)
+          problems.push(`${id}: ${operation.name}, ${acknowledgement}: is there ${count} times`)
         times.delete(token)
       }
-      for (const token of times.keys()) faults.push(`${id}: nobody wrote ${token}`)
+      for (const token of times.keys()) problems.push(`${id}: nobody wrote ${token}`)
     }
     const titles = new Set(this.#unnamed.map(({ operation }) => titleOf(operation)))
     for (const { id, title } of notes) {
-      if (!this.#notes.has(id) && !titles.delete(title)) faults.push(`${id}: nobody made it`)
+      if (!this.#notes.has(id) && !titles.delete(title)) problems.push(`${id}: nobody made it`)
     }
-    return faults
+    return problems
   }
 
   /** Every note's text and title by itself; what cannot be put in order, in words. */

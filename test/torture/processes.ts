@@ -40,7 +40,7 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
     await comeToRest(scene, fail)
     for (const id of chronicle.ids) for (const reader of readers) await reader.readNote(id)
     const notes = await Promise.all(scene.boxes.map(notesOf))
-    for (const fault of unequal(notes)) fail(fault)
+    for (const error of unequal(notes)) fail(error)
     const lost = chronicle.lost(notes[0] ?? [])
     for (const message of lost) fail(message)
     const violations = chronicle.violations()
