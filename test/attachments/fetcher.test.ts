@@ -110,7 +110,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
     if (filled === into.length) settle(true)
     return true
   }
-  const seen = { ranges: [] as number[], pieces: 0, arrived: 0 }
+  const seen = { ranges: [] as number[], chunks: 0, arrived: 0 }
   const nobody = new Peers({ online: () => [], request: async () => fail({ kind: 'lost' }) })
   new Fetcher({
     ...{ contents: there, clock, log, peers: nobody, records: () => [record] },
@@ -121,7 +121,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
     request: async (_to, name, body) => {
       const { from, to } = body as { from: number; to: number }
       if (name === rangeRequest) seen.ranges.push(to - from)
-      else seen.pieces += 1
+      else seen.chunks += 1
       const response = await nobody.handle('2', name, body)
       return response.ok ? response : fail({ kind: 'rejected', error: response.error })
     },
@@ -143,7 +143,7 @@ test('a large file is fetched through a pipe in ranges that grow on a fast conne
   clock.advance(1_000)
   for (let n = 0; n < 100 && seen.arrived === 0; n++) await turns()
   expect(await isHere()).toBe(true)
-  expect(seen.pieces).toBe(0)
+  expect(seen.chunks).toBe(0)
   expect(Math.max(...seen.ranges)).toBe(rangeBytesMax)
   fetcher.close()
 })
@@ -154,8 +154,8 @@ test('after a pipe breaks, the rest of the file is fetched over the peer link', 
   clock.advance(1_000)
   for (let n = 0; n < 100 && seen.arrived === 0; n++) await turns()
   expect(await isHere()).toBe(true)
-  expect(seen.pieces).toBeGreaterThan(0)
-  expect(seen.pieces).toBeLessThan(film.length / chunkBytes)
+  expect(seen.chunks).toBeGreaterThan(0)
+  expect(seen.chunks).toBeLessThan(film.length / chunkBytes)
   fetcher.close()
 })
 
@@ -170,7 +170,7 @@ test('deleting a file during its fetch through a pipe rejects it without a failu
     clock.advance(restMs)
   }
   await turns()
-  expect(seen).toMatchObject({ ranges: { length: 3 }, pieces: 1, arrived: 0 })
+  expect(seen).toMatchObject({ ranges: { length: 3 }, chunks: 1, arrived: 0 })
   fetcher.close()
 })
 

@@ -127,7 +127,7 @@ test('a search finds text written since the last search, and not deleted text', 
   expect(await found('bread')).toBe(0)
 })
 
-const piece = fc.constantFrom(
+const fragment = fc.constantFrom(
   ...['ab', 'cd', 'e', 'fgh', 'ß', '会議', 'é', ' ', ' ', '\n', ', '],
   ...[
     '**ab**',
@@ -159,7 +159,7 @@ const piece = fc.constantFrom(
 )
 
 test('whatever the reader sees is found, with and without the index', async () => {
-  const body = fc.array(piece, { maxLength: 8 }).map((pieces) => pieces.join(''))
+  const body = fc.array(fragment, { maxLength: 8 }).map((fragments) => fragments.join(''))
   const property = fc.asyncProperty(body, fc.nat(8), fc.nat(8), async (text, from, length) => {
     const seen = [...plainTextOf(text)]
       .slice(from, from + length + 1)

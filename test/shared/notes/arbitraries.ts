@@ -7,7 +7,7 @@ import {
 } from '../../../src-shared/notes/replicated/splice.ts'
 
 /** Few characters, so that texts collide: line ends of every kind, pairs, a joiner, CJK. */
-const pieces = [
+const fragments = [
   'a',
   'b',
   ' ',
@@ -25,7 +25,7 @@ const pieces = [
 
 export function text(lengthMax = 12): fc.Arbitrary<string> {
   return fc
-    .array(fc.constantFrom(...pieces), { maxLength: lengthMax })
+    .array(fc.constantFrom(...fragments), { maxLength: lengthMax })
     .map((characters) => characters.join(''))
 }
 

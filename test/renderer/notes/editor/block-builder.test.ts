@@ -28,7 +28,7 @@ function blocksOf(state: EditorState) {
   return found
 }
 
-const pieces = [
+const fragments = [
   '$$\nx\n$$\n',
   '$$',
   '```mermaid\npie\n```\n',
@@ -52,9 +52,12 @@ const pieces = [
 const filler = `${'word '.repeat(700)}\n\n`.repeat(5)
 const text = (maxLength: number) =>
   fc
-    .array(fc.oneof({ arbitrary: fc.constantFrom(...pieces), weight: 200 }, fc.constant(filler)), {
-      maxLength,
-    })
+    .array(
+      fc.oneof({ arbitrary: fc.constantFrom(...fragments), weight: 200 }, fc.constant(filler)),
+      {
+        maxLength,
+      },
+    )
     .map((parts) => parts.join(''))
 const step = fc.record({ at: fc.nat(), cut: fc.nat(6), insert: text(2), cursor: fc.nat() })
 

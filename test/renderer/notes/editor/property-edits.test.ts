@@ -69,8 +69,15 @@ test('any text that is typed is read back, and the other lines keep their bytes'
     'a: # why',
     'a: old\n  wrapped',
   ]
-  const pieces = fc.constantFrom(...'ab :#-"\'[]{},\\é😀|>&*!%@', '\n', 'true', '12', 'null', '---')
-  const texts = fc.array(pieces, { minLength: 1, maxLength: 6 }).map((all) =>
+  const fragments = fc.constantFrom(
+    ...'ab :#-"\'[]{},\\é😀|>&*!%@',
+    '\n',
+    'true',
+    '12',
+    'null',
+    '---',
+  )
+  const texts = fc.array(fragments, { minLength: 1, maxLength: 6 }).map((all) =>
     all
       .join('')
       .trim()
