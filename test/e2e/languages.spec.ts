@@ -174,7 +174,7 @@ for (const [locale, language, catalogue] of [
     test(`the system’s language ${locale} shows the first run, Settings and Devices in ${language}`, async ({
       page,
     }) => {
-      const look = async (state: string) => {
+      const checkState = async (state: string) => {
         for (const size of [narrow, wide]) {
           await page.setViewportSize(size)
           await settle(page)
@@ -194,14 +194,14 @@ for (const [locale, language, catalogue] of [
       await page.goto(device.open)
       await expect(page.getByRole('button', { name: translated('Import notes') })).toBeVisible()
       await expect(page.locator('html')).toHaveAttribute('lang', language)
-      await look('first-run')
+      await checkState('first-run')
       await page.keyboard.press('Control+,')
       await expect(page.getByRole('dialog', { name: translated('Settings') })).toBeVisible()
-      await look('settings')
+      await checkState('settings')
       await page.keyboard.press('Escape')
       await run(page, 'devices.open', catalogue)
       await page.locator('.by-address').waitFor({ state: 'attached' })
-      await look('devices')
+      await checkState('devices')
     })
   })
 }

@@ -118,13 +118,13 @@ test('the sidebar and the badge drop “Not saved yet” together', async ({ pag
   const watching = await page.evaluateHandle(() => {
     const disagreements: string[] = []
     const read = (selector: string) => document.querySelector(selector)?.textContent ?? ''
-    const look = (): void => {
+    const poll = (): void => {
       const both = [read('.group-sentence'), read('.note-actions [role=status]')]
       const unsaved = both.filter((labels) => labels.includes('Not saved yet'))
       if (unsaved.length === 1) disagreements.push(both.join(' | '))
-      requestAnimationFrame(look)
+      requestAnimationFrame(poll)
     }
-    look()
+    poll()
     return disagreements
   })
   device.signal('SIGSTOP')

@@ -14,12 +14,12 @@ import { searchLimitMax } from '../../src-shared/ipc/contract.ts'
 import { highlightPatterns, readQuery } from '../../src-shared/notes/query.ts'
 import { matchesInMarkdown } from '../../src-shared/notes/search-matches.ts'
 
-function clockThatCosts(msPerLook: number): { clock: Clock; turns: () => number } {
+function clockThatCosts(msPerClockRead: number): { clock: Clock; turns: () => number } {
   let now = 0
   let turns = 0
   const clock: Clock = {
     now: () => {
-      now += msPerLook
+      now += msPerClockRead
       return now
     },
     wall: () => '2026-01-01T00:00:00.000Z',

@@ -18,15 +18,15 @@ export function copySomebody(world: World): void {
   if (original.incarnation?.isAlive !== true || boot === null) return
   world.log(`the directory of ${original.id} is copied in life ${boot}`)
   world.crash(original)
-  const look = (): void => {
+  const poll = (): void => {
     if (!world.injectsFaults || original.standing === 'gone') return
     const others = world.all.filter((each) => each !== original && each.standing !== 'gone')
     const isKnown = others.every((each) => (bootKnownTo(each, original.id) ?? 0) > boot)
-    if (!isKnown) return schedule.after(1_000 * pollMs, 'looks', null, look)
+    if (!isKnown) return schedule.after(1_000 * pollMs, 'looks', null, poll)
     if (dice.chance(50) && mayLose(world, original)) lose(world, original)
     world.startCopy(original, image)
   }
-  schedule.after(1_000 * pollMs, 'looks', null, look)
+  schedule.after(1_000 * pollMs, 'looks', null, poll)
 }
 
 /** One at a time, and only where those who are left can agree to do without it. */

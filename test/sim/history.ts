@@ -1,4 +1,4 @@
-import { judgeNotes, type Look, looksMax, type Verdicts } from './checkers/linearizable.ts'
+import { judgeNotes, type Read, readsMax, type Verdicts } from './checkers/linearizable.ts'
 
 /** What the people of a run wrote and what they were told: each insertion is one character that no other carries. */
 export interface Word {
@@ -23,7 +23,7 @@ export class History {
   /** Notes that somebody purged: what was in them may be gone, or be rescued by several devices. */
   readonly #purged = new Set<string>()
   #reads = 0
-  readonly #looks: Look[] = []
+  readonly #recentReads: Read[] = []
   /** The highest log index that anybody was told to be applied. */
   acknowledgedIndex = 0
 
@@ -79,11 +79,11 @@ export class History {
   }
 
   /** Somebody was shown the newest of every note. */
-  look(look: Omit<Look, 'found'>, texts: ReadonlyMap<string, string>): void {
+  recordRead(read: Omit<Read, 'found'>, texts: ReadonlyMap<string, string>): void {
     this.#reads++
-    if (this.#looks.length >= looksMax) return
+    if (this.#recentReads.length >= readsMax) return
     const found = new Map([...texts].map(([noteId, text]) => [noteId, this.in(text)]))
-    this.#looks.push({ ...look, found })
+    this.#recentReads.push({ ...read, found })
   }
 
   get reads(): number {
@@ -96,7 +96,7 @@ export class History {
 
   /** Is there an order that explains what people wrote and read? */
   judge(): Verdicts {
-    return judgeNotes(this.#words, this.#looks, (noteId) => this.#purged.has(noteId))
+    return judgeNotes(this.#words, this.#recentReads, (noteId) => this.#purged.has(noteId))
   }
 
   /** What is wrong with these texts, all there are: acknowledged words are there, each once, the others at most once. */

@@ -49,8 +49,8 @@ test('a learner whose leader is lost reports that nobody responds, and may recov
     const status = await world.ask(copy.device?.status(), 1_000)
     return status?.device.role === 'learner' && status.cluster.leaderId !== null
   }
-  for (let looks = 0; !(await isCopy()); looks++) {
-    expect(looks).toBeLessThan(5_000)
+  for (let polls = 0; !(await isCopy()); polls++) {
+    expect(polls).toBeLessThan(5_000)
     await world.step()
   }
   await world.lose(host)

@@ -181,7 +181,7 @@ export function readAt(world: World, member: Member): void {
       const texts = new Map(
         Array.from(state.notes.values(), (note) => [note.id, asLoaded(note).body]),
       )
-      world.history.look({ member: member.id, called, returned: world.schedule.now }, texts)
+      world.history.recordRead({ member: member.id, called, returned: world.schedule.now }, texts)
       if (index < acknowledgedIndex || index < outcome.value) {
         const what = `${member.id} reads at ${index}, acknowledged before: ${acknowledgedIndex}`
         world.accuse('reads are linearizable', what)

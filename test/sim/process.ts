@@ -111,7 +111,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
     met,
   }
   const made: { files?: Recovery; links?: Links } = {}
-  let look = (): void => undefined
+  let poll = (): void => undefined
   const contents = new Contents({ disk, warn: () => undefined })
   await contents.cutOff()
   const opened = await openMembership(
@@ -136,7 +136,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
       limits: limitsOf(profile),
       events: {
         notes: () => undefined,
-        status: () => look(),
+        status: () => poll(),
         stepped: () => undefined,
         applied: () => undefined,
         presence: () => undefined,
@@ -161,7 +161,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
     applied(what, at)
   }
   if (profile.churn === 'bare') app.changes.settleRoles = () => undefined
-  look = () => reportFailure(app, options)
+  poll = () => reportFailure(app, options)
   const { machine, replica, proposer, documents, texts, roster, group, attachments } = app
   member.process = {
     ...{ machine, replica, proposer, documents, texts, roster, group, attachments },

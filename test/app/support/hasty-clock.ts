@@ -23,11 +23,11 @@ export class HastyClock implements Clock {
 
   after(ms: number, call: () => void): () => void {
     const due = this.now() + ms
-    let timer = setTimeout(look, 1)
+    let timer = setTimeout(poll, 1)
     const self = this
-    function look(): void {
+    function poll(): void {
       if (self.now() >= due) call()
-      else timer = setTimeout(look, Math.min(10, (due - self.now()) / self.#speed))
+      else timer = setTimeout(poll, Math.min(10, (due - self.now()) / self.#speed))
     }
     return () => clearTimeout(timer)
   }

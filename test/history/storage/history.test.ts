@@ -319,14 +319,14 @@ test('a start skips history files that are complete', async () => {
   const author = new Author().begin('one', first.history).edit(0, 0, 'x', first.history)
   await first.history.close(1_000)
   const again = openHistory(disk)
-  const looked: string[] = []
+  const inspected: string[] = []
   disk.fault = ({ name }) => {
-    looked.push(name)
+    inspected.push(name)
     return null
   }
   const replayed = new Author().begin('one', again.history).edit(0, 0, 'x', again.history)
   await again.history.flush()
-  expect(looked.filter((name) => name.includes(noteId))).toEqual([])
+  expect(inspected.filter((name) => name.includes(noteId))).toEqual([])
   replayed.edit(0, 0, 'y', again.history)
   expect(await textsOf(again.history, replayed)).toEqual(replayed.texts)
   expect((await again.history.read(replayed.note)).isComplete).toBe(true)

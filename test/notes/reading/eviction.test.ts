@@ -20,14 +20,14 @@ const first = noteIdAt(0)
 const patienceMs = 90_000
 
 /** The system's, except that texts are looked for as soon as the test wants it. */
-function hurried(): { readonly clock: Clock; look(): void } {
-  const looks: (() => void)[] = []
+function hurried(): { readonly clock: Clock; poll(): void } {
+  const polls: (() => void)[] = []
   const every: Clock['every'] = (ms, call) => {
     if (ms !== pollMs) return systemClock.every(ms, call)
-    looks.push(call)
+    polls.push(call)
     return () => undefined
   }
-  return { clock: { ...systemClock, every }, look: () => looks.forEach((call) => void call()) }
+  return { clock: { ...systemClock, every }, poll: () => polls.forEach((call) => void call()) }
 }
 
 /** All that a person gets to see of the texts. */
@@ -67,10 +67,10 @@ test(
     const expected = await seen(before)
     expect(expected.again).toMatchObject({ imported: 0, unchanged: filling.notes })
     await house.stop(before)
-    const { clock, look } = hurried()
+    const { clock, poll } = hurried()
     const device = await house.start('Laptop', dataDir, { clock })
     await until('texts rest', async () => {
-      look()
+      poll()
       const [log = ''] = await readdir(join(dataDir, 'logs'))
       return (await readFile(join(dataDir, 'logs', log), 'utf8')).includes('texts rest')
     })

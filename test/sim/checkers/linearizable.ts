@@ -2,7 +2,7 @@ import { judge, type Operation } from '../../support/linearizable.ts'
 import type { Word } from '../history.ts'
 
 /** What one linearizable read found, by note. */
-export interface Look {
+export interface Read {
   readonly member: number
   readonly called: number
   readonly returned: number
@@ -10,7 +10,7 @@ export interface Look {
 }
 
 /** Reads beyond this are not kept: judging takes longer than all the rest of a run. */
-export const looksMax = 200
+export const readsMax = 200
 
 export interface Verdicts {
   /** Notes whose history cannot have happened in any order, and why. */
@@ -26,10 +26,10 @@ export interface Verdicts {
  */
 export function judgeNotes(
   words: readonly Word[],
-  looks: readonly Look[],
+  reads: readonly Read[],
   isOut: (noteId: string) => boolean,
 ): Verdicts {
-  const homes = homesOf(words, looks)
+  const homes = homesOf(words, reads)
   const isLeft = (word: Word, noteId: string): boolean => {
     const home = homes.get(word)
     return word.taken === 'not' && home?.size === 1 && home.has(noteId)
@@ -40,9 +40,9 @@ export function judgeNotes(
   for (const noteId of notes) {
     if (isOut(noteId)) continue
     const operations = words.filter((word) => isLeft(word, noteId)).map(writing)
-    for (const look of looks) {
-      const there = (look.found.get(noteId) ?? []).filter((word) => isLeft(word, noteId))
-      operations.push(reading(look, there))
+    for (const read of reads) {
+      const there = (read.found.get(noteId) ?? []).filter((word) => isLeft(word, noteId))
+      operations.push(reading(read, there))
     }
     const verdict = judge(operations)
     if (verdict.kind === 'violated') violated.push(`note ${noteId}: ${JSON.stringify(verdict)}`)
@@ -52,13 +52,13 @@ export function judgeNotes(
 }
 
 /** The notes that a word was ever in. */
-function homesOf(words: readonly Word[], looks: readonly Look[]): Map<Word, Set<string>> {
+function homesOf(words: readonly Word[], reads: readonly Read[]): Map<Word, Set<string>> {
   const homes = new Map<Word, Set<string>>()
   const add = (word: Word, noteId: string): void => {
     homes.set(word, (homes.get(word) ?? new Set()).add(noteId))
   }
   for (const word of words) if (word.noteId !== null) add(word, word.noteId)
-  for (const { found } of looks) {
+  for (const { found } of reads) {
     for (const [noteId, there] of found) for (const word of there) add(word, noteId)
   }
   return homes
@@ -69,7 +69,7 @@ function writing({ character, member, called, returned }: Word): Operation {
   return { action: { kind: 'append', token: character }, called, returned, name }
 }
 
-function reading({ member, called, returned }: Look, there: readonly Word[]): Operation {
+function reading({ member, called, returned }: Read, there: readonly Word[]): Operation {
   const found = there.map(({ character }) => character)
   return { action: { kind: 'read' }, called, returned, found, name: `a read of ${member}` }
 }

@@ -23,7 +23,7 @@ export async function reunite(world: JoiningWorld): Promise<void> {
       await world.run(isAdded ? 1_000 : againMs)
     }
   }
-  await lookForWords(world, first)
+  await checkWordsPresent(world, first)
 }
 
 function lists({ members }: Status, { device }: Status): boolean {
@@ -52,7 +52,7 @@ async function leave(world: JoiningWorld, { device, name }: Machine): Promise<vo
   world.log(`${name} leaves: ${left?.ok ? 'done' : left?.error.message}`)
 }
 
-async function lookForWords(world: JoiningWorld, { device }: Machine): Promise<void> {
+async function checkWordsPresent(world: JoiningWorld, { device }: Machine): Promise<void> {
   const isMissing = async (): Promise<readonly string[]> => {
     const bodies: string[] = []
     for (const { id } of (await world.ask(device?.notes.all(), 5_000)) ?? []) {
