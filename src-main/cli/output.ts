@@ -44,10 +44,10 @@ export class Output {
   text(text: string, isRaw: boolean): void {
     const { stdout, isStdoutFile } = this.streams
     if (!this.isTerminal && (isRaw || isStdoutFile())) return void stdout.write(text)
-    const shown = printableText(text)
-    const needsNewline = this.isTerminal && shown !== '' && !shown.endsWith('\n')
-    stdout.write(needsNewline ? `${shown}\n` : shown)
-    if (shown !== text && !this.isTerminal) {
+    const printable = printableText(text)
+    const needsNewline = this.isTerminal && printable !== '' && !printable.endsWith('\n')
+    stdout.write(needsNewline ? `${printable}\n` : printable)
+    if (printable !== text && !this.isTerminal) {
       this.notice('Control characters were replaced. Use --raw or --json for the exact text.')
     }
   }

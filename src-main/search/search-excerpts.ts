@@ -52,7 +52,7 @@ function excerptOfProperties(matter: FrontMatter, patterns: readonly RegExp[]): 
   const keys = new Set(
     matter.fields.filter(({ lines }) => isMatch(lines.join('\n'))).map(({ key }) => key),
   )
-  const shown = [...keys].slice(0, propertiesMax).map((key) => {
+  const visible = [...keys].slice(0, propertiesMax).map((key) => {
     const values = listUnder(matter, key).map((value) => {
       const plain = plainLine(value)
       return isMatch(value) && !isMatch(plain) ? onOneLine(value.replace(/\[\[|\]\]/g, '')) : plain
@@ -61,7 +61,7 @@ function excerptOfProperties(matter: FrontMatter, patterns: readonly RegExp[]): 
     const value = excerptIn(line, patterns, onOneLine) || line
     return value === '' ? key : `${key}: ${value}`
   })
-  const line = shown.join(' · ')
+  const line = visible.join(' · ')
   return line.slice(0, whole(line, excerptMax))
 }
 

@@ -30,14 +30,14 @@ export async function openWithRetry(
       if (choice === 'again') return 'again'
       settings.change({ isOpenKeyAgreed: true })
     }
-    let isShown = false
+    let isVisible = false
     const opened = await openDevice({
       vault,
       caution,
       isKeyLost,
       ...deviceOptionsOf(options),
       early: (device) => {
-        isShown = true
+        isVisible = true
         early(device)
       },
     })
@@ -48,7 +48,7 @@ export async function openWithRetry(
       details: `${kind}: ${message}`,
     })
     if (choice === 'quit') return null
-    if (isShown || (kind === 'locked' && choice === 'again')) return 'again'
+    if (isVisible || (kind === 'locked' && choice === 'again')) return 'again'
     isKeyLost = choice === 'new-key'
   }
 }

@@ -223,10 +223,10 @@ export class Windows {
 
 /** Under Wayland `ready-to-show` may never come (electron/electron#48859), so the end of loading counts too. */
 function showWhenLoaded(window: BrowserWindow, isMinimised: boolean): void {
-  let isShown = false
+  let isVisible = false
   const show = (): void => {
-    if (isShown || window.isDestroyed()) return
-    isShown = true
+    if (isVisible || window.isDestroyed()) return
+    isVisible = true
     if (!isMinimised) return window.show()
     window.showInactive() // a window must be shown before it can be minimised
     window.minimize()

@@ -12,12 +12,12 @@ export function keysIn(
   shell: Shell,
   changes: ShortcutChanges,
 ): (command: CommandId) => string | null {
-  const shown = new Map<string, string>()
+  const labels = new Map<string, string>()
   for (const shortcut of shortcutTable(shell, isApple())) {
     const keys = currentKeys(shortcut, changes)
-    if (keys !== null) shown.set(shortcut.id, formatShortcut(keys))
+    if (keys !== null) labels.set(shortcut.id, formatShortcut(keys))
   }
-  return (command) => shown.get(command) ?? null
+  return (command) => labels.get(command) ?? null
 }
 
 /**

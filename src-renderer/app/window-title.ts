@@ -3,11 +3,11 @@ import { escapeBidi } from '../ui/number-format.ts'
 
 /** Keeps the open note's title in the window or tab title. Returns a function that unsubscribes. */
 export function followTitle({ store, browse }: Notes): () => void {
-  let shown: string | null = null
+  let displayed: string | null = null
   const show = (): void => {
     const title = store.get().byId.get(browse.get().current ?? '')?.title ?? ''
-    if (title === shown) return // even an unchanged title costs a message to the browser process
-    shown = title
+    if (title === displayed) return // even an unchanged title costs a message to the browser process
+    displayed = title
     document.title = title === '' ? 'Quire' : `${escapeBidi(title)} · Quire`
   }
   const stops = [store.subscribe(show), browse.subscribe(show)]

@@ -75,15 +75,15 @@ export function isWaitingLong(note: NoteSummary, now: number): boolean {
  * flicker with every keystroke.
  */
 function useSettled({ durability, updatedAt }: NoteSummary): Durability {
-  const [shown, setShown] = useState(durability)
-  const isBetter = safetyRank(durability) > safetyRank(shown)
+  const [displayed, setDisplayed] = useState(durability)
+  const isBetter = safetyRank(durability) > safetyRank(displayed)
   // biome-ignore lint/correctness/useExhaustiveDependencies: each further edit begins the moment anew.
   useEffect(() => {
-    if (!isBetter) return setShown(durability)
-    const timer = setTimeout(() => setShown(durability), settledMs)
+    if (!isBetter) return setDisplayed(durability)
+    const timer = setTimeout(() => setDisplayed(durability), settledMs)
     return () => clearTimeout(timer)
   }, [durability, isBetter, updatedAt])
-  return isBetter ? shown : durability
+  return isBetter ? displayed : durability
 }
 
 function safetyRank({ state, holders }: Durability): number {

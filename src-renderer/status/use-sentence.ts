@@ -15,11 +15,11 @@ export function useSentence(status: Status | null, isLost: boolean): string | nu
   const safety = status === null || isLost ? null : safetyOf(status)
   const [displayedSafety, setDisplayedSafety] = useState(safety)
   const isWorse = safety !== null && displayedSafety !== null && safety < displayedSafety
-  const shown = useSettled(sentence, isWorse)
+  const visible = useSettled(sentence, isWorse)
   useEffect(() => {
-    if (shown === sentence && safety !== null) setDisplayedSafety(safety)
-  }, [shown, sentence, safety])
-  return shown
+    if (visible === sentence && safety !== null) setDisplayedSafety(safety)
+  }, [visible, sentence, safety])
+  return visible
 }
 
 /** How many devices have every note; less for edits that wait. Null during an election, which is usually over in a moment. */

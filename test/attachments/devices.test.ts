@@ -108,7 +108,7 @@ test('a joining device brings its images, and each note still shows the right on
     applied(await device.notes.create({ body: `${text} ![](photo.png)` }, wait))
   }
   await household.pair(group, joiner, true)
-  const shown = (text: string) =>
+  const waitForText = (text: string) =>
     until(`the note with ${text}`, async () => {
       const found = (await group.notes.all()).find(({ title }) => title.startsWith(text))
       if (found === undefined) return null
@@ -120,8 +120,8 @@ test('a joining device brings its images, and each note still shows the right on
     const found = (await group.notes.all()).find(({ title }) => title.startsWith('mine'))
     return found !== undefined && found.rev > 1
   })
-  expect((await shown('theirs')).equals(png('theirs'))).toBe(true)
-  expect((await shown('mine')).equals(png('mine'))).toBe(true)
+  expect((await waitForText('theirs')).equals(png('theirs'))).toBe(true)
+  expect((await waitForText('mine')).equals(png('mine'))).toBe(true)
 })
 
 test('a file is deleted by command, comes back from the trash, and its bytes go when no name is left', async () => {

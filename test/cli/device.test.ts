@@ -57,8 +57,8 @@ async function run(dir: string, ...args: string[]) {
 test('two devices from the command line: code, add, status, rename, lead, outbox, leave, erase', async () => {
   const [a, b] = [await served('A'), await served('B')]
   applied(await a.device.notes.create({ body: 'one' }, wait))
-  const shown = await run(b.dir, 'code')
-  const [, code = '', address = ''] = /^Code (\d{6}), address (\S+),/.exec(shown.text) ?? []
+  const pairing = await run(b.dir, 'code')
+  const [, code = '', address = ''] = /^Code (\d{6}), address (\S+),/.exec(pairing.text) ?? []
   const wrong = await run(a.dir, 'add', '--address', address, '--code', 'zzz')
   expect(wrong.code).toBe(exitCodes.failed)
   // Options may also stand before their verb.
@@ -101,8 +101,10 @@ test('a waiting device prints its code, the device adding it, and when it has jo
   const printed: string[] = []
   const args = ['device', '--data-dir', b.dir, 'code', '--wait']
   const waiting = quire(args, { onOutput: (text) => printed.push(text.trimEnd()) })
-  const shown = await until('a code', () => /^Code (\d{6}), address (\S+),/.exec(printed[0] ?? ''))
-  const [, code = '', address = ''] = shown
+  const pairing = await until('a code', () =>
+    /^Code (\d{6}), address (\S+),/.exec(printed[0] ?? ''),
+  )
+  const [, code = '', address = ''] = pairing
   const added = await run(a.dir, 'add', '--address', address, '--code', code)
   expect(added.code).toBe(exitCodes.done)
   expect((await waiting).code).toBe(exitCodes.done)

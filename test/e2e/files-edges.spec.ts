@@ -182,7 +182,7 @@ test('the notice of an addition that was cut off can be dismissed', async ({ pag
 test('bidi control characters in file names are shown as symbols', async ({ page, device }) => {
   const turned = (name: string) => `${name}\u202egpj.exe`
   const shows = async (name: string) => {
-    const shown = () =>
+    const visible = () =>
       page.evaluate(() => {
         const fields = [...document.querySelectorAll('input')].map(({ value }) => value)
         const hints = [...document.querySelectorAll<HTMLElement>('[title]')].map(
@@ -190,8 +190,8 @@ test('bidi control characters in file names are shown as symbols', async ({ page
         )
         return [document.body.innerText, document.title, ...fields, ...hints].join('\n')
       })
-    await expect.poll(shown).toContain(`${name}•gpj.exe`)
-    expect(await shown()).not.toContain('\u202e')
+    await expect.poll(visible).toContain(`${name}•gpj.exe`)
+    expect(await visible()).not.toContain('\u202e')
   }
   const body = '[Write](mailto:mira%E2%80%AEgpj.exe@example.org)\n'
   await device.add({ title: turned('title'), tags: [turned('tag')], body })

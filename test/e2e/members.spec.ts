@@ -122,8 +122,8 @@ test('two people typing at the same position both keep their text', async () => 
     })
     .toBe('Shopping\n\nmilk and eggs [from the laptop] [from the desktop]'.length)
   const letters = (value: string) => [...value].sort().join('')
-  const [shown] = await linesOnAll()
-  expect(letters(shown ?? '')).toBe(
+  const [visible] = await linesOnAll()
+  expect(letters(visible ?? '')).toBe(
     letters('Shopping\n\nmilk and eggs [from the laptop] [from the desktop]'),
   )
 })

@@ -123,9 +123,9 @@ test('links show their label and open by a click or by keyboard', async ({ edito
   await editor.open(
     'See [[Plan#Goals|the plan]], [[Plan#Goals]], [site](https://a.example/x), [ref][1], [sic], <https://c.example> and www.d.example #a/b ^id\n\n[1]: https://b.example',
   )
-  const shown = (site: string) =>
+  const expected = (site: string) =>
     `See the plan, Plan › Goals, ${site}, ref, [sic], https://c.example and www.d.example #a/b ^id`
-  await editor.expectLine('See', shown('site'))
+  await editor.expectLine('See', expected('site'))
   const expectDialog = async (address: string): Promise<void> => {
     await expect(page.getByRole('dialog', { name: 'Open this link?' })).toContainText(address)
     await editor.press('Escape')
@@ -141,7 +141,7 @@ test('links show their label and open by a click or by keyboard', async ({ edito
     await expectDialog(address)
   }
   await editor.content.getByRole('link', { name: 'site' }).click({ modifiers: ['Alt'] })
-  await editor.expectLine('See', shown('[site](https://a.example/x)'))
+  await editor.expectLine('See', expected('[site](https://a.example/x)'))
   await editor.press('Alt+Enter')
   await expectDialog('https://a.example/x')
   await editor.content.getByRole('link', { name: 'the plan' }).click({ modifiers: ['Alt'] })

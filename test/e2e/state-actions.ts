@@ -65,8 +65,8 @@ export const openNote = async (page: Page, title: string): Promise<void> => {
 
 /** Goes to a pane as a person would, whatever fits. */
 export async function reveal(page: Page, pane: 'sidebar' | 'list' | 'main'): Promise<void> {
-  const shown = page.locator(`[data-pane="${pane}"]`)
-  if (await shown.isVisible()) return
+  const visible = page.locator(`[data-pane="${pane}"]`)
+  if (await visible.isVisible()) return
   if (pane === 'list') {
     const show = page.getByRole('button', { name: 'Show the list' })
     if (await show.isVisible()) return show.click()
@@ -76,7 +76,7 @@ export async function reveal(page: Page, pane: 'sidebar' | 'list' | 'main'): Pro
   }
   if (pane === 'main') return page.getByRole('option').first().click()
   const back = page.getByRole('button', { name: /^Back to / })
-  while (!(await shown.isVisible())) {
+  while (!(await visible.isVisible())) {
     if (await back.first().isVisible()) await back.first().click()
     else await page.getByRole('button', { name: 'Show the sidebar' }).click()
   }

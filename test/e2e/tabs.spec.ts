@@ -43,14 +43,14 @@ test('Back and Forward work by keys, buttons and the mouse’s side buttons, and
   await page.getByRole('button', { name: 'Go forward' }).click()
   await expect(text(page)).toHaveText('Birch')
   const input = await page.context().newCDPSession(page)
-  for (const [button, shown] of [
+  for (const [button, visible] of [
     ['forward', 'Cedar'],
     ['back', 'Birch'],
   ] as const) {
     for (const type of ['mousePressed', 'mouseReleased'] as const) {
       await input.send('Input.dispatchMouseEvent', { type, button, x: 900, y: 400, clickCount: 1 })
     }
-    await expect(text(page)).toHaveText(shown)
+    await expect(text(page)).toHaveText(visible)
   }
   await page.reload()
   await page.getByRole('button', { name: 'Go back' }).click()

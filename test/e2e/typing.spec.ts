@@ -62,8 +62,8 @@ async function openOn(browser: Browser, device: HeadlessDevice, title: string): 
 async function cursorBehind(page: Page, content: string): Promise<void> {
   await text(page).focus()
   await page.keyboard.press('Control+End')
-  const shown = await linesOn(page)
-  const back = shown.length - shown.indexOf(content) - content.length
+  const visible = await linesOn(page)
+  const back = visible.length - visible.indexOf(content) - content.length
   for (let n = 0; n < back; n++) await page.keyboard.press('ArrowLeft')
 }
 
@@ -142,9 +142,9 @@ test('two people type in one paragraph through a leader crash and a partition: n
   const without = `Typing: left <>, right <${right}?>.`
   for (let n = 0; n < count + 10; n++) {
     await here.keyboard.press('Control+z')
-    const shown = await linesOn(here)
-    expect(shown).toContain(`right <${right}?>.`)
-    if (shown === without) break
+    const visible = await linesOn(here)
+    expect(visible).toContain(`right <${right}?>.`)
+    if (visible === without) break
   }
   await here.keyboard.press('Control+z')
   await committedText(id, without)

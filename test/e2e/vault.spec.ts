@@ -210,12 +210,12 @@ test('the notice of an export names a file that this device lacks', async ({ pag
 })
 
 test('every note shows its own pictures', async ({ page }) => {
-  const shown = () =>
+  const visible = () =>
     page
       .locator('.embedded-picture img')
       .evaluateAll((all: HTMLImageElement[]) => all.map((each) => each.naturalWidth))
   for (const { title, widths } of notes) {
     await openNote(page, title)
-    await expect.poll(shown, { message: title }).toEqual(widths)
+    await expect.poll(visible, { message: title }).toEqual(widths)
   }
 })

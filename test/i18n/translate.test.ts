@@ -15,8 +15,8 @@ test('plurals and numbers follow the language', () => {
 
 test('a missing, empty or faulty translation falls back to English', () => {
   setLanguage('de', { Empty: '', 'Open {name}': '{nmae} öffnen', 'Close {name}': '{name' })
-  const shown = [t('Missing'), t('Empty'), t('constructor')]
-  expect(shown).toEqual(['Missing', 'Empty', 'constructor'])
+  const translated = [t('Missing'), t('Empty'), t('constructor')]
+  expect(translated).toEqual(['Missing', 'Empty', 'constructor'])
   expect(t('Open {name}', { name: 'Plan' })).toBe('Open Plan')
   expect(t('Close {name}', { name: 'Plan' })).toBe('Close Plan')
 })

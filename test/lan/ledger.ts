@@ -93,6 +93,6 @@ export async function areEqual(machines: readonly Machine[]): Promise<boolean> {
   const lists = await Promise.all(
     machines.map(({ device }) => device.call<Listed>('GET', '/v1/notes?limit=10000')),
   )
-  const shown = lists.map(({ body }) => body.notes.map(({ id, rev }) => `${id} ${rev}`).sort())
-  return new Set(shown.map((list) => list.join())).size === 1
+  const summaries = lists.map(({ body }) => body.notes.map(({ id, rev }) => `${id} ${rev}`).sort())
+  return new Set(summaries.map((list) => list.join())).size === 1
 }

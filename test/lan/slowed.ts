@@ -31,8 +31,8 @@ export function slowed(
   }
   const socket = join(folder, 'switch')
   // Both end with their input.
-  const shown = `sleep infinity | vde_switch --hub --tap ${near} --sock ${socket}`
-  run('switch.log', 'sh', '-c', shown)
+  const command = `sleep infinity | vde_switch --hub --tap ${near} --sock ${socket}`
+  run('switch.log', 'sh', '-c', command)
   const filter = `until [ -e ${socket}/ctl ]; do sleep 0.1; done; sleep infinity | wirefilter -v ${socket}:tap://${far} -d ${ms}+${jitterMs}`
   run('filter.log', 'sh', '-c', filter)
 }

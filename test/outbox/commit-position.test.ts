@@ -14,7 +14,7 @@ async function restarted(desk: Desk, log: PaperLog): Promise<Desk> {
   return Desk.open('1', image, log, 0)
 }
 
-function shown(desk: Desk, id: string): string | undefined {
+function visibleText(desk: Desk, id: string): string | undefined {
   const committed = desk.machine.state.notes.get(id)
   return desk.documents.get(id)?.text ?? (committed && asLoaded(committed).body)
 }
@@ -32,11 +32,11 @@ test('a command dropped from the outbox is known to be committed before the log 
   await settled(desk)
   expect(desk.outbox.sizes().notes).toBe(0)
   const again = await restarted(desk, log)
-  expect([again.machine.index, shown(again, id)]).toEqual([2, 'one two'])
+  expect([again.machine.index, visibleText(again, id)]).toEqual([2, 'one two'])
   // Also when it has been written anew since, and nothing was agreed to in that run.
   const { id: other } = value(await again.writes.create(note('other'), now))
   const third = await restarted(again, log)
-  expect([third.machine.index, shown(third, id), shown(third, other)]).toEqual([
+  expect([third.machine.index, visibleText(third, id), visibleText(third, other)]).toEqual([
     ...[2, 'one two', 'other'],
   ])
 })
@@ -67,7 +67,7 @@ test('an edit undone before it was sent does not come back', async () => {
   await turns()
   await desk.commit(log)
   expect(desk.proposer.sizes.commands).toBe(0)
-  expect(shown(await restarted(desk, log), id)).toBe('one two')
+  expect(visibleText(await restarted(desk, log), id)).toBe('one two')
 })
 
 test('a purge is not undone by a restart, and a remote purge leaves nothing behind', async () => {
@@ -87,7 +87,7 @@ test('a purge is not undone by a restart, and a remote purge leaves nothing behi
   await desk.learn(log)
   await settled(desk)
   const again = await restarted(desk, log)
-  expect([shown(again, id), again.outbox.sizes().notes]).toEqual([undefined, 0])
+  expect([visibleText(again, id), again.outbox.sizes().notes]).toEqual([undefined, 0])
 })
 
 test('a drop that hits a full disk is written with the next write, without an error', async () => {

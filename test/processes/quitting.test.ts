@@ -42,14 +42,14 @@ test('adding a device while the leader is stopped is 409, and the same code work
   const other = leader === group.device(0) ? group.device(1) : group.device(0)
   const nas = await new HeadlessDevice('NAS', join(other.dataDir, '../NAS')).start()
   try {
-    const { body: shown } = await nas.call('POST', '/v1/pairing')
+    const { body: pairing } = await nas.call('POST', '/v1/pairing')
     leader.signal('SIGSTOP')
-    const rejected = await other.call<{ detail: string }>('POST', '/v1/devices', shown)
+    const rejected = await other.call<{ detail: string }>('POST', '/v1/devices', pairing)
     leader.signal('SIGCONT')
     expect(rejected.status).toBe(409)
     expect(rejected.body.detail).toContain('The code is still valid.')
     await leaderOf(group.devices)
-    expect((await other.call('POST', '/v1/devices', shown)).status).toBe(201)
+    expect((await other.call('POST', '/v1/devices', pairing)).status).toBe(201)
   } finally {
     await nas.end('SIGKILL')
   }

@@ -44,8 +44,8 @@ const byTitle = (notes, title: string) =>
 
 /** The device shows all that the release showed. Pending edits may have become further versions. */
 async function expectWhole(device: HeadlessDevice, { notes }: StoredDevice) {
-  const shown = await observe(device)
-  const known = shown.map((note, at) => ({
+  const observed = await observe(device)
+  const known = observed.map((note, at) => ({
     ...note,
     versions: note.versions.slice(0, notes[at]?.versions.length),
   }))

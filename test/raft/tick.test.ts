@@ -106,14 +106,14 @@ test('[B33] a heartbeat carries the commit index as far as the peer is known to 
   leader.receive(message('MsgAppResp', 3n, { to: 1n, term: 2, index: 2 }))
   expect(leader.commit).toBe(4)
   const beats = leader.tick().filter(({ type }) => type === 'MsgHeartbeat')
-  const shown = beats.map(({ to, commit, index, logTerm, entries }) => [
+  const summaries = beats.map(({ to, commit, index, logTerm, entries }) => [
     to,
     commit,
     index,
     logTerm,
     entries.length,
   ])
-  expect(shown).toEqual([
+  expect(summaries).toEqual([
     [2n, 4, 0, 0, 0],
     [3n, 2, 0, 0, 0],
   ])

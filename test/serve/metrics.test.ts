@@ -68,11 +68,11 @@ test('every line is a comment or a sample, and each metric is explained once', (
 })
 
 test('unknown values are omitted, and removed devices are not counted', () => {
-  const shown = text([
+  const formatted = text([
     member('1', { online: null, matchIndex: null }),
     member('2', { removed: true }),
   ])
-  expect(shown).not.toContain('quire_member_online')
-  expect(shown).not.toContain('member="2"')
-  expect(shown).toContain('quire_members{role="voter"} 1')
+  expect(formatted).not.toContain('quire_member_online')
+  expect(formatted).not.toContain('member="2"')
+  expect(formatted).toContain('quire_members{role="voter"} 1')
 })

@@ -86,11 +86,11 @@ test('started at login Quire runs without a window, and a quick note leaves it s
 test('started at login without a tray, the window is minimised, and a prompt brings it up', async () => {
   const shell = machine.start(['--background'])
   await shell.opened()
-  const shown = await shell.until('the window is there', ({ BrowserWindow }) => {
+  const visible = await shell.until('the window is there', ({ BrowserWindow }) => {
     const window = BrowserWindow.getAllWindows()[0]
     return window?.isVisible() ? window.shown : null
   })
-  expect(shown).toMatchObject({ minimised: true })
+  expect(visible).toMatchObject({ minimised: true })
   await shell.run(({ stand }) =>
     stand.pages[0]?.evaluate(() => {
       const page = globalThis as unknown as { quire: { onLeaving(hand: unknown): void } }

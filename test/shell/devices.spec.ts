@@ -43,8 +43,8 @@ async function paired(): Promise<Shell> {
   ])
   const token = new URL(other.ready.open).hash.replace('#token=', '')
   const headers = { authorization: `Bearer ${token}` }
-  const shown = await fetch(`${other.ready.api}/v1/pairing`, { method: 'POST', headers })
-  const { code, address } = (await shown.json()) as { code: string; address: string }
+  const pairing = await fetch(`${other.ready.api}/v1/pairing`, { method: 'POST', headers })
+  const { code, address } = (await pairing.json()) as { code: string; address: string }
   await shell.opened()
   const added = await call(shell, 'devices/add', { address, code, bring: false })
   expect(added).toEqual({ ok: true, value: expect.anything() })

@@ -69,9 +69,9 @@ test('text-editing shortcuts are shown in the menu and left to the page', () => 
 test('on macOS text-editing shortcuts are left out of the menu, which would capture them', () => {
   const { all } = items('darwin')
   for (const command of commands) {
-    const shown = all.find(({ id }) => id === command.id)?.accelerator ?? null
+    const accelerator = all.find(({ id }) => id === command.id)?.accelerator ?? null
     const isVisible = command.keys === 'everywhere' || /^edit\.(un|re)do$/.test(command.id)
-    expect(shown, command.id).toBe(isVisible ? command.accelerator : null)
+    expect(accelerator, command.id).toBe(isVisible ? command.accelerator : null)
   }
 })
 

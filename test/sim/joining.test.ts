@@ -246,10 +246,10 @@ test('a new code typed while an earlier join takes over does no harm (seed 80173
   world.end(joiner, false)
   world.start(joiner)
   while (joiner.device === null) await world.step()
-  const shown = await world.ask(joiner.device.pairing.open(), 1_000)
-  if (!shown?.ok) throw new Error('it shows a code')
+  const pairing = await world.ask(joiner.device.pairing.open(), 1_000)
+  if (!pairing?.ok) throw new Error('it shows a code')
   while (!invitationAt(joiner).includes('"isHeard":true')) await world.step()
-  const { address, code } = shown.value
+  const { address, code } = pairing.value
   await world.ask(
     other.device?.pairing.add({ ref: null, address, code: code ?? '', bring: true }),
     120_000,

@@ -19,7 +19,7 @@ import {
   encodeSnapshotMetadata,
 } from '../../src-main/raft/wire/snapshot.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import * as shown from './wire-json.ts'
+import * as json from './wire-json.ts'
 
 /**
  * One type of the wire, for a judge that knows it by name only: bytes in, what they mean and the
@@ -30,7 +30,7 @@ interface Codec {
 }
 
 export interface Reading {
-  readonly shown: shown.VectorJson
+  readonly shown: json.VectorJson
   readonly encoded: string
   /** The same without the empty snapshot that old members put into every message. */
   readonly withoutEmptySnapshot: string
@@ -38,7 +38,7 @@ export interface Reading {
 
 type Verdict =
   | { readonly error: string }
-  | { readonly decoded: shown.VectorJson; readonly reencoded: string }
+  | { readonly decoded: json.VectorJson; readonly reencoded: string }
 
 interface EncodeRow {
   readonly name: string
@@ -46,7 +46,7 @@ interface EncodeRow {
   readonly hex: string
   readonly hexPresence: string
   readonly hexV35?: string | null
-  readonly decoded: shown.VectorJson
+  readonly decoded: json.VectorJson
 }
 
 interface DecodeRow {
@@ -82,7 +82,7 @@ function judgeEncoding(row: EncodeRow, codec: Codec): string | null {
 
 function judgeStyle(row: EncodeRow, codec: Codec, style: string, hex: string): string | null {
   const reading = codec.run(fromHex(hex))
-  if (shown.hasTooLarge(row.decoded)) return judgeWireError(reading)
+  if (json.hasTooLarge(row.decoded)) return judgeWireError(reading)
   if (!reading.ok) return differs(row.hex, describeWireError(reading.error))
   const { encoded, withoutEmptySnapshot } = reading.value
   // The 3.5 style writes an empty snapshot into every message, so there it may mean none.
@@ -107,8 +107,8 @@ function judgeDecoding(row: DecodeRow, codec: Codec): string | null {
 
 function isVerdict(type: string, verdict: Verdict, reading: Outcome<Reading, WireError>): boolean {
   if ('error' in verdict) return !reading.ok
-  if (shown.hasTooLarge(verdict.decoded)) return judgeWireError(reading) === null
-  return reading.ok && shown.isSame(shown.complete(type, verdict.decoded), reading.value.shown)
+  if (json.hasTooLarge(verdict.decoded)) return judgeWireError(reading) === null
+  return reading.ok && json.isSame(json.complete(type, verdict.decoded), reading.value.shown)
 }
 
 function judgeWireError(reading: Outcome<Reading, WireError>): string | null {
@@ -116,8 +116,8 @@ function judgeWireError(reading: Outcome<Reading, WireError>): string | null {
   return differs('refused as out of range', JSON.stringify(reading))
 }
 
-function judgeMeaning(expected: shown.VectorJson, actual: shown.VectorJson): string | null {
-  if (shown.isSame(expected, actual)) return null
+function judgeMeaning(expected: json.VectorJson, actual: json.VectorJson): string | null {
+  if (json.isSame(expected, actual)) return null
   return differs(JSON.stringify(expected), JSON.stringify(actual))
 }
 
@@ -164,7 +164,7 @@ function toHex(bytes: Uint8Array): string {
 function codecOf<T>(
   decodeBytes: (bytes: Uint8Array) => Outcome<T, WireError>,
   encode: (value: T) => Uint8Array,
-  show: (value: T) => shown.VectorJson,
+  show: (value: T) => json.VectorJson,
   leaveOut: (value: T) => T = (value) => value,
 ): Codec {
   return {
@@ -186,19 +186,19 @@ function keeping<T>(read: (reader: Reader) => T): (bytes: Uint8Array) => Outcome
 }
 
 const codecs: ReadonlyMap<string, Codec> = new Map([
-  ['Entry', codecOf(keeping(readEntry), encodeEntry, shown.entry)],
-  ['HardState', codecOf(decodeHardState, encodeHardState, shown.hardState)],
-  ['ConfState', codecOf(decodeConfState, encodeConfState, shown.confState)],
-  ['SnapshotMetadata', codecOf(decodeSnapshotMetadata, encodeSnapshotMetadata, shown.metadata)],
-  ['Snapshot', codecOf(decodeSnapshot, encodeSnapshot, shown.snapshot)],
-  ['ConfChange', codecOf(keeping(readConfChange), encodeConfChange, shown.confChange)],
+  ['Entry', codecOf(keeping(readEntry), encodeEntry, json.entry)],
+  ['HardState', codecOf(decodeHardState, encodeHardState, json.hardState)],
+  ['ConfState', codecOf(decodeConfState, encodeConfState, json.confState)],
+  ['SnapshotMetadata', codecOf(decodeSnapshotMetadata, encodeSnapshotMetadata, json.metadata)],
+  ['Snapshot', codecOf(decodeSnapshot, encodeSnapshot, json.snapshot)],
+  ['ConfChange', codecOf(keeping(readConfChange), encodeConfChange, json.confChange)],
   [
     'ConfChangeSingle',
-    codecOf(keeping(readConfChangeSingle), encodeConfChangeSingle, shown.confChangeSingle),
+    codecOf(keeping(readConfChangeSingle), encodeConfChangeSingle, json.confChangeSingle),
   ],
-  ['ConfChangeV2', codecOf(keeping(readConfChangeV2), encodeConfChangeV2, shown.confChangeV2)],
+  ['ConfChangeV2', codecOf(keeping(readConfChangeV2), encodeConfChangeV2, json.confChangeV2)],
   [
     'Message',
-    codecOf(keeping(readMessage), encodeMessage, shown.message, shown.withoutEmptySnapshot),
+    codecOf(keeping(readMessage), encodeMessage, json.message, json.withoutEmptySnapshot),
   ],
 ])

@@ -93,10 +93,10 @@ async function live({ scene, troubles, writers, readers }: Lives, seconds: numbe
 
 /** Nothing waits in an outbox, nobody is in trouble, and all have applied the same. */
 async function comeToRest(scene: Scene, fail: (message: string) => void): Promise<void> {
-  let shown = ''
+  let formatted = ''
   const isAtRest = async (): Promise<boolean> => {
     const statuses = await Promise.all(scene.boxes.map(statusOf))
-    shown = JSON.stringify(
+    formatted = JSON.stringify(
       statuses.map(({ device, cluster, outbox, trouble }) => ({
         device,
         cluster,
@@ -107,7 +107,9 @@ async function comeToRest(scene: Scene, fail: (message: string) => void): Promis
     const isOne = new Set(statuses.map(({ cluster }) => cluster.appliedIndex)).size === 1
     return isOne && statuses.every(({ outbox, trouble }) => outbox.pending === 0 && !trouble)
   }
-  await until('rest', isAtRest, restMsMax).catch(() => fail(`they do not come to rest: ${shown}`))
+  await until('rest', isAtRest, restMsMax).catch(() =>
+    fail(`they do not come to rest: ${formatted}`),
+  )
 }
 
 async function statusOf({ device }: Box): Promise<StatusBody & { readonly trouble: unknown }> {

@@ -90,10 +90,10 @@ const steps: Readonly<Record<string, () => Promise<void>>> = {
   async 'joins a Linux device with its notes, and both write'() {
     await linux.start()
     await write(linux, 'From Linux, before')
-    const { body: shown } = await windows.call('POST', '/v1/pairing')
+    const { body: pairing } = await windows.call('POST', '/v1/pairing')
     const added = await linux.call('POST', '/v1/devices', {
-      address: shown.address,
-      code: shown.code,
+      address: pairing.address,
+      code: pairing.code,
       notes: 'bring',
     })
     assert.equal(added.status, 201, JSON.stringify(added.body))

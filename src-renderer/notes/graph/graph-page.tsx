@@ -26,7 +26,7 @@ interface GraphPageProps {
 
 export function GraphPage({ around, before }: GraphPageProps) {
   const { store, workspace } = useNotes()
-  const title = useSelected(store, (shown) => pageTitle({ kind: 'graph', around }, shown))
+  const title = useSelected(store, (state) => pageTitle({ kind: 'graph', around }, state))
   const [shownAs, steps] = [useStore(form), useStore(depth)]
   const [typed, setTyped] = useState('')
   const filter = useDeferredValue(typed)

@@ -144,8 +144,8 @@ export class GraphSurface {
       if (canvas.width !== width || canvas.height !== height)
         Object.assign(canvas, { width, height })
       context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0)
-      const shown = { model: this.#model, positions: this.#positions, matches: this.#matches }
-      paint(context, { ...shown, size, camera: this.#camera, hovered: this.#hovered })
+      const scene = { model: this.#model, positions: this.#positions, matches: this.#matches }
+      paint(context, { ...scene, size, camera: this.#camera, hovered: this.#hovered })
     })
   }
 

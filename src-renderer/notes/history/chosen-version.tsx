@@ -125,14 +125,16 @@ function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
       before={then.value}
       after={now}
       nonce={nonce}
-      onPart={blocked === null ? (shown, changes) => restorePart(session, shown, changes) : null}
+      onPart={
+        blocked === null ? (visible, changes) => restorePart(session, visible, changes) : null
+      }
     />
   )
 }
 
 /** Others may have written since the text was shown. */
-function restorePart(session: NoteSession, shown: Text, part: ChangeSet): void {
-  session.change((state) => asUndoGroup(state, part.map(difference(shown, state.doc))))
+function restorePart(session: NoteSession, visible: Text, part: ChangeSet): void {
+  session.change((state) => asUndoGroup(state, part.map(difference(visible, state.doc))))
 }
 
 /** The text at a revision, or an error message. Null before the first result. */

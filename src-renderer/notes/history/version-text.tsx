@@ -14,7 +14,7 @@ interface VersionTextProps {
   /** For the editor's own style sheet, under the strict content security policy. */
   readonly nonce: string
   /** Restores one chunk of `before`; null if restoring is not possible now. */
-  readonly onPart?: ((shown: Text, part: ChangeSet) => void) | null
+  readonly onPart?: ((visible: Text, part: ChangeSet) => void) | null
 }
 
 /** Deleted text is drawn whole, long lines too. So a version that deletes more UTF-16 units is shown without its differences. */
@@ -30,7 +30,7 @@ export function isComparable(before: string, after: string): boolean {
 /** A read-only diff view that can be navigated by keyboard. */
 export function VersionText({ before, after, nonce, onPart = null }: VersionTextProps) {
   const container = useRef<HTMLDivElement>(null)
-  const shown = useRef<EditorView | null>(null)
+  const visible = useRef<EditorView | null>(null)
   const restore = useRef(onPart)
   restore.current = onPart
   const hasParts = onPart !== null
@@ -54,7 +54,8 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
           : unifiedMergeView({
               original: textOf(before),
               mergeControls: hasParts
-                ? (type) => partButton(type, (at) => applyPart(shown.current, at, restore.current))
+                ? (type) =>
+                    partButton(type, (at) => applyPart(visible.current, at, restore.current))
                 : false,
               gutter: false,
               diffConfig,
@@ -68,14 +69,14 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
       ],
     })
     const view = new EditorView({ state, parent: container.current })
-    shown.current = view
+    visible.current = view
     return () => {
-      shown.current = null
+      visible.current = null
       view.destroy()
     }
   }, [before, nonce, hasParts, isCompared])
   useEffect(() => {
-    const view = shown.current
+    const view = visible.current
     const target = textOf(after)
     if (view === null || view.state.doc.eq(target)) return
     view.dispatch({ changes: difference(view.state.doc, target) })

@@ -58,12 +58,12 @@ export function linkedContent(
   onFollow(title, (event) => ports.following.open(target.id, anchor, event))
   const body = element('div', 'linked-body')
   const chain = [...outer, keyOf(target.id, anchor)]
-  let shown: string | null | undefined
+  let visible: string | null | undefined
   let inner: Inner | null = null
   const unfollow = ports.store.followText(target.id, (text) => {
     const part = text === null ? null : partOf(text, { target, anchor })
-    if (part === shown) return
-    shown = part
+    if (part === visible) return
+    visible = part
     inner?.destroy()
     inner = innerPorts(ports, view, target.id, chain)
     if (part === null || part.trim() === '')

@@ -12,7 +12,11 @@ function changesCount({ docChanged, selectionSet, state, startState }: ViewUpdat
 
 /** The words of the note and of the selection, counted when typing pauses. */
 export function WordCount({ view }: { readonly view: EditorView }) {
-  const [shown, setShown] = useState<{ view: EditorView; all: Counts; selected: Counts | null }>()
+  const [displayed, setDisplayed] = useState<{
+    view: EditorView
+    all: Counts
+    selected: Counts | null
+  }>()
   useEffect(
     () =>
       whenSettled(view, changesCount, async (signal) => {
@@ -20,12 +24,12 @@ export function WordCount({ view }: { readonly view: EditorView }) {
         const { from, to, empty } = selection.main
         const all = await countDocument(doc, signal)
         const selected = empty ? null : await countDocument(doc.slice(from, to), signal)
-        if (all !== null && !signal.aborted) setShown({ view, all, selected })
+        if (all !== null && !signal.aborted) setDisplayed({ view, all, selected })
       }),
     [view],
   )
-  if (shown?.view !== view) return null
-  const { all, selected } = shown
+  if (displayed?.view !== view) return null
+  const { all, selected } = displayed
   const words =
     selected === null
       ? t('{count, plural, one {# word} other {# words}}', { count: all.words })

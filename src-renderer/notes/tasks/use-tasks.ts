@@ -21,12 +21,12 @@ export function useTasks(request: TasksRequest): Tasks {
   /** The ticks that the list does not reflect yet. */
   const [pending, setPending] = useState<ReadonlyMap<string, { readonly done: boolean }>>(new Map())
   const ticked = useRef(new Set<string>())
-  const shown = useRef<readonly ListedTask[]>([])
+  const visible = useRef<readonly ListedTask[]>([])
   const open = useMemo(() => new Set(data?.tasks.map(taskId)), [data])
   const stays = (id: string): boolean => pending.has(id) || ticked.current.has(id)
-  shown.current = withKeptRows(data?.tasks ?? [], shown.current, stays)
+  visible.current = withKeptRows(data?.tasks ?? [], visible.current, stays)
   return {
-    rows: data === null ? null : shown.current,
+    rows: data === null ? null : visible.current,
     total: data?.total ?? 0,
     more: data === null ? 0 : data.total - data.tasks.length,
     isDone: (task) => pending.get(taskId(task))?.done ?? !open.has(taskId(task)),

@@ -76,7 +76,7 @@ export function TabBar({ pane }: { readonly pane: Pane }) {
 function TabButton({ tab, isSelected }: { readonly tab: Tab; readonly isSelected: boolean }) {
   const { keysOf } = useCommands()
   const { workspace, store } = useNotes()
-  const title = useSelected(store, (shown) => escapeBidi(pageTitle(tab.page, shown)))
+  const title = useSelected(store, (state) => escapeBidi(pageTitle(tab.page, state)))
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (isSelected) box.current?.scrollIntoView({ inline: 'nearest', block: 'nearest' })

@@ -12,7 +12,7 @@ import {
 } from '../../support/headless-device.ts'
 import { type Figures, figuresOf } from './figures.ts'
 import { startRival } from './rival.ts'
-import { pressedOn, shownOn, typeLetters, watchLetters } from './watch.ts'
+import { appearedOn, pressedOn, typeLetters, watchLetters } from './watch.ts'
 
 const roundsOfEach = 3
 const keysARound = 80
@@ -80,8 +80,8 @@ async function typeAcross([writer, reader]: readonly [Page, Page], letter: strin
   await typeLetters(writer, letter, keysARound)
   await reader.waitForFunction((expected) => window.typing.shown.length >= expected, keysARound)
   const pressed = await pressedOn(writer)
-  const shown = await shownOn(reader)
-  return shown.map((at, n) => at - (pressed[n] ?? at)).slice(warmKeys)
+  const appeared = await appearedOn(reader)
+  return appeared.map((at, n) => at - (pressed[n] ?? at)).slice(warmKeys)
 }
 
 /** The log of one device, read as the device itself would read it. */

@@ -2,7 +2,7 @@ import type { Browser } from '@playwright/test'
 import { manyNotes } from '../../e2e/support/sample-library.ts'
 import { minutesAgo, TestDevice } from '../../e2e/support/test-device.ts'
 import { type Figures, figuresOf } from './figures.ts'
-import { pressedOn, shownOn, typeLetters, watchLetters } from './watch.ts'
+import { appearedOn, pressedOn, typeLetters, watchLetters } from './watch.ts'
 
 const keys = 200
 /** The editor reads a paragraph anew at each change in it. */
@@ -45,8 +45,8 @@ export async function measureToScreen(
     const reported = rush.stop()
     await Promise.all(edits)
     await page.waitForFunction((expected) => window.typing.shown.length >= expected, keys)
-    const [pressed, shown] = [await pressedOn(page), await shownOn(page)]
-    return { ...figuresOf(shown.map((at, n) => at - (pressed[n] ?? at))), told: reported }
+    const [pressed, appeared] = [await pressedOn(page), await appearedOn(page)]
+    return { ...figuresOf(appeared.map((at, n) => at - (pressed[n] ?? at))), told: reported }
   } finally {
     await context.close()
     await device.close()

@@ -43,6 +43,6 @@ export function pressedOn(page: Page): Promise<number[]> {
   return page.evaluate(() => window.typing.pressed)
 }
 
-export function shownOn(page: Page): Promise<number[]> {
+export function appearedOn(page: Page): Promise<number[]> {
   return page.evaluate(() => window.typing.shown)
 }

@@ -35,8 +35,8 @@ export class EditorPage {
   }
 
   /** Waits until the line with these words reads so on the screen. */
-  async expectLine(text: string, shown: string): Promise<void> {
-    await expect(this.line(text)).toHaveText(shown, { useInnerText: true })
+  async expectLine(text: string, visible: string): Promise<void> {
+    await expect(this.line(text)).toHaveText(visible, { useInnerText: true })
   }
 
   /** Where the words are drawn. They must lie in one text node. */

@@ -196,8 +196,8 @@ test('links as other editors write them go out byte for byte, with their files',
   const bench = await ImportBench.open()
   await bench.import(files, 'Vault')
   expect(await unpacked(bench.zip())).toEqual(hashed(files))
-  const shown = filesLinkedFrom(bench.notes(), bench.desk.machine.state.files.values())
-  expect(shown.map(({ path }) => path)).toEqual(Object.keys(files).slice(1, -1))
+  const embedded = filesLinkedFrom(bench.notes(), bench.desk.machine.state.files.values())
+  expect(embedded.map(({ path }) => path)).toEqual(Object.keys(files).slice(1, -1))
 })
 
 test('a note address is exported as a path and imported as an address again', async () => {

@@ -192,11 +192,11 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
         })
         if (!rejected.body.detail.includes('A firewall on')) throw new Error(rejected.body.detail)
         await cleo.device.call('DELETE', '/v1/pairing')
-        const shown = await anna.device.call<{ code: string; address: string }>(
+        const pairing = await anna.device.call<{ code: string; address: string }>(
           'POST',
           '/v1/pairing/host',
         )
-        const { address, code: own } = shown.body
+        const { address, code: own } = pairing.body
         const coming = cleo.device.call('POST', '/v1/devices', { address, code: own })
         const isPrompting = async () =>
           (await anna.device.call<{ state: string }>('GET', '/v1/pairing')).body.state === 'asking'

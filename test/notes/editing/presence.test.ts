@@ -205,8 +205,8 @@ test('an open note shows on other devices with name and cursor, is not logged, a
     { id, version: here.session.version, cursors: [{ anchor: 3, head: 7 }] },
     'w',
   )
-  const shown = await until('the other shows it', () => b.windows.presence().present[0])
-  expect(shown).toEqual({
+  const visible = await until('the other shows it', () => b.windows.presence().present[0])
+  expect(visible).toEqual({
     id: a.id,
     name: 'Laptop',
     note: id,

@@ -28,7 +28,7 @@ function holdLog(disk: LyingDisk): () => void {
   }
 }
 
-async function shown(device: Device, id: string): Promise<string> {
+async function visibleText(device: Device, id: string): Promise<string> {
   const { body, draft } = value(await device.notes.read(id, { linearizable: false }))
   return draft ?? body
 }
@@ -48,8 +48,8 @@ test('a device killed right after a commit shows those edits when started alone'
   await house.stop(b)
   await house.stop(a)
   const again = await house.start('B', undefined, { disk: image })
-  expect(await shown(again, id)).toBe('early and late')
-  expect(await shown(again, fresh)).toBe('saved')
+  expect(await visibleText(again, id)).toBe('early and late')
+  expect(await visibleText(again, fresh)).toBe('saved')
   expect((await again.status()).cluster.leaderId).toBe(null)
   const all = { query: null, tag: null, trashed: null, limit: 10, cursor: null }
   const { notes } = value(await again.notes.list(all))
@@ -67,7 +67,7 @@ test('a group of one that was killed shows its newest edits from the first momen
   free()
   await house.stop(only)
   const again = await house.start('Only', undefined, { disk: image })
-  expect(await shown(again, id)).toBe('early and late')
+  expect(await visibleText(again, id)).toBe('early and late')
 })
 
 test('a device closed right after its newest edit committed leaves an empty outbox', async () => {

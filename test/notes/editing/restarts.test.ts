@@ -18,7 +18,10 @@ function upTo(log: PaperLog, index: number): PaperLog {
   return known
 }
 
-function shown(desk: Desk, id: string): { readonly text: string; readonly title: string | null } {
+function visibleNote(
+  desk: Desk,
+  id: string,
+): { readonly text: string; readonly title: string | null } {
   const document = desk.documents.get(id)
   const draft = document === undefined ? null : draftOfDocument(document)
   const note = desk.machine.state.notes.get(id)
@@ -113,7 +116,7 @@ class Scene {
   async #write(): Promise<void> {
     const [id, written] = this.#someNote()
     const word = this.#word()
-    const { text } = shown(this.#desk, id)
+    const { text } = visibleNote(this.#desk, id)
     const body = this.#dice.chance(50) ? `${text}${word}\n` : `${word}\n${text}`
     const { ok } = await this.#desk.writes.putText(id, { body, baseRev: null }, now)
     this.#wrote(written, word, ok)
@@ -206,7 +209,7 @@ class Scene {
     const image = this.#desk.disk.crash(this.#luck)
     this.#desk = await Desk.open('1', image, this.#log, this.#known)
     for (const [id, { own, unsaved, title }] of this.#written) {
-      const { text, title: titleNow } = shown(this.#desk, id)
+      const { text, title: titleNow } = visibleNote(this.#desk, id)
       for (const word of own.filter((each) => !unsaved.has(each))) expect(text).toContain(word)
       if (!this.#isShared) expect(titleNow).toBe(title)
       for (const word of unsaved) if (!text.includes(word)) own.splice(own.indexOf(word), 1)
@@ -225,7 +228,7 @@ class Scene {
     }
     expect(this.#desk.proposer.sizes.commands).toBe(0)
     for (const [id, { own, others, title }] of this.#written) {
-      const end = shown(this.#desk, id)
+      const end = visibleNote(this.#desk, id)
       expect(end.title).toBe(title)
       expect(wordsIn(end.text).sort()).toEqual([...own, ...others].sort())
     }

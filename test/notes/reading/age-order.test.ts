@@ -10,8 +10,8 @@ const stateOf = (notes) => ({ notes: new Map(notes.map((note) => [note.id, note]
 test('notes follow a cursor newest first, with drafts in place of their applied notes', () => {
   fc.assert(
     fc.property(ages, ages, fc.option(age), (applied, drafts, cursor) => {
-      const shown = [...stateOf([...applied, ...drafts]).notes.values()]
-      const expected = shown
+      const visible = [...stateOf([...applied, ...drafts]).notes.values()]
+      const expected = visible
         .filter((each) => cursor === null || byAge(cursor, each) < 0)
         .sort(byAge)
       expect([...new AgeOrder().after(cursor, stateOf(applied), 1, drafts)]).toEqual(expected)

@@ -23,7 +23,7 @@ test('what an offline device filed in a removed notebook or tag stays there, and
   value(await two.notes.create({ title: 'Late', ...filed }, { ms: 0 }))
   value(await two.notes.appendText(id, 'and nails', { ms: 0 }))
   one = await restart(0)
-  const shown = async (device) =>
+  const visibleNotes = async (device) =>
     Promise.all(
       (await device.notes.all())
         .toSorted((a, b) => a.title.localeCompare(b.title))
@@ -34,7 +34,7 @@ test('what an offline device filed in a removed notebook or tag stays there, and
   }
   for (const device of [one, two]) {
     await expect
-      .poll(() => shown(device), { timeout: 120_000 })
+      .poll(() => visibleNotes(device), { timeout: 120_000 })
       .toEqual([
         ['Work', ['roof'], ''],
         [null, [], 'Tiles\nand nails'],

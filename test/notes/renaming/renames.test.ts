@@ -12,7 +12,7 @@ afterEach(async () => {
 
 const now = { ms: 0 }
 const rename = (device, what, from, to, ms = wait) => device.notes.renameAll({ what, from, to }, ms)
-const shown = async (device) =>
+const visibleNotes = async (device) =>
   Object.fromEntries(
     (await device.notes.all()).map(({ title, notebook, tags }) => [title, [notebook, ...tags]]),
   )
@@ -26,9 +26,9 @@ test('a lone device renames into a child, to another case, and in the trash, and
   value(await rename(device, 'notebook', 'Caf\u00e9', 'food'))
   value(await rename(device, 'notebook', 'food', 'Food'))
   value(await rename(device, 'tag', 'p', 'p/x'))
-  expect(await shown(device)).toEqual({ One: ['Food', 'p/x', 'p/x/x'] })
+  expect(await visibleNotes(device)).toEqual({ One: ['Food', 'p/x', 'p/x/x'] })
   value(await rename(device, 'tag', 'p/x', 'p'))
-  expect(await shown(device)).toEqual({ One: ['Food', 'p', 'p/x'] })
+  expect(await visibleNotes(device)).toEqual({ One: ['Food', 'p', 'p/x'] })
   expect((await device.status()).details).toContainEqual({ label: 'Format in use', value: '1' })
 })
 
@@ -51,7 +51,7 @@ test('a start completes a rename that was stored and had moved no note yet', asy
   await writeFile(join(dir, 'names/renames.json'), JSON.stringify({ version: 1, items: [job] }))
   const device = await house.start('Alone', dir)
   await until('the rename is committed', async () => (await device.status()).outbox.pending === 0)
-  expect(await shown(device)).toEqual({ One: ['Job/Roof'] })
+  expect(await visibleNotes(device)).toEqual({ One: ['Job/Roof'] })
 })
 
 test('renames made offline apply in order, up to their limit, and history follows them', async () => {
@@ -75,13 +75,13 @@ test('renames made offline apply in order, up to their limit, and history follow
   for (let n = 4; n < renameJobsMax; n++) value(await rename(a, 'tag', `t${n}`, 'u', now))
   expect(errorOf(await rename(a, 'tag', 'one', 'more', now)).kind).toBe('not-now')
   const expected = { One: ['Right', 'p/x', 'p/x/x'], Two: ['Left'] }
-  expect(await shown(a)).toEqual(expected)
+  expect(await visibleNotes(a)).toEqual(expected)
 
   const b = await house.start('B', dir)
   await until('all is sent', async () => (await a.status()).outbox.pending === 0)
   applied(await a.notes.putText(id, { body: 'One\nmore', baseRev: null }, wait))
   value(await b.notes.read(id, { linearizable: true }))
-  expect([await shown(a), await shown(b)]).toEqual([expected, expected])
+  expect([await visibleNotes(a), await visibleNotes(b)]).toEqual([expected, expected])
   const history = value(await b.versions.list(id, { limit: 10, cursor: null }))
   expect(history.versions).toHaveLength(2)
 })

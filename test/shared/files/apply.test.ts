@@ -44,37 +44,37 @@ function world() {
     const applied = applyEntry(state, entries.value[0], { index: ++index, term: 1 })
     return applied.kind === 'files' ? applied.result : applied
   }
-  return { state, give, shown: () => shown(state) }
+  return { state, give, formatted: () => formatFiles(state) }
 }
 
-function shown(state: NotesState): string[] {
+function formatFiles(state: NotesState): string[] {
   return [...state.files.values()].map(
     (file) => `${addressOf(file)} ${file.hash[0]} ${file.state} ${file.changedAt}`,
   )
 }
 
 test('[F1] a name belongs to one content, whatever its case', () => {
-  const { give, shown } = world()
+  const { give, formatted } = world()
   expect(give(add(named('Über/Photo.PNG')))).toMatchObject({ kind: 'applied', index: 1 })
   give({ ...add(named('über/photo.png', other), named('new.png', other)), at: later })
-  expect(shown()).toEqual(['Über/Photo.PNG a active 1', 'new.png b active 2'])
+  expect(formatted()).toEqual(['Über/Photo.PNG a active 1', 'new.png b active 2'])
 })
 
 test('two imported folders may use one path for two images', () => {
-  const { give, shown } = world()
+  const { give, formatted } = world()
   give(add(named('image.png', one, 'Vault'), named('image.png', other, 'Work')))
-  expect(shown()).toEqual(['Vault/image.png a active 1', 'Work/image.png b active 1'])
+  expect(formatted()).toEqual(['Vault/image.png a active 1', 'Work/image.png b active 1'])
 })
 
 test('[F2] a file is trashed or restored only by a command that saw its current state', () => {
-  const { state, give, shown } = world()
+  const { state, give, formatted } = world()
   give(add(named('photo.png')))
   const mark = { kind: 'files.mark', client: '2', at, source: '', path: 'photo.png' } as const
   expect(give({ ...mark, base: 0, as: 'trashed' })).toEqual({ kind: 'stale' })
   give({ ...mark, base: 1, as: 'trashed' })
-  expect(shown()).toEqual(['photo.png a trashed 3'])
+  expect(formatted()).toEqual(['photo.png a trashed 3'])
   give({ ...add(named('photo.png')), client: '3' })
-  expect(shown(), 'an addition brings nothing back').toEqual(['photo.png a trashed 3'])
+  expect(formatted(), 'an addition brings nothing back').toEqual(['photo.png a trashed 3'])
   give({ ...mark, base: 3, as: 'active' })
   expect(give({ ...mark, base: 3, as: 'trashed' })).toEqual({ kind: 'stale' })
   expect(state.files.get(fileKey(named('PHOTO.png')))?.state).toBe('active')
@@ -82,18 +82,18 @@ test('[F2] a file is trashed or restored only by a command that saw its current 
 })
 
 test('[F3] a late duplicate of an addition does not restore a purged file; a new addition does', () => {
-  const { give, shown } = world()
+  const { give, formatted } = world()
   const first = add(named('photo.png'))
   give(first)
   give({ ...first, kind: 'files.mark', source: '', path: 'photo.png', base: 1, as: 'purged' })
   give(first)
-  expect(shown()).toEqual(['photo.png a purged 2'])
+  expect(formatted()).toEqual(['photo.png a purged 2'])
   give({ ...add(named('photo.png', other)), at: later })
-  expect(shown()).toEqual(['photo.png b active 4'])
+  expect(formatted()).toEqual(['photo.png b active 4'])
 })
 
 test('a name that is invalid on file systems rejects the whole command on every member', () => {
-  const { give, shown } = world()
+  const { give, formatted } = world()
   const long = `${'ä'.repeat(128)}.png`
   const odd = ['', '/a.png', 'a//b.png', '../a.png', 'a/.', 'a\\b.png', 'a\nb.png', '\ud800', long]
   for (const path of odd) {
@@ -102,16 +102,16 @@ test('a name that is invalid on file systems rejects the whole command on every 
   expect(give(add(named('a.png', 'none')))).toMatchObject({ kind: 'invalid' })
   expect(give(add(named('a.png', one, 'a/b')))).toMatchObject({ kind: 'invalid' })
   expect(give(add({ ...named('a.png'), size: 2 ** 32 + 1 }))).toMatchObject({ kind: 'invalid' })
-  expect(shown()).toEqual([])
+  expect(formatted()).toEqual([])
   expect(give(add({ ...named('ä'.repeat(127)), size: 2 ** 32 }))).toMatchObject({ kind: 'applied' })
 })
 
 test('a removed device cannot add file names', () => {
-  const { state, give, shown } = world()
+  const { state, give, formatted } = world()
   const context = { id: '1', name: null, addresses: null, pin: null, by: '2' }
   applyMembers(state, { added: [], removed: ['1'], kept: [] }, context, 1)
   expect(give(add(named('photo.png')))).toEqual({ kind: 'removed' })
-  expect(shown()).toEqual([])
+  expect(formatted()).toEqual([])
 })
 
 test('[S2] the names come back from a snapshot, and the digest covers them', () => {

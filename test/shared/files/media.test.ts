@@ -16,7 +16,7 @@ test.each([
   ['<!doctype html><script>alert(1)</script>', 'application/octet-stream', null],
   ['just words', 'application/octet-stream', null],
   ['', 'application/octet-stream', null],
-])('%j is %s', (text, type, shown) => {
+])('%j is %s', (text, type, expected) => {
   expect(typeOf(latin(text))).toBe(type)
-  expect(mediaKindOf(type)).toBe(shown)
+  expect(mediaKindOf(type)).toBe(expected)
 })

@@ -12,21 +12,21 @@ function shared(body: string): [Desk, Desk] {
 const caret = (at: number) => ({ anchor: at, head: at })
 
 /** Where a caret behind the words stands on the other's screen, as the text there with a bar in it. */
-function shownOn(desk: Desk, from: Desk, words: string): string | null {
+function caretOn(desk: Desk, from: Desk, words: string): string | null {
   const at = from.text.indexOf(words) + words.length
   const committed = toCommitted(from.document, from.document.version, [caret(at)])
-  const shown = committed === null ? null : toScreen(desk.document, from.client, committed)
-  const head = shown?.[0]?.head
+  const visible = committed === null ? null : toScreen(desk.document, from.client, committed)
+  const head = visible?.[0]?.head
   return head === undefined ? null : `${desk.text.slice(0, head)}|${desk.text.slice(head)}`
 }
 
 test('a cursor is shown after the same word on the other device, whatever edits are pending on either', () => {
   const [here, there] = shared('one two three')
-  expect(shownOn(there, here, 'two')).toBe('one two| three')
+  expect(caretOn(there, here, 'two')).toBe('one two| three')
   here.type('one', ' HERE')
   there.type('two', ' THERE')
-  expect(shownOn(there, here, 'two')).toBe('one two| THERE three')
-  expect(shownOn(here, there, 'two')).toBe('one HERE two| three')
+  expect(caretOn(there, here, 'two')).toBe('one two| THERE three')
+  expect(caretOn(here, there, 'two')).toBe('one HERE two| three')
 })
 
 test('a cursor is mapped through several pending commands', () => {
@@ -34,13 +34,13 @@ test('a cursor is mapped through several pending commands', () => {
   here.type('one', ' and a half').send()
   here.type('', '', 9)
   expect(here.text).toBe(' half two three')
-  expect(shownOn(there, here, 'half two')).toBe('one two| three')
+  expect(caretOn(there, here, 'half two')).toBe('one two| three')
 })
 
 test('a cursor inside unsent text maps to where that text will be inserted', () => {
   const [here, there] = shared('one two')
   here.type('one', ' more')
-  expect(shownOn(there, here, 'one mo')).toBe('one| two')
+  expect(caretOn(there, here, 'one mo')).toBe('one| two')
 })
 
 test('once typed text is committed, its author’s cursor is after it', () => {
@@ -48,8 +48,8 @@ test('once typed text is committed, its author’s cursor is after it', () => {
   const committed = toCommitted(here.document, here.document.version, [caret(3)])
   here.type('one', ' more').settle()
   there.catchUp()
-  const shown = committed === null ? null : toScreen(there.document, here.client, committed)
-  expect(shown).toEqual([caret('one more'.length)])
+  const visible = committed === null ? null : toScreen(there.document, here.client, committed)
+  expect(visible).toEqual([caret('one more'.length)])
   const asAnother = committed === null ? null : toScreen(there.document, '9', committed)
   expect(asAnother).toEqual([caret('one'.length)])
 })

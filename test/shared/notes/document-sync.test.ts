@@ -281,8 +281,8 @@ test('an edit that can never be applied becomes a note of its own, and the queue
     ['note.tags', 2],
     ['note.title', 3],
   ])
-  const shown = missedSince(response.document, desk.document.version) ?? []
-  expect(shown.map((u) => u.changes).reduce(splice, desk.text)).toBe('.hello')
+  const visible = missedSince(response.document, desk.document.version) ?? []
+  expect(visible.map((u) => u.changes).reduce(splice, desk.text)).toBe('.hello')
   desk.document = response.document
   desk.settle()
   expect(log.note).toMatchObject({ title: 'T', body: '.hello' })

@@ -53,8 +53,8 @@ test.each([
   ['| a | b |\n|---|---|\n| 1 | 2 |', 'a b 1 2'],
   ['```js\ncode(1)\n```\n---\nend', 'code(1) end'],
   ['snake_case_name, 2 * 3 and 2*3, [ ] open', 'snake_case_name, 2 * 3 and 2*3, [ ] open'],
-])('a preview shows the text without markup: %j', (text, shown) => {
-  expect(preview(text, 'Given')).toBe(shown)
+])('a preview shows the text without markup: %j', (text, expected) => {
+  expect(preview(text, 'Given')).toBe(expected)
 })
 
 test('deeply nested marks are handled cheaply', () => {

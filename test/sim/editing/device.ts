@@ -101,7 +101,7 @@ export class Device {
     this.documents.set(window.noteId, window.push(before, this.#clock(), isResponseLost))
   }
 
-  shownTags(noteId: string): readonly string[] {
+  visibleTags(noteId: string): readonly string[] {
     return draftOfDocument(this.document(noteId))?.tags ?? []
   }
 

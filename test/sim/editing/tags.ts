@@ -21,14 +21,14 @@ export class Tags {
   }
 
   /** One of the device's own that it shows on this note, to be taken away; null when there is none. */
-  remove(noteId: string, device: string, shown: readonly string[]): string | null {
+  remove(noteId: string, device: string, visible: readonly string[]): string | null {
     const own = this.#tags.find(
       (tag) =>
         tag.noteId === noteId &&
         tag.device === device &&
         tag.isAdded &&
         !tag.isForgiven &&
-        shown.includes(tag.name),
+        visible.includes(tag.name),
     )
     if (own === undefined) return null
     own.isAdded = false

@@ -180,8 +180,8 @@ export class World {
   #tag(device: Device): void {
     const noteId = this.#dice.pick(this.#notes)
     if (!device.state.notes.has(noteId) && !device.documents.has(noteId)) return
-    const shown = device.shownTags(noteId)
-    const gone = this.#dice.chance(50) ? this.#tags.remove(noteId, device.id, shown) : null
+    const visible = device.visibleTags(noteId)
+    const gone = this.#dice.chance(50) ? this.#tags.remove(noteId, device.id, visible) : null
     const add = gone === null ? [this.#tags.add(noteId, device.id)] : []
     device.tag(noteId, add, gone === null ? [] : [gone])
   }

@@ -299,9 +299,9 @@ export class JoiningWorld {
   /** Two people with two devices: one shows a code, the other types it. Answers whether it is said to be done. */
   async pair(host: Machine, joiner: Machine): Promise<boolean> {
     const { incarnation } = host
-    const shown = await joiner.device?.pairing.open()
-    if (shown?.ok !== true || shown.value.code === null) return false
-    const { code, address } = shown.value
+    const pairing = await joiner.device?.pairing.open()
+    if (pairing?.ok !== true || pairing.value.code === null) return false
+    const { code, address } = pairing.value
     void this.#noteDesertion(host, joiner)
     this.log(`${host.name} adds ${joiner.name}`)
     const added = await host.device?.pairing.add({ ref: null, address, code, bring: true })

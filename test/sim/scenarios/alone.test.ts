@@ -4,7 +4,7 @@ import { writeAt } from '../people.ts'
 import { endWell, isolate, leaderOf, openStory } from './story.ts'
 
 /** All texts as the screen of that device has them. */
-function shownBy({ process }: Member): string {
+function visibleTexts({ process }: Member): string {
   const ids = [...(process?.machine.state.notes.keys() ?? [])]
   const pending = [...(process?.documents.uncreated() ?? [])].map(({ noteId }) => noteId)
   const text = (id: string) =>
@@ -23,7 +23,7 @@ test('a device killed at any moment and started alone shows every edit that was 
     isolate(world, member)
     world.crash(member, 1)
     expect(await world.until(() => member.process?.isOpen === true, 20_000)).toBe(true)
-    expect(shownBy(member), `round ${round}`).toContain(word?.character)
+    expect(visibleTexts(member), `round ${round}`).toContain(word?.character)
     world.network.healAll()
   }
   await endWell(world)

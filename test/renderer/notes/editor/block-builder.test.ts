@@ -90,13 +90,13 @@ test('drawing only the changed blocks equals drawing everything', () => {
 })
 
 test('a footnote is numbered in a note of up to `numberedLengthMax` characters, and shows its label in a longer one', () => {
-  const shownIn = (units: number) => {
+  const drawnIn = (units: number) => {
     const doc = '[^rye]\n\n'.padEnd(units, `${'word '.repeat(200)}\n\n`)
     const state = parsed(EditorState.create({ doc, extensions }))
     const reference = ensureSyntaxTree(state, units)?.topNode.firstChild?.firstChild
     return reference && numberOf(state, reference)
   }
-  expect([shownIn(numberedLengthMax), shownIn(numberedLengthMax + 1)]).toEqual(['1', 'rye'])
+  expect([drawnIn(numberedLengthMax), drawnIn(numberedLengthMax + 1)]).toEqual(['1', 'rye'])
 })
 
 test('a style keeps colours and alignment, and nothing that loads or positions', () => {

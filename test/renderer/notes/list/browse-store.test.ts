@@ -54,16 +54,16 @@ test('a letter is searched for at once, those typed meanwhile together, and hits
 
 test('a page is never shown as the whole count, and the number changes once for a further letter', async () => {
   const { browse } = browsing()
-  const shown = new Set<string>()
+  const visible = new Set<string>()
   browse.subscribe(() => {
     const { resultQuery, counted } = browse.get()
-    if (resultQuery !== '') shown.add(`${counted.isComplete ? '' : 'at least '}${counted.total}`)
+    if (resultQuery !== '') visible.add(`${counted.isComplete ? '' : 'at least '}${counted.total}`)
   })
   for (const query of ['m', 'mi']) {
     browse.search(query)
     await vi.advanceTimersByTimeAsync(settledMs)
   }
-  expect([...shown]).toEqual(['at least 50', '1000', '500'])
+  expect([...visible]).toEqual(['at least 50', '1000', '500'])
 })
 
 test('if the count is lost, the number of the query before does not stay', async () => {
