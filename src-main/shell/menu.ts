@@ -37,8 +37,8 @@ const fieldCommands: readonly string[] = ['edit.undo', 'edit.redo']
 export function menuTemplate(platform: string, state: MenuState, actions: MenuActions): Item[] {
   const isMac = platform === 'darwin'
   const own = appItems(isMac, state.options, actions)
-  const itemsOf = (isWanted: (command: Command) => boolean): Item[] =>
-    commands.filter(isWanted).map((command) => item(command, isMac, state.shortcuts, actions))
+  const itemsOf = (isIncluded: (command: Command) => boolean): Item[] =>
+    commands.filter(isIncluded).map((command) => item(command, isMac, state.shortcuts, actions))
   const isInAppMenu = ({ id }: Command): boolean => isMac && id === settingsCommand
   const titles: readonly (readonly [CommandEntry['menu'], string])[] = [
     ['file', tIn('menu', 'File')],

@@ -30,7 +30,7 @@ function scene(size: number) {
   const sent: SnapshotFrame[] = []
   const problems: string[] = []
   let isCut = false
-  let isWanted = true
+  let isNeeded = true
   let change: (bytes: Uint8Array, frame: SnapshotFrame) => Uint8Array | null = (whole) => whole
   const message = snapshotMessage('1', '2')
 
@@ -49,7 +49,7 @@ function scene(size: number) {
     clock,
     log,
     receive: async () => {
-      if (!isWanted) return null
+      if (!isNeeded) return null
       const receiver = prepared.shift() ?? new ByteReceiver()
       receivers.push(receiver)
       return receiver
@@ -102,8 +102,8 @@ function scene(size: number) {
       isCut = false
       sender.offer()
     },
-    unwanted: () => {
-      isWanted = false
+    abandon: () => {
+      isNeeded = false
     },
     onWire: (how: typeof change) => {
       change = how
@@ -276,8 +276,8 @@ test('a transfer without progress is given up by both ends', async () => {
 })
 
 test('an unwanted snapshot is rejected before any byte is sent', async () => {
-  const { sender, unwanted, settled, chunks } = scene(6 * snapshotChunkBytes)
-  unwanted()
+  const { sender, abandon, settled, chunks } = scene(6 * snapshotChunkBytes)
+  abandon()
   sender.offer()
   await turns()
   expect(settled).toEqual([false])

@@ -25,8 +25,8 @@ export function filesUnder(path: string): readonly string[] {
   const names = readdirSync(path).sort()
   return names.flatMap((name) => {
     const inner = join(path, name)
-    const isWanted = name.endsWith('.txt') || statSync(inner).isDirectory()
-    return isWanted ? filesUnder(inner) : []
+    const isIncluded = name.endsWith('.txt') || statSync(inner).isDirectory()
+    return isIncluded ? filesUnder(inner) : []
   })
 }
 

@@ -93,8 +93,12 @@ export async function responseOf(specimen: Specimen, disk: Disk): Promise<OpenRe
     return { kind: 'silent', reason: `other entries after ${start}` }
   }
   const { term, vote, commit } = recovered.hardState
-  const wanted = specimen.hardState
-  if (term !== wanted.term || vote !== wanted.vote || commit !== wanted.commit) {
+  const expectedState = specimen.hardState
+  if (
+    term !== expectedState.term ||
+    vote !== expectedState.vote ||
+    commit !== expectedState.commit
+  ) {
     return { kind: 'silent', reason: 'another hard state' }
   }
   const reader = await journal.openSnapshot()

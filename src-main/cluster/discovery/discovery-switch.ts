@@ -61,10 +61,10 @@ export class DiscoverySwitch {
 
   #update(): void {
     const { clock, start, stop } = this.#ports
-    const isWanted = !this.#isClosed && (this.#isNeeded || this.#stopSearch !== null)
-    if (isWanted === this.isOn) return
-    this.#startedAt = isWanted ? clock.now() : null
-    if (isWanted) start()
+    const shouldRun = !this.#isClosed && (this.#isNeeded || this.#stopSearch !== null)
+    if (shouldRun === this.isOn) return
+    this.#startedAt = shouldRun ? clock.now() : null
+    if (shouldRun) start()
     else this.#stopping = stop()
   }
 }

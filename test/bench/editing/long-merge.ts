@@ -10,9 +10,9 @@ export interface LongMerge {
 }
 
 /** Two devices change every line of a long note while they are apart, and are asked small questions while it is merged. */
-export async function longMerge(bytesWanted: number): Promise<LongMerge> {
+export async function longMerge(bytesRequested: number): Promise<LongMerge> {
   const line = (at: number) => `Line ${at} tells what somebody wrote down on one of the days.`
-  const lines = Array.from({ length: Math.ceil(bytesWanted / line(10_000).length) }, (_, at) =>
+  const lines = Array.from({ length: Math.ceil(bytesRequested / line(10_000).length) }, (_, at) =>
     line(at),
   )
   const group = await startGroup(['Laptop', 'Desktop'])
