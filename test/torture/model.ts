@@ -150,7 +150,7 @@ function sorted(record: Readonly<Record<string, string>>): [string, string][] {
 /** What a start found, as the model of the next life. */
 export function modelOf(recovered: Recovered, before: readonly Model[]): Model {
   const snapshot = recovered.snapshot?.index ?? 0
-  const past = before.find((model) => model.snapshot === snapshot) ?? before[0] ?? emptyModel
-  const terms = [...past.terms.slice(0, snapshot + 1), ...recovered.entries.map((e) => e.term)]
+  const earlier = before.find((model) => model.snapshot === snapshot) ?? before[0] ?? emptyModel
+  const terms = [...earlier.terms.slice(0, snapshot + 1), ...recovered.entries.map((e) => e.term)]
   return { snapshot, terms, hardState: recovered.hardState }
 }
