@@ -126,12 +126,12 @@ async function mergeOffline(
 test('editing one line on both sides of a partition keeps both edits and records a conflict on every device', async () => {
   const { note, away } = await mergeOffline('milk\n')
   for (const device of group.devices) {
-    const [receipt, ...others] = await conflictRecordsOf(device, note.id)
+    const [conflictRecord, ...others] = await conflictRecordsOf(device, note.id)
     expect(others).toEqual([])
-    expect(receipt).toMatchObject({ kind: 'text', rev: 3, base: 1, over: [2, 2] })
-    expect(receipt?.deviceId).toBe(away.deviceId)
-    expect(receipt?.others).toHaveLength(1)
-    expect(receipt?.places).toMatchObject([
+    expect(conflictRecord).toMatchObject({ kind: 'text', rev: 3, base: 1, over: [2, 2] })
+    expect(conflictRecord?.deviceId).toBe(away.deviceId)
+    expect(conflictRecord?.others).toHaveLength(1)
+    expect(conflictRecord?.places).toMatchObject([
       { mine: 'oat milk', theirs: 'milk x2', now: 'oat milk x2' },
     ])
   }
@@ -147,7 +147,7 @@ test('the conflict is also recorded when the stopped device was the leader, or s
       const found = await Promise.all(
         group.devices.map((device) => conflictRecordsOf(device, note.id)),
       )
-      return found.every((receipts) => receipts.length === 1)
+      return found.every((conflictRecords) => conflictRecords.length === 1)
     })
   }
 })

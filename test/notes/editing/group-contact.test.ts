@@ -50,7 +50,7 @@ test('live typing on one line by two devices records no conflict', async () => {
 })
 
 test('a concurrent edit is recorded as a conflict only if it waited over five seconds', async () => {
-  for (const [waited, receipts] of [
+  for (const [waited, conflictRecords] of [
     [liveMs, 0],
     [liveMs + 100, 1],
   ] as const) {
@@ -64,7 +64,7 @@ test('a concurrent edit is recorded as a conflict only if it waited over five se
     await mine.learn(log)
     mine.proposer.led(true)
     await settle([mine, theirs], log)
-    expect(conflictRecordsOf(theirs, id), `${waited} ms`).toHaveLength(receipts)
+    expect(conflictRecordsOf(theirs, id), `${waited} ms`).toHaveLength(conflictRecords)
     expect(conflictRecordsOf(mine, id)).toEqual(conflictRecordsOf(theirs, id))
   }
 })
@@ -97,7 +97,7 @@ test('a suspended process counts as having been offline', async () => {
 })
 
 test('a script’s edit of an outdated revision is recorded as a conflict, unless the revision is recent', async () => {
-  for (const [later, receipts] of [
+  for (const [later, conflictRecords] of [
     [100, 0],
     [liveMs + 100, 1],
   ] as const) {
@@ -111,7 +111,7 @@ test('a script’s edit of an outdated revision is recorded as a conflict, unles
     await turns()
     await settle([mine, theirs], log)
     expect(mine.machine.state.notes.get(id)?.body).toBe('oat milk x2')
-    expect(conflictRecordsOf(mine, id), `${later} ms`).toHaveLength(receipts)
+    expect(conflictRecordsOf(mine, id), `${later} ms`).toHaveLength(conflictRecords)
   }
 })
 

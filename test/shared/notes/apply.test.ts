@@ -156,8 +156,10 @@ test('an ordinary edit leaves the merges that wait for a review', () => {
   const log = new Log()
   log.apply(create())
   for (const base of [1, 2]) {
-    const receipt = { base: base - 1, changes: null, over: [base, base] } as const
-    log.apply(change({ seq: base + 1, base, changes: [[0, 'x'], 4 + base], receipt }))
+    const conflictRecord = { base: base - 1, changes: null, over: [base, base] } as const
+    log.apply(
+      change({ seq: base + 1, base, changes: [[0, 'x'], 4 + base], receipt: conflictRecord }),
+    )
   }
   const { conflicts } = log.note
   expect(conflicts.length).toBe(2)

@@ -69,9 +69,9 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
     .map(([title, before]): NoteCommand => ({ kind: 'note.title', ...header, title, before })),
   fc
     .tuple(fc.option(text().chain(changesOf)), fc.nat(), fc.boolean())
-    .map(([changes, receipt, isChoice]): NoteCommand => {
-      const over = [receipt, receipt + 1] as const
-      const resolves = { receipt, as: 'mine' as const }
+    .map(([changes, conflictRecord, isChoice]): NoteCommand => {
+      const over = [conflictRecord, conflictRecord + 1] as const
+      const resolves = { receipt: conflictRecord, as: 'mine' as const }
       const added = isChoice ? { resolves } : { receipt: { base: 2, changes, over } }
       return { kind: 'note.change', ...header, base: 3, changes: [4], ...added }
     }),

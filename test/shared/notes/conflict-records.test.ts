@@ -53,9 +53,9 @@ function merged(): { log: Log; mine: Desk; theirs: Desk; receipt: TextConflictRe
   mine.type('eggs\n', 'oat ')
   sync(mine).settle()
   theirs.catchUp()
-  const [receipt] = log.note.conflicts
-  if (receipt?.kind !== 'text') throw new Error('no receipt')
-  return { log, mine, theirs, receipt }
+  const [conflictRecord] = log.note.conflicts
+  if (conflictRecord?.kind !== 'text') throw new Error('no receipt')
+  return { log, mine, theirs, receipt: conflictRecord }
 }
 
 test('offline edits of one line are both kept and recorded as a conflict', () => {
@@ -140,17 +140,17 @@ test('a conflict record over the size limit keeps only the position, and one at 
     const { log, mine, theirs } = begun()
     theirs.type('milk', ' x2').settle()
     sync(mine.type('eggs\n', 'x'.repeat(length))).settle()
-    const [receipt] = log.note.conflicts
-    expect(receipt).toMatchObject({ kind: 'text', base: 1, over: [2, 2] })
-    expect((receipt as TextConflictRecord).changes !== null).toBe(isKept)
+    const [conflictRecord] = log.note.conflicts
+    expect(conflictRecord).toMatchObject({ kind: 'text', base: 1, over: [2, 2] })
+    expect((conflictRecord as TextConflictRecord).changes !== null).toBe(isKept)
   }
 })
 
 function changeWith(log: Log, seq: number, length = 1): NoteCommand {
   const { rev } = log.note
-  const receipt = { base: rev - 1, over: [rev, rev] as const }
+  const conflictRecord = { base: rev - 1, over: [rev, rev] as const }
   const text = log.note.body
-  const kept = { ...receipt, changes: replacing(0, 0, 0, 'x'.repeat(length)) }
+  const kept = { ...conflictRecord, changes: replacing(0, 0, 0, 'x'.repeat(length)) }
   return change({ seq, base: rev, changes: replacing(text.length, 0, 0, '.'), receipt: kept })
 }
 
@@ -177,8 +177,9 @@ test(`a note keeps the newest ${conflictRecordsMax} conflict records and ${confl
 test('a conflict record out of order or over its limit is rejected by every member', () => {
   const log = new Log()
   log.apply(create())
-  const wrong = (receipt: object) =>
-    log.apply(change({ receipt: { base: 0, changes: null, over: [1, 1], ...receipt } })).result.kind
+  const wrong = (conflictRecord: object) =>
+    log.apply(change({ receipt: { base: 0, changes: null, over: [1, 1], ...conflictRecord } }))
+      .result.kind
   expect(wrong({ over: [1, 2] })).toBe('invalid')
   expect(wrong({ base: 1 })).toBe('invalid')
   expect(wrong({ changes: [[0, 'x'.repeat(conflictRecordLengthMax)]] })).toBe('invalid')
@@ -297,9 +298,9 @@ test('a title overwritten unseen is recorded as a conflict and can be restored',
   theirs.editMetadata({ kind: 'title', title: 'Theirs' }).settle()
   mine.settle()
   expect(log.note.title).toBe('Mine')
-  const [receipt] = log.note.conflicts
-  expect(receipt).toMatchObject({ kind: 'title', lost: 'Theirs', client: one })
-  const back = { receipt: receipt?.index ?? 0, as: 'theirs', changes: null } as const
+  const [conflictRecord] = log.note.conflicts
+  expect(conflictRecord).toMatchObject({ kind: 'title', lost: 'Theirs', client: one })
+  const back = { receipt: conflictRecord?.index ?? 0, as: 'theirs', changes: null } as const
   choose(theirs.catchUp(), back).settle()
   expect(log.note).toMatchObject({ title: 'Theirs', conflicts: [] })
   mine.catchUp().editMetadata({ kind: 'title', title: 'Mine' })

@@ -73,8 +73,10 @@ test('the hash of the first retained text must be well-formed', () => {
 
 test('[A6] while a merge waits for its review, the version that its edit was made at stays, and all since', () => {
   const log = written()
-  const receipt = { base: 2, changes: null, over: [3, 4] } as const
-  log.apply(change({ client: two, seq: 1, base: 4, changes: [[0, '0'], 4], receipt }))
+  const conflictRecord = { base: 2, changes: null, over: [3, 4] } as const
+  log.apply(
+    change({ client: two, seq: 1, base: 4, changes: [[0, '0'], 4], receipt: conflictRecord }),
+  )
   expect(forget(log, 3, 2).result).toMatchObject({ kind: 'invalid' })
   expect(forget(log, 2, 2).result.kind).toBe('applied')
   const { index } = log.note.conflicts[0] ?? { index: 0 }

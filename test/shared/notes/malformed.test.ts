@@ -42,13 +42,13 @@ function* spoiled(value: unknown): Iterable<unknown> {
   }
 }
 
-const receipt = { base: 0, changes: [5, [0, '!']], over: [1, 1] } as const
+const conflictRecord = { base: 0, changes: [5, [0, '!']], over: [1, 1] } as const
 const from = originAt('a.md', true)
 const header = { noteId, client: one, seq: 2, at }
 
 const commands: readonly Command[] = [
   create({ title: 'T', tags: ['x'], origin: from }),
-  change({ receipt }),
+  change({ receipt: conflictRecord }),
   change({ resolves: { receipt: 3, as: 'both' } }),
   { kind: 'note.title', ...header, title: 'T', before: 'S' },
   { kind: 'note.tags', ...header, add: ['x'], remove: ['y'] },
@@ -116,7 +116,7 @@ test('a snapshot record with a mistyped field is rejected', () => {
     fields: { notebook: 'N' },
     historyStart: { rev: 2, text: 'f'.repeat(64) },
     conflicts: [
-      { kind: 'text', ...made, ...receipt },
+      { kind: 'text', ...made, ...conflictRecord },
       { kind: 'title', ...made, lost: 'S' },
     ],
   })

@@ -108,8 +108,10 @@ test('an edit with too many sections is split, and the last part carries its con
   const merged: MergedFrom = { base: 0, changes: null, over: [1, 1] }
   const places = splitSectionsMax / 2
   const { commands } = addChanges(waiting(places + 1), header, scattered(places), merged)
-  const receipts = commands.map((each) => (each.kind === 'note.change' ? each.receipt : null))
-  expect(receipts).toEqual([undefined, merged])
+  const conflictRecords = commands.map((each) =>
+    each.kind === 'note.change' ? each.receipt : null,
+  )
+  expect(conflictRecords).toEqual([undefined, merged])
 })
 
 /** The text after both changes, reached in both orders. */
@@ -179,10 +181,10 @@ test.each<[string, string, Changes, Changes, string]>([
 
 test('a conflict record that names a dropped pending change stays valid', () => {
   const header = { kind: 'note.change', noteId: 'a', client: '1', at: '' } as const
-  const receipt = { base: 3, changes: [[1, 'b']], over: [4, 4] }
+  const conflictRecord = { base: 3, changes: [[1, 'b']], over: [4, 4] }
   const commands = [
     { ...header, seq: 1, base: 3, changes: [1] },
-    { ...header, seq: 2, base: 4, changes: [1, [0, 'b']], receipt },
+    { ...header, seq: 2, base: 4, changes: [1, [0, 'b']], receipt: conflictRecord },
   ]
   const pending = { noteId: 'a', base: 3, baseText: 'a', commands: [], sentCount: 0 }
   expect(withCommands(pending, commands).commands).toMatchObject([

@@ -58,11 +58,11 @@ test('a choice whose text another device already wrote still ends the review', (
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   sync(mine.type('eggs\n', 'oat ')).settle()
-  const [receipt] = log.note.conflicts
+  const [conflictRecord] = log.note.conflicts
   const changes = replacing(mine.text.length, 13, 16, '')
   const chosen = resolve(
     mine.document,
-    { receipt: receipt?.index ?? 0, as: 'mine', changes },
+    { receipt: conflictRecord?.index ?? 0, as: 'mine', changes },
     mine.now,
   )
   if (!chosen.ok) throw new Error(chosen.error.reason)

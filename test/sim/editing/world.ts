@@ -71,7 +71,7 @@ export class World {
   #now = 0
   #crashes = 0
   #installs = 0
-  readonly #receipts = new Set<number>()
+  readonly #conflictRecords = new Set<number>()
   #reviews = 0
 
   constructor(seed: number) {
@@ -117,7 +117,7 @@ export class World {
       commands: this.#lastIndex,
       crashes: this.#crashes,
       installs: this.#installs,
-      receipts: this.#receipts.size,
+      receipts: this.#conflictRecords.size,
       reviews: this.#reviews,
       lost: tokens.lost + tags.lost,
       duplicated: tokens.duplicated + tags.duplicated,
@@ -189,10 +189,10 @@ export class World {
   /** Somebody looks at a merge and chooses; the choice takes some words out, or leaves all. */
   #review(device: Device): void {
     const noteId = this.#dice.pick(this.#notes)
-    const receipts = device.state.notes.get(noteId)?.conflicts ?? []
-    for (const { index } of receipts) this.#receipts.add(index)
-    if (receipts.length === 0) return
-    const receipt = this.#dice.pick(receipts).index
+    const conflictRecords = device.state.notes.get(noteId)?.conflicts ?? []
+    for (const { index } of conflictRecords) this.#conflictRecords.add(index)
+    if (conflictRecords.length === 0) return
+    const conflictRecord = this.#dice.pick(conflictRecords).index
     const { text } = device.document(noteId)
     const places = [...boundaries(text)]
     const from = this.#dice.pick(places)
@@ -200,7 +200,7 @@ export class World {
     const isChosen = this.#dice.chance(50)
     const changes = isChosen ? replacing(text.length, from, to, '') : null
     const as = isChosen ? this.#dice.pick(['mine', 'theirs'] as const) : 'both'
-    if (!device.resolve(noteId, { receipt, as, changes })) return
+    if (!device.resolve(noteId, { receipt: conflictRecord, as, changes })) return
     this.#reviews++
     if (!isChosen) return
     for (const token of this.#tokens.in(text.slice(from, to))) token.isDeleted = true
