@@ -164,9 +164,9 @@ test('(§5.3) Log Matching: equal index and term means equal logs up to there, w
         })
         for (const one of logs) {
           for (const other of logs) {
-            const agreed = agreement(one, other)
-            const later = one.slice(agreed).filter((entry, position) => {
-              return other[agreed + position]?.term === entry.term
+            const matching = agreement(one, other)
+            const later = one.slice(matching).filter((entry, position) => {
+              return other[matching + position]?.term === entry.term
             })
             expect(later).toEqual([])
           }
