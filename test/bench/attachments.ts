@@ -31,12 +31,12 @@ async function whileTyping(print: (line: object) => void): Promise<void> {
   const [from, to] = [group.device(0), group.device(1)]
   try {
     const before = (await clusterOf(from)).term
-    const ways = {
+    const variants = {
       quiet: () => keysAcross(browser, from, to),
       transfer: () => inATransfer(browser, from, to),
     }
-    await ways.quiet() // The compiler warms up.
-    const { quiet, transfer } = await inTurns(ways, async (type) => ({ ...(await type()) }))
+    await variants.quiet() // The compiler warms up.
+    const { quiet, transfer } = await inTurns(variants, async (type) => ({ ...(await type()) }))
     const timesOfQuiet = rounded(Number(transfer?.p99Ms) / Number(quiet?.p99Ms))
     const elections = (await clusterOf(from)).term - before
     print({ what: 'a key to another screen', quiet, transfer, timesOfQuiet, goal: 1.5, elections })

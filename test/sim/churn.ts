@@ -105,8 +105,8 @@ function mayRemove(world: World, member: Member): boolean {
   if (world.removing !== null && world.removing !== member.id) return false
   if (!world.dice.chance(15)) return false
   // Without an invitation a joiner knows only the founders, and listens to nobody else.
-  const isOnlyWayIn = member.isFounder && world.profile.founders === 1
-  if (isOnlyWayIn && world.all.some(({ durable }) => durable.log.last === 0)) return false
+  const isSoleFounder = member.isFounder && world.profile.founders === 1
+  if (isSoleFounder && world.all.some(({ durable }) => durable.log.last === 0)) return false
   world.removing = member.id
   return true
 }

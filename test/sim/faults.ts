@@ -119,7 +119,9 @@ function cutSomewhere(world: World): void {
   const isSilent = dice.chance(profile.silentPercent)
   const flapMs = dice.chance(profile.flapPercent) ? 20 + dice.below(800) : 0
   const flaps = flapMs === 0 ? '' : `, every ${flapMs} ms`
-  world.log(`${isSilent ? 'silent ' : ''}cut ${cut.map((way) => way.join('>')).join(' ')}${flaps}`)
+  world.log(
+    `${isSilent ? 'silent ' : ''}cut ${cut.map((direction) => direction.join('>')).join(' ')}${flaps}`,
+  )
   const end = schedule.now + 1_000 * (1 + dice.below(profile.cutMsMax))
   const close = (): void => {
     if (!world.injectsFaults) return

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { logTruncated } from '../../src-main/cluster/failure.ts'
 import type { Machine } from './joining/machine.ts'
+import { rejoin, stepsNamed } from './joining/rejoin.ts'
 import { reunite } from './joining/reunion.ts'
 import { runJoining } from './joining/run.ts'
-import { wayBack, waysNamed } from './joining/way-back.ts'
 import { JoiningWorld } from './joining/world.ts'
 
 async function twoMachines(log?: (line: string) => void) {
@@ -23,7 +23,7 @@ const invitationAt = ({ disk }: Machine) => String(disk.files().get('joining/inv
 test('two devices pair by code, and keep the notes of both', async () => {
   const { world, machines } = await twoMachines()
   expect(await world.ask(world.pair(...machines), 60_000)).toBe(true)
-  await wayBack(world)
+  await rejoin(world)
   await reunite(world)
   expect(await Promise.all(machines.map((machine) => membersAt(world, machine)))).toEqual([2, 2])
   expect([world.violations, world.words.length]).toEqual([[], 2])
@@ -37,8 +37,8 @@ test('the checker detects a lost word and a stuck device', async () => {
   world.words.push({ text: 'never written', noteId: '', writer, at: 0, isForgiven: false })
   await reunite(world)
   expect(world.violations).toEqual(['no word is lost: never written'])
-  expect(waysNamed({ ...status, trouble: 'Something is wrong.' })).toEqual([])
-  expect(waysNamed({ ...status, trouble: 'Add it again with a new code.' })).toEqual(['code'])
+  expect(stepsNamed({ ...status, trouble: 'Something is wrong.' })).toEqual([])
+  expect(stepsNamed({ ...status, trouble: 'Add it again with a new code.' })).toEqual(['code'])
 })
 
 test('a learner whose leader is lost reports that nobody responds, and may recover', async () => {
@@ -64,7 +64,7 @@ test('a learner whose leader is lost reports that nobody responds, and may recov
   await world.run(100)
   const recovered = await world.ask(copy.device?.group.recover(would?.confirm ?? ''), 30_000)
   expect(recovered?.ok).toBe(true)
-  await wayBack(world)
+  await rejoin(world)
   await reunite(world)
   expect(world.violations).toEqual([])
 })
@@ -139,7 +139,7 @@ test('pairing again with a member that seemed offline keeps its identity', async
   const after = await world.ask(member.device?.status(), 1_000)
   expect(after?.device.id).toBe(before?.device.id)
   expect(await membersAt(world, host)).toBe(3)
-  await wayBack(world)
+  await rejoin(world)
   expect(world.violations).toEqual([])
 })
 
@@ -195,7 +195,7 @@ test('of two processes on one directory one goes on, and the other ends as soon 
   world.write(machine)
   await world.run(40_000)
   expect([machine.incarnation?.isAlive, first?.isAlive]).toEqual([true, false])
-  await wayBack(world)
+  await rejoin(world)
   await reunite(world)
   expect([world.violations, world.words.length]).toEqual([[], 2])
 })
@@ -231,7 +231,7 @@ test('a restored backup’s offline edits migrate into the recovered group (seed
   world.start(host)
   await world.run(2_000)
   world.write(host)
-  await wayBack(world)
+  await rejoin(world)
   await world.ask(world.pair(joiner, host), 60_000)
   await reunite(world)
   expect(world.violations).toEqual([])
@@ -254,7 +254,7 @@ test('a new code typed while an earlier join takes over does no harm (seed 80173
     other.device?.pairing.add({ ref: null, address, code: code ?? '', bring: true }),
     120_000,
   )
-  await wayBack(world)
+  await rejoin(world)
   await reunite(world)
   expect(world.violations).toEqual([])
 })

@@ -43,8 +43,8 @@ export class Network implements Transport {
   }
 
   healAll(): void {
-    for (const way of [...this.#cut.keys()]) {
-      const [from = 0, to = 0] = way.split(' ').map(Number)
+    for (const direction of [...this.#cut.keys()]) {
+      const [from = 0, to = 0] = direction.split(' ').map(Number)
       this.heal(from, to)
     }
   }
@@ -129,15 +129,17 @@ export class Network implements Transport {
 
   /** One word is as slow as the last one was: what members measure jumps about. */
   roundTripMs(from: number, to: number): number | null {
-    const [there, back] = [`${from} ${to}`, `${to} ${from}`].map((way) => this.#lastDelay.get(way))
+    const [there, back] = [`${from} ${to}`, `${to} ${from}`].map((direction) =>
+      this.#lastDelay.get(direction),
+    )
     return there === undefined || back === undefined ? null : (there + back) / 1_000
   }
 
   #inOrder(from: number, to: number, drawn: number): number {
     const { schedule } = this.#options
-    const way = `${from} ${to}`
-    const at = Math.max(schedule.now + drawn, (this.#lastArrival.get(way) ?? 0) + 1)
-    this.#lastArrival.set(way, at)
+    const direction = `${from} ${to}`
+    const at = Math.max(schedule.now + drawn, (this.#lastArrival.get(direction) ?? 0) + 1)
+    this.#lastArrival.set(direction, at)
     return at - schedule.now
   }
 

@@ -54,20 +54,20 @@ export class Scene {
   readonly boxes: readonly Box[]
   readonly hasDisks: boolean
   readonly folder: string
-  readonly #ways: ReadonlyMap<string, TcpProxy>
+  readonly #proxies: ReadonlyMap<string, TcpProxy>
   readonly #unmount: () => void
 
   private constructor(parts: {
     folder: string
     boxes: readonly Box[]
-    ways: ReadonlyMap<string, TcpProxy>
+    proxies: ReadonlyMap<string, TcpProxy>
     hasDisks: boolean
     unmount: () => void
   }) {
     this.folder = parts.folder
     this.boxes = parts.boxes
     this.hasDisks = parts.hasDisks
-    this.#ways = parts.ways
+    this.#proxies = parts.proxies
     this.#unmount = parts.unmount
   }
 
@@ -78,15 +78,15 @@ export class Scene {
     for (const disk of disks) mkdirSync(disk)
     const { areThere: hasDisks, unmount } = mountSmallDisks(disks)
     const ports = await freePorts(names.length)
-    const ways = new Map<string, TcpProxy>()
+    const proxies = new Map<string, TcpProxy>()
     const boxes: Box[] = []
     for (const [from, name] of names.entries()) {
       const turns = new Map<number, number>()
       for (const [to, port] of ports.entries()) {
         if (to === from) continue
-        const way = await TcpProxy.to(port)
-        ways.set(`${from} ${to}`, way)
-        turns.set(port, way.port)
+        const proxy = await TcpProxy.to(port)
+        proxies.set(`${from} ${to}`, proxy)
+        turns.set(port, proxy.port)
       }
       const disk = disks[from] ?? folder
       const peerPort = String(ports[from])
@@ -94,7 +94,7 @@ export class Scene {
       const device = new HeadlessDevice(name, join(disk, 'data'), ['--peer-port', peerPort], place)
       boxes.push(new Box(device, disk))
     }
-    const scene = new Scene({ folder, boxes, ways, hasDisks, unmount })
+    const scene = new Scene({ folder, boxes, proxies, hasDisks, unmount })
     try {
       await scene.#begin()
     } catch (error) {
@@ -106,26 +106,26 @@ export class Scene {
 
   /** Nothing passes between these two, and both are told. */
   cut(a: number, b: number): void {
-    this.#way(a, b).cut()
-    this.#way(b, a).cut()
+    this.#proxy(a, b).cut()
+    this.#proxy(b, a).cut()
   }
 
   /** What this one says to that one waits, whoever of them has dialled; nobody is told. */
   silence(from: number, to: number): void {
     const there: Stall = { there: true, back: false }
     const back: Stall = { there: false, back: true }
-    this.#way(from, to).stall(there)
-    this.#way(to, from).stall(back)
+    this.#proxy(from, to).stall(there)
+    this.#proxy(to, from).stall(back)
   }
 
   heal(a: number, b: number): void {
-    this.#way(a, b).heal()
-    this.#way(b, a).heal()
+    this.#proxy(a, b).heal()
+    this.#proxy(b, a).heal()
   }
 
   async close(): Promise<void> {
     await Promise.all(this.boxes.map((box) => box.end('SIGKILL')))
-    await Promise.all([...this.#ways.values()].map((way) => way.close()))
+    await Promise.all([...this.#proxies.values()].map((proxy) => proxy.close()))
     this.#unmount()
     rmSync(this.folder, { recursive: true, force: true })
   }
@@ -141,10 +141,10 @@ export class Scene {
     })
   }
 
-  #way(from: number, to: number): TcpProxy {
-    const way = this.#ways.get(`${from} ${to}`)
-    if (way === undefined) throw new Error(`there is no way from ${from} to ${to}`)
-    return way
+  #proxy(from: number, to: number): TcpProxy {
+    const proxy = this.#proxies.get(`${from} ${to}`)
+    if (proxy === undefined) throw new Error(`there is no way from ${from} to ${to}`)
+    return proxy
   }
 }
 

@@ -22,7 +22,7 @@ import {
   prepareUfw,
   ufw,
 } from './neighbours.ts'
-import { slowWays } from './slow-ways.ts'
+import { slowLinks } from './slow-links.ts'
 
 /** A new note is everywhere within this, where devices find one another by themselves. */
 const noteMsMax = 3_000
@@ -297,7 +297,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   'a second of round trip': () =>
     on(['anna', 'bert', 'cleo'], async ({ lan }, machines) => {
       await grouped(machines)
-      return slowWays(lan, machines, slowMs())
+      return slowLinks(lan, machines, slowMs())
     }),
 
   'an interface that is plugged in late': () =>

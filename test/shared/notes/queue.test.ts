@@ -115,7 +115,7 @@ test('an edit with too many sections is split, and the last part carries its con
 })
 
 /** The text after both changes, reached in both orders. */
-function bothWays(text: string, own: Changes, foreign: Changes): readonly string[] {
+function inBothOrders(text: string, own: Changes, foreign: Changes): readonly string[] {
   const command = { kind: 'note.change', ...header, base: 1, changes: own } as const
   const mapped = mapOver([command], foreign, text)
   return [
@@ -129,8 +129,8 @@ test.each<[string, Changes, string]>([
   ['by Enter at the end of the first', [7, [0, '', 'new'], 5], 'top\nboth\nnew\n'],
 ])('a line added between two that another device replaces stays a line: %s', (_, added, text) => {
   const replaced: Changes = [4, [7, 'both'], 1]
-  expect(bothWays('top\none\ntwo\n', replaced, added)).toEqual([text, text])
-  expect(bothWays('top\none\ntwo\n', added, replaced)).toEqual([text, text])
+  expect(inBothOrders('top\none\ntwo\n', replaced, added)).toEqual([text, text])
+  expect(inBothOrders('top\none\ntwo\n', added, replaced)).toEqual([text, text])
 })
 
 test('mapped changes fit their text, split no letter, and lead to one text', () => {
@@ -151,7 +151,7 @@ test('mapped changes fit their text, split no letter, and lead to one text', () 
     const mapped = mapBoth(text, own, foreign)
     expect(misfit(mapped.local, splice(text, foreign))).toBeNull()
     expect(misfit(mapped.foreign, splice(text, own))).toBeNull()
-    expect(new Set(bothWays(text, own, foreign)).size).toBe(1)
+    expect(new Set(inBothOrders(text, own, foreign)).size).toBe(1)
   })
   fc.assert(property, { numRuns: 2_000 })
 })
@@ -163,20 +163,20 @@ test.each([
   const text = 'a\nb\nold\nc\nd\n'
   const rewritten = normalise([4, [3, 'new'], 5])
   const removed = normalise([2, [8, put], 2])
-  expect(bothWays(text, rewritten, removed)).toEqual([expected, expected])
-  expect(bothWays(text, removed, rewritten)).toEqual([expected, expected])
+  expect(inBothOrders(text, rewritten, removed)).toEqual([expected, expected])
+  expect(inBothOrders(text, removed, rewritten)).toEqual([expected, expected])
 })
 
 test('a rewritten line gets no second line end if the other side only joins it to the next', () => {
   const [text, rewritten] = ['old\nb\n', normalise([[3, 'new'], 3])]
-  expect(bothWays(text, rewritten, [3, [1], 2])).toEqual(['newb\n', 'newb\n'])
+  expect(inBothOrders(text, rewritten, [3, [1], 2])).toEqual(['newb\n', 'newb\n'])
 })
 
 test.each<[string, string, Changes, Changes, string]>([
   ['with CR LF', 'a\r\nb\r\nc', [3, [1, 'new'], 3], [3, [3], 1], 'a\r\nnew\r\nc'],
   ['for two lines, the second deleted', 'a\nb\nc', [[3, 'new'], 2], [2, [2], 1], 'new\nc'],
 ])('a rewritten line keeps a line end %s', (_, text, own, foreign, expected) => {
-  expect(bothWays(text, own, foreign)).toEqual([expected, expected])
+  expect(inBothOrders(text, own, foreign)).toEqual([expected, expected])
 })
 
 test('a conflict record that names a dropped pending change stays valid', () => {

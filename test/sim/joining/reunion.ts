@@ -1,7 +1,7 @@
 /** In the end all devices come together in one group, as a person would have them, and every word is there. */
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { Machine } from './machine.ts'
-import { statusOf } from './way-back.ts'
+import { statusOf } from './rejoin.ts'
 import type { JoiningWorld } from './world.ts'
 
 const triesMax = 6

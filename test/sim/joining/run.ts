@@ -1,8 +1,8 @@
 /** One seed: devices are added by code while everything goes wrong that a household knows. */
 import type { Report } from '../run.ts'
 import type { Machine } from './machine.ts'
+import { rejoin } from './rejoin.ts'
 import { reunite } from './reunion.ts'
-import { wayBack } from './way-back.ts'
 import { addressOf, port } from './wires.ts'
 import { JoiningWorld } from './world.ts'
 
@@ -23,7 +23,7 @@ export async function runJoining(seed: number, log?: (line: string) => void): Pr
     await world.run(dice.below(dice.pick([200, 5_000, 40_000])))
   }
   await heal(world)
-  await wayBack(world)
+  await rejoin(world)
   if (world.violations.length === 0) await reunite(world)
   const { schedule, violations, words, crashes, cuts } = world
   return {

@@ -4,10 +4,10 @@ import type { World } from '../world.ts'
 import { endWell, onlyCandidate, openStory } from './story.ts'
 
 /** Carries appends between these two ways only, and of an append no more than so many entries. */
-function appendsOnly(ways: readonly string[], entriesMax: number) {
+function appendsOnly(directions: readonly string[], entriesMax: number) {
   return (message: Message): Message | null => {
     if (message.type !== 'MsgApp' || message.entries.length === 0) return message
-    if (!ways.includes(`${message.from}>${message.to}`)) return null
+    if (!directions.includes(`${message.from}>${message.to}`)) return null
     return { ...message, entries: message.entries.slice(0, entriesMax) } as Message
   }
 }

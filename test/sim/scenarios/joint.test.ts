@@ -30,7 +30,7 @@ async function withLearners(world: World): Promise<Member> {
 }
 
 /** Ways out of a joint configuration in the log of this member. */
-function waysOut({ process }: Member): number {
+function leaveEntries({ process }: Member): number {
   if (process === null) throw new Error('it does not run')
   const { storage } = process
   const read = storage.entries(storage.firstIndex(), storage.lastIndex() + 1, forGood)
@@ -70,7 +70,7 @@ test('15 (etcd bd3c759): a joint configuration is left once, also where other en
   }
   await confBecomes(world, world.all, '1 2 3 4 5 +')
   await world.run(2_000)
-  expect(waysOut(leader)).toBe(1)
+  expect(leaveEntries(leader)).toBe(1)
   await endWell(world)
 })
 
@@ -154,7 +154,7 @@ test('16 (etcd 5eb0a8c): a rejected change is not mistaken for leaving a joint c
   await writeThrough(world, leader)
   await world.run(3_000)
   expect(new Set(world.all.map(confOf))).toEqual(new Set([joint]))
-  expect(waysOut(leader)).toBe(0)
+  expect(leaveEntries(leader)).toBe(0)
   await change(leader, [])
   await confBecomes(world, world.all, '1 2 3 4 5 +')
   await endWell(world)

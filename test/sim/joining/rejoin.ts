@@ -4,7 +4,7 @@ import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { Machine } from './machine.ts'
 import type { JoiningWorld } from './world.ts'
 
-type Way = 'restart' | 'recover' | 'code'
+type RejoinStep = 'restart' | 'recover' | 'code'
 
 /** After all is healed: a joining that came to nothing is taken back within this, in ms. */
 const settleMsMax = 300_000
@@ -15,15 +15,15 @@ const roundsMax = 6
 const lastResort = 'if your other devices are lost'
 
 /** Where to go on from here, as the person in front of it reads it. */
-export function waysNamed({ trouble, sentence, device }: Status): readonly Way[] {
+export function stepsNamed({ trouble, sentence, device }: Status): readonly RejoinStep[] {
   const advice = trouble ?? sentence
-  const ways: Way[] = []
-  if (advice.includes('restart Quire')) ways.push('restart')
+  const steps: RejoinStep[] = []
+  if (advice.includes('restart Quire')) steps.push('restart')
   // Who is told to wait for devices that are lost finds Recover under Devices; the sidebar names it only after a day.
   const isRecoverNamed = advice.includes('Recover') && !advice.includes(lastResort)
-  if (isRecoverNamed || advice.includes('Syncing resumes when')) ways.push('recover')
-  if (advice.includes('new code') || device.role === 'removed') ways.push('code')
-  return ways
+  if (isRecoverNamed || advice.includes('Syncing resumes when')) steps.push('recover')
+  if (advice.includes('new code') || device.role === 'removed') steps.push('code')
+  return steps
 }
 
 /** It agrees with its group, and the group takes in what is written here. */
@@ -53,7 +53,7 @@ async function isQuiet(world: JoiningWorld): Promise<boolean> {
 }
 
 /** Waits first, as the window says; then goes the ways that it names until every device can be used. */
-export async function wayBack(world: JoiningWorld): Promise<void> {
+export async function rejoin(world: JoiningWorld): Promise<void> {
   const until = world.schedule.now + 1_000 * (world.isMaimed ? maimedMsMax : settleMsMax)
   while (world.schedule.now < until && !(await isQuiet(world))) {
     if (world.violations.length > 0) return
@@ -66,14 +66,14 @@ export async function wayBack(world: JoiningWorld): Promise<void> {
     }
     if (stuck.length === 0 || world.violations.length > 0) return
     if (round === roundsMax) break
-    for (const machine of stuck) await takeWay(world, machine, usable)
+    for (const machine of stuck) await takeStep(world, machine, usable)
     await world.run(pollMs)
   }
   const descriptions = await Promise.all(world.kept.map((machine) => describe(world, machine)))
   world.accuse('the ways that the window names lead back', descriptions.join(' | '))
 }
 
-async function takeWay(
+async function takeStep(
   world: JoiningWorld,
   machine: Machine,
   usable: readonly Machine[],
@@ -81,9 +81,9 @@ async function takeWay(
   const { device, name } = machine
   const status = await statusOf(world, device)
   if (status === null) return
-  const way = (await areAllRejected(world)) ? 'recover' : waysNamed(status)[0]
-  world.log(`${name} reads "${status.trouble ?? status.sentence}" and goes: ${way}`)
-  switch (way) {
+  const step = (await areAllRejected(world)) ? 'recover' : stepsNamed(status)[0]
+  world.log(`${name} reads "${status.trouble ?? status.sentence}" and goes: ${step}`)
+  switch (step) {
     case undefined:
       // It may have come to rest since, or a dead link may not have timed out yet.
       if ((await isUsable(world, machine)) || (await getsOnSoon(world, machine))) return
@@ -124,7 +124,7 @@ async function areAllRejected(world: JoiningWorld): Promise<boolean> {
 async function getsOnSoon(world: JoiningWorld, machine: Machine): Promise<boolean> {
   await world.run(maimedMsMax)
   const status = await statusOf(world, machine.device)
-  return (status !== null && waysNamed(status).length > 0) || isUsable(world, machine)
+  return (status !== null && stepsNamed(status).length > 0) || isUsable(world, machine)
 }
 
 async function describe(world: JoiningWorld, { name, device }: Machine): Promise<string> {

@@ -15,7 +15,7 @@ const settleMsMax = 60_000
  * Every cable becomes so slow that a round trip takes a second. After a moment one device leads, and goes on leading while
  * all of them write.
  */
-export async function slowWays(
+export async function slowLinks(
   lan: Lan,
   machines: readonly Machine[],
   playMs: number,
