@@ -76,13 +76,13 @@ test('with five devices the screen explains who votes, and the user can change i
   await expect.poll(() => device.proxy.requests('devices/vote')).toContainEqual({ id: '44' })
   const asleep = page.getByRole('button', { name: 'Make Old laptop a voting device' })
   await expect(asleep).toHaveAttribute('aria-disabled', 'true')
-  const most = page.getByLabel('Number of voting devices')
-  await most.selectOption('5')
+  const maxVotersField = page.getByLabel('Number of voting devices')
+  await maxVotersField.selectOption('5')
   await expect.poll(() => device.proxy.requests('devices/voters')).toContainEqual({ most: 5 })
-  await expect(most).toHaveValue('5')
+  await expect(maxVotersField).toHaveValue('5')
   // Who cannot be asked now is not asked.
   await device.proxy.setStatus({ cluster: { ...groups.fiveDevices.cluster, leaderId: null } })
-  await expect(most).toBeDisabled()
+  await expect(maxVotersField).toBeDisabled()
 })
 
 test('the unencrypted-key warning yields to errors and stays away once dismissed', async ({

@@ -120,18 +120,18 @@ test('[scenario 35] closing finishes the saves in flight first', async () => {
 test('[scenario 37] the log stays bounded over a long run with snapshots', async () => {
   const disk = new LyingDisk(4096)
   const { journal } = await opened(disk, { segmentBytesMax: 4096 })
-  let most = 0
+  let max = 0
   for (let n = 1; n <= 600; n++) {
     await journal.save(hardState(1, n), [entry(n, 1, 'x'.repeat(200))])
     if (n % 20 === 0) await journal.saveSnapshot(metadata(n), state({ at: String(n) }), n)
     const wal = await disk.list('wal')
     const log = wal.filter((file) => file.name.includes('-'))
-    most = Math.max(
-      most,
+    max = Math.max(
+      max,
       log.reduce((sum, file) => sum + file.size, 0),
     )
   }
-  expect(most).toBeLessThan(6 * 4096) // two intervals of 20 entries, and the segments they lie in
+  expect(max).toBeLessThan(6 * 4096) // two intervals of 20 entries, and the segments they lie in
 })
 
 test.each([

@@ -120,9 +120,9 @@ export class Network implements Transport {
 
   delay(from: number, to: number): number {
     const { dice, profile, injectsFaults } = this.#options
-    const most =
+    const max =
       1_000 * (injectsFaults() ? profile.delayMsMax : Math.min(profile.delayMsMax, calmMsMax))
-    const drawn = 20 + dice.below(dice.chance(10) ? most : Math.ceil(most / 5))
+    const drawn = 20 + dice.below(dice.chance(10) ? max : Math.ceil(max / 5))
     this.#lastDelay.set(`${from} ${to}`, drawn)
     return profile.isOrdered ? this.#inOrder(from, to, drawn) : drawn
   }

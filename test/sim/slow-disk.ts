@@ -45,6 +45,6 @@ function faultOf({ verb }: Call, dice: Dice, profile: Profile): Fault | null {
 /** Most are quick; a few take as long as it can get. */
 function latency({ verb }: Call, dice: Dice, profile: Profile): number {
   const isSync = verb === 'sync' || verb === 'syncDir'
-  const most = isSync ? profile.syncMsMax * 1_000 : profile.verbUsMax
-  return 1 + dice.below(dice.chance(10) ? most : Math.ceil(most / 8))
+  const max = isSync ? profile.syncMsMax * 1_000 : profile.verbUsMax
+  return 1 + dice.below(dice.chance(10) ? max : Math.ceil(max / 8))
 }

@@ -29,8 +29,8 @@ export async function tortureJoining(options: TortureOptions): Promise<TortureRe
   const failures = new Failures()
   const counts = { moments: 0, 'one group': 0, 'two groups': 0, stuck: 0, lost: 0 }
   try {
-    for (const [notes, most] of Object.entries(momentsOf[effort])) {
-      const many = moments ?? most
+    for (const [notes, max] of Object.entries(momentsOf[effort])) {
+      const many = moments ?? max
       const spec = await scene.specimen(Number(notes))
       const wholeMs = await scene.wholeJoining(spec)
       print(`${notes} notes: a joining takes ${Math.round(wholeMs)} ms; ${many} moments`)

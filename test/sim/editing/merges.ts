@@ -166,7 +166,7 @@ function repeatedIn({ base, mine, theirs, merged }: Merge): readonly string[] {
   const countIn = (lines: readonly string[], line: string) =>
     lines.filter((each) => each === line).length
   // Two lines that both shortened, each another one, may come to say the same.
-  const mostIn = (one: readonly string[], other: readonly string[], line: string) => {
+  const maxCountIn = (one: readonly string[], other: readonly string[], line: string) => {
     // So may a new line and the first part of a line that the other split, while one wrote into its end.
     const begins = (each: string) => each !== line && each.startsWith(line)
     const isLeft = (each: string) =>
@@ -183,8 +183,8 @@ function repeatedIn({ base, mine, theirs, merged }: Merge): readonly string[] {
     // Equal items in two lists are two items (rule 2).
     if (line !== '' && !isItem(line)) near = near.filter((each) => !isItem(each))
     near.push(line)
-    const most = Math.max(1, mostIn(own, others, line), mostIn(others, own, line))
-    if (countIn(near, line) > most) repeated.push(line)
+    const max = Math.max(1, maxCountIn(own, others, line), maxCountIn(others, own, line))
+    if (countIn(near, line) > max) repeated.push(line)
   }
   return repeated
 }

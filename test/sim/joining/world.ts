@@ -177,8 +177,8 @@ export class JoiningWorld {
       if (!incarnation.isAlive) return
       const isChange = machine.incarnation === incarnation && !reading.has(verb)
       if (isChange && machine.changesLeft-- <= 0) return this.crash(machine)
-      const most = verb.startsWith('sync') ? 4_000 : 100
-      this.schedule.after(1 + this.dice.below(most), verb, incarnation, () => resolve(null))
+      const max = verb.startsWith('sync') ? 4_000 : 100
+      this.schedule.after(1 + this.dice.below(max), verb, incarnation, () => resolve(null))
     })
   }
 
