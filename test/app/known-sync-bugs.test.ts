@@ -36,7 +36,7 @@ async function shared({ here, there }: Pick<Two, 'here' | 'there'>, body: string
 }
 
 /** Each writes while the other is away; then both are there. */
-async function apart(
+async function editOffline(
   { here, there, hereDir, thereDir }: Two,
   id: string,
   write: { here(window: DeskWindow): void; there(window: DeskWindow): void },
@@ -73,7 +73,7 @@ async function committed(
 test('two devices that were offline edited the same line: no letter vanishes, both are equal (logseq/db-test#781)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'Milk and eggs\n')
-  const met = await apart(two, id, {
+  const met = await editOffline(two, id, {
     here: (window) => window.goBehind('Milk').type(' (2 l)').goBehind('eggs').type(', bread'),
     there: (window) => window.goBehind('and ').type('12 ').goBehind('eggs').type(' from Ben'),
   })
@@ -161,7 +161,7 @@ test('edits after days offline merge without dropping anybody’s additions (obs
 test('edits made before the first connection do not overwrite unseen changes (obsidian-livesync#122)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'list:\n')
-  const met = await apart(two, id, {
+  const met = await editOffline(two, id, {
     here: (window) => window.goBehind('list:\n').type('bread\n'),
     // The very first moment after the start: nobody was met, nothing was caught up with.
     there: (window) => window.goBehind('list:\n').type('appended at once\n'),
@@ -177,7 +177,7 @@ test('checkboxes, lists, front matter and a table that both touched are neither 
   const two = await twoDevices()
   const body = '---\ntags: [a]\n---\n- [ ] one\n- [ ] two\n\n| a | b |\n|---|---|\n| 1 | 2 |\n'
   const id = await shared(two, body)
-  const met = await apart(two, id, {
+  const met = await editOffline(two, id, {
     here: (window) => window.goBehind('[a').type(', here').goBehind('- [ ] one').type(' done'),
     there: (window) =>
       window.goBehind('- [ ] two').type(' too').goBehind('| 2 |\n').type('| 3 | 4 |\n'),

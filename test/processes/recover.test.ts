@@ -68,8 +68,8 @@ test('after two of three are destroyed the third recovers, and a returning old m
   expect(again.status).toBe(409)
 
   await desktop.start()
-  const apart = await desktop.call('PUT', `/v1/notes/${id}?wait=0`, { body: 'one\nTWO\n' })
-  expect(apart.status).toBe(202)
+  const offlineEdit = await desktop.call('PUT', `/v1/notes/${id}?wait=0`, { body: 'one\nTWO\n' })
+  expect(offlineEdit.status).toBe(202)
   expect((await status(desktop)).cluster.leaderId).toBe(null)
   const code = await desktop.call<{ code: string; address: string }>('POST', '/v1/pairing')
   expect(code.status).toBe(201)

@@ -17,33 +17,33 @@ function scene() {
     },
   })
   unreachable.start()
-  return { clock, at, apart: unreachable }
+  return { clock, at, unreachable }
 }
 
 test('a member discovered but unconnected for some seconds is reported as unreachable, once', () => {
-  const { clock, at, apart } = scene()
+  const { clock, at, unreachable } = scene()
   clock.advance(unreachableMs)
-  expect(apart.has('2')).toBe(false)
+  expect(unreachable.has('2')).toBe(false)
   clock.advance(unreachablePollMs)
-  expect(apart.has('2')).toBe(true)
+  expect(unreachable.has('2')).toBe(true)
   clock.advance(unreachableMs)
   expect(at.changes).toBe(1)
 })
 
 test('a connection or silence clears the unreachable state, and a brief disconnection does not set it', () => {
-  const { clock, at, apart } = scene()
+  const { clock, at, unreachable } = scene()
   clock.advance(unreachableMs + unreachablePollMs)
   at.unlinked = []
   clock.advance(unreachablePollMs)
-  expect(apart.has('2')).toBe(false)
+  expect(unreachable.has('2')).toBe(false)
   at.unlinked = ['2']
   clock.advance(unreachableMs - unreachablePollMs)
   at.unlinked = []
   clock.advance(unreachablePollMs)
   at.unlinked = ['2']
   clock.advance(unreachableMs)
-  expect(apart.has('2')).toBe(false)
-  apart.close()
+  expect(unreachable.has('2')).toBe(false)
+  unreachable.close()
   expect(clock.alarms).toBe(0)
 })
 

@@ -88,11 +88,11 @@ test('a vault is imported once, whether as a folder, a zip of the folder or a zi
 
 test('NFC and NFD spellings of a name identify the same file', async () => {
   const bench = await ImportBench.open()
-  const [composed, apart] = ['caf\u00e9/th\u00e9.md', 'cafe\u0301/the\u0301.md']
+  const [composed, decomposed] = ['caf\u00e9/th\u00e9.md', 'cafe\u0301/the\u0301.md']
   await bench.import({ [composed]: 'green tea' }, 'vault')
-  expect(await bench.import({ [apart]: 'green tea' }, 'vault')).toMatchObject({ unchanged: 1 })
-  expect((await bench.import({ [apart]: 'green tea, hot' }, 'vault')).files.changed).toEqual([
-    apart,
+  expect(await bench.import({ [decomposed]: 'green tea' }, 'vault')).toMatchObject({ unchanged: 1 })
+  expect((await bench.import({ [decomposed]: 'green tea, hot' }, 'vault')).files.changed).toEqual([
+    decomposed,
   ])
   expect(bench.notes()).toHaveLength(1)
 

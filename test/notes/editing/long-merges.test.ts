@@ -10,7 +10,7 @@ const now = { ms: 0 }
 const page = 'One more line of a long note.\n'.repeat(1_000)
 
 /** Two devices with one long note; `desk` merges when it is told to. */
-async function apart() {
+async function offlinePair() {
   const [desk, other, log] = [await Desk.open('1'), await Desk.open('2'), new PaperLog()]
   const made = {
     title: null,
@@ -42,7 +42,7 @@ async function apart() {
 }
 
 test('local and remote edits during a long merge each appear once', async () => {
-  const { desk, other, log, id, requests, write } = await apart()
+  const { desk, other, log, id, requests, write } = await offlinePair()
   await write(desk, 'Ann', 'Ann today')
   desk.sent.length = 0
   await write(other, 'milk', 'fresh milk')
@@ -68,7 +68,7 @@ test('local and remote edits during a long merge each appear once', async () => 
 })
 
 test('purging a note during its merge turns the local edits into a new note', async () => {
-  const { desk, other, log, id, requests, write } = await apart()
+  const { desk, other, log, id, requests, write } = await offlinePair()
   await write(desk, 'Ann', 'Ann today')
   await write(other, 'milk', 'fresh milk')
   await other.commit(log)
@@ -84,7 +84,7 @@ test('purging a note during its merge turns the local edits into a new note', as
 })
 
 test('a long merge runs on the main thread when no worker is available', async () => {
-  const { desk, other, log, requests, write } = await apart()
+  const { desk, other, log, requests, write } = await offlinePair()
   await write(desk, 'Ann', 'Ann today')
   await write(other, 'milk', 'fresh milk')
   await other.commit(log)

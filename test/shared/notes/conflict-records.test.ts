@@ -71,10 +71,10 @@ test('live typing and edits of different lines record no conflict', () => {
   theirs.type('milk', ' x2').settle()
   mine.type('eggs\n', 'oat ').settle()
   expect(log.note.conflicts).toEqual([])
-  const apart = begun()
-  apart.theirs.type('bread', '!').settle()
-  sync(apart.mine.type('eggs\n', 'oat ')).settle()
-  expect(apart.log.note.conflicts).toEqual([])
+  const offline = begun()
+  offline.theirs.type('bread', '!').settle()
+  sync(offline.mine.type('eggs\n', 'oat ')).settle()
+  expect(offline.log.note.conflicts).toEqual([])
 })
 
 test('edits made after reconnecting do not count as offline edits', () => {

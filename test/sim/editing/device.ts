@@ -172,7 +172,7 @@ export class Device {
   /** Applies a run of entries, then lets each document take in what happened to its note. */
   apply(
     entries: readonly LogEntry[],
-    { isReceived, isApart }: { isReceived: boolean; isApart: boolean },
+    { isReceived, isOffline }: { isReceived: boolean; isOffline: boolean },
   ): void {
     const received = new Map<string, AppliedChange[]>()
     const responses: Extract<Applied, { kind: 'note' }>[] = []
@@ -189,7 +189,7 @@ export class Device {
       received.set(noteId, changes)
       if (applied.command.client === this.id) responses.push(applied)
     }
-    const offlineUpTo = isApart ? Number.POSITIVE_INFINITY : noneOffline
+    const offlineUpTo = isOffline ? Number.POSITIVE_INFINITY : noneOffline
     for (const [noteId, changes] of received) this.#advance(noteId, changes, offlineUpTo)
     for (const { command, result } of responses) {
       const document = this.documents.get(command.noteId)

@@ -66,7 +66,7 @@ export function runDiary(seed: number): DiaryOutcome {
     })
   const connect = (device: Device) => {
     do {
-      device.apply(log.slice(device.applied), { isReceived: dice.chance(80), isApart: true })
+      device.apply(log.slice(device.applied), { isReceived: dice.chance(80), isOffline: true })
       device.save()
       while (!device.isSaved) device.finishWrite()
       for (const data of device.propose().flat()) log.push({ index: log.length + 1, term: 1, data })

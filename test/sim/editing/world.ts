@@ -268,7 +268,7 @@ export class World {
     const isReceived = this.#dice.chance(80)
     device.apply(this.#log.slice(from, from + count), {
       isReceived,
-      isApart: this.#dice.chance(50),
+      isOffline: this.#dice.chance(50),
     })
     if (this.#dice.chance(10)) device.checkpoint()
   }

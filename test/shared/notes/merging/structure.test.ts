@@ -84,7 +84,7 @@ function paragraphsOf(text: string): readonly string[] {
  * out several new headings and new lines under a heading in two versions: it is open which heading a line belongs to.
  * Likewise first lines that both sides add behind new parts of their own: each stays with what may introduce it.
  */
-function areApart(parts: readonly Part[]): boolean {
+function areSeparate(parts: readonly Part[]): boolean {
   const isNew = ({ lines }: Part) => lines.every((fate) => fates[fate].base === null)
   const oldIn = ({ lines }: Part) => lines.filter((fate) => fates[fate].base !== null)
   const newHeadings = parts.filter((part) => part.form === 'heading' && isNew(part))
@@ -112,7 +112,7 @@ function areApart(parts: readonly Part[]): boolean {
 
 test('every line, and both versions of a conflict, stay in their paragraph, list or table', () => {
   fc.assert(
-    fc.property(fc.array(part, { minLength: 1, maxLength: 6 }).filter(areApart), (parts) => {
+    fc.property(fc.array(part, { minLength: 1, maxLength: 6 }).filter(areSeparate), (parts) => {
       const { text } = merge(
         versionOf(parts, 'base'),
         versionOf(parts, 'committed'),
