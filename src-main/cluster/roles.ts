@@ -136,9 +136,13 @@ function replacementFor(
 /** Swaps a voter that has been away for a day with the learner that has the most uptime. At most once a day. */
 function exchange(group: GroupRoles, voters: readonly RoleView[]): RoleChange | null {
   if (!group.isSettled) return null
-  const gone = firstToGo(group, voters).find(({ active, away }) => !active && away >= dayHours)
-  const by = gone === undefined ? null : replacementFor(group, gone.id, null)
-  return gone === undefined || by === null ? null : { kind: 'exchange', id: gone.id, by }
+  const longOffline = firstToGo(group, voters).find(
+    ({ active, away }) => !active && away >= dayHours,
+  )
+  const by = longOffline === undefined ? null : replacementFor(group, longOffline.id, null)
+  return longOffline === undefined || by === null
+    ? null
+    : { kind: 'exchange', id: longOffline.id, by }
 }
 
 /** Demotes one surplus voter, if an active majority remains. */

@@ -118,9 +118,9 @@ async function exchange(disk: HostDisk, intent: Intent): Promise<void> {
   const old = archiveDir(aside)
   await disk.close()
   await makeForGood(disk, old)
-  const gone = await dirsIn(disk, old, erasedDirs)
+  const erased = await dirsIn(disk, old, erasedDirs)
   for (const dir of outgoing) {
-    if (!gone.includes(dir)) await disk.rename(dir, `${old}/${dir}`)
+    if (!erased.includes(dir)) await disk.rename(dir, `${old}/${dir}`)
   }
   await syncDirOrFail(disk, old)
   await syncDirOrFail(disk, '')

@@ -3,8 +3,8 @@ import { expired } from '../../src-main/backup/retention.ts'
 
 const dayMs = 86_400_000
 const retainedOf = (all) => {
-  const gone = expired(all)
-  return all.filter((each) => !gone.includes(each))
+  const expiredBackups = expired(all)
+  return all.filter((each) => !expiredBackups.includes(each))
 }
 
 test('two years of daily backups leave seven days, four weeks and twelve months', () => {

@@ -152,10 +152,10 @@ test('a removed device is cut off, falls silent and stays readable', async () =>
   if (a === undefined || b === undefined || c === undefined) throw new Error('three')
   const { id } = applied(await a.notes.create({ body: 'shared' }, wait))
   await until('it is everywhere', async () => (await textOf(c, id)) === 'shared')
-  const gone = c.id
-  value(await b.group.remove(gone))
+  const removed = c.id
+  value(await b.group.remove(removed))
   const { members } = await b.status()
-  expect(members.find((member) => member.id === gone)?.removed).toBe(true)
+  expect(members.find((member) => member.id === removed)?.removed).toBe(true)
   await until('it knows', async () => (await c.status()).device.role === 'removed')
   const { sentence } = await c.status()
   expect(sentence).toBe('B removed this device. You can still read its notes.')
@@ -175,16 +175,16 @@ test('a device removed while offline learns of it on connecting, and remembers a
   const c = await house.start('C', dir)
   await house.pair(a, c)
   await house.settled([a, b, c])
-  const gone = c.id
+  const removed = c.id
   await house.stop(c)
-  value(await a.group.remove(gone))
+  value(await a.group.remove(removed))
   const back = await house.start('C', dir)
   await until('it is told', async () => (await back.status()).device.role === 'removed')
   await house.stop(back)
   const again = await house.start('C', dir)
   expect((await again.status()).device.role).toBe('removed')
   await house.pair(a, again, true)
-  expect(again.id).not.toBe(gone)
+  expect(again.id).not.toBe(removed)
   await house.settled([a, b, again])
 })
 

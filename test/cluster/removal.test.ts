@@ -73,11 +73,12 @@ test('the last voter crashes before learning of the other’s removal, and learn
   await removing
   await house.stop(a)
   const back = await house.start('A', copy)
-  const gone = b.id
+  const removed = b.id
   await until('it leads alone', async () => {
     const { cluster, members } = await back.status()
     return (
-      cluster.leaderId === back.id && members.find((member) => member.id === gone)?.removed === true
+      cluster.leaderId === back.id &&
+      members.find((member) => member.id === removed)?.removed === true
     )
   })
   applied(await back.notes.create({ body: 'it goes on' }, wait))

@@ -99,7 +99,7 @@ test('of five voters those with the least uptime are demoted, once uptime is kno
   expect(nextRoleChange(five(true))).toEqual({ kind: 'demote', id: '4' })
 })
 
-const gone = { active: false, away: dayHours }
+const offline = { active: false, away: dayHours }
 const household = (...members: RoleView[]): GroupRoles => ({
   ...group(voter('1'), voter('2'), ...members),
   isSettled: true,
@@ -108,25 +108,25 @@ const household = (...members: RoleView[]): GroupRoles => ({
 test('a voter offline for a day is swapped with the learner with the most uptime', () => {
   const copies = [copy('4', { hours: 20 }), copy('5', { hours: 160, match: 900 })]
   const exchange = { kind: 'exchange', id: '3', by: '5' }
-  expect(nextRoleChange(household(voter('3', gone), ...copies))).toEqual(exchange)
-  const lessThanADay = { ...gone, away: dayHours - 1 }
+  expect(nextRoleChange(household(voter('3', offline), ...copies))).toEqual(exchange)
+  const lessThanADay = { ...offline, away: dayHours - 1 }
   expect(nextRoleChange(household(voter('3', lessThanADay), ...copies))).toBeNull()
   // It is back, and those who have not heard of that yet do not decide.
-  expect(nextRoleChange(household(voter('3', { ...gone, active: true }), ...copies))).toBeNull()
+  expect(nextRoleChange(household(voter('3', { ...offline, active: true }), ...copies))).toBeNull()
 })
 
 test('voters are swapped at most once a day', () => {
-  const tired = household(voter('3', gone), copy('4'))
+  const tired = household(voter('3', offline), copy('4'))
   expect(nextRoleChange(tired)).toMatchObject({ kind: 'exchange' })
   expect(nextRoleChange({ ...tired, isSettled: false })).toBeNull()
 })
 
 test('only when majorities of the old and of the new voters are awake', () => {
   const away = { active: false }
-  const five = [voter('3', gone), voter('4', away), voter('5', away), copy('6'), copy('7')]
+  const five = [voter('3', offline), voter('4', away), voter('5', away), copy('6'), copy('7')]
   // Of 1, 2, 4, 5 and the copy three would be awake: a majority of the new ones alone.
   expect(nextRoleChange({ ...household(...five), voterLimit: 5 })).toBeNull()
-  const three = [voter('3', gone), voter('4'), voter('5', away), copy('6'), copy('7')]
+  const three = [voter('3', offline), voter('4'), voter('5', away), copy('6'), copy('7')]
   expect(nextRoleChange({ ...household(...three), voterLimit: 5 })).toMatchObject({ id: '3' })
 })
 
@@ -138,7 +138,7 @@ test('a learner that is offline, behind or unknown to a voter replaces no voter'
     { addedAt: 1_001 },
   ]) {
     const one = copy('4', more as Partial<RoleView>)
-    expect(nextRoleChange(household(voter('3', gone), one))).toBeNull()
+    expect(nextRoleChange(household(voter('3', offline), one))).toBeNull()
   }
 })
 

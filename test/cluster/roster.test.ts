@@ -18,7 +18,7 @@ const entry = (id: string, more: Partial<MemberEntry> = {}): MemberEntry => ({
   removedBy: null,
   ...more,
 })
-const gone = { removedAt: 9, removedBy: '1' } as const
+const removed = { removedAt: 9, removedBy: '1' } as const
 
 function roster(table: readonly MemberEntry[], more: Partial<RosterPorts> = {}): Roster {
   const members: MemberTable = new Map(table.map((each) => [each.id, each]))
@@ -48,15 +48,15 @@ const removedIn = (book: Roster): string[] =>
     .map(({ id }) => id)
 
 test('a device never announces its own removal to others', () => {
-  expect(removedIn(roster([entry('1', gone), entry('2'), entry('3', gone)]))).toEqual(['3'])
+  expect(removedIn(roster([entry('1', removed), entry('2'), entry('3', removed)]))).toEqual(['3'])
   const reported = roster([entry('1'), entry('2')])
-  reported.learn([entry('1', gone), entry('4')])
+  reported.learn([entry('1', removed), entry('4')])
   expect(removedIn(reported)).toEqual([])
   expect(reported.addressBook().map(({ id }) => id)).toEqual(['1', '2', '4'])
 })
 
 test('a leaving member may connect while the joint configuration includes it', () => {
-  const table = [entry('1'), entry('2'), entry('3', gone)]
+  const table = [entry('1'), entry('2'), entry('3', removed)]
   const joint = { ...emptyConfState, voters: [1n, 2n], votersOutgoing: [1n, 2n, 3n] }
   let confState = joint
   const book = roster(table, { confState: () => confState })

@@ -104,8 +104,8 @@ test('Recover is offered once a majority has been away for the limit, and not an
   expect(offers(recoverAfterHours)).toBe(true)
   expect(offers(10 * recoverAfterHours, 0)).toBe(false)
   expect(offers(10 * recoverAfterHours, recoverAfterHours)).toBe(true)
-  const gone = other('NAS', { ...away, awayHours: 10 * recoverAfterHours })
-  expect(sentence(group([self, other('Desktop'), gone]))).not.toContain('Recover')
+  const offline = other('NAS', { ...away, awayHours: 10 * recoverAfterHours })
+  expect(sentence(group([self, other('Desktop'), offline]))).not.toContain('Recover')
 })
 
 test('Recover is offered at once when waiting cannot help', () => {

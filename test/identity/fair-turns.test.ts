@@ -10,8 +10,8 @@ function scene() {
   const clock = new HandClock()
   const turns = new Turns(clock, longTryMs)
   const served: string[] = []
-  const comes = (host: string, gone = never) =>
-    void turns.next(host, gone).then(() => served.push(host))
+  const comes = (host: string, closed = never) =>
+    void turns.next(host, closed).then(() => served.push(host))
   return { clock, served, comes }
 }
 
@@ -29,11 +29,11 @@ test('1,200 tries of a long code fit into its time, however many come', async ()
 test('frequent callers queue behind others, and disconnected callers are skipped', async () => {
   const { clock, served, comes } = scene()
   let leave: () => void = () => undefined
-  const gone = new Promise<void>((resolve) => {
+  const closed = new Promise<void>((resolve) => {
     leave = resolve
   })
   for (let knock = 0; knock < 10; knock++) comes('10.0.0.1')
-  comes('10.0.0.3', gone)
+  comes('10.0.0.3', closed)
   comes('10.0.0.2')
   leave()
   await settle()

@@ -76,8 +76,8 @@ async function isRemoved(machine: Machine): Promise<boolean> {
 
 async function removed(by: Machine, victim: Machine): Promise<string> {
   const id = victim.device.deviceId
-  const gone = await by.device.call('DELETE', `/v1/devices/${id}`)
-  if (gone.status !== 200) throw new Error(`DELETE: ${JSON.stringify(gone.body)}`)
+  const removal = await by.device.call('DELETE', `/v1/devices/${id}`)
+  if (removal.status !== 200) throw new Error(`DELETE: ${JSON.stringify(removal.body)}`)
   const ms = await timed(() => until('it to know', () => isRemoved(victim), cutOffMsMax))
   const write = await victim.device.call('POST', '/v1/notes', { body: 'from outside' })
   if (write.status !== 410) throw new Error(`it still writes: ${write.status}`)

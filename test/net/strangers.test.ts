@@ -13,31 +13,31 @@ function scene() {
       all.set(from, socket)
       strangers.add(from, socket)
     },
-    gone: () => [...all].filter(([, socket]) => socket.destroyed).map(([from]) => from),
+    closed: () => [...all].filter(([, socket]) => socket.destroyed).map(([from]) => from),
   }
 }
 
 test('one address has four slots, and a fifth connection replaces its oldest', () => {
-  const { comes, gone } = scene()
+  const { comes, closed } = scene()
   comes('10.0.0.9:1')
   for (let port = 1; port <= strangersPerHostMax; port++) comes(`10.0.0.1:${port}`)
-  expect(gone()).toEqual([])
+  expect(closed()).toEqual([])
   comes('10.0.0.1:99')
-  expect(gone()).toEqual(['10.0.0.1:1'])
+  expect(closed()).toEqual(['10.0.0.1:1'])
 })
 
 test('there are 64 slots in all, and a further connection replaces the oldest', () => {
-  const { comes, gone } = scene()
+  const { comes, closed } = scene()
   for (let host = 0; host < strangersMax; host++) comes(`[fe80::${host}]:1`)
-  expect(gone()).toEqual([])
+  expect(closed()).toEqual([])
   comes('10.0.0.1:1')
-  expect(gone()).toEqual(['[fe80::0]:1'])
+  expect(closed()).toEqual(['[fe80::0]:1'])
 })
 
 test('an authenticated connection is never evicted', () => {
-  const { strangers, comes, gone } = scene()
+  const { strangers, comes, closed } = scene()
   comes('10.0.0.1:1')
   strangers.delete('10.0.0.1:1')
   for (let port = 2; port < 20; port++) comes(`10.0.0.1:${port}`)
-  expect(gone()).not.toContain('10.0.0.1:1')
+  expect(closed()).not.toContain('10.0.0.1:1')
 })

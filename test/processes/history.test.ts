@@ -93,12 +93,12 @@ async function parted(
 }
 
 /** Longer than the others take to elect a leader. */
-const goneMs = 2_500
+const downtimeMs = 2_500
 
 async function mergeOffline(
   body: string,
   who: 'leader' | 'follower' = 'follower',
-  ms = goneMs,
+  ms = downtimeMs,
 ): Promise<{ note: NoteBody; away: HeadlessDevice }> {
   const { away, here } = await parted(who)
   const [writer] = here as readonly [HeadlessDevice]
@@ -139,7 +139,7 @@ test('editing one line on both sides of a partition keeps both edits and records
 
 test('the conflict is also recorded when the stopped device was the leader, or stopped only briefly', async () => {
   for (const [who, ms] of [
-    ['leader', goneMs],
+    ['leader', downtimeMs],
     ['follower', 100],
   ] as const) {
     const { note } = await mergeOffline('milk\n', who, ms)
@@ -173,7 +173,7 @@ test('live concurrent typing records no conflict', async () => {
   const [first, second] = group.devices as [HeadlessDevice, HeadlessDevice]
   const note = await create(first, 'side by side')
   const path = `/v1/notes/${note.id}`
-  await wait(goneMs / 2)
+  await wait(downtimeMs / 2)
   await Promise.all([
     first.call('PATCH', path, { baseRev: 1, changes: [12, [0, '!']] }),
     second.call('PATCH', path, { baseRev: 1, changes: [[0, '¡'], 12] }),
@@ -206,7 +206,7 @@ test('while a majority is stopped writes are saved here, and all is there when i
     expect(await away.call('GET', `/v1/notes/${note.id}`)).toMatchObject({
       body: { body: 'start', draft: 'start of it', pending: 1 },
     })
-    await wait(goneMs)
+    await wait(downtimeMs)
     for (const device of here) device.signal('SIGCONT')
     await everywhere(note.id, 'start of it')
     await everywhere(made.body.id, 'made alone')

@@ -303,18 +303,18 @@ describe('[B75] a change that is applied', () => {
 })
 
 describe('[B78] a leader that a change removes or demotes', () => {
-  const gone: readonly [string, ConfChange][] = [
+  const removed: readonly [string, ConfChange][] = [
     ['removed', v1('ConfChangeRemoveNode', 1n)],
     ['made a learner', v1('ConfChangeAddLearnerNode', 1n)],
   ]
 
-  test.each(gone)('steps down when it is %s, if configured to', (_, change) => {
+  test.each(removed)('steps down when it is %s, if configured to', (_, change) => {
     const leader = leaderOf({ config: { stepDownOnRemoval: true } })
     leader.node.applyConfChange(change)
     expect([leader.role, leader.term, leader.lead]).toEqual(['follower', 1, 0n])
   })
 
-  test.each(gone)('keeps leading when it is %s, unless configured to step down', (_, change) => {
+  test.each(removed)('keeps leading when it is %s, unless configured to step down', (_, change) => {
     const leader = leaderOf()
     leader.node.applyConfChange(change)
     expect(leader.role).toBe('leader')

@@ -87,15 +87,15 @@ test.each([
   ['3 to 1', 3, [2n, 3n], 2],
 ] as const)(
   '[R2] %s: the last voter crashes before it learns of the change, and learns it from the removed members’ longer logs (etcd#7625)',
-  async (_, voters, gone, entries) => {
+  async (_, voters, removed, entries) => {
     const world = new ReplicaWorld(voters)
     const leader = await world.elect(1)
     await world.run(1)
-    void leader.replica.proposeConfChange(removing(...gone))
+    void leader.replica.proposeConfChange(removing(...removed))
     await holdBehindChanges(world, leader, entries)
     world.propose(leader, 'never on its own disk')
     await world.run(3)
-    for (const id of gone) {
+    for (const id of removed) {
       const { replica, journal } = world.member(Number(id))
       expect(replica.confState).toMatchObject({ voters: [1n], votersOutgoing: [] })
       expect(journal.entries.at(-1)?.type).toBe('EntryNormal')
@@ -105,7 +105,7 @@ test.each([
     await world.run(60)
     expect(world.leader()).toBe(undefined)
 
-    const committed = world.member(Number(gone[0])).replica.lastCommitted()
+    const committed = world.member(Number(removed[0])).replica.lastCommitted()
     if (committed === null) throw new Error('something is agreed')
     last.replica.learnCommitted(committed)
     await world.run(25)

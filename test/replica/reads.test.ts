@@ -81,9 +81,9 @@ test('every round has the same timeout', () => {
 
 test('a round whose readers all gave up is not retried and blocks no other', async () => {
   const { requests, reads, answer } = world(5)
-  const gone = reads.read(2)
+  const abandoned = reads.read(2)
   for (let n = 0; n < 3 * readRetryTicks; n++) reads.tick()
-  expect(await gone).toMatchObject({ ok: false })
+  expect(await abandoned).toMatchObject({ ok: false })
   expect(requests).toHaveLength(1)
   const next = reads.read(2)
   answer(1, 5)

@@ -148,9 +148,9 @@ export class Search {
   }
 
   /** What is taken away here never comes again, and a read that has no place yet found it. */
-  #isMissed(gone: bigint): boolean {
-    if (gone === 0n) return false
-    const digits = gone.toString(2)
+  #isMissed(removed: bigint): boolean {
+    if (removed === 0n) return false
+    const digits = removed.toString(2)
     for (let n = 0; n < digits.length; n++) {
       if (digits[n] === '0') continue
       const waiting = (this.#readers[digits.length - 1 - n] ?? 0n) & ~this.#done

@@ -36,9 +36,9 @@ export function recordsAt(
   for (let n = index; n > Math.max(0, since, index - 40); n--) {
     const key = `key-${n % 9}`
     if (records.has(key)) continue
-    const isGone = n % 11 === 0
+    const isPurged = n % 11 === 0
     const text = `${n} in ${terms[n]} ${'y'.repeat((n * 97) % 600)}`
-    records.set(key, { key, bytes: isGone ? null : Buffer.from(text) })
+    records.set(key, { key, bytes: isPurged ? null : Buffer.from(text) })
   }
   return [...records.values()].filter((record) => since > 0 || record.bytes !== null)
 }

@@ -121,8 +121,8 @@ export class Household {
   async close(): Promise<void> {
     await Promise.all([...this.#open].map((device) => device.close()))
     // The log's last line may still be on its way into a directory that is being removed.
-    const gone = { recursive: true, force: true, maxRetries: 5 }
-    await Promise.all(this.#dirs.map((dir) => rm(dir, gone)))
+    const removeOptions = { recursive: true, force: true, maxRetries: 5 }
+    await Promise.all(this.#dirs.map((dir) => rm(dir, removeOptions)))
   }
 }
 

@@ -61,9 +61,9 @@ export async function startRival(): Promise<Rival> {
 
 function ended(child: ChildProcess): Promise<unknown> {
   if (child.exitCode !== null) return Promise.resolve()
-  const gone = new Promise((resolve) => child.once('exit', resolve))
+  const exited = new Promise((resolve) => child.once('exit', resolve))
   child.kill('SIGKILL')
-  return gone
+  return exited
 }
 
 async function freePort(): Promise<number> {

@@ -105,7 +105,7 @@ async function end(own: { child: ChildProcess | null }, signal: NodeJS.Signals):
   const child = own.child
   own.child = null
   if (child === null || child.exitCode !== null) return
-  const gone = once(child, 'exit')
+  const exited = once(child, 'exit')
   child.kill(signal)
-  await gone
+  await exited
 }

@@ -56,14 +56,14 @@ test('a start completes a rename that was stored and had moved no note yet', asy
 
 test('renames made offline apply in order, up to their limit, and history follows them', async () => {
   const dir = await house.newDir()
-  const [a, gone] = [await house.start('A'), await house.start('B', dir)]
-  await house.pair(a, gone)
-  await house.settled([a, gone])
+  const [a, offline] = [await house.start('A'), await house.start('B', dir)]
+  await house.pair(a, offline)
+  await house.settled([a, offline])
   const { id } = applied(
     await a.notes.create({ body: 'One', notebook: 'Left', tags: ['p', 'p/x'] }, wait),
   )
   applied(await a.notes.create({ body: 'Two', notebook: 'Right' }, wait))
-  await house.stop(gone)
+  await house.stop(offline)
   const swap = [
     ['Left', 'Spare'],
     ['Right', 'Left'],

@@ -55,19 +55,19 @@ test('a promotion may bring newer addresses and leaves the name alone', () => {
 })
 
 test('a removed device leaves a tombstone, and nothing brings its id back (syncthing#2900)', () => {
-  const gone = applyMemberChange(table(), removed('20'), context('20', null), 7)
-  expect(gone.get('20')).toMatchObject({ removedAt: 7, removedBy: '1', changedAt: 7 })
-  expect(isTombstoned(gone, '20')).toBe(true)
-  expect(currentMembers(gone).map((member) => member.id)).toEqual(['1'])
+  const removal = applyMemberChange(table(), removed('20'), context('20', null), 7)
+  expect(removal.get('20')).toMatchObject({ removedAt: 7, removedBy: '1', changedAt: 7 })
+  expect(isTombstoned(removal, '20')).toBe(true)
+  expect(currentMembers(removal).map((member) => member.id)).toEqual(['1'])
   for (const change of [added('20'), kept('20'), removed('20')]) {
-    const again = applyMemberChange(gone, change, context('20', 'Back'), 8)
-    expect(again.get('20')).toBe(gone.get('20'))
+    const again = applyMemberChange(removal, change, context('20', 'Back'), 8)
+    expect(again.get('20')).toBe(removal.get('20'))
   }
 })
 
 test('removing an unknown device still leaves a tombstone', () => {
-  const gone = applyMemberChange(table(), removed('99'), context('99', null), 7)
-  expect(isTombstoned(gone, '99')).toBe(true)
+  const removal = applyMemberChange(table(), removed('99'), context('99', null), 7)
+  expect(isTombstoned(removal, '99')).toBe(true)
 })
 
 test('a rename is compare-and-set on the record', () => {
@@ -83,9 +83,9 @@ test('a rename is compare-and-set on the record', () => {
 })
 
 test('a removed device cannot rename a member', () => {
-  const gone = applyMemberChange(table(), removed('20'), context('20', null), 7)
+  const removal = applyMemberChange(table(), removed('20'), context('20', null), 7)
   const rename = { kind: 'device.rename' as const, id: '1', name: 'x', base: 1, client: '20', at }
-  expect(applyDeviceCommand(gone, rename, 9).result).toEqual({ kind: 'removed' })
+  expect(applyDeviceCommand(removal, rename, 9).result).toEqual({ kind: 'removed' })
 })
 
 test('the latest voter limit wins, even from a removed device', () => {
@@ -102,16 +102,19 @@ test('the latest voter limit wins, even from a removed device', () => {
   expect(voterLimitOf(five.table)).toEqual({ maxVoters: 5, index: 9 })
   // A repeat, or somebody who has not seen it.
   expect(setLimit(five.table, 3, 0, 10)).toEqual({ table: five.table, result: { kind: 'stale' } })
-  const gone = applyMemberChange(five.table, removed('20'), context('20', null), 11)
-  expect(voterLimitOf(gone)).toEqual({ maxVoters: 5, index: 9 })
-  expect(setLimit(gone, 3, 9, 12, '20').result).toEqual({ kind: 'removed' })
-  expect(voterLimitOf(setLimit(gone, 'all', 9, 12).table)).toEqual({ maxVoters: 'all', index: 12 })
+  const removal = applyMemberChange(five.table, removed('20'), context('20', null), 11)
+  expect(voterLimitOf(removal)).toEqual({ maxVoters: 5, index: 9 })
+  expect(setLimit(removal, 3, 9, 12, '20').result).toEqual({ kind: 'removed' })
+  expect(voterLimitOf(setLimit(removal, 'all', 9, 12).table)).toEqual({
+    maxVoters: 'all',
+    index: 12,
+  })
 })
 
 test('two tables merge by index: joiners and tombstones of both, the newer name', () => {
   const before = sortedMembers(table())
-  const gone = applyMemberChange(table(), removed('20'), context('20', null), 7)
-  const after = applyMemberChange(gone, added('3'), context('3', 'Nas'), 8)
+  const removal = applyMemberChange(table(), removed('20'), context('20', null), 7)
+  const after = applyMemberChange(removal, added('3'), context('3', 'Nas'), 8)
   const merged = (a: number, b: number) =>
     mergeTables({ members: before, index: a }, { members: sortedMembers(after), index: b })
   expect(merged(5, 8).map((m) => [m.id, m.removedAt])).toEqual([

@@ -184,8 +184,8 @@ test('a command that changes nothing is counted and leaves the note otherwise as
 test('the commands of a removed device are rejected', () => {
   const log = new Log()
   log.apply(create())
-  const gone = { name: 'Old', addresses: [], pin: null, addedAt: 1, changedAt: 2, removedAt: 2 }
-  log.state.members = new Map([[two, { id: two, ...gone, removedBy: one }]])
+  const removed = { name: 'Old', addresses: [], pin: null, addedAt: 1, changedAt: 2, removedAt: 2 }
+  log.state.members = new Map([[two, { id: two, ...removed, removedBy: one }]])
   expect(log.apply(change({ client: two, seq: 1 })).result).toEqual({ kind: 'removed' })
   expect(log.apply(change()).result.kind).toBe('applied')
 })

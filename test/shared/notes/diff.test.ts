@@ -171,7 +171,7 @@ test('a deletion mapped over a diff does not bring the deleted text back', () =>
       const to = Math.min(from + length, before.length)
       const theirs = diff(before, after)
       const result = splice(after, map(replacing(before.length, from, to, ''), theirs))
-      for (const gone of before.slice(from, to)) expect(result).not.toContain(gone)
+      for (const deleted of before.slice(from, to)) expect(result).not.toContain(deleted)
     }),
     { numRuns: 2000 },
   )

@@ -118,10 +118,10 @@ test('renames from two sides make no conflict, and repeating one makes nothing a
 })
 
 test('a purge on one device does not delete another’s unsent edits (joplin#883)', () => {
-  const [gone, kept] = shared('draft\n') as [Desk, Desk]
+  const [offline, kept] = shared('draft\n') as [Desk, Desk]
   kept.type('draft', ' with words nobody else has')
-  gone.editMetadata({ kind: 'purge' })
-  gone.apply(gone.send())
+  offline.editMetadata({ kind: 'purge' })
+  offline.apply(offline.send())
   const rescued = bury(kept.document)
   expect(rescued?.commands).toMatchObject([{ body: 'draft with words nobody else has\n' }])
 })

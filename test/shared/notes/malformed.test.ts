@@ -107,8 +107,8 @@ test('a snapshot record with a mistyped field is rejected', () => {
   const series = { client: one, noteId, seq: 3, series: 'one of a kind', of: 3 }
   putSeries(log.state, one, { ...series, parts: [Uint8Array.of(1), Uint8Array.of(2, 3)] })
   const member = { id: one, name: 'Desk', addresses: ['h:1'], pin: 'f'.repeat(64), addedAt: 1 }
-  const gone = { changedAt: 4, removedAt: 4, removedBy: two, reads: 3 }
-  putMembers(log.state, new Map([[one, { ...member, ...gone }]]))
+  const removed = { changedAt: 4, removedAt: 4, removedBy: two, reads: 3 }
+  putMembers(log.state, new Map([[one, { ...member, ...removed }]]))
   const made = { rev: 2, index: 2, client: one, at }
   const full = encodeNote({
     ...log.note,

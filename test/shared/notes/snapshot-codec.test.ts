@@ -45,10 +45,10 @@ function fullState(body = 'hello'): NotesState {
     applyEntry(log.state, entry, { index: ++log.index, term: 1 })
   }
   const member = { id: one, name: 'Desk', addresses: ['h:1'], pin: 'f'.repeat(64), addedAt: 1 }
-  const gone = { id: two, name: 'Old', addresses: [], pin: null, addedAt: 1, changedAt: 4 }
+  const removed = { id: two, name: 'Old', addresses: [], pin: null, addedAt: 1, changedAt: 4 }
   const members = [
     { ...member, changedAt: 1, removedAt: null, removedBy: null },
-    { ...gone, removedAt: 4, removedBy: one },
+    { ...removed, removedAt: 4, removedBy: one },
   ]
   putMembers(log.state, new Map(members.map((each) => [each.id, each])))
   return log.state

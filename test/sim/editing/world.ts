@@ -181,9 +181,9 @@ export class World {
     const noteId = this.#dice.pick(this.#notes)
     if (!device.state.notes.has(noteId) && !device.documents.has(noteId)) return
     const visible = device.visibleTags(noteId)
-    const gone = this.#dice.chance(50) ? this.#tags.remove(noteId, device.id, visible) : null
-    const add = gone === null ? [this.#tags.add(noteId, device.id)] : []
-    device.tag(noteId, add, gone === null ? [] : [gone])
+    const removed = this.#dice.chance(50) ? this.#tags.remove(noteId, device.id, visible) : null
+    const add = removed === null ? [this.#tags.add(noteId, device.id)] : []
+    device.tag(noteId, add, removed === null ? [] : [removed])
   }
 
   /** Somebody looks at a merge and chooses; the choice takes some words out, or leaves all. */

@@ -23,8 +23,8 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'an exchange that is done again moves the new files aside',
     file: layout,
-    from: 'const gone = await dirsIn(disk, old, erasedDirs)',
-    to: 'const gone: string[] = []',
+    from: 'const erased = await dirsIn(disk, old, erasedDirs)',
+    to: 'const erased: string[] = []',
     tests,
   },
   {

@@ -23,11 +23,11 @@ afterEach(() => {
 /** A device that answers after 10 ms, and finds 1,000 notes divided by the query's length. */
 function browsing() {
   const requests: string[] = []
-  const device = { isGone: false, allMs: 10, changed: (_notes: object): void => undefined }
+  const device = { isDisconnected: false, allMs: 10, changed: (_notes: object): void => undefined }
   const call = async (_name: string, { query, limit, isCounted }: Params) => {
     requests.push(isCounted ? `count ${query}` : query)
     await new Promise((resume) => setTimeout(resume, limit > searchHits ? device.allMs : 10))
-    if (device.isGone) throw new LostConnection()
+    if (device.isDisconnected) throw new LostConnection()
     const all = Math.floor(1_000 / query.length)
     const hits = Array.from({ length: Math.min(limit, all) }, () => ({ id: query, excerpt: '' }))
     return {
@@ -72,7 +72,7 @@ test('if the count is lost, the number of the query before does not stay', async
   await vi.advanceTimersByTimeAsync(settledMs)
   browse.search('mi')
   await vi.advanceTimersByTimeAsync(10)
-  device.isGone = true
+  device.isDisconnected = true
   await vi.advanceTimersByTimeAsync(settledMs)
   expect(browse.get().counted).toMatchObject({ total: searchHits, isComplete: false })
 })
@@ -98,7 +98,10 @@ test('all hits stay loaded, also if they were requested before the count and a n
 })
 
 test.each([
-  ['the device disconnects', ({ device }: Browsing) => Object.assign(device, { isGone: true })],
+  [
+    'the device disconnects',
+    ({ device }: Browsing) => Object.assign(device, { isDisconnected: true }),
+  ],
   ['the query is cleared', ({ browse }: Browsing) => browse.search('')],
   ['another view is opened', ({ browse }: Browsing) => browse.show({ kind: 'trash' })],
 ])('the list is not reported as complete if meanwhile %s', async (_what, happen) => {

@@ -527,11 +527,11 @@ test.each([
 test.each([0, pushStepsMax])(
   'stored with %i steps in flight, none arrived: edits survive although another device made the same deletion',
   async (sent) => {
-    const [gone, typed] = ['-'.repeat(pushStepsMax - 8), 'PIN 4711 and what was typed after it']
-    const authority = new Authority(`Title\n${gone}`)
+    const [deleted, typed] = ['-'.repeat(pushStepsMax - 8), 'PIN 4711 and what was typed after it']
+    const authority = new Authority(`Title\n${deleted}`)
     const view = await openView(authority)
     authority.isCut = true
-    for (const _ of gone) view.dispatch(view.state.update({ changes: { from: 6, to: 7 } }))
+    for (const _ of deleted) view.dispatch(view.state.update({ changes: { from: 6, to: 7 } }))
     for (const letter of typed.repeat(9)) view.type(view.text.length, letter)
     const edits = view.session.unsentEdits
     if (edits === null) throw new Error('nothing is unsent')
