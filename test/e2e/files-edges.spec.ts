@@ -9,15 +9,15 @@ const text = (page: Page) => page.locator('.cm-content')
 const promptsOnLeaving = (page: Page) =>
   page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
 
-interface Brought {
+interface Pasted {
   readonly names?: readonly string[]
   readonly texts?: Readonly<Record<string, string>>
 }
 
-function bring(
+function pasteOrDrop(
   page: Page,
   how: 'paste' | 'drop',
-  { names = [], texts = {} }: Brought,
+  { names = [], texts = {} }: Pasted,
 ): Promise<void> {
   return text(page).evaluate(
     (target, { how, names, texts }) => {
@@ -74,10 +74,10 @@ test('leaving the page asks for confirmation while a file is being added', async
   page,
   device,
 }) => {
-  await bring(page, 'paste', { names: ['a.png'] })
+  await pasteOrDrop(page, 'paste', { names: ['a.png'] })
   await expect.poll(device.text).toContain('a.png')
   await expect.poll(() => promptsOnLeaving(page)).toBe(false)
-  await bring(page, 'paste', { names: ['slow.png'] })
+  await pasteOrDrop(page, 'paste', { names: ['slow.png'] })
   expect(await promptsOnLeaving(page)).toBe(true)
 })
 
@@ -85,10 +85,10 @@ test('each of several added files is linked when stored, and every rejection is 
   page,
   device,
 }) => {
-  await bring(page, 'paste', { names: ['a.png', 'b.png', 'slow.png'] })
+  await pasteOrDrop(page, 'paste', { names: ['a.png', 'b.png', 'slow.png'] })
   await expect.poll(device.text).toBe('Soup\n![](a.png)\n![](b.png)')
   await expect(page.getByText('Adding slow.png…')).toBeVisible()
-  await bring(page, 'paste', { names: ['bad1', 'bad2'] })
+  await pasteOrDrop(page, 'paste', { names: ['bad1', 'bad2'] })
   await expect(page.getByText('No room for bad1. No room for bad2.').first()).toBeVisible()
 })
 
@@ -102,19 +102,19 @@ test('a pasted file wins over its name, path or URL, but not over other text', a
     'c.png': 'https://x.invalid/1',
   }
   for (const [name, text] of Object.entries(beside)) {
-    await bring(page, 'paste', { names: [name], texts: { 'text/plain': text } })
+    await pasteOrDrop(page, 'paste', { names: [name], texts: { 'text/plain': text } })
     await expect.poll(device.text).toContain(`![](${name})`)
   }
-  await bring(page, 'paste', { names: ['d.png'], texts: { 'text/plain': 'two cells' } })
+  await pasteOrDrop(page, 'paste', { names: ['d.png'], texts: { 'text/plain': 'two cells' } })
   await expect.poll(device.text).toContain('two cells')
 })
 
 test('a picture dragged from a web page becomes a web picture', async ({ page, device }) => {
-  await bring(page, 'drop', {
+  await pasteOrDrop(page, 'drop', {
     texts: { 'text/html': '<a href="/"><img src="https://x.invalid/a(1)"></a>' },
   })
   await expect.poll(device.text).toContain('![](https://x.invalid/a%281%29)')
-  await bring(page, 'drop', { texts: { 'text/uri-list': 'https://x.invalid/b.jpg?w=2' } })
+  await pasteOrDrop(page, 'drop', { texts: { 'text/uri-list': 'https://x.invalid/b.jpg?w=2' } })
   await expect.poll(device.text).toContain('![](https://x.invalid/b.jpg?w=2)')
 })
 
@@ -122,7 +122,7 @@ test('a plain text among dropped pictures is imported, and the pictures are link
   page,
   device,
 }) => {
-  await bring(page, 'drop', { names: ['a.png', 'list.txt'] })
+  await pasteOrDrop(page, 'drop', { names: ['a.png', 'list.txt'] })
   await expect.poll(device.text).toContain('![](a.png)')
   await expect
     .poll(() => JSON.stringify(device.proxy.requests('imports/add')))
@@ -209,7 +209,7 @@ test('bidi control characters in file names are shown as symbols', async ({ page
     .click({ modifiers: ['Control'] })
   await shows('mira')
   await page.keyboard.press('Escape')
-  await bring(page, 'paste', { names: [turned('slow')] })
+  await pasteOrDrop(page, 'paste', { names: [turned('slow')] })
   await shows('slow')
   await page.getByRole('navigation').getByRole('button', { name: 'Attachments' }).click()
   await shows('file')

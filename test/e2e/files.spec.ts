@@ -27,7 +27,12 @@ async function callApi(device: Device, method: string, path: string, body?: unkn
 }
 
 /** A drawn picture, or any bytes, as if it had been copied or dragged from another program. */
-async function bring(page: Page, how: 'paste' | 'drop', name: string, type: string): Promise<void> {
+async function pasteOrDrop(
+  page: Page,
+  how: 'paste' | 'drop',
+  name: string,
+  type: string,
+): Promise<void> {
   await text(page).evaluate(
     async (target, { how, name, type }) => {
       const canvas = document.createElement('canvas')
@@ -81,7 +86,7 @@ test('a picture that is pasted on one device is seen on the other', async () => 
   await text(here).click()
   await here.keyboard.type('Soup for Sunday')
   await here.keyboard.press('Enter')
-  await bring(here, 'paste', 'tomato soup.png', 'image/png')
+  await pasteOrDrop(here, 'paste', 'tomato soup.png', 'image/png')
   await here.keyboard.type('with bread')
   const picture = here.getByRole('img', { name: 'tomato soup.png' })
   await expect(picture).toBeVisible({ timeout: 60_000 })
@@ -147,7 +152,7 @@ test('a web image is loaded only when the user asks for it', async () => {
 })
 
 test('a non-image file shows as a card that can be saved, and a missing file is named', async () => {
-  await bring(here, 'drop', 'report.bin', 'application/octet-stream')
+  await pasteOrDrop(here, 'drop', 'report.bin', 'application/octet-stream')
   await expect(here.getByRole('button', { name: 'Save report.bin' })).toBeVisible({
     timeout: 60_000,
   })

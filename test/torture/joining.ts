@@ -82,7 +82,7 @@ class Scene {
     const dir = join(this.#folder, `specimen-${notes}`)
     const device = await new HeadlessDevice('New', dir).start()
     this.#devices = [device]
-    if (notes > 0) await bringIn(device, notes)
+    if (notes > 0) await importNotes(device, notes)
     const titles = await titlesOf(device)
     await device.end('SIGTERM')
     return { dir, titles }
@@ -214,7 +214,7 @@ async function missing(device: HeadlessDevice, expected: Titles): Promise<string
   return lost.map(([id, title]) => `“${title}” (${id}) is not on ${device.name}`)
 }
 
-async function bringIn(device: HeadlessDevice, notes: number): Promise<void> {
+async function importNotes(device: HeadlessDevice, notes: number): Promise<void> {
   const zip = new ZipFile()
   for (let at = 0; at < notes; at++) {
     zip.addBuffer(Buffer.from(`Note ${at}\nwith a few words of its own.\n`), `${at}.md`)

@@ -198,7 +198,8 @@ export class Device {
       if (response.rejection !== null && response.rejection !== reviewedAlready)
         throw new Error(`given up: ${response.rejection}`)
       // Somebody was quicker with a review: what the choice had taken out is there again.
-      if (response.rejection !== null) this.#merges.brought(document.text, response.document.text)
+      if (response.rejection !== null)
+        this.#merges.recordArrivals(document.text, response.document.text)
       this.documents.set(command.noteId, response.document)
     }
   }
@@ -227,7 +228,7 @@ export class Device {
       if (at < 0) continue
       const text = textAfter(pending.baseText, pending.commands.slice(0, at))
       if (isPart) {
-        this.#merges.brought(text, splice(text, result))
+        this.#merges.recordArrivals(text, splice(text, result))
         continue
       }
       // Commands of one spell are merged with what the others had before the first of them. A choice in a review ends it.

@@ -35,7 +35,7 @@ export class Merges {
   }
 
   /** One text became another by what was looked at before: what is there more often now may be. */
-  brought(before: string, after: string): void {
+  recordArrivals(before: string, after: string): void {
     const there = this.#timesIn([before])
     for (const [token, count] of this.#timesIn([after])) {
       if (count > (there.get(token) ?? 0)) token.timesMax = Math.max(token.timesMax, count)
