@@ -23,13 +23,13 @@ function meet(typed: string, shown: string, left = channel(), right = channel())
   const proof = share === null ? null : member.prove(share)
   const response = proof === null ? null : joiner.check(proof)
   return {
-    newcomerBelieves: response !== null,
+    joinerAccepts: response !== null,
     memberBelieves: response !== null && member.accepts(response),
   }
 }
 
-const nobody = { newcomerBelieves: false, memberBelieves: false }
-const both = { newcomerBelieves: true, memberBelieves: true }
+const nobody = { joinerAccepts: false, memberBelieves: false }
+const both = { joinerAccepts: true, memberBelieves: true }
 
 test('the same code on one channel verifies at both ends', () => {
   expect(meet('482913', '482913')).toEqual(both)

@@ -42,7 +42,7 @@ export async function attacks(scene: Scene, table: Table): Promise<void> {
     `10.77.0.${scene.outsider}`,
   ])
   try {
-    await spoofed(scene, { spoofer, first, newcomer: victim, rest }, table)
+    await spoofed(scene, { spoofer, first, joiner: victim, rest }, table)
   } finally {
     spoofer.kill('SIGKILL')
   }
@@ -100,12 +100,12 @@ async function returned(rest: readonly Machine[], victim: Machine): Promise<stri
 interface Spoofed {
   readonly spoofer: ChildProcess
   readonly first: Machine
-  readonly newcomer: Machine
+  readonly joiner: Machine
   readonly rest: readonly Machine[]
 }
 
 async function spoofed(scene: Scene, of: Spoofed, table: Table): Promise<void> {
-  const { spoofer, first, newcomer, rest } = of
+  const { spoofer, first, joiner, rest } = of
   await table.step('goodbyes, moves and 20,000 services forged by another host', async () => {
     if (spoofer.stdout !== null) await once(spoofer.stdout, 'data')
     const { term } = (await status(first)).cluster
@@ -121,16 +121,13 @@ async function spoofed(scene: Scene, of: Spoofed, table: Table): Promise<void> {
     if ((await status(first)).cluster.term !== term) throw new Error('there was an election')
     return `no link lost, no election, ${body.devices.length} devices listed`
   })
-  await table.step(
-    `${newcomer.name}, in the middle of that, is found and added again`,
-    async () => {
-      const { code } = await showCode(newcomer)
-      const foundMs = await timed(() => refOf(first, newcomer))
-      const ref = await refOf(first, newcomer)
-      await admit(first, newcomer, { ref, code, notes: 'bring' })
-      await until('all links', () => areLinked(scene.machines))
-      await converge(scene.machines, 10_000)
-      return `found after ${foundMs} ms`
-    },
-  )
+  await table.step(`${joiner.name}, in the middle of that, is found and added again`, async () => {
+    const { code } = await showCode(joiner)
+    const foundMs = await timed(() => refOf(first, joiner))
+    const ref = await refOf(first, joiner)
+    await admit(first, joiner, { ref, code, notes: 'bring' })
+    await until('all links', () => areLinked(scene.machines))
+    await converge(scene.machines, 10_000)
+    return `found after ${foundMs} ms`
+  })
 }

@@ -33,14 +33,14 @@ async function scene() {
   const joiner = await house.start('NAS', dir, { disk })
   const { code, address } = value(await joiner.pairing.open())
   const add = () => host.pairing.add({ ref: null, address, code: code ?? '', bring: true })
-  return { clock, host, disk, newcomer: joiner, add }
+  return { clock, host, disk, joiner, add }
 }
 
 const present = async (device: Awaited<ReturnType<typeof scene>>['host']) =>
   (await device.status()).members.filter(({ removed }) => !removed).map(({ name }) => name)
 
 test('a joiner that is silent for two minutes is removed, and keeps its own group when it learns that', async () => {
-  const { clock, host, disk, newcomer, add } = await scene()
+  const { clock, host, disk, joiner, add } = await scene()
   const adding = add()
   await until('it is added', async () => (await present(host)).length === 2)
   clock.hurry(50)
@@ -51,40 +51,40 @@ test('a joiner that is silent for two minutes is removed, and keeps its own grou
   clock.hurry(1)
   expect(await present(host)).toEqual(['Laptop'])
   disk.release()
-  const { id } = applied(await newcomer.notes.create({ body: 'written since' }, wait))
+  const { id } = applied(await joiner.notes.create({ body: 'written since' }, wait))
   // Alone again the first device listens nowhere; with a third one it does.
   await house.pair(host, await house.start('Desktop'))
   await until('it learns of it', async () =>
-    /canceled adding it/.test((await newcomer.pairing.state()).detail ?? ''),
+    /canceled adding it/.test((await joiner.pairing.state()).detail ?? ''),
   )
-  expect(await present(newcomer)).toEqual(['NAS'])
-  expect(await textOf(newcomer, id)).toBe('written since')
-  expect((await newcomer.status()).device.role).toBe('leader')
+  expect(await present(joiner)).toEqual(['NAS'])
+  expect(await textOf(joiner, id)).toBe('written since')
+  expect((await joiner.status()).device.role).toBe('leader')
 })
 
 test('a device that cannot join reports it, and is removed at once', async () => {
-  const { host, disk, newcomer, add } = await scene()
+  const { host, disk, joiner, add } = await scene()
   disk.error = new DiskFailed('full', 'joining', 'the disk takes no more bytes')
   expect(errorOf(await add())).toMatchObject({
     kind: 'not-now',
     message: expect.stringMatching('wasn’t added'),
   })
   expect(await present(host)).toEqual(['Laptop'])
-  await until('it has given up', async () => (await newcomer.pairing.state()).state !== 'joining')
-  expect(await newcomer.pairing.state()).toMatchObject({
+  await until('it has given up', async () => (await joiner.pairing.state()).state !== 'joining')
+  expect(await joiner.pairing.state()).toMatchObject({
     state: 'failed',
     detail: expect.stringMatching('couldn’t join'),
   })
-  applied(await newcomer.notes.create({ body: 'it goes on' }, wait))
+  applied(await joiner.notes.create({ body: 'it goes on' }, wait))
 })
 
 test('a device that is being added adds none', async () => {
-  const { disk, newcomer, add } = await scene()
+  const { disk, joiner, add } = await scene()
   const third = value(await (await house.start('Desktop')).pairing.open())
   const adding = add()
-  await until('it is joining', async () => (await newcomer.pairing.state()).state === 'joining')
+  await until('it is joining', async () => (await joiner.pairing.state()).state === 'joining')
   const request = { ref: null, address: third.address, code: third.code ?? '', bring: true }
-  expect(errorOf(await newcomer.pairing.add(request)).message).toContain('is joining another group')
+  expect(errorOf(await joiner.pairing.add(request)).message).toContain('is joining another group')
   disk.release()
   value(await adding)
 })
