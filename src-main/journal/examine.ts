@@ -101,10 +101,11 @@ async function unknownFiles(disk: Disk): Promise<JournalFinding[]> {
   const unknown = [...wal, ...snap].filter(
     (file) => file !== markName && file !== reserveName && !file.endsWith(temporarySuffix),
   )
-  const setAside = 'An earlier start could not read this and set it aside. Nothing needs it.'
+  const quarantinedMessage =
+    'An earlier start could not read this and set it aside. Nothing needs it.'
   return [
     ...unknown.map((file) => note(file, 'Quire did not write this file and does not use it.')),
-    ...quarantined.map((file) => note(file, setAside)),
+    ...quarantined.map((file) => note(file, quarantinedMessage)),
   ]
 }
 

@@ -97,9 +97,9 @@ test('doctor --repair cuts the torn file, quarantines its tail, and touches noth
   appendFileSync(join(path, segment), 'half a rec')
   expect((await doctor('--data-dir', path, '--repair')).status).toBe(1)
   const after = contentOf(path)
-  const [aside = ''] = [...after.keys()].filter((name) => name.startsWith('set-aside/'))
-  expect(after.get(aside)).toEqual(Buffer.from('half a rec'))
-  after.delete(aside)
+  const [quarantined = ''] = [...after.keys()].filter((name) => name.startsWith('set-aside/'))
+  expect(after.get(quarantined)).toEqual(Buffer.from('half a rec'))
+  after.delete(quarantined)
   expect(after).toEqual(before)
 })
 

@@ -42,8 +42,8 @@ test('a diverged device is repaired from the others, quarantines its old state a
     return texts.every((each) => each === texts[0]) && texts[0]?.includes('zero') && texts[0]
   })
   expect(text).toContain('two\nthree\n')
-  const aside = await readdir(join(dirs[2] ?? '', 'old'))
-  expect(aside.filter((name) => /^differing-at-\d+\.zip$/.test(name))).toHaveLength(1)
+  const archived = await readdir(join(dirs[2] ?? '', 'old'))
+  expect(archived.filter((name) => /^differing-at-\d+\.zip$/.test(name))).toHaveLength(1)
 })
 
 test('two diverged devices both report it, reject writes, allow export, and reunite by the suggested steps', async () => {

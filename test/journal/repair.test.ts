@@ -77,11 +77,11 @@ test('only the newest quarantined tails are kept', async () => {
     await journal.save(null, [entry(n, 1, 'y'.repeat(100))])
     disk = await cutInSave(disk, journal, n + 1)
     await opened(disk)
-    const aside = (await disk.list('set-aside')).map(({ name }) => name)
-    const fresh = aside.filter((name) => !kept.includes(name))
+    const quarantined = (await disk.list('set-aside')).map(({ name }) => name)
+    const fresh = quarantined.filter((name) => !kept.includes(name))
     expect(fresh).toHaveLength(1)
     kept.push(...fresh)
-    expect(aside.sort()).toEqual(kept.slice(-quarantinedFilesMax).sort())
+    expect(quarantined.sort()).toEqual(kept.slice(-quarantinedFilesMax).sort())
   }
   expect(disk.files().get(segment)?.length).toBeGreaterThan(1000) // their places have three digits, then four
 })
@@ -98,8 +98,8 @@ test('seed 801361410: a power cut during a start does not exceed the limit of qu
     disk.fault = () => (calls++ === at ? { kind: 'cut' } : null)
     await open(disk).catch(() => undefined)
     const left = disk.crash(() => true)
-    const aside = [...left.files().keys()].filter((name) => name.startsWith('set-aside/'))
-    expect(aside.length).toBeLessThanOrEqual(quarantinedFilesMax)
+    const quarantined = [...left.files().keys()].filter((name) => name.startsWith('set-aside/'))
+    expect(quarantined.length).toBeLessThanOrEqual(quarantinedFilesMax)
   }
   expect(calls).toBeGreaterThan(10)
 })

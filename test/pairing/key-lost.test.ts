@@ -67,8 +67,8 @@ test('a device alone whose key is lost goes on with all its notes under a new on
     expect(await textOf(again, id)).toBe(['one', 'two', 'three'][at])
   }
   applied(await again.notes.create({ body: 'and on' }, wait))
-  const aside = await readdir(join(dir, 'old'))
-  const old = join(dir, 'old', aside[0] ?? '', 'identity/identity.json')
+  const archived = await readdir(join(dir, 'old'))
+  const old = join(dir, 'old', archived[0] ?? '', 'identity/identity.json')
   expect(JSON.parse(await readFile(old, 'utf8')).identity.key.vault).toBe('ring')
 })
 
