@@ -73,13 +73,13 @@ async function committed(
 test('two devices that were offline edited the same line: no letter vanishes, both are equal (logseq/db-test#781)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'Milk and eggs\n')
-  const met = await editOffline(two, id, {
+  const merged = await editOffline(two, id, {
     here: (window) => window.goBehind('Milk').type(' (2 l)').goBehind('eggs').type(', bread'),
     there: (window) => window.goBehind('and ').type('12 ').goBehind('eggs').type(' from Ben'),
   })
-  await until('both have both', async () => (await committed(met, id)).length > 35)
+  await until('both have both', async () => (await committed(merged, id)).length > 35)
   // Both went on at the end of the line, in other words: what each wrote stands whole.
-  const lines = (await committed(met, id)).trimEnd().split('\n')
+  const lines = (await committed(merged, id)).trimEnd().split('\n')
   expect(lines).toHaveLength(2)
   // The first words of either may have been on their way before the others were typed: then they are merged alone.
   const both = expect.arrayContaining([
@@ -87,7 +87,7 @@ test('two devices that were offline edited the same line: no letter vanishes, bo
     expect.stringMatching(/^Milk (\(2 l\) )?and 12 eggs from Ben$/),
   ])
   expect(lines).toEqual(both)
-  expect((await met.here.notes.all()).length).toBe(1)
+  expect((await merged.here.notes.all()).length).toBe(1)
 })
 
 test('text typed while remote edits stream in is complete and in order (joplin#13531)', async () => {
@@ -161,13 +161,13 @@ test('edits after days offline merge without dropping anybody’s additions (obs
 test('edits made before the first connection do not overwrite unseen changes (obsidian-livesync#122)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'list:\n')
-  const met = await editOffline(two, id, {
+  const merged = await editOffline(two, id, {
     here: (window) => window.goBehind('list:\n').type('bread\n'),
     // The very first moment after the start: nobody was met, nothing was caught up with.
     there: (window) => window.goBehind('list:\n').type('appended at once\n'),
   })
   const text = await until('both have both', async () => {
-    const both = await committed(met, id)
+    const both = await committed(merged, id)
     return both.includes('bread') && both.includes('appended') && both
   })
   expect([...text.split('\n')].sort()).toEqual(['', 'appended at once', 'bread', 'list:'])
@@ -177,14 +177,14 @@ test('checkboxes, lists, front matter and a table that both touched are neither 
   const two = await twoDevices()
   const body = '---\ntags: [a]\n---\n- [ ] one\n- [ ] two\n\n| a | b |\n|---|---|\n| 1 | 2 |\n'
   const id = await shared(two, body)
-  const met = await editOffline(two, id, {
+  const merged = await editOffline(two, id, {
     here: (window) => window.goBehind('[a').type(', here').goBehind('- [ ] one').type(' done'),
     there: (window) =>
       window.goBehind('- [ ] two').type(' too').goBehind('| 2 |\n').type('| 3 | 4 |\n'),
   })
   const expected =
     '---\ntags: [a, here]\n---\n- [ ] one done\n- [ ] two too\n\n| a | b |\n|---|---|\n| 1 | 2 |\n| 3 | 4 |\n'
-  await until('both have both', async () => (await committed(met, id)) === expected)
+  await until('both have both', async () => (await committed(merged, id)) === expected)
 })
 
 test('a second install with a copied identity reports the problem and erases nothing (anytype-ts#2241)', async () => {

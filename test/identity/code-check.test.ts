@@ -15,7 +15,7 @@ function channel(secret = 1, fields: Partial<Binding> = {}): Binding {
   }
 }
 
-function meet(typed: string, shown: string, left = channel(), right = channel()) {
+function exchange(typed: string, shown: string, left = channel(), right = channel()) {
   const check = codeCheck(seededRandom(1))
   const member = check.typed(typed, left)
   const joiner = check.responder(shown, right)
@@ -32,23 +32,24 @@ const nobody = { joinerAccepts: false, memberBelieves: false }
 const both = { joinerAccepts: true, memberBelieves: true }
 
 test('the same code on one channel verifies at both ends', () => {
-  expect(meet('482913', '482913')).toEqual(both)
+  expect(exchange('482913', '482913')).toEqual(both)
 })
 
 test('a wrong code fails at both ends, and the joiner reveals nothing', () => {
-  for (const wrong of ['482912', '382913', '000000']) expect(meet(wrong, '482913')).toEqual(nobody)
+  for (const wrong of ['482912', '382913', '000000'])
+    expect(exchange(wrong, '482913')).toEqual(nobody)
 })
 
 test('the right code fails across two channels (man in the middle)', () => {
-  expect(meet('482913', '482913', channel(1), channel(2))).toEqual(nobody)
+  expect(exchange('482913', '482913', channel(1), channel(2))).toEqual(nobody)
 })
 
 test('the right code fails with a different key at either end', () => {
   const other = 'c'.repeat(64)
-  expect(meet('482913', '482913', channel(1, { shownPin: other }))).toEqual(nobody)
-  expect(meet('482913', '482913', channel(), channel(1, { typedPin: other }))).toEqual(nobody)
+  expect(exchange('482913', '482913', channel(1, { shownPin: other }))).toEqual(nobody)
+  expect(exchange('482913', '482913', channel(), channel(1, { typedPin: other }))).toEqual(nobody)
   const swapped = { typedPin: shownPin, shownPin: typedPin }
-  expect(meet('482913', '482913', channel(1, swapped))).toEqual(nobody)
+  expect(exchange('482913', '482913', channel(1, swapped))).toEqual(nobody)
 })
 
 test('nothing is proven before the shares were exchanged', () => {

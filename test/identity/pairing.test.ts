@@ -120,11 +120,11 @@ function kindOf(window: PairingWindow): string {
 test('the right code, once confirmed and committed, makes a member', async () => {
   const { window, code, pair, joins, states } = scene()
   expect(code).toMatch(/^[0-9]{6}$/)
-  const met = await paired(pair(`${code.slice(0, 3)} ${code.slice(3)}`))
-  expect(met.joiner).toEqual(joiner)
-  expect(await met.confirm(host)).toEqual(ok(null))
+  const result = await paired(pair(`${code.slice(0, 3)} ${code.slice(3)}`))
+  expect(result.joiner).toEqual(joiner)
+  expect(await result.confirm(host)).toEqual(ok(null))
   expect(window.state).toEqual({ kind: 'joining', host })
-  expect(await met.complete(invitation)).toEqual(ok(null))
+  expect(await result.complete(invitation)).toEqual(ok(null))
   expect(joins).toEqual([invitation])
   expect(window.state).toEqual({ kind: 'joined', host })
   expect(states.map(({ kind }) => kind).at(-1)).toBe('joined')
@@ -177,11 +177,11 @@ test('an attempt counts on arrival, also if the caller disconnects before the re
 test('a stalled attempt blocks no other and counts as a try', async () => {
   const { window, code, pair, clock } = scene()
   for (let silent = 0; silent < triesMax - 1; silent++) await tryAndHang(window)
-  const met = await paired(pair(code))
+  const result = await paired(pair(code))
   clock.advance(stepMs)
   await settle()
   expect(window.state).toMatchObject({ kind: 'waiting', triesLeft: 1 })
-  expect(await met.confirm(host)).toEqual(ok(null))
+  expect(await result.confirm(host)).toEqual(ok(null))
 })
 
 test('concurrent attempts are limited to the tries that a code has left', async () => {
@@ -229,28 +229,28 @@ test('a device that is adding another cannot join, reports that, and its code st
   await settle()
   expect(window.state).toMatchObject({ kind: 'waiting', triesLeft: triesMax })
   block(null)
-  const met = await paired(pair(code))
+  const result = await paired(pair(code))
   block('It began just now.')
-  expect(await met.confirm(host)).toMatchObject({ ok: false, error: { kind: 'not-allowed' } })
+  expect(await result.confirm(host)).toMatchObject({ ok: false, error: { kind: 'not-allowed' } })
 })
 
 test('cancelling on a joiner with notes leaves the code valid, however often', async () => {
   const { window, code, pair } = scene()
   for (let attempt = 0; attempt < triesMax + 2; attempt++) {
-    const met = await paired(pair(code))
-    expect(met.joiner.hasNotes).toBe(true)
-    met.abandon()
+    const result = await paired(pair(code))
+    expect(result.joiner.hasNotes).toBe(true)
+    result.abandon()
     await settle()
     expect(window.state).toMatchObject({ kind: 'waiting', triesLeft: triesMax })
   }
-  const met = await paired(pair(code))
-  expect(await met.confirm({ ...host, bring: true })).toEqual(ok(null))
+  const result = await paired(pair(code))
+  expect(await result.confirm({ ...host, bring: true })).toEqual(ok(null))
 })
 
 test('a confirmed code cannot be used again, not even after a failure', async () => {
   const { window, code, pair, clock } = scene()
-  const met = await paired(pair(code))
-  await met.confirm(host)
+  const result = await paired(pair(code))
+  await result.confirm(host)
   expect(await pair(code)).toMatchObject({ ok: false, error: { kind: 'busy' } })
   clock.advance(joiningMs)
   await settle()
@@ -274,9 +274,9 @@ test('the code is good for two minutes and not longer', async () => {
 test('a code proven in time can be confirmed for a short grace period only', async () => {
   const quick = scene()
   quick.clock.advance(windowMs - 1_000)
-  const met = await paired(quick.pair(quick.code))
+  const result = await paired(quick.pair(quick.code))
   quick.clock.advance(2_000)
-  expect(await met.confirm(host)).toEqual(ok(null))
+  expect(await result.confirm(host)).toEqual(ok(null))
   const slow = scene()
   slow.clock.advance(windowMs - 1)
   await paired(slow.pair(slow.code))
@@ -287,27 +287,27 @@ test('a code proven in time can be confirmed for a short grace period only', asy
 
 test('a closed pairing window rejects everybody, even after a valid proof', async () => {
   const { window, code, pair } = scene()
-  const met = await paired(pair(code))
+  const result = await paired(pair(code))
   window.close()
   expect(kindOf(window)).toBe('closed')
-  expect(await met.confirm(host)).toMatchObject({ ok: false, error: { kind: 'closed' } })
+  expect(await result.confirm(host)).toMatchObject({ ok: false, error: { kind: 'closed' } })
   expect(await pair(code)).toMatchObject({ ok: false, error: { kind: 'closed' } })
 })
 
 test('closing does not break a joining that was confirmed', async () => {
   const { window, code, pair } = scene()
-  const met = await paired(pair(code))
-  await met.confirm(host)
+  const result = await paired(pair(code))
+  await result.confirm(host)
   window.close()
-  expect(await met.complete(invitation)).toEqual(ok(null))
+  expect(await result.complete(invitation)).toEqual(ok(null))
   expect(kindOf(window)).toBe('joined')
 })
 
 test('an invitation for another device is rejected', async () => {
   const { window, code, pair, joins } = scene()
-  const met = await paired(pair(code))
-  await met.confirm(host)
-  const outcome = await met.complete({ ...invitation, id: '78' })
+  const result = await paired(pair(code))
+  await result.confirm(host)
+  const outcome = await result.complete({ ...invitation, id: '78' })
   expect(outcome).toMatchObject({ ok: false, error: { kind: 'malformed' } })
   expect(joins).toEqual([])
   expect(kindOf(window)).toBe('failed')
@@ -316,9 +316,9 @@ test('an invitation for another device is rejected', async () => {
 test('a failed join reports its reason on both sides', async () => {
   const { window, code, pair, joinsBy } = scene()
   joinsBy(async () => fail('The disk is full.'))
-  const met = await paired(pair(code))
-  await met.confirm(host)
-  expect(await met.complete(invitation)).toMatchObject({
+  const result = await paired(pair(code))
+  await result.confirm(host)
+  expect(await result.complete(invitation)).toMatchObject({
     ok: false,
     error: { kind: 'failed', message: 'The disk is full.' },
   })

@@ -67,12 +67,12 @@ async function joiner() {
 test('two devices pair over the peer listener, from the code to the joining', async () => {
   const { listener, window, code, pair } = await joiner()
   listener.admitPairing((link) => window.accept(link))
-  const met = await pair(code)
-  if (!met.ok) throw new Error(met.error.message)
-  expect(met.value.joiner).toMatchObject({ id: '7', name: 'ThinkPad' })
-  await met.value.confirm({ id: '1', name: 'Desktop', bring: false })
+  const connection = await pair(code)
+  if (!connection.ok) throw new Error(connection.error.message)
+  expect(connection.value.joiner).toMatchObject({ id: '7', name: 'ThinkPad' })
+  await connection.value.confirm({ id: '1', name: 'Desktop', bring: false })
   const invitation = { clusterId: 'a'.repeat(32), id: '7', members: [], bring: false, parent: null }
-  expect(await met.value.complete(invitation)).toEqual(ok(null))
+  expect(await connection.value.complete(invitation)).toEqual(ok(null))
   expect(window.state.kind).toBe('joined')
 })
 
@@ -114,14 +114,14 @@ test('an invalid address is rejected with a reason', async () => {
 test('a listener can be closed and opened again on its port, with another key', async () => {
   const { listener, address, clock } = await joiner()
   const keyThere = async () => {
-    const met = await tlsChannel(clock, credentialFor('1')).connect(
+    const connection = await tlsChannel(clock, credentialFor('1')).connect(
       '127.0.0.1',
       listener.port,
       3_000,
     )
-    if (!met.ok) return null
-    met.value.socket.destroy()
-    return met.value.proof.pin
+    if (!connection.ok) return null
+    connection.value.socket.destroy()
+    return connection.value.proof.pin
   }
   expect(await keyThere()).toBe(credentialFor('7').pin)
   await listener.close()

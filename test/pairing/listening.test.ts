@@ -38,10 +38,10 @@ function scene(port = 0) {
 }
 
 async function keyAt(port: number): Promise<string | null> {
-  const met = await tlsChannel(new HandClock(), old).connect('127.0.0.1', port, 3_000)
-  if (!met.ok) return null
-  met.value.socket.destroy()
-  return met.value.proof.pin
+  const connection = await tlsChannel(new HandClock(), old).connect('127.0.0.1', port, 3_000)
+  if (!connection.ok) return null
+  connection.value.socket.destroy()
+  return connection.value.proof.pin
 }
 
 test('the port opens on demand with the given key, and closes shortly after it is released', async () => {

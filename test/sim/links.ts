@@ -49,7 +49,7 @@ export interface LinksOptions
   /** Of its key. */
   readonly pin: string
   /** A life of another member has introduced itself, and was welcome. */
-  met(session: string): void
+  onConnected(session: string): void
 }
 
 /**
@@ -298,7 +298,7 @@ export class Links implements MemberNetwork {
       this.#snapshots.restarted(hello.id)
     }
     this.#welcome.set(hello.session, hello.id)
-    this.#options.met(hello.session)
+    this.#options.onConnected(hello.session)
     events.onHello(hello.id, hello)
     this.greet(hello.id)
     return null

@@ -46,7 +46,7 @@ export interface ProcessOptions {
   /** Drawn anew for each life. */
   readonly session: string
   /** A life of another member has introduced itself, and was welcome. */
-  met(session: string): void
+  onConnected(session: string): void
   /** The process can go no further: its disk, or a bug. */
   halted(error: unknown): void
   /** A member said that this one is removed, or that another uses its identity: it says nothing more. */
@@ -99,7 +99,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
   if (!known.ok) return fail(`identity: ${known.error.message}`)
   const identity = known.value ?? (await createIdentity(disk, fileVault, identityFor(member.id)))
   const self = { ...identity, version: '1', isJoining: false }
-  const { session, network: transport, met } = options
+  const { session, network: transport, onConnected } = options
   const link = {
     incarnation,
     transport,
@@ -108,7 +108,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
     pin: identity.credential.pin,
     log: quiet,
     clock,
-    met,
+    onConnected,
   }
   const made: { files?: Recovery; links?: Links } = {}
   let poll = (): void => undefined

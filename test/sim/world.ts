@@ -228,7 +228,7 @@ export class World {
       seeds: member.seeds,
       halted: (error: unknown) => this.#halted(member, incarnation, error),
       session,
-      met: (session: string) => {
+      onConnected: (session: string) => {
         if (member.id > (this.#copied.get(session) ?? Number.POSITIVE_INFINITY)) return
         if (this.#copied.has(session)) this.accuse('a copy is not heard', `${member.id} hears one`)
       },

@@ -30,14 +30,14 @@ export function measureMerge(edits: number): { ms: number; typingMs: number; for
       }
     }
   }
-  const met = performance.now()
+  const connectedAt = performance.now()
   for (let from = 0; from < received.length; from += entriesOfRun) {
     const run = received.slice(from, from + entriesOfRun)
     const changes = run.map(({ change }) => change)
     away.document = advance(away.document, run.at(-1)?.note ?? log.note, changes)
   }
   away.settle()
-  const ms = Math.round(performance.now() - met)
+  const ms = Math.round(performance.now() - connectedAt)
   here.catchUp()
   const text = log.note.body
   if (here.text !== text || away.text !== text) throw new Error('the devices do not agree')
