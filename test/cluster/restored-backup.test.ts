@@ -14,7 +14,7 @@ async function write(device: Device, body: string): Promise<string> {
   return applied(await device.notes.create({ body }, wait)).id
 }
 
-async function trouble(device: Device): Promise<string | null> {
+async function failureOf(device: Device): Promise<string | null> {
   return (await device.status()).trouble
 }
 
@@ -50,7 +50,7 @@ test('[22] a device restored from a backup is rejected under its old id, also by
     await c.notes.putText(note, { body: 'before the backup, and more', baseRev: null }, { ms: 0 }),
   )
   expect(unsent.state).toBe('saved')
-  await until('C stands still', async () => (await trouble(c))?.includes('older copy'))
+  await until('C stands still', async () => (await failureOf(c))?.includes('older copy'))
   expect((await c.status()).outbox.pending).toBe(1)
   expect(await c.notes.read(note, { linearizable: false })).toMatchObject({
     ok: true,
@@ -61,7 +61,7 @@ test('[22] a device restored from a backup is rejected under its old id, also by
   await until('A leads or follows', async () => (await a.status()).cluster.leaderId !== null)
   const newId = await household.pair(a, c, true)
   expect(newId).not.toBe(oldId)
-  await until('C is as the others are', async () => (await trouble(c)) === null)
+  await until('C is as the others are', async () => (await failureOf(c)) === null)
   const merged = await until('all three agree', async () => {
     const texts = await Promise.all([a, b, c].map((device) => textOf(device, note)))
     return texts[0] !== 'after the backup' && texts.every((text) => text === texts[0]) && texts[0]
@@ -88,11 +88,11 @@ test('a device restored from a backup can recover alone when the other device is
   await rm(dirs[1] ?? '', { recursive: true })
   await cp(backup, dirs[1] ?? '', { recursive: true })
   b = await household.start('B', dirs[1])
-  await until('B stands still', async () => (await trouble(b))?.includes('older copy'))
+  await until('B stands still', async () => (await failureOf(b))?.includes('older copy'))
 
   await household.stop(a)
   await until('B may', async () => (await b.group.recovering()).allowed)
   value(await b.group.recover('B'))
-  expect(await trouble(b)).toBe(null)
+  expect(await failureOf(b)).toBe(null)
   applied(await b.notes.putText(note, { body: 'before the backup, and on', baseRev: null }, wait))
 })

@@ -60,8 +60,8 @@ test('two diverged devices both report it, reject writes, allow export, and reun
   await damageNote(dirs[1] ?? '', id, voters, (note) => ({ ...note, body: 'rotten' }))
   ;[a, b] = [await household.start('A', dirs[0]), await household.start('B', dirs[1])]
   for (const device of [a, b]) {
-    const trouble = await until('it says so', async () => (await device.status()).trouble)
-    expect(trouble).toContain('have different notes')
+    const failure = await until('it says so', async () => (await device.status()).trouble)
+    expect(failure).toContain('have different notes')
     expect(await device.notes.create({ body: 'x' }, wait)).toMatchObject({
       ok: false,
       error: { kind: 'stopped' },

@@ -84,7 +84,7 @@ async function typeSteadily(page: Page, typed: string): Promise<void> {
 const later = (ms: number) => new Promise((resume) => setTimeout(resume, ms))
 
 /** In the middle of it the leader's power fails, and one of the two who are left is away for a while. */
-async function trouble(): Promise<void> {
+async function injectFaults(): Promise<void> {
   const span = seconds * 1_000
   await later(span * 0.2)
   await nas.end('SIGKILL')
@@ -126,7 +126,7 @@ test('two people type in one paragraph through a leader crash and a partition: n
   const count = Math.round((seconds * 1_000) / keyMs)
   const left = letters('abcdefghijklmnopqrstuvwxyz', count)
   const right = letters('0123456789', count)
-  await Promise.all([typeSteadily(here, left), typeSteadily(there, right), trouble()])
+  await Promise.all([typeSteadily(here, left), typeSteadily(there, right), injectFaults()])
   await expect(here.locator('.cm-other-caret')).toHaveText('Desktop')
   await expect(there.locator('.cm-other-caret')).toHaveText('Laptop')
   const all = `Typing: left <${left}>, right <${right}>.`

@@ -74,9 +74,9 @@ export async function group(
     console.log(await minimiseSeed(first))
     return 0
   }
-  const troubles = options.get('profile')
+  const faultProfile = options.get('profile')
   const profile: Profile | undefined =
-    troubles === undefined ? undefined : { ...quietProfile, ...JSON.parse(troubles) }
+    faultProfile === undefined ? undefined : { ...quietProfile, ...JSON.parse(faultProfile) }
   if (options.has('trace'))
     onReport(await worlds[world](first, (line) => console.log(line), profile))
   else if (options.has('first')) await untilFirst({ world, first, count, until }, totals, onReport)

@@ -9,7 +9,7 @@ export type Breaks = (profile: Profile) => Promise<string | null>
 /** Runs of one minimisation; each takes a fraction of a second. */
 export const runsMax = 200
 /** A run is not made shorter than this. */
-const troubleMsMin = 100
+const faultMsMin = 100
 
 /** The kindest profile that still breaks the same rule; null: the one given breaks none. */
 export async function minimised(given: Profile, breaks: Breaks): Promise<Profile | null> {
@@ -25,7 +25,7 @@ export async function minimised(given: Profile, breaks: Breaks): Promise<Profile
       if (await isStill(candidate)) profile = candidate
     }
     const troubleMs = Math.floor(profile.troubleMs / 2)
-    if (troubleMs >= troubleMsMin && (await isStill({ ...profile, troubleMs }))) {
+    if (troubleMs >= faultMsMin && (await isStill({ ...profile, troubleMs }))) {
       profile = { ...profile, troubleMs }
     }
   }

@@ -28,14 +28,14 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
     print(message)
     failures.add(message)
   }
-  const troubles = new FaultInjector({ scene, random, print, fail })
+  const injector = new FaultInjector({ scene, random, print, fail })
   const person = (name: string, box: Box): Person =>
     new Person(name, box, { chronicle, random: seededRandom(random.below(2 ** 31)) })
   const readers = scene.boxes.map((box) => person('reader', box))
   const writers = scene.boxes.flatMap((box) => [person('writer', box), person('second', box)])
   try {
     const seconds = minutes === undefined ? secondsOf[effort] : minutes * 60
-    await live({ scene, troubles, writers, readers }, seconds)
+    await live({ scene, injector, writers, readers }, seconds)
     print('healed')
     await comeToRest(scene, fail)
     for (const id of chronicle.ids) for (const reader of readers) await reader.readNote(id)
@@ -47,10 +47,10 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
     for (const message of violations) fail(message)
     const { committed, saved, unknown, reads } = chronicle.counts()
     const verdict = `lost: ${lost.length}, linearizable: ${violations.length === 0}`
-    print(`${troubles.counts.kills} kills, ${committed + saved} acknowledged writes, ${verdict}`)
+    print(`${injector.counts.kills} kills, ${committed + saved} acknowledged writes, ${verdict}`)
     return {
       counts: {
-        ...troubles.counts,
+        ...injector.counts,
         notes: chronicle.ids.length,
         'linearizable reads': reads,
         'acknowledged writes': committed + saved,
@@ -70,21 +70,24 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
 
 interface Lives {
   readonly scene: Scene
-  readonly troubles: FaultInjector
+  readonly injector: FaultInjector
   readonly writers: readonly Person[]
   readonly readers: readonly Person[]
 }
 
-async function live({ scene, troubles, writers, readers }: Lives, seconds: number): Promise<void> {
+async function live({ scene, injector, writers, readers }: Lives, seconds: number): Promise<void> {
   const people = new AbortController()
-  const trouble = new AbortController()
+  const faultControl = new AbortController()
   const lives = [
     ...writers.map((writer) => writer.write(people.signal)),
     ...readers.map((reader) => reader.read(people.signal)),
   ]
-  const befalling = [troubles.processes(trouble.signal), troubles.surroundings(trouble.signal)]
+  const befalling = [
+    injector.processes(faultControl.signal),
+    injector.surroundings(faultControl.signal),
+  ]
   await wait(seconds * 1_000)
-  trouble.abort()
+  faultControl.abort()
   await Promise.all(befalling)
   for (const box of scene.boxes) if (!box.isUp) await box.start()
   people.abort()
