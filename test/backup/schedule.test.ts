@@ -28,13 +28,13 @@ test('daily backups are made, thinned out, missed while the disk is away, and re
     },
   }
   const lists = { noteIds: [], pending: [], pendingFiles: [], files: [] }
-  const place = { clusterId: 'a'.repeat(32), index: 1, term: 1, notes: 0, trashed: 0 }
+  const info = { clusterId: 'a'.repeat(32), index: 1, term: 1, notes: 0, trashed: 0 }
   const quiet = () => undefined
   const ports = {
     ...{ dataDir, disk, clock, random: systemRandom, install: 'abcdef01', changed: quiet },
     log: { warn: quiet, error: quiet },
     name: () => 'NAS',
-    source: async () => ({ ...place, ...lists, state: frozenRecords(freeze(newState())) }),
+    source: async () => ({ ...info, ...lists, state: frozenRecords(freeze(newState())) }),
   }
   const backups = new Backups(ports)
   const pass = async (ms) => {

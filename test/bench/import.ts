@@ -16,7 +16,7 @@ import { filesWritten, importVault, vaultFiles, vaultZip } from './speed/vault.t
 export async function benchImport(print: (line: object) => void): Promise<void> {
   const files = vaultFiles()
   const zip = await vaultZip(files)
-  const into = (...names: string[]) => inTurns(builds(), (place) => imported(zip, names, place))
+  const into = (...names: string[]) => inTurns(builds(), (build) => imported(zip, names, build))
   print({
     oneDevice: await into('Laptop'),
     threeDevices: await into('Laptop', 'Desktop', 'NAS'),

@@ -3,5 +3,5 @@ import { longNote } from './editing/long-note.ts'
 import { builds, inTurns } from './speed/turns.ts'
 
 export async function benchLongNotes(print: (line: object) => void): Promise<void> {
-  print(await inTurns(builds(), async (place) => (await longNote(8_000_000, place)).waits))
+  print(await inTurns(builds(), async (build) => (await longNote(8_000_000, build)).waits))
 }

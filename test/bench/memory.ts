@@ -19,8 +19,8 @@ async function memoryWith(notes: number): Promise<object> {
   const dir = await mkdtemp(join(tmpdir(), 'quire-bench-'))
   try {
     await fillDirectory(dir, { notes, entries: notes + 50_000, charsPerNote: 2_300 })
-    const medians = await inTurns(builds(), async (place) => {
-      const device = await new HeadlessDevice('Bench', dir, [], place).start()
+    const medians = await inTurns(builds(), async (build) => {
+      const device = await new HeadlessDevice('Bench', dir, [], build).start()
       await device.call('GET', '/v1/notes?limit=50')
       await wait(idleMs)
       const figures = { residentMiB: residentMiB(device.pid) }

@@ -9,7 +9,7 @@ const turnMs = 10_000
 const names = ['Laptop', 'Desktop', 'NAS']
 
 export async function benchRest(print: (line: object) => void): Promise<void> {
-  const groups = await forEachOf(builds(), (place) => startGroup(names, place))
+  const groups = await forEachOf(builds(), (build) => startGroup(names, build))
   try {
     await wait(settlingMs)
     const medians = await inTurns(groups, async ({ devices }) => {

@@ -33,7 +33,7 @@ const queries = [
 
 export async function benchSearch(print: (line: object) => void): Promise<void> {
   const zip = await vaultZip()
-  const groups = await forEachOf(builds(), (place) => startGroup(['Laptop'], place))
+  const groups = await forEachOf(builds(), (build) => startGroup(['Laptop'], build))
   try {
     await forEachOf(groups, async ({ device }) => {
       await importVault(device(0), zip)

@@ -33,8 +33,8 @@ async function startsWith(notes: number, browser: BareBrowser): Promise<object> 
     await fillDirectory(dir, { notes, entries: notes * 1.1, charsPerNote: 500 })
     // An orderly end leaves the list that the next starts open with.
     await start(new HeadlessDevice('Bench', dir), browser, 'SIGTERM')
-    return await inTurns(builds(), (place) =>
-      start(new HeadlessDevice('Bench', dir, [], place), browser, 'SIGKILL'),
+    return await inTurns(builds(), (build) =>
+      start(new HeadlessDevice('Bench', dir, [], build), browser, 'SIGKILL'),
     )
   } finally {
     await rm(dir, { recursive: true, force: true })

@@ -43,9 +43,9 @@ export function benchWire(): readonly (WireFigure | WireRatio)[] {
 
 function append(): Message {
   const entries: Entry[] = []
-  for (let place = 0; place < entriesPerAppend; place++) {
-    const data = Uint8Array.from({ length: entryBytes }, (_, at) => (at * 31 + place) & 0xff)
-    entries.push({ type: 'EntryNormal', term: 7, index: 100_000 + place, data })
+  for (let position = 0; position < entriesPerAppend; position++) {
+    const data = Uint8Array.from({ length: entryBytes }, (_, at) => (at * 31 + position) & 0xff)
+    entries.push({ type: 'EntryNormal', term: 7, index: 100_000 + position, data })
   }
   return newMessage('MsgApp', {
     to: 4_503_599_627_370_497n,

@@ -193,13 +193,13 @@ test('an offline learner can be removed', () => {
 
 test('names the learner that replaces a voter when that is certain', () => {
   const three = [self, other('Desktop'), other('NAS')]
-  const place = (...copies: MemberView[]) =>
+  const noteOn = (...copies: MemberView[]) =>
     removal([...three, ...copies], 'NAS').lines.filter((line) => line.includes('in its place'))
-  expect(place(copy('Old'), copy('Tablet', away))).toEqual(['Old will vote in its place.'])
-  expect(place(copy('Old'), copy('Tablet'))).toEqual([
+  expect(noteOn(copy('Old'), copy('Tablet', away))).toEqual(['Old will vote in its place.'])
+  expect(noteOn(copy('Old'), copy('Tablet'))).toEqual([
     'One of Old and Tablet will vote in its place.',
   ])
-  expect(place(copy('Old', away))).toEqual([])
+  expect(noteOn(copy('Old', away))).toEqual([])
 })
 
 test('names data that no other device holds', () => {

@@ -204,10 +204,10 @@ test('each conflict has its own choice, a list navigates to it, and the notice i
   await second?.getByRole('radio', { name: 'Edit' }).check()
   await page.getByRole('textbox', { name: 'Text for conflict 2' }).fill('as I want it')
   await page.getByRole('button', { name: 'Apply my choices' }).click()
-  const places = ['mine', { text: 'as I want it' }]
+  const choices = ['mine', { text: 'as I want it' }]
   await expect
     .poll(() => device.proxy.requests('notes/resolve'))
-    .toEqual([{ id, review: '3', as: 'done', places }])
+    .toEqual([{ id, review: '3', as: 'done', places: choices }])
   await expect.poll(device.text).toBe('# Saturday market\n\n- oat milk\n- eggs\nas I want it\n')
 })
 

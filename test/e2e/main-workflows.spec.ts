@@ -151,12 +151,12 @@ const jobs: Readonly<Record<string, Job>> = {
     await hands.press(button(page, 'Add a notebook'))
     await page.keyboard.type('Letters')
     await hands.press(page.getByRole('button', { name: 'Create', exact: true }))
-    const places = page.getByRole('navigation', { name: 'Notes' })
-    await hands.press(places.getByRole('button', { name: /^All notes/ }))
+    const sidebar = page.getByRole('navigation', { name: 'Notes' })
+    await hands.press(sidebar.getByRole('button', { name: /^All notes/ }))
     if (hands === mouse) {
       await page
         .getByRole('option', { name: 'one' })
-        .dragTo(places.getByRole('button', { name: 'Letters' }))
+        .dragTo(sidebar.getByRole('button', { name: 'Letters' }))
     } else {
       await page.keyboard.press('Control+k')
       await page.keyboard.type('move to a notebook')

@@ -3,7 +3,7 @@ import { test } from './support/device-fixture.ts'
 
 /** Notebooks, tags, and several notes at once. */
 
-const places = (page: Page) => page.getByRole('navigation', { name: 'Notes' })
+const sidebar = (page: Page) => page.getByRole('navigation', { name: 'Notes' })
 const row = (page: Page, name: string) => page.getByRole('option', { name: new RegExp(name) })
 
 async function choose(page: Page, item: string): Promise<void> {
@@ -20,20 +20,20 @@ test('a notebook is created empty, accepts dropped notes, is renamed with its ch
   await page.getByRole('button', { name: 'Add a notebook' }).click()
   await page.getByLabel(/^Name/).fill('Letters')
   await page.keyboard.press('Enter')
-  await expect(places(page).getByRole('button', { name: 'Letters' })).toBeVisible()
-  await places(page)
+  await expect(sidebar(page).getByRole('button', { name: 'Letters' })).toBeVisible()
+  await sidebar(page)
     .getByRole('button', { name: /^All notes/ })
     .click()
-  await row(page, 'Plum cake').dragTo(places(page).getByRole('button', { name: 'Letters' }))
+  await row(page, 'Plum cake').dragTo(sidebar(page).getByRole('button', { name: 'Letters' }))
   await expect.poll(async () => (await device.note(0))?.notebook).toBe('Letters')
-  const food = places(page).getByRole('button', { name: /^food/ })
+  const food = sidebar(page).getByRole('button', { name: /^food/ })
   await row(page, 'Plum cake').dragTo(food)
   await expect.poll(async () => (await device.note(0))?.tags).toEqual(['food'])
   await row(page, 'Plum cake').dragTo(food)
   await expect(page.getByText('Already tagged “food”.')).toBeVisible()
   expect((await device.note(0))?.tags).toEqual(['food'])
 
-  await places(page)
+  await sidebar(page)
     .getByRole('button', { name: /^Kitchen/ })
     .click({ button: 'right' })
   await choose(page, 'Rename this notebook…')
@@ -43,21 +43,21 @@ test('a notebook is created empty, accepts dropped notes, is renamed with its ch
   await expect(row(page, 'Bread')).toBeVisible()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect.poll(async () => (await device.note(1))?.notebook).toBe('Kitchen/Baking')
-  await expect(places(page).getByRole('button', { name: /^Kitchen/ })).toBeVisible()
+  await expect(sidebar(page).getByRole('button', { name: /^Kitchen/ })).toBeVisible()
 
-  await places(page)
+  await sidebar(page)
     .getByRole('button', { name: /^Baking/ })
     .click({ button: 'right' })
   await choose(page, 'Remove this notebook')
   await expect.poll(async () => (await device.note(1))?.notebook).toBe('Kitchen')
 
-  await places(page)
+  await sidebar(page)
     .getByRole('button', { name: /^Kitchen/ })
     .click({ button: 'right' })
   await choose(page, 'New notebook…')
   await page.keyboard.type('Soups')
   await page.keyboard.press('Enter')
-  await expect(places(page).getByTitle('Kitchen/Soups')).toBeVisible()
+  await expect(sidebar(page).getByTitle('Kitchen/Soups')).toBeVisible()
 })
 
 test('several selected notes are tagged, moved, pinned, trashed and restored together', async ({
@@ -107,7 +107,7 @@ test('the menu shows a multiple selection, and the trash restores or deletes all
 }) => {
   await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age, trashed: true })))
   await page.goto(device.open)
-  await places(page)
+  await sidebar(page)
     .getByRole('button', { name: /^Trash/ })
     .click()
   const pick = async (first: string, second: string) => {
@@ -149,7 +149,7 @@ test('by keyboard: Shift and the arrows select notes, and the menu key offers th
   await page.keyboard.press('Control+z')
   await expect.poll(async () => (await device.notes()).some(({ trashed }) => trashed)).toBe(false)
 
-  await places(page).getByRole('button', { name: /^food/ }).focus()
+  await sidebar(page).getByRole('button', { name: /^food/ }).focus()
   await page.keyboard.press('Shift+F10')
   await page.getByRole('menuitem', { name: 'Rename this tag…' }).press('Enter')
   await page.getByRole('textbox', { name: 'Name' }).fill('Groceries')

@@ -77,13 +77,13 @@ test('no line moves or changes its height when its marks show', async ({ editor,
   )
   await editor.enter('Home')
   await page.evaluate(() => document.fonts.ready)
-  const places = () => Promise.all([...words, 'End'].map((each) => editor.boxOf(each)))
-  const before = await places()
+  const boxes = () => Promise.all([...words, 'End'].map((each) => editor.boxOf(each)))
+  const before = await boxes()
   const keys = [...Array(15).fill('ArrowDown'), ...Array(30).fill('ArrowRight')]
   for (const [step, key] of keys.entries()) {
     await editor.press(key)
     const now =
-      key === 'ArrowDown' ? await places() : [...before.slice(0, -1), await editor.boxOf('End')]
+      key === 'ArrowDown' ? await boxes() : [...before.slice(0, -1), await editor.boxOf('End')]
     for (const [at, { x, y }] of now.entries()) {
       expect(
         Math.abs(y - (before[at]?.y ?? 0)),

@@ -66,8 +66,8 @@ async function labelsWhileTyping(page: Page): Promise<{ sentence: string[]; badg
   const watching = await page.evaluateHandle(() => {
     const watch = (selector: string): string[] => {
       const labels: string[] = []
-      const place = document.querySelector(selector) as Element
-      new MutationObserver(() => labels.push(place.textContent ?? '')).observe(place, {
+      const element = document.querySelector(selector) as Element
+      new MutationObserver(() => labels.push(element.textContent ?? '')).observe(element, {
         childList: true,
         characterData: true,
         subtree: true,
@@ -237,8 +237,8 @@ test('unconfirmed edits are not sent to another device at the same address, and 
   await expect(badge(page)).toContainText('Not saved yet')
   const port = new URL(device.ready.api).port
   await device.end('SIGKILL')
-  const place = `${device.dataDir}-other`
-  const other = await new HeadlessDevice('Stranger', place, ['--api-port', port]).start()
+  const otherDir = `${device.dataDir}-other`
+  const other = await new HeadlessDevice('Stranger', otherDir, ['--api-port', port]).start()
   const kept = page.getByText('This tab has unsaved edits for Laptop')
   try {
     await page.evaluate((hash) => {

@@ -70,8 +70,8 @@ export async function reveal(page: Page, pane: 'sidebar' | 'list' | 'main'): Pro
   if (pane === 'list') {
     const show = page.getByRole('button', { name: 'Show the list' })
     if (await show.isVisible()) return show.click()
-    const places = page.getByRole('button', { name: 'All notes' })
-    if (await places.isVisible()) return places.click()
+    const allNotes = page.getByRole('button', { name: 'All notes' })
+    if (await allNotes.isVisible()) return allNotes.click()
     return page.getByRole('button', { name: 'Back to notes' }).click()
   }
   if (pane === 'main') return page.getByRole('option').first().click()

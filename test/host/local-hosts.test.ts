@@ -61,8 +61,8 @@ test('discovery uses every interface but tunnels, each with its own addresses', 
 
 test('with only a tunnel, discovery uses loopback', () => {
   const { tun0, lo } = busy
-  const places = localInterfaces({ tun0, lo } as Interfaces)
-  expect(places.map(({ addresses }) => addresses)).toEqual([['127.0.0.1']])
+  const interfaces = localInterfaces({ tun0, lo } as Interfaces)
+  expect(interfaces.map(({ addresses }) => addresses)).toEqual([['127.0.0.1']])
 })
 
 test('the number of discovery interfaces is limited', () => {

@@ -27,7 +27,7 @@ async function scene() {
   const owning = start('the owner', ownersClock)
   await pass(1_000, ownersClock)
   expect((await owning).ok).toBe(true)
-  return { did, pass, start, ownersClock, place: share.seenBy(new Machine(1), clock) }
+  return { did, pass, start, ownersClock, directory: share.seenBy(new Machine(1), clock) }
 }
 
 test('an owner that could not reach the share for a while ends before the files are renewed', async () => {
@@ -75,11 +75,11 @@ test('an owner also stops if a successor started and exited during its pause', a
 })
 
 test('a record that is deleted under a running owner is written again', async () => {
-  const { did, pass, ownersClock, place } = await scene()
-  const record = place.record()
-  await place.remove()
+  const { did, pass, ownersClock, directory } = await scene()
+  const record = directory.record()
+  await directory.remove()
   await pass(2 * signMsMax, ownersClock)
-  expect([did, place.record()]).toEqual([[], record])
+  expect([did, directory.record()]).toEqual([[], record])
 })
 
 test('a process that released the directory neither reclaims it nor exits', async () => {

@@ -151,8 +151,8 @@ test('the excerpt does not repeat the title', async () => {
 })
 
 test('a matching tag or notebook is named when nothing else shows the match', async () => {
-  const places = { tags: ['Home', 'sync'], notebook: 'Office/Desk' }
-  const notes = [note('a', 'Router', 'settings for windows', places)]
+  const scope = { tags: ['Home', 'sync'], notebook: 'Office/Desk' }
+  const notes = [note('a', 'Router', 'settings for windows', scope)]
   const excerpts = async (query: string) =>
     (await search(notes, { query, limit: 1 }, free)).map(({ excerpt }) => excerpt)
   expect(await excerpts('sync windows')).toEqual(['#sync · settings for windows'])

@@ -38,8 +38,8 @@ test('with Quire kept running, the window reopens at its position with its note'
     return address.includes('#note=') ? address : null
   })
   const bounds = { x: 70, y: 80, width: 900, height: 700 }
-  await shell.run(({ BrowserWindow }, place) => {
-    BrowserWindow.getAllWindows()[0]?.setBounds(place)
+  await shell.run(({ BrowserWindow }, bounds) => {
+    BrowserWindow.getAllWindows()[0]?.setBounds(bounds)
   }, bounds)
   await shell.run(({ stand }) => stand.choose('app', 'switch.quickNoteKeys'))
   await close(shell)
@@ -48,10 +48,10 @@ test('with Quire kept running, the window reopens at its position with its note'
 
   await shell.run(({ stand }) => stand.choose('tray', 'Open Quire'))
   await shell.until('the note', ({ stand }, was) => stand.pages[0]?.url() === was, url)
-  const place = await shell.run(({ BrowserWindow }) =>
+  const windowBounds = await shell.run(({ BrowserWindow }) =>
     BrowserWindow.getAllWindows()[0]?.getNormalBounds(),
   )
-  expect(place).toEqual(bounds)
+  expect(windowBounds).toEqual(bounds)
 
   // On macOS the menu is there without a window.
   await close(shell)

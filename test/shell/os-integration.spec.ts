@@ -90,9 +90,9 @@ test('a link opens its note in the Quire that runs, a window shows a note of its
   await shell.run(({ stand }, url) => stand.pages[0]?.goto(url), two)
 
   const bounds = { x: 70, y: 80, width: 900, height: 700 }
-  await shell.run(({ BrowserWindow }, place) => {
+  await shell.run(({ BrowserWindow }, bounds) => {
     const [first, second] = BrowserWindow.getAllWindows()
-    first?.setBounds(place)
+    first?.setBounds(bounds)
     second?.setFullScreen(true)
   }, bounds)
   await shell.quit()

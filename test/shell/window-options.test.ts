@@ -31,11 +31,11 @@ test('a window comes back where it was left', () => {
 test('an off-screen position is discarded, and the size is kept', () => {
   const screens = [{ x: 0, y: 0, width: 1920, height: 1080 }]
   const size = { width: 800, height: 600 }
-  const places = (x: number, y = 0) => boundsOn(screens, { x, y, ...size })
-  for (const x of [100, -700, 1820]) expect(places(x)).toEqual({ x, y: 0, ...size })
-  for (const x of [-701, 1821, 3000]) expect(places(x)).toEqual(size)
-  expect(places(0, -10)).toEqual({ x: 0, y: -10, ...size })
-  for (const y of [-600, -30, 1051]) expect(places(0, y)).toEqual(size)
+  const boundsAt = (x: number, y = 0) => boundsOn(screens, { x, y, ...size })
+  for (const x of [100, -700, 1820]) expect(boundsAt(x)).toEqual({ x, y: 0, ...size })
+  for (const x of [-701, 1821, 3000]) expect(boundsAt(x)).toEqual(size)
+  expect(boundsAt(0, -10)).toEqual({ x: 0, y: -10, ...size })
+  for (const y of [-600, -30, 1051]) expect(boundsAt(0, y)).toEqual(size)
 })
 
 test('an invalid stored placement is ignored', () => {

@@ -16,7 +16,7 @@ import type { Incarnation } from './agenda.ts'
 import { leaderAppendsOnly } from './checkers/append-only.ts'
 import { type CommittedLog, committedStays } from './checkers/committed.ts'
 import { configurationsAgree } from './checkers/configurations.ts'
-import { placesAreExchanged } from './checkers/exchanges.ts'
+import { votersAreExchanged } from './checkers/exchanges.ts'
 import { filesStayBehind } from './checkers/files.ts'
 import { leadersHaveAll } from './checkers/leader-completeness.ts'
 import { logsMatch } from './checkers/log-matching.ts'
@@ -108,7 +108,7 @@ export class World {
       votersLead(accuse),
     ]
     if (profile.churn === 'asked') {
-      this.#checkers.push(placesAreExchanged(accuse, () => void this.exchanged++))
+      this.#checkers.push(votersAreExchanged(accuse, () => void this.exchanged++))
     }
     this.network = new Network({
       schedule: this.schedule,
@@ -304,8 +304,8 @@ export class World {
   #misdirect(member: Member, files: readonly (readonly [string, Buffer])[]): void {
     const growing = growingSegment(files.map(([name]) => name))
     const others = files.filter(([name]) => name !== growing)
-    const [[name, { length }], [other, place]] = [this.dice.pick(others), this.dice.pick(others)]
-    const [at, to] = [this.dice.below(length), this.dice.below(place.length)]
+    const [[name, { length }], [other, position]] = [this.dice.pick(others), this.dice.pick(others)]
+    const [at, to] = [this.dice.below(length), this.dice.below(position.length)]
     misdirect(member.disk, { name, at, other, to, sectorBytes: this.profile.sectorBytes })
     this.log(`${member.id} finds a sector of ${name} at ${at} in ${other} at ${to}`)
   }

@@ -38,7 +38,7 @@ async function applyAll(length: number) {
   const commands = [create({ seq: 1, body: 'x'.repeat(length) }), ...edits]
   const entries = commands.flatMap((command) => value(encodeCommand(command)))
   const log = entries.map(
-    (data, place) => ({ type: 'EntryNormal', term: 1, index: place + 1, data }) as const,
+    (data, index) => ({ type: 'EntryNormal', term: 1, index: index + 1, data }) as const,
   )
   await machine.apply(log.slice(0, 1))
   await machine.apply(log.slice(1))

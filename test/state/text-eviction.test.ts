@@ -116,7 +116,7 @@ test('a text that nothing on the disk has any more stops the member, and is neve
     if (!name.startsWith('snap/')) continue
     bench.disk.tamper(
       name,
-      bytes.map((byte, place) => (place === bytes.length >> 1 ? ~byte : byte)),
+      bytes.map((byte, index) => (index === bytes.length >> 1 ? ~byte : byte)),
     )
   }
   await expect(bench.texts.note(noteId(1))).rejects.toThrow(DiskFailed)

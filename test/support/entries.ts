@@ -14,7 +14,7 @@ export function entryOf(term: number, index: number, text?: string): Entry {
 
 /** Entries of these terms, from `first` on. */
 export function entriesOf(first: number, ...terms: readonly number[]): readonly Entry[] {
-  return terms.map((term, place) => entryOf(term, first + place))
+  return terms.map((term, index) => entryOf(term, first + index))
 }
 
 /** `1/5 1/6 2/7`: terms and indexes, which name entries for good. */

@@ -45,11 +45,11 @@ export class HeadlessDevice {
   errors = ''
   #program = currentProgram
 
-  constructor(name: string, dataDir: string, extra: readonly string[] = [], place = here) {
+  constructor(name: string, dataDir: string, extra: readonly string[] = [], host = here) {
     this.name = name
     this.dataDir = dataDir
     this.#extra = extra
-    this.#host = place
+    this.#host = host
   }
 
   /** Chooses the build for the next starts: a release's (see releases.ts) or, by default, the current one. */
@@ -148,12 +148,12 @@ export interface Group {
 /** Devices of one group, each its own process and folder, paired over the API only. `programs` names those that run a release. */
 export async function startGroup(
   names: readonly string[],
-  place = here,
+  host = here,
   programs: Readonly<Record<string, string>> = {},
 ): Promise<Group> {
   const folder = mkdtempSync(join(tmpdir(), 'quire-test-'))
   const devices = names.map((name) =>
-    new HeadlessDevice(name, join(folder, name), [], place).use(programs[name]),
+    new HeadlessDevice(name, join(folder, name), [], host).use(programs[name]),
   )
   const device = (at: number): HeadlessDevice => {
     const found = devices[at]

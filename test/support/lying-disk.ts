@@ -391,9 +391,9 @@ export function misdirect(
 ): void {
   const sector = (byte: number): number => byte - (byte % sectorBytes)
   const content = Buffer.from(disk.files().get(name) ?? [])
-  const place = content.subarray(sector(at), sector(at) + sectorBytes)
-  const bytes = Buffer.from(place)
-  place.fill(0)
+  const target = content.subarray(sector(at), sector(at) + sectorBytes)
+  const bytes = Buffer.from(target)
+  target.fill(0)
   disk.tamper(name, content)
   const overwritten = Buffer.from(disk.files().get(other) ?? [])
   bytes.copy(overwritten, sector(to))

@@ -53,13 +53,13 @@ export function presenceSnapshot({ data, metadata }: Snapshot, packed = false): 
 export function presenceConfState(state: ConfState, packed = false): Uint8Array {
   const writer = new BinaryWriter()
   const lists = [state.voters, state.learners, state.votersOutgoing, state.learnersNext]
-  lists.forEach((ids, place) => {
+  lists.forEach((ids, index) => {
     if (packed && ids.length > 1) {
-      writer.tag(place + 1, WireType.LengthDelimited).fork()
+      writer.tag(index + 1, WireType.LengthDelimited).fork()
       for (const id of ids) writer.uint64(id)
       writer.join()
     } else {
-      for (const id of ids) writer.tag(place + 1, WireType.Varint).uint64(id)
+      for (const id of ids) writer.tag(index + 1, WireType.Varint).uint64(id)
     }
   })
   number(writer, 5, state.autoLeave ? 1 : 0)

@@ -44,7 +44,7 @@ export function newQuorumRunner(): Handler {
     const items = directive.command === 'vote' ? question.votes : question.indexes
     const { dealt } = question
     if (items.length !== dealt.length) return mismatched(allVoters(question.voters), items)
-    const itemOf = new Map(dealt.map((id, place) => [id, items[place] ?? leftOut]))
+    const itemOf = new Map(dealt.map((id, index) => [id, items[index] ?? leftOut]))
     switch (directive.command) {
       case 'committed':
         return committed(question, (id) => itemOf.get(id) || undefined)

@@ -90,8 +90,8 @@ export class Scene {
       }
       const disk = disks[from] ?? folder
       const peerPort = String(ports[from])
-      const place = hostWith(detours(turns))
-      const device = new HeadlessDevice(name, join(disk, 'data'), ['--peer-port', peerPort], place)
+      const host = hostWith(detours(turns))
+      const device = new HeadlessDevice(name, join(disk, 'data'), ['--peer-port', peerPort], host)
       boxes.push(new Box(device, disk))
     }
     const scene = new Scene({ folder, boxes, proxies, hasDisks, unmount })

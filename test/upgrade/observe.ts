@@ -39,12 +39,12 @@ export async function join(member: HeadlessDevice, joiner: HeadlessDevice) {
 export async function settled(...devices: HeadlessDevice[]) {
   await until('the devices to agree', async () => {
     const statuses = await Promise.all(devices.map((device) => get(device, '/v1/status')))
-    const places = statuses.map(({ cluster }) => `${cluster.id} ${cluster.appliedIndex}`)
+    const positions = statuses.map(({ cluster }) => `${cluster.id} ${cluster.appliedIndex}`)
     const isIdle = ({ cluster, outbox, members }) =>
       cluster.leaderId !== null &&
       outbox.pending === 0 &&
       members.filter(({ removed, role }) => !removed && role === 'voter').length === devices.length
-    return new Set(places).size === 1 && statuses.every(isIdle)
+    return new Set(positions).size === 1 && statuses.every(isIdle)
   })
 }
 

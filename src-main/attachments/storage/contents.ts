@@ -136,11 +136,11 @@ export class Contents {
         else await file.append(chunk)
       }
       this.#written.add(hash)
-      const place = async () => {
+      const commit = async () => {
         await this.#commitFile(temporary, hash)
         this.#written.delete(hash)
       }
-      const ports = { disk: this.#disk, temporary, hash, size, begun, commit: place, release }
+      const ports = { disk: this.#disk, temporary, hash, size, begun, commit, release }
       return new Arriving(ports, file)
     } catch (cause) {
       if (cause instanceof DiskFailed && cause.failure === 'full')

@@ -186,9 +186,9 @@ export class GraphSurface {
     Object.assign(drag, { x: event.clientX, y: event.clientY, hasMoved: true })
     if (drag.node < 0) return this.#pan(across, down)
     const camera = this.#camera
-    const place = [event.offsetX - camera.x, event.offsetY - camera.y]
+    const position = [event.offsetX - camera.x, event.offsetY - camera.y]
     this.#positions.set(
-      place.map((each) => each / camera.scale),
+      position.map((each) => each / camera.scale),
       2 * drag.node,
     )
     this.#setCamera(camera)

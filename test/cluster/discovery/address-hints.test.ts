@@ -100,14 +100,14 @@ test('a device that changed address while a peer slept is found, though the log 
     const seen = (await back.status()).members.find((member) => member.id === moved.id)
     return seen?.online === true && seen.addresses.some((text) => text.startsWith('127.0.0.7:'))
   })
-  const place = moved.peerAddress
+  const address = moved.peerAddress
   await house.stop(a)
   await house.stop(back)
   const again = await house.start('C', dirs[1], { listen: { host: '127.0.0.8', port: 0 } })
   await until('two of three agree without A', async () => {
     const { members, cluster } = await again.status()
     const seen = members.find((member) => member.id === moved.id)
-    return cluster.leaderId !== null && seen?.addresses.includes(place)
+    return cluster.leaderId !== null && seen?.addresses.includes(address)
   })
   value(await again.notes.putText(id, { body: 'two', baseRev: null }, wait))
 })

@@ -2,7 +2,7 @@ import { accessSync, constants } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
 const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome']
-const places = [
+const paths = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
 ]
@@ -14,7 +14,7 @@ export function findChromium(): string {
   const onPath = (process.env.PATH ?? '')
     .split(delimiter)
     .flatMap((dir) => names.map((name) => join(dir, name)))
-  const found = [...onPath, ...places].find(isExecutable)
+  const found = [...onPath, ...paths].find(isExecutable)
   if (found === undefined) {
     throw new Error(
       'No Chromium or Chrome was found. Install one, or name it: QUIRE_CHROMIUM=/path/to/chromium',

@@ -36,15 +36,15 @@ test('two histories with the same text and last command have different chains', 
 })
 
 test('a chain link covers the index and term of its command', () => {
-  const places = [
+  const positions = [
     { index: 1, term: 1 },
     { index: 2, term: 1 },
     { index: 1, term: 2 },
   ]
-  const chains = places.map((position) => {
+  const chains = positions.map((position) => {
     const state = newState()
     applyNote(state, create(), position)
     return state.notes.get(noteId)?.chain
   })
-  expect(new Set(chains).size).toBe(places.length)
+  expect(new Set(chains).size).toBe(positions.length)
 })

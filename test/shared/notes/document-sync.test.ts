@@ -25,9 +25,9 @@ test('[D4] a remote change maps the pending edits, and windows get it in screen 
 })
 
 test('the outbox is given a change instead of the text, unless it has very many sections', () => {
-  const isGiven = (places: number) => {
-    const desk = Desk.open(started('x'.repeat(places * 10)), one)
-    const changes = Array.from({ length: places }, () => [9, [1]] as const).flat()
+  const isGiven = (positions: number) => {
+    const desk = Desk.open(started('x'.repeat(positions * 10)), one)
+    const changes = Array.from({ length: positions }, () => [9, [1]] as const).flat()
     desk.apply([change({ client: two, seq: 1, base: 1, changes })])
     return desk.document.baseChange !== null
   }

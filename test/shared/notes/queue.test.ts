@@ -32,8 +32,8 @@ function waiting(length: number): PendingNote {
 }
 
 /** Puts something in behind each of so many units, and keeps one more. */
-function scattered(places: number): Changes {
-  const sections = Array.from({ length: places }, (): Section[] => [1, [0, 'a']])
+function scattered(positions: number): Changes {
+  const sections = Array.from({ length: positions }, (): Section[] => [1, [0, 'a']])
   return [...sections.flat(), 1]
 }
 
@@ -106,8 +106,8 @@ test('a long paste that is undone before it is sent leaves no command', () => {
 
 test('an edit with too many sections is split, and the last part carries its conflict record', () => {
   const merged: MergedFrom = { base: 0, changes: null, over: [1, 1] }
-  const places = splitSectionsMax / 2
-  const { commands } = addChanges(waiting(places + 1), header, scattered(places), merged)
+  const positions = splitSectionsMax / 2
+  const { commands } = addChanges(waiting(positions + 1), header, scattered(positions), merged)
   const conflictRecords = commands.map((each) =>
     each.kind === 'note.change' ? each.receipt : null,
   )

@@ -4,7 +4,7 @@ import type { Accuse, Checker } from './witness.ts'
  * Where the app decides who votes, several change at once only because one takes the place of another (thesis §4.3): at no
  * moment do fewer vote than before or after. `exchanged` is told once of each.
  */
-export function placesAreExchanged(accuse: Accuse, exchanged: () => void): Checker {
+export function votersAreExchanged(accuse: Accuse, exchanged: () => void): Checker {
   const known = new Set<number>()
   return {
     configured({ id }, { index, confState: { voters, votersOutgoing: before } }) {

@@ -156,10 +156,12 @@ export class World {
   #type(device: Device): void {
     const window = this.#someWindow(device)
     if (window === null) return
-    const places = [...boundaries(window.text)]
-    const from = this.#dice.pick(places)
+    const positions = [...boundaries(window.text)]
+    const from = this.#dice.pick(positions)
     const isDeleting = this.#dice.chance(25)
-    const to = isDeleting ? this.#dice.pick(places.filter((p) => p >= from && p <= from + 6)) : from
+    const to = isDeleting
+      ? this.#dice.pick(positions.filter((p) => p >= from && p <= from + 6))
+      : from
     for (const token of this.#tokens.in(window.text.slice(from, to))) token.isDeleted = true
     const token = this.#tokens.next(device.id)
     const filler = this.#dice.pick(fillers)
@@ -170,9 +172,9 @@ export class World {
   /** What people do to one word: a tick, another number, a typo put right. Two who do it often do the same. */
   #correct(device: Device): void {
     const window = this.#someWindow(device)
-    const places = [...(window?.text.matchAll(correctable) ?? [])]
-    if (window === null || places.length === 0) return
-    const { index, 0: word } = this.#dice.pick(places)
+    const positions = [...(window?.text.matchAll(correctable) ?? [])]
+    if (window === null || positions.length === 0) return
+    const { index, 0: word } = this.#dice.pick(positions)
     const others = corrections.find((all) => all.includes(word)) ?? []
     window.type(index, index + word.length, this.#dice.pick(others))
   }
@@ -194,9 +196,11 @@ export class World {
     if (conflictRecords.length === 0) return
     const conflictRecord = this.#dice.pick(conflictRecords).index
     const { text } = device.document(noteId)
-    const places = [...boundaries(text)]
-    const from = this.#dice.pick(places)
-    const to = this.#dice.pick(places.filter((place) => place >= from && place <= from + 4))
+    const positions = [...boundaries(text)]
+    const from = this.#dice.pick(positions)
+    const to = this.#dice.pick(
+      positions.filter((position) => position >= from && position <= from + 4),
+    )
     const isChosen = this.#dice.chance(50)
     const changes = isChosen ? replacing(text.length, from, to, '') : null
     const as = isChosen ? this.#dice.pick(['mine', 'theirs'] as const) : 'both'

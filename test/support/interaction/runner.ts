@@ -54,9 +54,10 @@ const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
 /** What tells a file of this kind from others. */
 export const interactionCommands: ReadonlySet<string> = new Set(commands.keys())
 
-function keyAt(directive: Directive, place: number): string {
-  const key = directive.args[place]?.key
-  if (key === undefined) throw new Error(`${directive.command}: argument ${place + 1} is missing`)
+function keyAt(directive: Directive, position: number): string {
+  const key = directive.args[position]?.key
+  if (key === undefined)
+    throw new Error(`${directive.command}: argument ${position + 1} is missing`)
   return key
 }
 

@@ -50,8 +50,8 @@ test('lines become long and short again as they are edited', () => {
 
 test('no pair of surrogates is cut', () => {
   const doc = `a${'😀'.repeat(uncollapsedLengthMax)}`
-  for (const place of hidden(opened(doc)).flat()) {
-    const unit = doc.charCodeAt(place)
+  for (const position of hidden(opened(doc)).flat()) {
+    const unit = doc.charCodeAt(position)
     expect(unit >= 0xdc00 && unit <= 0xdfff).toBe(false)
   }
 })

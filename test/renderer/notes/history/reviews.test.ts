@@ -2,24 +2,24 @@ import { expect, test } from 'vitest'
 import { reviewSentence } from '../../../../src-renderer/notes/history/reviews.ts'
 import type { Review, ReviewConflict } from '../../../../src-shared/ipc/history.ts'
 
-const place: ReviewConflict = { mine: 'a', theirs: 'b', now: 'ab', before: '', after: '' }
+const conflict: ReviewConflict = { mine: 'a', theirs: 'b', now: 'ab', before: '', after: '' }
 
-function review(places: readonly ReviewConflict[] | null, others = ['2']): Review {
+function review(conflicts: readonly ReviewConflict[] | null, others = ['2']): Review {
   const common = { id: '3', rev: 3, deviceId: '1', at: '2026-01-01T10:00:00.000Z' }
-  return { kind: 'text', ...common, base: 1, over: [2, 2], others, places }
+  return { kind: 'text', ...common, base: 1, over: [2, 2], others, places: conflicts }
 }
 
 test('conflicts are counted across merges, and a merge that cannot be shown counts as one', () => {
-  expect(reviewSentence([review([place])])).toBe(
+  expect(reviewSentence([review([conflict])])).toBe(
     '1 conflict between two devices. Both edits were kept.',
   )
-  expect(reviewSentence([review([place, place]), review(null)])).toBe(
+  expect(reviewSentence([review([conflict, conflict]), review(null)])).toBe(
     '3 conflicts between two devices. Both edits were kept.',
   )
 })
 
 test('more than two devices are counted', () => {
-  expect(reviewSentence([review([place]), review([place], ['3'])])).toBe(
+  expect(reviewSentence([review([conflict]), review([conflict], ['3'])])).toBe(
     '2 conflicts between 3 devices. All edits were kept.',
   )
 })
