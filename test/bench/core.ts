@@ -126,14 +126,14 @@ function batchOf(count: number): readonly Entry[] {
 
 /** Compacts now and then, as a driver with snapshots does. */
 function run(trio: Trio, batch: readonly Entry[], entries: number): number {
-  const keeps = 10_000
+  const retainedEntries = 10_000
   const start = performance.now()
   const from = trio.committed
   let compacted = trio.committed
   while (trio.committed - from < entries) {
     trio.propose(batch)
-    if (trio.committed - compacted > keeps * 2) {
-      compacted = trio.committed - keeps
+    if (trio.committed - compacted > retainedEntries * 2) {
+      compacted = trio.committed - retainedEntries
       trio.compactTo(compacted)
     }
   }

@@ -36,7 +36,9 @@ function withNameAlone(disk: LyingDisk): LyingDisk {
 
 function everyCrash(disk: LyingDisk): LyingDisk[] {
   const length = 2 ** Math.min(disk.pending, 8)
-  return Array.from({ length }, (_, kept) => disk.crash((at) => ((kept >> at) & 1) === 1))
+  return Array.from({ length }, (_, survivorMask) =>
+    disk.crash((at) => ((survivorMask >> at) & 1) === 1),
+  )
 }
 
 function filled(disk: LyingDisk): LyingDisk {

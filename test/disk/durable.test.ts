@@ -98,8 +98,8 @@ test('seed 801771821: no crash puts the temporary file of an earlier attempt in 
   disk.tamper('file', Buffer.from('old'))
   disk.tamper('file.tmp', Buffer.from('half'))
   await writeAtomically(disk, 'file', Buffer.from('new'))
-  const found = Array.from({ length: 2 ** disk.pending }, (_, kept) => {
-    const after = disk.crash((nth) => (kept >> nth) % 2 === 1)
+  const found = Array.from({ length: 2 ** disk.pending }, (_, survivorMask) => {
+    const after = disk.crash((nth) => (survivorMask >> nth) % 2 === 1)
     return String(after.files().get('file'))
   })
   expect(new Set(found)).toEqual(new Set(['old', 'new']))

@@ -54,7 +54,7 @@ test('an identity is not written over', async () => {
 })
 
 test('the start counter never repeats after a power cut', async () => {
-  for (const keeps of [() => true, () => false, coin(5), coin(6), coin(7)]) {
+  for (const survives of [() => true, () => false, coin(5), coin(6), coin(7)]) {
     for (let diesAt = 1; diesAt < 12; diesAt++) {
       const disk = new WatchedDisk()
       await createIdentity(disk, fileVault, fields)
@@ -63,7 +63,7 @@ test('the start counter never repeats after a power cut', async () => {
       dying.diesAt = diesAt
       const used = await openIdentity(dying, fileVault).catch(() => null)
       const highest = used?.ok ? (used.value?.bootCounter ?? 0) : 2
-      const next = await opened(dying.afterPowerCut(keeps))
+      const next = await opened(dying.afterPowerCut(survives))
       expect(next?.nodeId).toBe(fields.nodeId)
       expect(next?.bootCounter).toBeGreaterThan(highest)
     }

@@ -14,9 +14,11 @@ test('the number of files in a snapshot chain is limited, whatever their sizes',
   for (let n = 1; n <= chainFilesMax + 2; n++) {
     const content = { metadata: metadata(n), records: records(`${n}`), chain }
     const file = await writeSnapshot(disk, snapshotName({ index: n, term: 1 }), content)
-    const kept = chain.slice(chain.findIndex(({ pointer }) => pointer.index === file.parent?.index))
+    const retained = chain.slice(
+      chain.findIndex(({ pointer }) => pointer.index === file.parent?.index),
+    )
     // Each is taken for a large one, which nothing small is folded into.
-    chain = [{ ...file, size: 2 ** 40 }, ...(file.parent === null ? [] : kept)]
+    chain = [{ ...file, size: 2 ** 40 }, ...(file.parent === null ? [] : retained)]
     expect(chain.length).toBe(Math.min(n, chainFilesMax))
   }
   const sizes = new Map((await disk.list('snap')).map(({ name, size }) => [`snap/${name}`, size]))

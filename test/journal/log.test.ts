@@ -387,11 +387,11 @@ test('[scenario 31] a directory whose making was interrupted is made again', asy
   const calls = new LyingDisk()
   await opened(calls)
   for (let k = 1; k <= calls.calls; k++) {
-    for (const kept of [() => false, () => true, (n: number) => n % 2 === 0]) {
+    for (const survives of [() => false, () => true, (n: number) => n % 2 === 0]) {
       const disk = new LyingDisk()
       disk.fault = ({ number }) => (number === k ? { kind: 'cut' } : null)
       await open(disk)
-      const { journal, recovered } = await opened(disk.crash(kept))
+      const { journal, recovered } = await opened(disk.crash(survives))
       expect(recovered.entries).toEqual([])
       await journal.save(hardState(1, 0), entries(1, 2))
       await journal.close()

@@ -282,8 +282,8 @@ test('the mark is written as it was before a start that failed half way, and as 
     const cut = crashed.copy()
     cut.fault = ({ number }) => (number === k ? { kind: 'cut' } : null)
     await open(cut)
-    for (const kept of [() => false, () => true, (n: number) => n % 2 === 0]) {
-      const { recovered } = await opened(cut.crash(kept))
+    for (const survives of [() => false, () => true, (n: number) => n % 2 === 0]) {
+      const { recovered } = await opened(cut.crash(survives))
       expect(recovered.entries).toEqual(entries(1, 3))
     }
   }

@@ -6,7 +6,7 @@ import { entries, hardState, metadata, openError, opened, state } from './suppor
 /** One batch fills a segment here. */
 const single = { segmentBytesMax: 1 }
 
-async function firstKept(disk: LyingDisk): Promise<number> {
+async function firstRetained(disk: LyingDisk): Promise<number> {
   return Number((await disk.list('wal'))[0]?.name.split('-')[1])
 }
 
@@ -47,11 +47,11 @@ test.each([false, true])(
       journal = (await opened(disk, single)).journal
     }
     await journal.saveSnapshot(metadata(4), state({ a: '4' }), 12)
-    expect(await firstKept(disk)).toBe(1)
+    expect(await firstRetained(disk)).toBe(1)
     await journal.saveSnapshot(metadata(10), state({ a: '10' }), 12)
-    expect(await firstKept(disk)).toBe(5) // behind the older of the two
+    expect(await firstRetained(disk)).toBe(5) // behind the older of the two
     await journal.saveSnapshot(metadata(12), state({ a: '12' }), 7)
-    expect(await firstKept(disk)).toBe(8) // as much as was allowed
+    expect(await firstRetained(disk)).toBe(8) // as much as was allowed
   },
 )
 
@@ -75,7 +75,7 @@ test('a new leader’s entries survive the removal of the segments they overwrot
   await journal.save(hardState(2, 8), entries(6, 8, 2))
   await journal.saveSnapshot(metadata(5, 2), state({ a: '5' }), 8)
   await journal.saveSnapshot(metadata(7, 2), state({ a: '7' }), 8)
-  expect(await firstKept(disk)).toBe(6) // the old entry 6, and behind it the new ones from 4 on
+  expect(await firstRetained(disk)).toBe(6) // the old entry 6, and behind it the new ones from 4 on
   const { recovered } = await opened(disk.crash(() => false))
   expect(recovered.snapshot).toEqual(metadata(7, 2))
   expect(recovered.entries).toEqual(entries(8, 8, 2))

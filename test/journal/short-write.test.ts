@@ -38,7 +38,7 @@ function* images(disk: LyingDisk): Generator<LyingDisk> {
     for (let kept = 0; kept < 2 ** pending; kept++) yield disk.crash((n) => ((kept >> n) & 1) === 1)
     return
   }
-  for (const kept of [true, false]) yield disk.crash(() => kept)
+  for (const survives of [true, false]) yield disk.crash(() => survives)
   for (let one = 0; one < pending; one++) {
     yield disk.crash((n) => n === one)
     yield disk.crash((n) => n !== one)

@@ -180,19 +180,19 @@ test('a key above its limit is a bug', async () => {
 test('the log behind the snapshot before the newest is released, and no more than was allowed', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk, small)
-  const firstKept = async (): Promise<number> =>
+  const firstRetained = async (): Promise<number> =>
     Number((await disk.list('wal'))[0]?.name.split('-')[1])
   for (let n = 1; n <= 200; n++) await journal.save(hardState(1, n), entries(n, n))
   await journal.saveSnapshot(metadata(100), state({ a: '1' }), 100)
-  expect(await firstKept()).toBe(1) // alone, it may rot
+  expect(await firstRetained()).toBe(1) // alone, it may rot
   await journal.saveSnapshot(metadata(200), state({ a: '2' }), 60)
-  const kept = await firstKept()
-  expect(kept).toBeGreaterThan(30)
-  expect(kept).toBeLessThanOrEqual(61)
+  const retained = await firstRetained()
+  expect(retained).toBeGreaterThan(30)
+  expect(retained).toBeLessThanOrEqual(61)
   for (let n = 201; n <= 220; n++) await journal.save(hardState(1, n), entries(n, n))
   await journal.saveSnapshot(metadata(220), state({ a: '3' }), 220)
-  expect(await firstKept()).toBeGreaterThan(150)
-  expect(await firstKept()).toBeLessThanOrEqual(201)
+  expect(await firstRetained()).toBeGreaterThan(150)
+  expect(await firstRetained()).toBeLessThanOrEqual(201)
   const second = await opened(
     disk.crash(() => false),
     small,
@@ -322,8 +322,8 @@ test('[scenario 27] a snapshot’s index and data are written atomically in one 
     const { journal } = await opened(copy)
     copy.fault = ({ number }) => (number === k ? { kind: 'cut' } : null)
     await journal.saveSnapshot(metadata(4), state({ applied: '4' }), 0).catch(() => undefined)
-    for (const kept of [() => false, () => true, (n: number) => n % 2 === 0]) {
-      const after = await opened(copy.crash(kept))
+    for (const survives of [() => false, () => true, (n: number) => n % 2 === 0]) {
+      const after = await opened(copy.crash(survives))
       const content = await contentIn(after.journal)
       expect(content).toEqual({ applied: String(after.recovered.snapshot?.index) })
     }
@@ -342,8 +342,8 @@ test('[scenario 28] the log never names a snapshot that is not there: cut after 
     const from = copy.calls
     copy.fault = ({ number }) => (number === from + k ? { kind: 'cut' } : null)
     await second.journal.saveSnapshot(metadata(40), state({ a: '40' }), 40).catch(() => undefined)
-    for (const kept of [() => false, () => true, (n: number) => n % 2 === 1]) {
-      const { recovered } = await opened(copy.crash(kept), small)
+    for (const survives of [() => false, () => true, (n: number) => n % 2 === 1]) {
+      const { recovered } = await opened(copy.crash(survives), small)
       expect([20, 40]).toContain(recovered.snapshot?.index)
       expect(recovered.entries.at(-1)?.index ?? recovered.snapshot?.index).toBe(40)
       expect(recovered.hardState).toEqual(hardState(1, 40))

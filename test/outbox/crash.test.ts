@@ -105,18 +105,18 @@ for (const seed of [1, 2, 3]) {
       for (const kept of [0, 1, 2, 3]) {
         const expected: Expected = new Map()
         const roll = dice(seed * 1000 + diesAt * 10 + kept)
-        const keeps = () => (kept === 0 ? false : kept === 1 ? true : roll(2) === 0)
+        const survives = () => (kept === 0 ? false : kept === 1 ? true : roll(2) === 0)
         const disk = new WatchedDisk()
         disk.diesAt = diesAt
         await work(disk, seed, expected).catch(unlessDead)
-        const after = disk.afterPowerCut(keeps)
+        const after = disk.afterPowerCut(survives)
         await check(after, expected, `verb ${diesAt}, kept ${kept}`)
         // And the same again, from what was found: a second crash meets the leavings of the first.
         after.calls = []
         after.diesAt = 1 + roll(verbs)
         await work(after, seed + 7, expected).catch(unlessDead)
         await check(
-          after.afterPowerCut(keeps),
+          after.afterPowerCut(survives),
           expected,
           `verb ${diesAt}, then ${after.diesAt}, kept ${kept}`,
         )

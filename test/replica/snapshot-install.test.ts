@@ -177,10 +177,10 @@ test('seed 700696: our own snapshot records the configuration of its index, thou
   const later = { ...emptyConfState, voters: [1n, 3n] }
   const metadata = { index: before + 50, term, confState: later }
   const snapshot = { data: null, metadata }
-  const kept: SnapshotMetadata[] = []
+  const retained: SnapshotMetadata[] = []
   const save = member.journal.saveSnapshot.bind(member.journal)
   member.journal.saveSnapshot = async (own, ...rest) => {
-    kept.push(own)
+    retained.push(own)
     return save(own, ...rest)
   }
   const message = newMessage('MsgSnap', { from: 1n, to: 3n, term, snapshot })
@@ -188,11 +188,11 @@ test('seed 700696: our own snapshot records the configuration of its index, thou
   await world.settle()
   member.machine.release()
   await world.settle()
-  expect(kept.map(({ confState }) => [confState.voters, confState.learners])).toContainEqual([
+  expect(retained.map(({ confState }) => [confState.voters, confState.learners])).toContainEqual([
     [1n, 2n, 3n],
     [9n],
   ])
-  expect(kept.map(({ confState }) => confState.voters)).not.toContainEqual([1n, 3n])
+  expect(retained.map(({ confState }) => confState.voters)).not.toContainEqual([1n, 3n])
   expect([member.halted, member.replica.applied]).toEqual([null, before + 50])
   expect(member.replica.confState).toEqual(later)
 })
@@ -264,16 +264,16 @@ test('entries that arrive in one turn with a snapshot are in the log behind it',
   const leader = await world.elect(1)
   world.isolate(3)
   await proposeMany(world, leader, 30)
-  const kept = leader.journal.snapshot
-  if (kept === null) throw new Error('the leader has taken a snapshot')
-  const { metadata } = kept
+  const retained = leader.journal.snapshot
+  if (retained === null) throw new Error('the leader has taken a snapshot')
+  const { metadata } = retained
   const { index, term } = metadata
   const between = { from: 1n, to: 3n, term }
   const entries = [{ type: 'EntryNormal', term, index: index + 1, data: null }] as const
   const { replica } = world.member(3)
   replica.receiveSnapshot(
     newMessage('MsgSnap', { ...between, snapshot: { data: null, metadata } }),
-    stagedOf(kept),
+    stagedOf(retained),
   )
   replica.receive(newMessage('MsgApp', { ...between, index, logTerm: term, entries }))
   await world.settle()

@@ -67,15 +67,15 @@ class Bench {
 
 /** As the journal keeps them: later records replace earlier ones, null takes away. */
 function laid(...parts: Iterable<StateRecord>[]): AsyncIterable<StateRecord> {
-  const kept = new Map<string, Uint8Array>()
+  const stored = new Map<string, Uint8Array>()
   for (const part of parts) {
     for (const { key, bytes } of part) {
-      if (bytes === null) kept.delete(key)
-      else kept.set(key, bytes)
+      if (bytes === null) stored.delete(key)
+      else stored.set(key, bytes)
     }
   }
   return (async function* () {
-    for (const [key, bytes] of kept) yield { key, bytes }
+    for (const [key, bytes] of stored) yield { key, bytes }
   })()
 }
 

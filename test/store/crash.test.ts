@@ -69,18 +69,18 @@ for (const seed of [1, 2]) {
     const verbs = whole.calls.length
     expect(verbs).toBeGreaterThan(50)
     for (let diesAt = 2; diesAt <= verbs; diesAt++) {
-      const keeps = luck(seededRandom(seed * 10_000 + diesAt))
+      const survives = luck(seededRandom(seed * 10_000 + diesAt))
       const history: History = []
       const disk = new WatchedDisk()
       disk.diesAt = diesAt
       const durable = await work(disk, seed, history)
-      const after = disk.afterPowerCut(keeps)
+      const after = disk.afterPowerCut(survives)
       await check(after, history, durable)
       // And on from there, over the leavings.
       after.calls = []
       after.diesAt = 3 + (diesAt % 90)
       const later = await work(after, seed + 100, history)
-      await check(after.afterPowerCut(keeps), history, Math.max(later, 0))
+      await check(after.afterPowerCut(survives), history, Math.max(later, 0))
     }
   })
 }

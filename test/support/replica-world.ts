@@ -84,10 +84,10 @@ export class MemoryJournal implements Journal {
   }
 
   async installSnapshot(staged: StagedSnapshot): Promise<SnapshotReader> {
-    const kept = (staged as Staged).kept
-    this.snapshot = kept
-    this.entries = this.entries.filter((entry) => entry.index > kept.metadata.index)
-    return readerOf(kept)
+    const stored = (staged as Staged).stored
+    this.snapshot = stored
+    this.entries = this.entries.filter((entry) => entry.index > stored.metadata.index)
+    return readerOf(stored)
   }
 
   async close(): Promise<void> {}
@@ -102,25 +102,25 @@ export class MemoryJournal implements Journal {
 }
 
 interface Staged extends StagedSnapshot {
-  readonly kept: StoredSnapshot
+  readonly stored: StoredSnapshot
 }
 
 /** A snapshot that has arrived whole and is nobody's yet. */
 export function stagedOf(
-  kept: StoredSnapshot,
+  stored: StoredSnapshot,
   discarded: (index: number) => void = () => undefined,
 ): StagedSnapshot {
-  const { metadata } = kept
-  const staged: Staged = { kept, metadata, discard: async () => discarded(metadata.index) }
+  const { metadata } = stored
+  const staged: Staged = { stored, metadata, discard: async () => discarded(metadata.index) }
   return staged
 }
 
 function readerOf({
   metadata,
   records,
-}: StoredSnapshot): SnapshotReader & { kept: StoredSnapshot } {
+}: StoredSnapshot): SnapshotReader & { stored: StoredSnapshot } {
   return {
-    kept: { metadata, records },
+    stored: { metadata, records },
     metadata,
     size: 0,
     chunk: async () => new Uint8Array(0),
@@ -341,8 +341,8 @@ export class ReplicaWorld {
 
   #carry(message: Message, reader: SnapshotReader, settled: (arrived: boolean) => void): void {
     if (this.#cut.has(message.from) || this.#cut.has(message.to)) return settled(false)
-    const { kept } = reader as SnapshotReader & { kept: StoredSnapshot }
-    this.members.get(message.to)?.replica.receiveSnapshot(message, stagedOf(kept))
+    const { stored } = reader as SnapshotReader & { stored: StoredSnapshot }
+    this.members.get(message.to)?.replica.receiveSnapshot(message, stagedOf(stored))
     settled(true)
   }
 }

@@ -71,9 +71,9 @@ export class WatchedDisk implements Disk {
     return this.#inner.syncDir(dir)
   }
 
-  /** What is found after the power is back; `keeps` says of each unsynced piece whether it arrived. */
-  afterPowerCut(keeps: () => boolean): WatchedDisk {
-    return new WatchedDisk(this.#inner.crash(keeps))
+  /** What is found after the power is back; `survives` says of each unsynced piece whether it arrived. */
+  afterPowerCut(survives: () => boolean): WatchedDisk {
+    return new WatchedDisk(this.#inner.crash(survives))
   }
 
   /** What is found after the process alone was killed: all that was written. */

@@ -181,24 +181,38 @@ function codecOf<T>(
 }
 
 /** Types that have no name are kept here: both reference decoders keep them too. */
-function keeping<T>(read: (reader: Reader) => T): (bytes: Uint8Array) => Outcome<T, WireError> {
+function keepingUnknownTypes<T>(
+  read: (reader: Reader) => T,
+): (bytes: Uint8Array) => Outcome<T, WireError> {
   return (bytes) => decode(bytes, read, { unknownTypes: 'keep' })
 }
 
 const codecs: ReadonlyMap<string, Codec> = new Map([
-  ['Entry', codecOf(keeping(readEntry), encodeEntry, json.entry)],
+  ['Entry', codecOf(keepingUnknownTypes(readEntry), encodeEntry, json.entry)],
   ['HardState', codecOf(decodeHardState, encodeHardState, json.hardState)],
   ['ConfState', codecOf(decodeConfState, encodeConfState, json.confState)],
   ['SnapshotMetadata', codecOf(decodeSnapshotMetadata, encodeSnapshotMetadata, json.metadata)],
   ['Snapshot', codecOf(decodeSnapshot, encodeSnapshot, json.snapshot)],
-  ['ConfChange', codecOf(keeping(readConfChange), encodeConfChange, json.confChange)],
+  ['ConfChange', codecOf(keepingUnknownTypes(readConfChange), encodeConfChange, json.confChange)],
   [
     'ConfChangeSingle',
-    codecOf(keeping(readConfChangeSingle), encodeConfChangeSingle, json.confChangeSingle),
+    codecOf(
+      keepingUnknownTypes(readConfChangeSingle),
+      encodeConfChangeSingle,
+      json.confChangeSingle,
+    ),
   ],
-  ['ConfChangeV2', codecOf(keeping(readConfChangeV2), encodeConfChangeV2, json.confChangeV2)],
+  [
+    'ConfChangeV2',
+    codecOf(keepingUnknownTypes(readConfChangeV2), encodeConfChangeV2, json.confChangeV2),
+  ],
   [
     'Message',
-    codecOf(keeping(readMessage), encodeMessage, json.message, json.withoutEmptySnapshot),
+    codecOf(
+      keepingUnknownTypes(readMessage),
+      encodeMessage,
+      json.message,
+      json.withoutEmptySnapshot,
+    ),
   ],
 ])

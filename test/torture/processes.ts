@@ -63,7 +63,7 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
     }
   } finally {
     const isBad = failures.count > 0
-    if (isBad) print(`what was written and told is kept in ${keep(scene, chronicle)}`)
+    if (isBad) print(`what was written and told is kept in ${saveEvidence(scene, chronicle)}`)
     await scene.close()
   }
 }
@@ -141,9 +141,9 @@ function unequal(devices: readonly (readonly Note[])[]): string[] {
 }
 
 /** Before the small disks go away with everything on them. */
-function keep(scene: Scene, chronicle: Chronicle): string {
-  const kept = `${scene.folder}-kept`
-  cpSync(scene.folder, kept, { recursive: true, filter: (path) => !path.endsWith('filler') })
-  writeFileSync(join(kept, 'history.jsonl'), chronicle.dump())
-  return kept
+function saveEvidence(scene: Scene, chronicle: Chronicle): string {
+  const savedDir = `${scene.folder}-kept`
+  cpSync(scene.folder, savedDir, { recursive: true, filter: (path) => !path.endsWith('filler') })
+  writeFileSync(join(savedDir, 'history.jsonl'), chronicle.dump())
+  return savedDir
 }

@@ -38,7 +38,7 @@ function writeUpTo(author: Author, rev: number, ...listening: readonly History[]
 }
 
 /** What of the past is there, as it must be: nothing before the kept version, and all since. */
-async function expectKept(history: History, author: Author, from: number): Promise<void> {
+async function expectRetained(history: History, author: Author, from: number): Promise<void> {
   const noteHistory = await history.read(author.note)
   expect(noteHistory.isComplete).toBe(true)
   expect(versionsOf(noteHistory).map(({ rev }) => rev)).toEqual(
@@ -60,13 +60,13 @@ test('[H5] older versions are deleted from the disk, and retained ones are uncha
   const bytes = await bytesOf(disk, complete)
   for (const rev of [1, 50, 88, 89]) expect(bytes).not.toContain(`<${rev}>`)
   for (const rev of [90, 99, 100]) expect(bytes).toContain(`<${rev}>`)
-  await expectKept(history, author, 90)
+  await expectRetained(history, author, 90)
   writeUpTo(author, 105, history)
   await history.close(1_000)
   const again = openHistory(disk, [author.note])
-  await expectKept(again.history, author, 90)
+  await expectRetained(again.history, author, 90)
   writeUpTo(author, 110, again.history)
-  await expectKept(again.history, author, 90)
+  await expectRetained(again.history, author, 90)
   expect(await disk.list('history')).toHaveLength(2) // with the mark
 })
 
@@ -75,18 +75,18 @@ test('pruning works at the first version, at the newest, and a second time', asy
   const { history } = openHistory(disk)
   const author = writeUpTo(begun(history), 5, history)
   author.forget(1, history)
-  await expectKept(history, author, 1)
+  await expectRetained(history, author, 1)
   author.forget(2, history)
-  await expectKept(history, author, 2)
+  await expectRetained(history, author, 2)
   author.forget(5, history)
-  await expectKept(history, author, 5)
+  await expectRetained(history, author, 5)
   expect((await framesOf(disk)).map(({ kind }) => kind).slice(0, 3)).toEqual([
     'start',
     'step',
     'text',
   ])
   author.forget(3, history)
-  await expectKept(history, author, 5)
+  await expectRetained(history, author, 5)
 })
 
 test('a power cut at any moment leaves the old file or the new one, and the next start goes on with it', async () => {
@@ -147,7 +147,7 @@ test('pruning during a write waits for the changes that came with it', async () 
   }
   await history.flush()
   expect(isFirst).toBe(false)
-  await expectKept(history, author, 7)
+  await expectRetained(history, author, 7)
   expect(await bytesOf(disk, complete)).not.toContain('<6>')
 })
 
@@ -159,7 +159,7 @@ test('[H5] pruning is retried on a full disk, and pruned versions are not listed
   author.forget(6, history)
   disk.fault = ({ verb }) => (verb === 'write' ? { kind: 'fail', failure: 'full' } : null)
   expect(await history.readChunk(noteId, 0, fetchedBytesMax)).toBeNull()
-  await expectKept(history, author, 6)
+  await expectRetained(history, author, 6)
   disk.fault = () => null
   await fileOf(history)
   expect(await bytesOf(disk, complete)).not.toContain('<5>')
@@ -193,14 +193,14 @@ test.each(['whole', 'earlier', 'cut'] as const)(
     const { history } = openHistory(disk, [author.note])
     expect(await history.lacking(10)).toEqual([noteId])
     expect(await history.adopt(noteId, await file())).toBe(true)
-    await expectKept(history, author, 90)
+    await expectRetained(history, author, 90)
     expect(await bytesOf(disk, complete)).not.toContain('<89>')
     expect(await history.lacking(10)).toEqual([])
     writeUpTo(author, 105, history)
-    await expectKept(history, author, 90)
+    await expectRetained(history, author, 90)
     const third = openHistory(new LyingDisk(), [author.note])
     expect(await third.history.adopt(noteId, await fileOf(history))).toBe(true)
-    await expectKept(third.history, author, 90)
+    await expectRetained(third.history, author, 90)
   },
 )
 
@@ -211,7 +211,7 @@ test('versions after a gap are kept, and only earlier ones are fetched', async (
   writeUpTo(author, 103 + recentChangesMax + 5, history)
   expect((await history.read(author.note)).isComplete).toBe(false)
   expect(await history.adopt(noteId, before)).toBe(true)
-  await expectKept(history, author, 90)
+  await expectRetained(history, author, 90)
 })
 
 test('a received history with another first link, text, author or change, or too few versions, is rejected', async () => {
@@ -280,7 +280,7 @@ test('a fully pruned file is deleted, and missing versions are fetched', async (
   expect(await disk.list('history')).toEqual([])
   expect(await history.lacking(10)).toEqual([noteId])
   expect(await history.adopt(noteId, await holder.file())).toBe(true)
-  await expectKept(history, holder.author, 90)
+  await expectRetained(history, holder.author, 90)
   expect(author.note.rev).toBe(5)
 })
 

@@ -78,7 +78,7 @@ test('closing the proposer on a full disk acknowledges no pending push', async (
   const version = desk.documents.openFor(id, 'w')?.version ?? 0
   const steps = [{ author: 'w', changes: [[0, 'x']] as never }]
   value(desk.documents.push({ id, version, steps }, 'w'))
-  const kept = desk.documents.whenDurable(id).then(
+  const durability = desk.documents.whenDurable(id).then(
     () => 'yes',
     ({ name }: Error) => name,
   )
@@ -86,7 +86,7 @@ test('closing the proposer on a full disk acknowledges no pending push', async (
   desk.proposer.tick()
   await turns()
   desk.proposer.stop()
-  expect(await kept).toBe('Stopped')
+  expect(await durability).toBe('Stopped')
 })
 
 test('each step of a burst is durable before the burst ends, and is proposed with it', async () => {

@@ -6,7 +6,7 @@ interface Tag {
   readonly name: string
   isAdded: boolean
   /** What its device's outbox held last of it; undefined: nothing yet. */
-  kept: boolean | undefined
+  stored: boolean | undefined
   isForgiven: boolean
 }
 
@@ -16,7 +16,7 @@ export class Tags {
 
   add(noteId: string, device: string): string {
     const name = `tag ${this.#tags.length}`
-    this.#tags.push({ noteId, device, name, isAdded: true, kept: undefined, isForgiven: false })
+    this.#tags.push({ noteId, device, name, isAdded: true, stored: undefined, isForgiven: false })
     return name
   }
 
@@ -35,17 +35,17 @@ export class Tags {
     return own.name
   }
 
-  keep(command: NoteCommand): void {
+  recordSaved(command: NoteCommand): void {
     if (command.kind !== 'note.tags') return
     for (const tag of this.#tags) {
-      if (command.add.includes(tag.name)) tag.kept = true
-      if (command.remove.includes(tag.name)) tag.kept = false
+      if (command.add.includes(tag.name)) tag.stored = true
+      if (command.remove.includes(tag.name)) tag.stored = false
     }
   }
 
   crash(device: string): void {
     for (const tag of this.#tags) {
-      if (tag.device === device && tag.kept !== tag.isAdded) tag.isForgiven = true
+      if (tag.device === device && tag.stored !== tag.isAdded) tag.isForgiven = true
     }
   }
 

@@ -3,7 +3,7 @@ export interface Token {
   readonly character: string
   readonly device: string
   /** Its device's outbox holds it, or held it: from here on it must not be lost. */
-  isKept: boolean
+  isSaved: boolean
   /** Its device crashed before the outbox had it. */
   isForgiven: boolean
   /** Somebody deleted it. */
@@ -23,7 +23,7 @@ export class Tokens {
     const token = {
       character,
       device,
-      isKept: false,
+      isSaved: false,
       isForgiven: false,
       isDeleted: false,
       timesMax: 1,

@@ -225,14 +225,14 @@ export class World {
   #finishWrite(device: Device): void {
     const durable = device.finishWrite()
     for (const command of durable?.commands ?? []) {
-      this.#tags.keep(command)
+      this.#tags.recordSaved(command)
       const texts =
         command.kind === 'note.create'
           ? [command.body]
           : command.kind === 'note.change'
             ? command.changes.flatMap((s) => (typeof s === 'number' ? [] : s.slice(1).map(String)))
             : []
-      for (const token of this.#tokens.in(texts.join('\n'))) token.isKept = true
+      for (const token of this.#tokens.in(texts.join('\n'))) token.isSaved = true
     }
   }
 
@@ -290,7 +290,7 @@ export class World {
     device.crash()
     this.#tags.crash(device.id)
     for (const token of this.#tokens.all) {
-      if (token.device === device.id && !token.isKept) token.isForgiven = true
+      if (token.device === device.id && !token.isSaved) token.isForgiven = true
     }
   }
 

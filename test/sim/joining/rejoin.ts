@@ -41,7 +41,7 @@ export function statusOf(world: JoiningWorld, device: Machine['device']): Promis
 
 async function isQuiet(world: JoiningWorld): Promise<boolean> {
   const ids = new Set<string>()
-  for (const { device } of world.kept) {
+  for (const { device } of world.remaining) {
     const status = await statusOf(world, device)
     if (status === null || status.cluster.leaderId === null) return false
     // A sole voter and its copy both lead, until a member has met both.
@@ -61,7 +61,7 @@ export async function rejoin(world: JoiningWorld): Promise<void> {
   }
   for (let round = 0; ; round++) {
     const [usable, stuck]: [Machine[], Machine[]] = [[], []]
-    for (const machine of world.kept) {
+    for (const machine of world.remaining) {
       ;((await isUsable(world, machine)) ? usable : stuck).push(machine)
     }
     if (stuck.length === 0 || world.violations.length > 0) return
@@ -69,7 +69,7 @@ export async function rejoin(world: JoiningWorld): Promise<void> {
     for (const machine of stuck) await takeStep(world, machine, usable)
     await world.run(pollMs)
   }
-  const descriptions = await Promise.all(world.kept.map((machine) => describe(world, machine)))
+  const descriptions = await Promise.all(world.remaining.map((machine) => describe(world, machine)))
   world.accuse('the ways that the window names lead back', descriptions.join(' | '))
 }
 
@@ -114,7 +114,7 @@ async function takeStep(
 
 /** No device is left that could add the others, and each says what to do then. */
 async function areAllRejected(world: JoiningWorld): Promise<boolean> {
-  for (const { device } of world.kept) {
+  for (const { device } of world.remaining) {
     const status = await statusOf(world, device)
     if (!status?.trouble?.includes(lastResort)) return false
   }

@@ -10,7 +10,7 @@ const againMs = 30_000
 const settleMsMax = 120_000
 
 export async function reunite(world: JoiningWorld): Promise<void> {
-  const [first, ...others] = world.kept
+  const [first, ...others] = world.remaining
   if (first === undefined) return
   for (const other of others) {
     for (let tries = 0; !(await areTogether(world, first, other)); tries++) {

@@ -50,9 +50,9 @@ async function beginTogether(world: JoiningWorld): Promise<void> {
 
 /** Somebody adds a device, or two add each other; then something may happen to those two. */
 async function action(world: JoiningWorld): Promise<void> {
-  const { dice, kept } = world
-  const host = dice.pick(kept)
-  const joiner = dice.pick(kept.filter((each) => each !== host))
+  const { dice, remaining } = world
+  const host = dice.pick(remaining)
+  const joiner = dice.pick(remaining.filter((each) => each !== host))
   if (joiner === undefined) return
   const pair = (one: Machine, other: Machine): void => {
     world.pair(one, other).catch((error: unknown) => world.log(`pairing threw: ${error}`))
@@ -64,13 +64,13 @@ async function action(world: JoiningWorld): Promise<void> {
     else host.changesLeft = dice.below(addingChanges)
   }
   if (dice.chance(30)) {
-    const cut = (): void => world.isolate(dice.pick(kept))
+    const cut = (): void => world.isolate(dice.pick(remaining))
     world.schedule.after(1_000 * dice.below(3_000), 'cut', null, cut)
   }
-  if (dice.chance(50)) world.write(dice.pick(kept))
-  if (dice.chance(20)) world.startBeside(dice.pick(kept))
-  if (dice.chance(10)) await world.lose(dice.pick(kept))
-  if (dice.chance(15)) await world.copy(dice.pick(kept))
+  if (dice.chance(50)) world.write(dice.pick(remaining))
+  if (dice.chance(20)) world.startBeside(dice.pick(remaining))
+  if (dice.chance(10)) await world.lose(dice.pick(remaining))
+  if (dice.chance(15)) await world.copy(dice.pick(remaining))
 }
 
 /** Nothing more goes wrong, and everybody is there who still is. */
@@ -80,16 +80,16 @@ async function heal(world: JoiningWorld): Promise<void> {
   world.wires.heal()
   for (const machine of world.machines) machine.changesLeft = Number.POSITIVE_INFINITY
   const pausedUntil = Math.max(
-    ...world.kept.map(({ incarnation }) => incarnation?.pausedUntil ?? 0),
+    ...world.remaining.map(({ incarnation }) => incarnation?.pausedUntil ?? 0),
   )
   await world.run(100 + Math.max(0, pausedUntil - world.schedule.now) / 1_000)
-  for (const machine of world.kept) world.start(machine)
+  for (const machine of world.remaining) world.start(machine)
   await introduceMoved(world)
 }
 
 /** This world has no discovery. Of devices that have each moved to another computer, a person types the new addresses. */
 async function introduceMoved(world: JoiningWorld): Promise<void> {
-  const moved = world.kept.filter(({ host, number }) => host !== addressOf(number))
+  const moved = world.remaining.filter(({ host, number }) => host !== addressOf(number))
   if (moved.length < 2) return
   await world.run(20_000) // a start on a share takes that long
   for (const { device } of moved) {

@@ -68,7 +68,7 @@ export class JoiningWorld {
   }
 
   /** Machines that a person still has. */
-  get kept(): readonly Machine[] {
+  get remaining(): readonly Machine[] {
     return this.machines.filter(({ isLost }) => !isLost)
   }
 
@@ -200,7 +200,7 @@ export class JoiningWorld {
     const identity = String(disk.files().get('joining/identity/identity.json') ?? '')
     if (identity === '' || this.isMaimed) return
     const { now } = this.schedule
-    for (const { device } of this.kept) {
+    for (const { device } of this.remaining) {
       const members = (await device?.status())?.members ?? []
       const votes = members.some(({ id, role }) => role === 'voter' && identity.includes(`"${id}"`))
       if (votes && this.schedule.now === now) this.accuse('who votes has taken over', name)
@@ -231,7 +231,7 @@ export class JoiningWorld {
 
   /** It is gone for good, with all that only it had. */
   async lose(machine: Machine): Promise<void> {
-    if (this.kept.length < 2) return
+    if (this.remaining.length < 2) return
     await this.#forgive(machine, 0)
     this.log(`${machine.name} is lost`)
     this.end(machine, true)
