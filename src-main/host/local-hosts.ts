@@ -72,12 +72,15 @@ export function localHosts(interfaces: Interfaces = presentInterfaces()): readon
 }
 
 /** Whether one of this machine's networks has this address, however it is written. */
-export function isOwnAddress(text: string, interfaces: Interfaces = presentInterfaces()): boolean {
+export function isLocalAddress(
+  text: string,
+  interfaces: Interfaces = presentInterfaces(),
+): boolean {
   const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4')
-  const own = new BlockList()
-  for (const { address } of localNetworks(interfaces)) own.addAddress(address, familyOf(address))
+  const local = new BlockList()
+  for (const { address } of localNetworks(interfaces)) local.addAddress(address, familyOf(address))
   const address = text.replace(/%.*$/, '')
-  return own.check(address, familyOf(address))
+  return local.check(address, familyOf(address))
 }
 
 /** This machine's LAN addresses. */

@@ -162,12 +162,12 @@ async function writeLicences(into: string): Promise<void> {
     const names = byText.get(text) ?? new Set()
     byText.set(text, names.add(`${name} ${version}`))
   }
-  const own = readFileSync(join(root, 'LICENSE'), 'utf8').trim()
+  const license = readFileSync(join(root, 'LICENSE'), 'utf8').trim()
   const others = [...byText].map(([text, names]) => `${[...names].sort().join('\n')}\n\n${text}`)
   // Mermaid's prebuilt script contains code of other projects.
   others.push(readFileSync(join(root, 'node_modules/mermaid/THIRD_PARTY_NOTICES'), 'utf8').trim())
   const line = `\n\n${'-'.repeat(80)}\n\n`
-  writeFileSync(join(into, 'licences.txt'), `${[`Quire\n\n${own}`, ...others].join(line)}\n`)
+  writeFileSync(join(into, 'licences.txt'), `${[`Quire\n\n${license}`, ...others].join(line)}\n`)
   await Promise.all(lists.map((file) => rm(file)))
 }
 

@@ -89,7 +89,10 @@ const passedOn: ReadonlySet<MessageType> = new Set(['MsgProp', 'MsgReadIndex', '
  * A hello authenticates the peer but not its messages. A message must be from that peer, addressed to us, and plausible for an
  * honest log. Returns the reason to close the link, or null.
  */
-export function judgeMessage(message: Message, { self, peer, term: own }: Between): string | null {
+export function judgeMessage(
+  message: Message,
+  { self, peer, term: localTerm }: Between,
+): string | null {
   if (isLocal(message.type)) return `a ${message.type} from outside`
   if (message.to !== self) return 'a message for another member'
   const speaksForItself = message.from === peer || passedOn.has(message.type)
@@ -97,7 +100,7 @@ export function judgeMessage(message: Message, { self, peer, term: own }: Betwee
   if (message.responses.length > 0) return 'a message with orders for a storage thread'
   const { term, logTerm, index, commit, rejectHint } = message
   if (Math.max(term, logTerm, index, commit, rejectHint) > logIndexMax) return 'an absurd number'
-  if (term > own + termLeapMax) return 'a term that no election leads to'
+  if (term > localTerm + termLeapMax) return 'a term that no election leads to'
   if (message.type === 'MsgApp' && !isRun(message)) return 'entries that are no run'
   return message.type === 'MsgSnap' ? judgeSnapshot(message.snapshot) : null
 }

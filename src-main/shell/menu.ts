@@ -36,7 +36,7 @@ const fieldCommands: readonly string[] = ['edit.undo', 'edit.redo']
  */
 export function menuTemplate(platform: string, state: MenuState, actions: MenuActions): Item[] {
   const isMac = platform === 'darwin'
-  const own = appItems(isMac, state.options, actions)
+  const items = appItems(isMac, state.options, actions)
   const itemsOf = (isIncluded: (command: Command) => boolean): Item[] =>
     commands.filter(isIncluded).map((command) => item(command, isMac, state.shortcuts, actions))
   const isInAppMenu = ({ id }: Command): boolean => isMac && id === settingsCommand
@@ -52,7 +52,7 @@ export function menuTemplate(platform: string, state: MenuState, actions: MenuAc
     label,
     submenu: [
       ...itemsOf((command) => command.menu === menu && !isInAppMenu(command)),
-      ...(own[menu] ?? []),
+      ...(items[menu] ?? []),
     ],
   }))
   const mac = isMac ? [appMenu(itemsOf(isInAppMenu))] : []

@@ -160,20 +160,20 @@ export class StateMachine implements Machine {
     })
   }
 
-  /** `isOwn`: this device wrote the snapshot, so the digest check is left to a later `recount`. */
+  /** `isLocal`: this device wrote the snapshot, so the digest check is left to a later `recount`. */
   async restore(
     metadata: SnapshotMetadata,
     records: AsyncIterable<StateRecord>,
-    isOwn = false,
+    isLocal = false,
   ): Promise<void> {
-    const restoring = this.restoring(isOwn)
+    const restoring = this.restoring(isLocal)
     for await (const record of records) restoring.addRecord(record)
     restoring.finish(metadata)
   }
 
   /** Like `restore`, but the caller pushes the records one by one. */
-  restoring(isOwn = false): Restoring {
-    const reading = snapshotReader(isOwn)
+  restoring(isLocal = false): Restoring {
+    const reading = snapshotReader(isLocal)
     let error: SnapshotError | null = null
     return {
       addRecord: ({ bytes }) => {

@@ -66,8 +66,11 @@ test('an image comes through the proxy, and forbidden addresses stay forbidden t
 })
 
 test('a network address of this machine counts as local', () => {
-  const isOwn = (ip: string) => ip === '2001:db8::7'
-  expect(['2001:db8::7', '2001:db8::8'].map((ip) => scopeOf(ip, isOwn))).toEqual(['own', 'public'])
+  const isLocal = (ip: string) => ip === '2001:db8::7'
+  expect(['2001:db8::7', '2001:db8::8'].map((ip) => scopeOf(ip, isLocal))).toEqual([
+    'own',
+    'public',
+  ])
 })
 
 testIf(spawnSync('openssl', ['version']).status === 0, 'it needs openssl')(

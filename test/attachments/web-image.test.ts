@@ -65,7 +65,7 @@ test('local services are never requested, even through a host name or redirect',
   ])
     expect(await webPicture(address)).toMatchObject({ ok: false })
   expect(requests).toEqual([])
-  for (const own of [
+  for (const local of [
     '127.8.9.1',
     '0.0.0.0',
     '169.254.169.254',
@@ -73,7 +73,7 @@ test('local services are never requested, even through a host name or redirect',
     '::ffff:127.0.0.1',
     'fe80::1%eth0',
   ])
-    expect(scopeOf(own)).toBe('own')
+    expect(scopeOf(local)).toBe('own')
   for (const near of [
     '192.168.1.7',
     '10.0.0.1',

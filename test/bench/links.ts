@@ -53,9 +53,9 @@ async function built(count: number) {
   const metadata = { explicitTitle: null, origin: null, tags: [], trashed: false, stamp: 1 }
   const all = new Map(
     Array.from({ length: count }, (_, n) => {
-      const own = { id: noteIdAt(n), title: nameOf(n), fields: { notebook: folderOf(n) } }
+      const note = { id: noteIdAt(n), title: nameOf(n), fields: { notebook: folderOf(n) } }
       const text = Buffer.from(textOf(n, count)).toString()
-      return [own.id, { ...metadata, ...own, text, createdAt: at, updatedAt: at }]
+      return [note.id, { ...metadata, ...note, text, createdAt: at, updatedAt: at }]
     }),
   )
   const notes = {

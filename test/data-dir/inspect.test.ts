@@ -31,7 +31,7 @@ function entryOf(index: number, command: NoteCommand): Entry {
 /** As a device leaves it that was used and closed: three notes in the log, two of them in a snapshot, an edit that waits. */
 async function used(): Promise<LyingDisk> {
   const disk = new LyingDisk()
-  const own = {
+  const settings = {
     removals: [],
     peerPort: 0,
     apiPort: 0,
@@ -40,7 +40,7 @@ async function used(): Promise<LyingDisk> {
     isCautionRead: false,
     isGuessedAt: false,
   }
-  await writeSettings(disk, { name: 'Desk', ...own })
+  await writeSettings(disk, { name: 'Desk', ...settings })
   await createIdentity(disk, fileVault, soloIdentity(seededRandom(1), 'Desk'))
   const { journal } = await opened(disk)
   const entries = [1, 2, 3].map((n) => entryOf(n, created(noteId(n), `text of note ${n}`)))

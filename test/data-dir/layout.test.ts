@@ -144,8 +144,8 @@ test('a file that is busy during an erase does not block the start, and a later 
   let isBusy = true
   const busy: HostDisk = new Proxy(disk, {
     get(target, verb: keyof NodeDisk) {
-      const own = target[verb] as (...args: unknown[]) => unknown
-      if (verb !== 'remove') return own.bind(target)
+      const original = target[verb] as (...args: unknown[]) => unknown
+      if (verb !== 'remove') return original.bind(target)
       return async (name: string) => {
         if (isBusy && name === 'old/7/wal/file') {
           throw new DiskFailed('broken', name, 'unlink failed with EBUSY')

@@ -94,7 +94,7 @@ test('a member of the old group is rejected, rejoins by code, and its unsent edi
   applied(await a.notes.putText(id, { body: 'ONE\ntwo\nthree\n', baseRev: null }, wait))
   const b = await house.start('B', dirs[1])
   value(await b.notes.putText(id, { body: 'one\ntwo\nTHREE\n', baseRev: null }, { ms: 0 }))
-  const own = value(await b.notes.create({ body: 'of B alone' }, { ms: 0 }))
+  const local = value(await b.notes.create({ body: 'of B alone' }, { ms: 0 }))
   expect((await b.status()).cluster.leaderId).toBe(null)
   expect((await a.status()).members.filter(({ removed }) => !removed)).toHaveLength(1)
   const { detail } = value(await b.pairing.open())
@@ -106,7 +106,7 @@ test('a member of the old group is rejected, rejoins by code, and its unsent edi
       'both edits are in it',
       async () => (await textOf(device, id)) === 'ONE\ntwo\nTHREE\n',
     )
-    await until('and the new note', async () => (await textOf(device, own.id)) === 'of B alone')
+    await until('and the new note', async () => (await textOf(device, local.id)) === 'of B alone')
   }
 })
 

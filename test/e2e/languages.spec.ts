@@ -40,8 +40,8 @@ function untranslated(page: Page) {
       for (const name of ['title', 'aria-label', 'aria-description', 'placeholder', 'alt'])
         texts.push(element.getAttribute(name) ?? '')
       // A sentence with elements in it is judged as a whole.
-      const own = [...element.childNodes].filter((node) => node instanceof Text)
-      texts.push(own.map((node) => node.data).join(''))
+      const textNodes = [...element.childNodes].filter((node) => node instanceof Text)
+      texts.push(textNodes.map((node) => node.data).join(''))
       for (const part of ['::before', '::after'])
         texts.push(/^"(.*)"$/.exec(getComputedStyle(element, part).content)?.[1] ?? '')
     }

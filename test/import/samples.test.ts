@@ -137,9 +137,9 @@ test.for(samples)(
       let found: Note | undefined
       for (const note of unused) {
         if (found || (each.title && ![each.title].flat().includes(note.title))) continue
-        const own = await mismatchesOf(device, note, each)
-        if (own.length === 0) found = note
-        else problems.push(`${note.title}: ${own.join(', ')}`)
+        const noteProblems = await mismatchesOf(device, note, each)
+        if (noteProblems.length === 0) found = note
+        else problems.push(`${note.title}: ${noteProblems.join(', ')}`)
       }
       expect.soft(found, `${JSON.stringify(each)}\n${problems.join('\n')}`).toBeDefined()
       if (found) unused.delete(found)

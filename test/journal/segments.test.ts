@@ -124,10 +124,10 @@ test('a log that contradicts itself is rejected: committed beyond its end, or of
 })
 
 test('a segment from another directory or from a diverged copy is detected', async () => {
-  const [own, foreign] = [new LyingDisk(), new LyingDisk()]
-  await (await inSegments(own, 3)).close()
+  const [local, foreign] = [new LyingDisk(), new LyingDisk()]
+  await (await inSegments(local, 3)).close()
   await (await inSegments(foreign, 3, 1, 2)).close()
-  const mixed = own.copy()
+  const mixed = local.copy()
   mixed.tamper(segmentOf(2), foreign.files().get(segmentOf(2)) ?? null)
   expect(await openError(mixed)).toMatchObject({ kind: 'damaged' })
   const begun = new LyingDisk()

@@ -130,9 +130,9 @@ const snapshotAt = (index: number, term = 1): Snapshot => ({
     },
   },
 })
-const ownTerm = 7
+const localTerm = 7
 const judgeFrom2 = (message: Parameters<typeof judgeMessage>[0]) =>
-  judgeMessage(message, { self: 1n, peer, term: ownTerm })
+  judgeMessage(message, { self: 1n, peer, term: localTerm })
 
 test('[24] a message is accepted only from its sender and only if addressed to us', () => {
   expect(judgeFrom2(heartbeat('2', '1'))).toBe(null)
@@ -190,8 +190,8 @@ test('a former leader may forward proposals and reads under their senders’ ids
 test('a term is accepted up to 2^20 above ours, and no entry may have a later term than its leader', () => {
   const beat = (term: number) =>
     judgeFrom2(newMessage('MsgHeartbeat', { from: peer, to: 1n, term }))
-  expect(beat(ownTerm + termLeapMax)).toBe(null)
-  expect(beat(ownTerm + termLeapMax + 1)).not.toBe(null)
+  expect(beat(localTerm + termLeapMax)).toBe(null)
+  expect(beat(localTerm + termLeapMax + 1)).not.toBe(null)
   const append = (fields: { term: number; logTerm: number; entries: readonly Entry[] }) =>
     judgeFrom2(newMessage('MsgApp', { from: peer, to: 1n, index: 4, ...fields }))
   const entry: Entry = { type: 'EntryNormal', index: 5, term: 3, data: null }

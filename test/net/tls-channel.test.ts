@@ -50,7 +50,7 @@ async function serving() {
   return { clock, port, accepted, upgrades, exported }
 }
 
-const ownKey = { key: client.keyPem, cert: client.certificatePem }
+const clientKey = { key: client.keyPem, cert: client.certificatePem }
 
 /** All that a caller is told, application bytes only, until it is hung up on. */
 async function receivedBy(
@@ -92,7 +92,7 @@ test('both ends identify each other by pin, and share a unique secret', async ()
 
 test('a caller with a certificate is answered, and known by its key', async () => {
   const { port, accepted } = await serving()
-  expect(await receivedBy(port, ownKey, get)).toContain('secret')
+  expect(await receivedBy(port, clientKey, get)).toContain('secret')
   expect(accepted).toEqual([client.pin])
 })
 
@@ -125,7 +125,9 @@ test('openssl without a certificate gets no application byte', async () => {
 test('only TLS 1.3 is spoken', async () => {
   const { clock, port } = await serving()
   for (const maxVersion of ['TLSv1.2', 'TLSv1.1'] as const) {
-    expect(await receivedBy(port, { ...ownKey, maxVersion, minVersion: 'TLSv1.1' }, get)).toBe('')
+    expect(await receivedBy(port, { ...clientKey, maxVersion, minVersion: 'TLSv1.1' }, get)).toBe(
+      '',
+    )
   }
   const connected = await tlsChannel(clock, client).connect('127.0.0.1', port, 3_000)
   if (!connected.ok) throw new Error(connected.error)
@@ -148,13 +150,13 @@ test('plain bytes get no plain bytes of ours back', async () => {
 test('TLS sessions cannot be resumed', async () => {
   const { port, accepted } = await serving()
   const tickets: Buffer[] = []
-  const first = connect({ host: '127.0.0.1', port, rejectUnauthorized: false, ...ownKey })
+  const first = connect({ host: '127.0.0.1', port, rejectUnauthorized: false, ...clientKey })
   first.on('session', (ticket) => tickets.push(ticket))
   await once(first, 'secureConnect')
   first.resume().write(get)
   await once(first, 'close')
   const again = async (session: Buffer | undefined): Promise<TLSSocket> => {
-    const options = { host: '127.0.0.1', port, rejectUnauthorized: false, ...ownKey }
+    const options = { host: '127.0.0.1', port, rejectUnauthorized: false, ...clientKey }
     const socket = connect(session === undefined ? options : { ...options, session })
     socket.on('error', () => undefined)
     await once(socket, 'secureConnect')

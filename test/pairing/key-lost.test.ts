@@ -15,7 +15,7 @@ afterEach(async () => {
 function ring(): Vault & { isLocked: boolean } {
   const mark = Math.floor(Math.random() * 2 ** 32)
   const turned = (bytes: Uint8Array) => bytes.map((byte) => byte ^ 0x5a)
-  const own = {
+  const deviceRing = {
     name: 'ring',
     isLocked: false,
     seal: async (secret: Uint8Array) => {
@@ -27,10 +27,10 @@ function ring(): Vault & { isLocked: boolean } {
     open: async (sealed: Uint8Array, by: string) => {
       if (by === 'file') return sealed
       const isOurs = Buffer.from(sealed).readUInt32LE() === mark
-      return isOurs && !own.isLocked ? turned(sealed.subarray(4)) : null
+      return isOurs && !deviceRing.isLocked ? turned(sealed.subarray(4)) : null
     },
   }
-  return own
+  return deviceRing
 }
 
 function startOn(dataDir: string, vault: Vault) {

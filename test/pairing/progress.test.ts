@@ -27,8 +27,8 @@ test('a joining device reports its download progress, and then that it has joine
   const dir = await house.newDir()
   await fillDirectory(dir, filling)
   const full = await house.start('Full', dir)
-  const own = await house.newDir()
-  const joiner = await house.start('New', own, { disk: new SlowDisk(own) })
+  const localDir = await house.newDir()
+  const joiner = await house.start('New', localDir, { disk: new SlowDisk(localDir) })
   const seen: PairingState[] = []
   joiner.subscribe((event) => {
     if (event.name === 'pairing') seen.push(event.event)

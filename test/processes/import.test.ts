@@ -88,14 +88,14 @@ test('a device that is killed during an import loses nothing, and the same impor
       enexResource('f.txt', `file ${at}`, 'text/plain'),
     )
   const enex = enexOf(...Array.from({ length: count }, (_, at) => note(at)))
-  const own = await device.call<{ id: string }>('POST', '/v1/notes', { body: 'Written before' })
+  const local = await device.call<{ id: string }>('POST', '/v1/notes', { body: 'Written before' })
   const interrupted = post('name=Many.enex', enex).catch(() => null)
   await until('the first notes to arrive', async () => (await notes()).length > 5)
   await device.end('SIGKILL')
   await interrupted
   await device.start()
   expect(readdirSync(device.dataDir).filter((name) => name.startsWith('import-'))).toEqual([])
-  expect((await device.call('GET', `/v1/notes/${own.body.id}`)).body.body).toBe('Written before')
+  expect((await device.call('GET', `/v1/notes/${local.body.id}`)).body.body).toBe('Written before')
 
   const { body } = await post('name=Many.enex', enex)
   expect(body.unchanged).toBeGreaterThan(0)

@@ -34,7 +34,7 @@ const testInContainers = testIf(hasContainers, '`unshare` cannot make a containe
 const container: DeviceHost = {
   args,
   reach,
-  spawn: (program, own) => spawn(unshare, [...contained, program, ...own], { stdio }),
+  spawn: (program, args) => spawn(unshare, [...contained, program, ...args], { stdio }),
 }
 
 /** As on a share that knows no locks: there is no command that could take one. */
@@ -42,12 +42,12 @@ const env = { ...process.env, PATH: '' }
 const lockless: DeviceHost = {
   args,
   reach,
-  spawn: (program, own) => spawn(process.execPath, [program, ...own], { stdio, env }),
+  spawn: (program, args) => spawn(process.execPath, [program, ...args], { stdio, env }),
 }
 const locklessContainer: DeviceHost = {
   args,
   reach,
-  spawn: (program, own) => spawn(unshare, [...contained, program, ...own], { stdio, env }),
+  spawn: (program, args) => spawn(unshare, [...contained, program, ...args], { stdio, env }),
 }
 
 testInContainers(

@@ -58,7 +58,7 @@ test('[B15] its own vote counts once it is durable, and not before', () => {
   const ready = member.node.ready()
   member.step(vote(2n))
   expect(member.role).toBe('candidate') // one other vote of three
-  const responses = ready.messages.flatMap(({ responses: own }) => own)
+  const responses = ready.messages.flatMap(({ responses: selfAddressed }) => selfAddressed)
   for (const response of responses) member.step(response)
   expect(member.role).toBe('leader')
 })
@@ -66,7 +66,9 @@ test('[B15] its own vote counts once it is durable, and not before', () => {
 test('[B15] a late self-vote is ignored after the election was lost', () => {
   const member = new Member({ config: { asyncStorageWrites: true } })
   member.node.campaign()
-  const responses = member.node.ready().messages.flatMap(({ responses: own }) => own)
+  const responses = member.node
+    .ready()
+    .messages.flatMap(({ responses: selfAddressed }) => selfAddressed)
   member.step(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
   for (const response of responses) member.step(response)
   expect([member.role, member.lead]).toEqual(['follower', 2n])
@@ -80,11 +82,11 @@ test('[B15] a late self-vote is ignored after the election was lost', () => {
 test('[B15] a late pre-vote for itself does not count as a vote', () => {
   const member = new Member({ config: { asyncStorageWrites: true, preVote: true } })
   member.node.campaign()
-  const own = member.node.ready().messages.flatMap(({ responses }) => responses)
+  const selfAddressed = member.node.ready().messages.flatMap(({ responses }) => responses)
   member.step(preVote(2n))
   member.step(preVote(3n))
   expect([member.role, member.term]).toEqual(['candidate', 1])
-  for (const response of own) member.step(response)
+  for (const response of selfAddressed) member.step(response)
   member.step(vote(2n))
   expect(member.role).toBe('candidate') // one vote of three: its own has not been written yet
 })

@@ -7,7 +7,7 @@ import { skipped } from '../support/skipping.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const data = referenceData(root)
-const own = fileURLToPath(new URL('scripts', import.meta.url))
+const ourScripts = fileURLToPath(new URL('scripts', import.meta.url))
 
 /** Every mismatch with its place, so that one run shows them all. */
 function mismatchesOf(file: string): readonly string[] {
@@ -34,7 +34,7 @@ if (existsSync(data)) {
 }
 
 describe('scenarios of our own', () => {
-  for (const file of filesUnder(own)) {
+  for (const file of filesUnder(ourScripts)) {
     const claim = basename(file, '.txt').replaceAll('-', ' ')
     test(claim, () => {
       if (process.env.UPDATE === '1') rewriteFile(runFile(file))

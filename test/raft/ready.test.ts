@@ -244,9 +244,9 @@ describe('[B62] with asynchronous storage writes', () => {
     member.step(message('MsgApp', 2n, { to: 1n, term: 1, entries, commit: 2 }))
     const ready = member.node.ready()
     expect([ready.committedEntries, ready.hardState?.commit]).toEqual([[], 2])
-    const own = ready.messages.flatMap(({ responses }) => responses)
+    const selfAddressed = ready.messages.flatMap(({ responses }) => responses)
     member.storage.append(entries)
-    for (const response of own) if (response.to === 1n) member.step(response)
+    for (const response of selfAddressed) if (response.to === 1n) member.step(response)
     expect(member.node.ready().committedEntries).toEqual(entries)
   })
 

@@ -179,9 +179,9 @@ test('seed 700696: our own snapshot records the configuration of its index, thou
   const snapshot = { data: null, metadata }
   const retained: SnapshotMetadata[] = []
   const save = member.journal.saveSnapshot.bind(member.journal)
-  member.journal.saveSnapshot = async (own, ...rest) => {
-    retained.push(own)
-    return save(own, ...rest)
+  member.journal.saveSnapshot = async (local, ...rest) => {
+    retained.push(local)
+    return save(local, ...rest)
   }
   const message = newMessage('MsgSnap', { from: 1n, to: 3n, term, snapshot })
   member.replica.receiveSnapshot(message, stagedOf({ metadata, records: [] }))
@@ -226,11 +226,11 @@ test('a received snapshot waits for a local one that is being written', async ()
     })
     return save(...snapshot)
   }
-  const own = replica.snapshot()
+  const local = replica.snapshot()
   await offering(world).offer(50)
   expect(machine.restores).toBe(0)
   goOn()
-  await own
+  await local
   await world.settle()
   expect([machine.restores, replica.applied, journal.snapshot?.metadata.index]).toEqual([1, 50, 50])
 })

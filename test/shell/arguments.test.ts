@@ -46,11 +46,11 @@ test('quire add takes its text from the arguments, or from standard input', () =
 })
 
 test('the options of a device are those of the headless one, beside Chromium’s', () => {
-  const own = { from: '/home/a', dataDir: '/home/a/.config/Quire' }
-  const read = (...args: string[]) => deviceOptions(args, own)
+  const defaults = { from: '/home/a', dataDir: '/home/a/.config/Quire' }
+  const read = (...args: string[]) => deviceOptions(args, defaults)
   expect(read('--no-sandbox', '--remote-debugging-port=1')).toMatchObject({
     ok: true,
-    value: { dataDir: own.dataDir, discovery: true, peerPort: 0 },
+    value: { dataDir: defaults.dataDir, discovery: true, peerPort: 0 },
   })
   expect(read('--data-dir', 'b', '--ozone-platform=x11', '--no-discovery')).toMatchObject({
     ok: true,

@@ -101,8 +101,8 @@ test('the deb has its menu entry, icons, licences and nothing that only a termin
     StartupWMClass: 'app.quire.Quire',
   })
   const icon = 'usr/share/icons/hicolor/512x512/apps/quire.png'
-  const own = readFileSync(join(root, 'src-main/shell/resources/icons/512x512.png'))
-  expect(readFileSync(join(unpacked, icon)).equals(own)).toBe(true)
+  const sourceIcon = readFileSync(join(root, 'src-main/shell/resources/icons/512x512.png'))
+  expect(readFileSync(join(unpacked, icon)).equals(sourceIcon)).toBe(true)
 
   const resources = join(unpacked, 'opt/Quire/resources')
   const licences = readFileSync(join(resources, 'licences.txt'), 'utf8')

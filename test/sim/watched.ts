@@ -31,8 +31,8 @@ export function watchMachine(machine: StateMachine, member: Member, founders: nu
     if (entry.index > founders) member.configured(entry.index, confState, true)
     settled()
   }
-  machine.restore = async (metadata, records, isOwn) => {
-    await restore(metadata, records, isOwn)
+  machine.restore = async (metadata, records, isLocal) => {
+    await restore(metadata, records, isLocal)
     member.configured(metadata.index, metadata.confState, false)
     settled()
   }

@@ -48,9 +48,9 @@ test('devices with no common index are not compared', () => {
 })
 
 test('the newest state that most devices share is compared', () => {
-  const own = of('1', at(128, 'a'), at(256, 'b'), at(300, 'c'))
+  const local = of('1', at(128, 'a'), at(256, 'b'), at(300, 'c'))
   const both = [of('2', at(128, 'a'), at(256, 'b')), of('3', at(256, 'b'), at(300, 'c'))]
-  expect(judgeHashes(own, both)).toEqual({ kind: 'agreed', index: 256, with: ['2', '3'] })
+  expect(judgeHashes(local, both)).toEqual({ kind: 'agreed', index: 256, with: ['2', '3'] })
 })
 
 test.each<[string, string[], HashesVerdict['kind']]>([

@@ -15,10 +15,11 @@ import {
  */
 function main(): void {
   const root = fileURLToPath(new URL('../../', import.meta.url))
-  const own = resolve(root, 'test/raft/scripts')
+  const ourScripts = resolve(root, 'test/raft/scripts')
   const named = process.argv.slice(2)
   const from = process.env.INIT_CWD ?? process.cwd()
-  const paths = named.length > 0 ? named.map((path) => resolve(from, path)) : defaults(root, own)
+  const paths =
+    named.length > 0 ? named.map((path) => resolve(from, path)) : defaults(root, ourScripts)
   const missing = paths.find((path) => !existsSync(path))
   if (missing !== undefined) {
     console.error(`${missing}: there is no such file or directory`)
@@ -31,7 +32,7 @@ function main(): void {
   let failed = 0
   for (const file of paths.flatMap(filesUnder)) {
     let report = runFile(file)
-    const mayRewrite = named.length > 0 || file.startsWith(own)
+    const mayRewrite = named.length > 0 || file.startsWith(ourScripts)
     if (isUpdate && mayRewrite) report = rewritten(report)
     show(report)
     const failures = report.results.filter((result) => !result.passed).length
@@ -51,11 +52,11 @@ function rewritten(report: FileReport): FileReport {
   return runFile(report.file)
 }
 
-function defaults(root: string, own: string): readonly string[] {
+function defaults(root: string, ourScripts: string): readonly string[] {
   const data = referenceData(root)
-  if (existsSync(data)) return [data, own]
+  if (existsSync(data)) return [data, ourScripts]
   console.log(`${data}: the reference's data are not here; only our own scripts run`)
-  return [own]
+  return [ourScripts]
 }
 
 function show({ file, results, unreadable }: FileReport): void {

@@ -30,8 +30,8 @@ export class Group {
 
   constructor({ confState = votersAlone(1n, 2n, 3n), config, members }: GroupOptions = {}) {
     for (const id of [...confState.voters, ...confState.learners]) {
-      const own = members?.get(id)
-      this.add(new Member({ confState, ...own, id, config: { ...config, ...own?.config } }))
+      const entry = members?.get(id)
+      this.add(new Member({ confState, ...entry, id, config: { ...config, ...entry?.config } }))
     }
   }
 

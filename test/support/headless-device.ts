@@ -59,8 +59,8 @@ export class HeadlessDevice {
   }
 
   async start(): Promise<this> {
-    const own = ['--data-dir', this.dataDir, '--name', this.name]
-    const args = [...own, ...this.#host.args, ...this.#extra]
+    const deviceArgs = ['--data-dir', this.dataDir, '--name', this.name]
+    const args = [...deviceArgs, ...this.#host.args, ...this.#extra]
     const child = this.#host.spawn(this.#program, args)
     const { stdout, stderr } = child
     if (stdout === null || stderr === null) throw new Error('a device is heard through pipes')

@@ -192,9 +192,9 @@ export class LyingDisk implements Disk {
     const found: DiskEntry[] = []
     for (const [name, node] of this.#names) {
       if (name === '' || parentOf(name) !== dir) continue
-      const own = name.slice(dir === '' ? 0 : dir.length + 1)
-      if (node === null) found.push({ name: `${own}/`, size: 0 })
-      else found.push({ name: own, size: node.visible.size })
+      const baseName = name.slice(dir === '' ? 0 : dir.length + 1)
+      if (node === null) found.push({ name: `${baseName}/`, size: 0 })
+      else found.push({ name: baseName, size: node.visible.size })
     }
     return found.sort((a, b) => (a.name < b.name ? -1 : 1))
   }

@@ -149,9 +149,9 @@ async function pair() {
   await send(desktop, 'DELETE', `/v1/notes/${done}${offline}`)
   // Long texts make the outbox store differences.
   const body = `Only on the desktop\n${'a line\n'.repeat(500)}`
-  const own = await create(desktop, { body }, offline)
+  const local = await create(desktop, { body }, offline)
   for (const word of ['one', 'two', 'three']) {
-    for (const id of [own, long]) {
+    for (const id of [local, long]) {
       await edit(
         desktop,
         id,

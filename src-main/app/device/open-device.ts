@@ -124,13 +124,13 @@ export async function openDevice(
 }
 
 /** The rest of `openDevice`. The caller must have exclusive access to the directory. */
-export async function openLocked(own: {
+export async function openLocked(parts: {
   readonly options: DeviceOptions
   readonly disk: HostDisk
   readonly log: Log
   readonly release: () => Promise<void>
 }): Promise<Outcome<Device, DeviceOpenError>> {
-  const { options, disk, log, release } = own
+  const { options, disk, log, release } = parts
   const { clock = systemClock, random = systemRandom, dataDir, discovery } = options
   const foreign = await newerDirectory(disk)
   if (foreign !== null) return fail(fromIdentityError(foreign))
@@ -239,10 +239,10 @@ async function settingsOf(
 
 /** Opens the identity. The first start creates one, for a group of one. */
 async function identityOf(
-  own: { disk: HostDisk; vault: Vault; random: Random; isKeyLost: boolean; isOffline: boolean },
+  parts: { disk: HostDisk; vault: Vault; random: Random; isKeyLost: boolean; isOffline: boolean },
   name: string,
 ): Promise<Outcome<Identity, DeviceOpenError>> {
-  const { disk, vault, random, isKeyLost, isOffline } = own
+  const { disk, vault, random, isKeyLost, isOffline } = parts
   let opened = await withRoom(disk, () =>
     isKeyLost ? identityWithoutKey(disk, random) : openIdentity(disk, vault),
   )

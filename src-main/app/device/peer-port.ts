@@ -1,7 +1,7 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { isOwnAddress, localHosts, localInterfaces } from '../../host/local-hosts.ts'
+import { isLocalAddress, localHosts, localInterfaces } from '../../host/local-hosts.ts'
 import type { SecureChannel } from '../../net/channel.ts'
 import { type ListenerOptions, PeerListener } from '../../net/listener.ts'
 import type { DeviceOpenError } from './open-errors.ts'
@@ -52,6 +52,6 @@ export async function createListener(
  * An address that this machine does not have is tried as it is, for the system's error.
  */
 function probeHost(host: string | null): string {
-  const isNetwork = host === null || host === '0.0.0.0' || host === '::' || isOwnAddress(host)
+  const isNetwork = host === null || host === '0.0.0.0' || host === '::' || isLocalAddress(host)
   return isNetwork ? '127.0.0.1' : host
 }

@@ -220,7 +220,7 @@ export class CurrentMembership {
     const isCurrent = () => this.#member?.selfId === identity.nodeId
     const self = { ...identity, version: appVersion, isJoining: beginning.kind === 'join' }
     const channel = this.ports.channel(identity.credential)
-    const ownListener = this.#listenerShare()
+    const memberListener = this.#listenerShare()
     return openMembership({
       ...this.ports,
       disk,
@@ -230,7 +230,7 @@ export class CurrentMembership {
       beginning,
       isBeside: disk !== this.ports.disk,
       network: (wiring) =>
-        new PeerNetwork({ ...wiring, self, listener: ownListener, channel, clock, random, log }),
+        new PeerNetwork({ ...wiring, self, listener: memberListener, channel, clock, random, log }),
       versionFloor,
       events: {
         notes: (ids) => isCurrent() && events.notes(ids),

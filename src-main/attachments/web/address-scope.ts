@@ -1,5 +1,5 @@
 import { BlockList, isIP } from 'node:net'
-import { isOwnAddress } from '../../host/local-hosts.ts'
+import { isLocalAddress } from '../../host/local-hosts.ts'
 
 /** own: this machine or its link, whose services often trust any caller. private: a home or company network. */
 export type AddressScope = 'own' | 'private' | 'public'
@@ -17,10 +17,10 @@ const privateNetworks = subnets(
 /** An IPv4 address written as IPv6 has the scope of the IPv4 address. */
 export function scopeOf(
   address: string,
-  isOwn: (ip: string) => boolean = isOwnAddress,
+  isLocal: (ip: string) => boolean = isLocalAddress,
 ): AddressScope {
   const plain = address.replace(/^\[|\]$/g, '').replace(/%.*$/, '')
-  if (localSubnets.check(plain, familyOf(plain)) || isOwn(plain)) return 'own'
+  if (localSubnets.check(plain, familyOf(plain)) || isLocal(plain)) return 'own'
   return privateNetworks.check(plain, familyOf(plain)) ? 'private' : 'public'
 }
 

@@ -159,10 +159,13 @@ export class DiscoveryState {
 
   /** This machine's firewall; null if no active one was detected. */
   firewall(): FirewallInfo | null {
-    const own = localFirewall()
-    if (own === null) return null
+    const firewall = localFirewall()
+    if (firewall === null) return null
     const { port } = this.#ports.listener
-    return { name: firewallNames[own], command: openingCommand(own, port, process.execPath) }
+    return {
+      name: firewallNames[firewall],
+      command: openingCommand(firewall, port, process.execPath),
+    }
   }
 
   /** For the doctor. */

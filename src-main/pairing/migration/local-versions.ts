@@ -98,8 +98,8 @@ function appliedVersions(
   named: LocalSources['named'],
 ): LocalVersion[] {
   const versions: LocalVersion[] = []
-  for (const [rev, { version, changes: own }] of [...history.known].sort(([a], [b]) => a - b)) {
-    let changes = versions.at(-1)?.rev === rev - 1 ? own : null
+  for (const [rev, { version, changes: local }] of [...history.known].sort(([a], [b]) => a - b)) {
+    let changes = versions.at(-1)?.rev === rev - 1 ? local : null
     if (changes === null) {
       const text = textAt(history, rev)
       if (text === null) continue

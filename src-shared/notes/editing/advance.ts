@@ -237,8 +237,8 @@ function applyRun(walk: Walk, run: Run): void {
   const foreign = composeAll([first.changes, ...run.slice(1).map((change) => change.changes)])
   const last = (run.at(-1) as AppliedChange).rev
   const remote = remoteChangeOf(walk, foreign, [first.rev, last])
-  const isOwn = first.client === walk.client
-  applyRemote(walk, first.client, isOwn ? { ...remote, offlineUpTo: noneOffline } : remote)
+  const isLocal = first.client === walk.client
+  applyRemote(walk, first.client, isLocal ? { ...remote, offlineUpTo: noneOffline } : remote)
   walk.text = splice(walk.text, foreign)
   walk.base = last
 }

@@ -153,11 +153,11 @@ export function encodeNote(note: Note): KeyedRecord {
 
 /**
  * Starts reading a snapshot. `finishReading` succeeds only if all records arrived and the digest matches.
- * With `isOwn` the stored digest is trusted, because hashing ten thousand notes slows startup and the bytes had checksums. The
+ * With `isLocal` the stored digest is trusted, because hashing ten thousand notes slows startup and the bytes had checksums. The
  * caller then verifies it later with `recount`.
  */
-export function snapshotReader(isOwn = false): SnapshotReading {
-  return { state: newState(), isOwn, head: null, seen: new Set() }
+export function snapshotReader(isLocal = false): SnapshotReading {
+  return { state: newState(), isOwn: isLocal, head: null, seen: new Set() }
 }
 
 export interface SnapshotReading {

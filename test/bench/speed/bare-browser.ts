@@ -55,11 +55,11 @@ async function protocolAt(address: string): Promise<CdpCall> {
   await once(socket, 'open')
   let requestCount = 0
   return async (method, params, sessionId) => {
-    const own = ++requestCount
-    socket.send(JSON.stringify({ id: own, method, params, sessionId }))
+    const requestId = ++requestCount
+    socket.send(JSON.stringify({ id: requestId, method, params, sessionId }))
     for await (const [data] of on(socket, 'message')) {
       const { id, result, error } = JSON.parse(String(data))
-      if (id !== own) continue
+      if (id !== requestId) continue
       if (error !== undefined) throw new Error(`${method}: ${error.message}`)
       return result
     }

@@ -17,7 +17,7 @@ export function builds(): Named<DeviceHost> {
   const { against } = commandLine.values
   if (against === undefined) return { quire: here }
   const program = join(resolve(against), 'dist/serve.js')
-  return { quire: here, against: { ...here, spawn: (_own, args) => here.spawn(program, args) } }
+  return { quire: here, against: { ...here, spawn: (_program, args) => here.spawn(program, args) } }
 }
 
 /** One after the other. */
@@ -51,6 +51,6 @@ export async function inTurns<T>(
 
 /** This build's figure divided by another contender's; undefined when that one did not take part. */
 export function timesOf(other: string, figure: string, medians: Named<Named<number>>) {
-  const [own, theirs] = [medians.quire?.[figure], medians[other]?.[figure]]
-  return own === undefined || theirs === undefined ? undefined : rounded(own / theirs)
+  const [ours, theirs] = [medians.quire?.[figure], medians[other]?.[figure]]
+  return ours === undefined || theirs === undefined ? undefined : rounded(ours / theirs)
 }

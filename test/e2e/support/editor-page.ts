@@ -91,8 +91,8 @@ export const test = base.extend<{ editor: EditorPage }>({
     const foreignRequests: string[] = []
     page.on('request', (request) => {
       const address = request.url()
-      const isOwn = address.startsWith(new URL(device.open).origin) || address.startsWith('data:')
-      if (!isOwn) foreignRequests.push(address)
+      const isLocal = address.startsWith(new URL(device.open).origin) || address.startsWith('data:')
+      if (!isLocal) foreignRequests.push(address)
     })
     await use(new EditorPage(page, device))
     expect(consoleErrors).toEqual([])

@@ -36,9 +36,9 @@ export class Devices {
   async start(name: string): Promise<Device> {
     if (!existsSync(program)) throw new Error('Build first: npm run build')
     const dir = await mkdtemp(join(tmpdir(), 'quire-e2e-'))
-    const own: { child: ChildProcess | null; dir: string } = { child: null, dir }
-    this.#started.push(own)
-    let ready = await launch(own, name, 0)
+    const started: { child: ChildProcess | null; dir: string } = { child: null, dir }
+    this.#started.push(started)
+    let ready = await launch(started, name, 0)
     const port = () => Number(new URL(ready.api).port)
     return {
       name,
@@ -57,19 +57,19 @@ export class Devices {
         return (await response.json()) as DeviceStatus
       },
       kill: async () => {
-        await end(own, 'SIGKILL')
+        await end(started, 'SIGKILL')
       },
       start: async () => {
-        ready = await launch(own, name, port())
+        ready = await launch(started, name, port())
       },
     }
   }
 
   async end(): Promise<void> {
     await Promise.all(
-      this.#started.map(async (own) => {
-        await end(own, 'SIGKILL')
-        await rm(own.dir, { recursive: true, force: true })
+      this.#started.map(async (started) => {
+        await end(started, 'SIGKILL')
+        await rm(started.dir, { recursive: true, force: true })
       }),
     )
   }
@@ -82,15 +82,15 @@ interface Ready {
 }
 
 async function launch(
-  own: { child: ChildProcess | null; dir: string },
+  started: { child: ChildProcess | null; dir: string },
   name: string,
   port: number,
 ) {
   const networkArgs = ['--peer-host', '127.0.0.1', '--no-discovery']
-  const args = [program, '--data-dir', own.dir, '--name', name, ...networkArgs]
+  const args = [program, '--data-dir', started.dir, '--name', name, ...networkArgs]
   if (port !== 0) args.push('--api-port', String(port))
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] })
-  own.child = child
+  started.child = child
   let output = ''
   child.stderr?.on('data', (data) => {
     output += String(data)
@@ -101,9 +101,9 @@ async function launch(
   throw new Error(`${name} did not start: ${output}`)
 }
 
-async function end(own: { child: ChildProcess | null }, signal: NodeJS.Signals): Promise<void> {
-  const child = own.child
-  own.child = null
+async function end(started: { child: ChildProcess | null }, signal: NodeJS.Signals): Promise<void> {
+  const child = started.child
+  started.child = null
   if (child === null || child.exitCode !== null) return
   const exited = once(child, 'exit')
   child.kill(signal)

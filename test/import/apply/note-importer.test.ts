@@ -179,10 +179,16 @@ test('a moved or trashed note is exported from its current location and reimport
 test('an export gives the same notes in an empty group, and nothing new where it was made', async () => {
   const bench = await ImportBench.open()
   await bench.import({ 'a/one.md': '\ufeffone\r\n', 'two.txt': 'two' }, 'vault')
-  const own = { title: 'Given', body: 'words', tags: ['t'], fields: { pinned: true }, origin: null }
-  await bench.desk.writes.create({ ...own, fields: { notebook: 'Own' } }, { ms: 0 })
-  await bench.desk.writes.create({ ...own, title: null, body: '# First line' }, { ms: 0 })
-  const odd = { ...own, body: '\ufeffmark', fields: { notebook: '__MACOSX/.git' } }
+  const local = {
+    title: 'Given',
+    body: 'words',
+    tags: ['t'],
+    fields: { pinned: true },
+    origin: null,
+  }
+  await bench.desk.writes.create({ ...local, fields: { notebook: 'Own' } }, { ms: 0 })
+  await bench.desk.writes.create({ ...local, title: null, body: '# First line' }, { ms: 0 })
+  const odd = { ...local, body: '\ufeffmark', fields: { notebook: '__MACOSX/.git' } }
   await bench.desk.writes.create(odd, { ms: 0 })
   await bench.settle()
   const before = bench.notes()
@@ -215,8 +221,8 @@ test('a manifest field of an unexpected type is ignored without affecting the ot
 test('reimporting an edited export merges its changes with local edits', async () => {
   const bench = await ImportBench.open()
   const body = 'first line\n\nsecond line\n\nthird line\n'
-  const own = { title: 'Plan', body, tags: [], fields: {}, origin: null }
-  await bench.desk.writes.create(own, { ms: 0 })
+  const local = { title: 'Plan', body, tags: [], fields: {}, origin: null }
+  await bench.desk.writes.create(local, { ms: 0 })
   await bench.settle()
   const files: Record<string, Uint8Array> = {}
   const elsewhere = await ImportBench.open()
@@ -320,8 +326,8 @@ test('any imported folder is exported byte for byte, and reimporting it changes 
   await fc.assert(
     fc.asyncProperty(anyFolder, async (parts) => {
       const bench = await ImportBench.open()
-      const own = { title: 'One', body: 'own', tags: [], fields: {}, origin: null }
-      await bench.desk.writes.create(own, { ms: 0 })
+      const local = { title: 'One', body: 'own', tags: [], fields: {}, origin: null }
+      await bench.desk.writes.create(local, { ms: 0 })
       const files = Object.fromEntries(parts.map(({ path, text }) => [path, text]))
       expect(await bench.import(files, 'any')).toMatchObject({
         imported: parts.length,

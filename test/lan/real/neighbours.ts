@@ -43,16 +43,16 @@ async function waitForOutput(child: ChildProcess, pattern: RegExp): Promise<void
 }
 
 /** Gives a machine its own copy of a folder in /etc; what runs there from now on sees that one. */
-function ownSettings(lan: Lan, machine: number, folder: string): void {
-  const own = join('/etc/netns', lan.nameOf(machine))
-  mkdirSync(own, { recursive: true })
-  cpSync(join('/etc', folder), join(own, folder), { recursive: true })
-  process.once('exit', () => rmSync(own, { recursive: true, force: true }))
+function privateSettings(lan: Lan, machine: number, folder: string): void {
+  const machineDir = join('/etc/netns', lan.nameOf(machine))
+  mkdirSync(machineDir, { recursive: true })
+  cpSync(join('/etc', folder), join(machineDir, folder), { recursive: true })
+  process.once('exit', () => rmSync(machineDir, { recursive: true, force: true }))
 }
 
 /** ufw as it comes: it lets multicast DNS in and drops all else that nobody asked for. */
 export function prepareUfw(lan: Lan, machine: number): void {
-  ownSettings(lan, machine, 'ufw')
+  privateSettings(lan, machine, 'ufw')
 }
 
 export async function ufw(lan: Lan, machine: number, ...args: readonly string[]): Promise<void> {

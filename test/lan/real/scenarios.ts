@@ -196,8 +196,8 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
           'POST',
           '/v1/pairing/host',
         )
-        const { address, code: own } = pairing.body
-        const coming = cleo.device.call('POST', '/v1/devices', { address, code: own })
+        const { address, code: joinerCode } = pairing.body
+        const coming = cleo.device.call('POST', '/v1/devices', { address, code: joinerCode })
         const isPrompting = async () =>
           (await anna.device.call<{ state: string }>('GET', '/v1/pairing')).body.state === 'asking'
         await until('the question whether it is let in', isPrompting)

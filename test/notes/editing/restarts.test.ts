@@ -37,7 +37,7 @@ function wordsIn(text: string): string[] {
 
 /** What its person wrote on the device that is killed, by note, and what another device wrote. */
 interface Written {
-  readonly own: string[]
+  readonly local: string[]
   /** The disk was full: it is in memory only. */
   readonly unsaved: Set<string>
   readonly others: string[]
@@ -109,7 +109,7 @@ class Scene {
     const [body, title] = [this.#word(), this.#word()]
     const note = { title, body: `${body}\n`, tags: [], fields: {}, origin: null }
     const { id } = value(await this.#desk.writes.create(note, now))
-    this.#written.set(id, { own: [body], unsaved: new Set(), others: [], title })
+    this.#written.set(id, { local: [body], unsaved: new Set(), others: [], title })
   }
 
   /** A script writes, and is told that it is saved; or that it is not. */
@@ -139,8 +139,8 @@ class Scene {
     if (this.#dice.chance(50)) documents.closeFor(id, 'w')
   }
 
-  #wrote({ own, unsaved }: Written, word: string, isSaved: boolean): void {
-    own.push(word)
+  #wrote({ local, unsaved }: Written, word: string, isSaved: boolean): void {
+    local.push(word)
     if (isSaved) unsaved.clear()
     else unsaved.add(word)
   }
@@ -179,13 +179,13 @@ class Scene {
   }
 
   async #purgeElsewhere(): Promise<void> {
-    const [id, { own, unsaved }] = this.#someNote()
+    const [id, { local, unsaved }] = this.#someNote()
     await this.#other.learn(this.#log)
     const note = this.#other.machine.state.notes.get(id)
     const mayGo = this.#isShared && this.#written.size > 1 && this.#dice.chance(40)
     if (!mayGo || note === undefined) return
     for (const word of wordsIn(asLoaded(note).body)) this.#lost.seen.add(word)
-    for (const word of own) if (!unsaved.has(word)) this.#lost.words.add(word)
+    for (const word of local) if (!unsaved.has(word)) this.#lost.words.add(word)
     value(await this.#other.writes.editMetadata(id, { kind: 'purge' }, now))
     this.#written.delete(id)
     await turns()
@@ -208,11 +208,11 @@ class Scene {
     const { machine } = this.#desk
     const image = this.#desk.disk.crash(this.#luck)
     this.#desk = await Desk.open('1', image, this.#log, this.#known)
-    for (const [id, { own, unsaved, title }] of this.#written) {
+    for (const [id, { local, unsaved, title }] of this.#written) {
       const { text, title: titleNow } = visibleNote(this.#desk, id)
-      for (const word of own.filter((each) => !unsaved.has(each))) expect(text).toContain(word)
+      for (const word of local.filter((each) => !unsaved.has(each))) expect(text).toContain(word)
       if (!this.#isShared) expect(titleNow).toBe(title)
-      for (const word of unsaved) if (!text.includes(word)) own.splice(own.indexOf(word), 1)
+      for (const word of unsaved) if (!text.includes(word)) local.splice(local.indexOf(word), 1)
       unsaved.clear()
     }
     if (this.#dice.chance(50)) await this.#desk.learn(upTo(this.#log, machine.index))
@@ -227,10 +227,10 @@ class Scene {
       if (this.#desk.proposer.sizes.commands === 0) break
     }
     expect(this.#desk.proposer.sizes.commands).toBe(0)
-    for (const [id, { own, others, title }] of this.#written) {
+    for (const [id, { local, others, title }] of this.#written) {
       const end = visibleNote(this.#desk, id)
       expect(end.title).toBe(title)
-      expect(wordsIn(end.text).sort()).toEqual([...own, ...others].sort())
+      expect(wordsIn(end.text).sort()).toEqual([...local, ...others].sort())
     }
     // Nobody can have meant to delete what he had not seen: it is in a note of its own.
     const notes = [...this.#desk.machine.state.notes.values()]

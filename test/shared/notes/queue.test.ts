@@ -115,12 +115,12 @@ test('an edit with too many sections is split, and the last part carries its con
 })
 
 /** The text after both changes, reached in both orders. */
-function inBothOrders(text: string, own: Changes, foreign: Changes): readonly string[] {
-  const command = { kind: 'note.change', ...header, base: 1, changes: own } as const
+function inBothOrders(text: string, local: Changes, foreign: Changes): readonly string[] {
+  const command = { kind: 'note.change', ...header, base: 1, changes: local } as const
   const mapped = mapOver([command], foreign, text)
   return [
     textAfter(splice(text, foreign), mapped.commands),
-    splice(splice(text, own), mapped.foreign),
+    splice(splice(text, local), mapped.foreign),
   ]
 }
 
@@ -147,11 +147,11 @@ test('mapped changes fit their text, split no letter, and lead to one text', () 
     return compose(changes, [lengthAfter(changes)]) // joins neighbouring replacements
   }
   const property = fc.property(letters, fates, fates, (parts, one, other) => {
-    const [text, own, foreign] = [parts.join(''), changesOf(parts, one), changesOf(parts, other)]
-    const mapped = mapBoth(text, own, foreign)
+    const [text, local, foreign] = [parts.join(''), changesOf(parts, one), changesOf(parts, other)]
+    const mapped = mapBoth(text, local, foreign)
     expect(misfit(mapped.local, splice(text, foreign))).toBeNull()
-    expect(misfit(mapped.foreign, splice(text, own))).toBeNull()
-    expect(new Set(inBothOrders(text, own, foreign)).size).toBe(1)
+    expect(misfit(mapped.foreign, splice(text, local))).toBeNull()
+    expect(new Set(inBothOrders(text, local, foreign)).size).toBe(1)
   })
   fc.assert(property, { numRuns: 2_000 })
 })
@@ -175,8 +175,8 @@ test('a rewritten line gets no second line end if the other side only joins it t
 test.each<[string, string, Changes, Changes, string]>([
   ['with CR LF', 'a\r\nb\r\nc', [3, [1, 'new'], 3], [3, [3], 1], 'a\r\nnew\r\nc'],
   ['for two lines, the second deleted', 'a\nb\nc', [[3, 'new'], 2], [2, [2], 1], 'new\nc'],
-])('a rewritten line keeps a line end %s', (_, text, own, foreign, expected) => {
-  expect(inBothOrders(text, own, foreign)).toEqual([expected, expected])
+])('a rewritten line keeps a line end %s', (_, text, local, foreign, expected) => {
+  expect(inBothOrders(text, local, foreign)).toEqual([expected, expected])
 })
 
 test('a conflict record that names a dropped pending change stays valid', () => {

@@ -201,7 +201,7 @@ function isRight(state: NotesState): boolean {
 }
 
 test('a local snapshot is trusted on load, and a recount detects changes', () => {
-  const readOwn = (records: readonly Uint8Array[]) => {
+  const readLocal = (records: readonly Uint8Array[]) => {
     const reading = snapshotReader(true)
     for (const bytes of records)
       expect(readRecord(reading, bytes)).toEqual({ ok: true, value: null })
@@ -211,7 +211,7 @@ test('a local snapshot is trusted on load, and a recount detects changes', () =>
   const desk = state.members.get(one)
   if (desk === undefined) throw new Error('no member')
   putMembers(state, new Map(state.members).set(one, { ...desk, name: 'Renamed' }))
-  const back = readOwn(bytesOf(state))
+  const back = readLocal(bytesOf(state))
   if (!back.ok) throw new Error('not read')
   expect(digestHex(back.value.digest)).toBe(digestHex(state.digest))
   expect(isRight(state)).toBe(true)
@@ -224,7 +224,7 @@ test('a local snapshot is trusted on load, and a recount detects changes', () =>
   state.notes.set(note.id, { ...note, title: 'rot' })
   expect(isRight(state)).toBe(false)
   const lacking = bytesOf(fullState()).slice(0, -1)
-  expect(readOwn(lacking)).toMatchObject({ ok: false })
+  expect(readLocal(lacking)).toMatchObject({ ok: false })
   expect(read(bytesOf(state))).toMatchObject({ ok: false, error: { reason: 'the digest differs' } })
 })
 

@@ -22,9 +22,9 @@ const about = existsSync(packageFile) ? JSON.parse(readFileSync(packageFile, 'ut
 app.name = about.productName ?? about.name ?? app.name
 
 // Every `import … from 'electron'` of the app means the stand-in.
-const own = JSON.stringify(new URL('./electron.ts', import.meta.url).href)
+const standInUrl = JSON.stringify(new URL('./electron.ts', import.meta.url).href)
 const hook = `export const resolve = (name, context, next) =>
-  name === 'electron' ? { url: ${own}, shortCircuit: true } : next(name, context)`
+  name === 'electron' ? { url: ${standInUrl}, shortCircuit: true } : next(name, context)`
 register(`data:text/javascript,${encodeURIComponent(hook)}`)
 
 // The first signal quits in order; Electron then takes its handler away, so that the second one kills.

@@ -31,16 +31,16 @@ export function committedStays(accuse: Accuse, committed: CommittedLog): Checker
     },
     ready(member, ready) {
       for (const entry of ready.committedEntries) {
-        const own = { term: entry.term, fingerprint: fingerprint(entry), seenIn: member.term }
+        const seen = { term: entry.term, fingerprint: fingerprint(entry), seenIn: member.term }
         const known = committed[entry.index]
-        if (known === undefined) committed[entry.index] = own
-        else if (known.term !== own.term || known.fingerprint !== own.fingerprint) {
-          const terms = `terms ${known.term} and ${own.term}`
+        if (known === undefined) committed[entry.index] = seen
+        else if (known.term !== seen.term || known.fingerprint !== seen.fingerprint) {
+          const terms = `terms ${known.term} and ${seen.term}`
           accuse(
             'members commit the same',
             `${member.id} has another entry ${entry.index}: ${terms}`,
           )
-        } else known.seenIn = Math.min(known.seenIn, own.seenIn)
+        } else known.seenIn = Math.min(known.seenIn, seen.seenIn)
       }
     },
   }

@@ -6,10 +6,10 @@ export function configurationsAgree(accuse: Accuse): Checker {
   const known = new Map<number, string>()
   return {
     configured({ id }, { index, confState }) {
-      const own = formatConfState(confState)
-      const other = known.get(index) ?? own
-      if (other !== own) {
-        accuse('configurations agree', `${id} has ${own} at ${index}, another has ${other}`)
+      const seen = formatConfState(confState)
+      const other = known.get(index) ?? seen
+      if (other !== seen) {
+        accuse('configurations agree', `${id} has ${seen} at ${index}, another has ${other}`)
       }
       known.set(index, other)
     },

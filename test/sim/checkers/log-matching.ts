@@ -15,11 +15,11 @@ export function logsMatch(accuse: Accuse): Checker {
           accuse('logs have no gaps', `${member.id} has ${entry.index} and not what is before it`)
           return
         }
-        const own = { before, fingerprint: fingerprint(entry) }
+        const seen = { before, fingerprint: fingerprint(entry) }
         const key = `${entry.index} ${entry.term}`
         const other = known.get(key)
-        if (other === undefined) known.set(key, own)
-        else if (other.before !== own.before || other.fingerprint !== own.fingerprint) {
+        if (other === undefined) known.set(key, seen)
+        else if (other.before !== seen.before || other.fingerprint !== seen.fingerprint) {
           accuse(
             'logs match',
             `${member.id} has another entry ${entry.index} of term ${entry.term}`,

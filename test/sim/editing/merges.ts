@@ -55,14 +55,14 @@ export class Merges {
  * but for those that the other changed or took out and the one left as and where they were. What nobody touched is there once.
  */
 function versionsOf({ base, mine, theirs }: Omit<Merge, 'merged'>): readonly string[] {
-  const [before, own, others] = [linesIn(base), linesIn(mine), linesIn(theirs)]
-  const untouched = without(before, without(before, own))
+  const [before, ours, others] = [linesIn(base), linesIn(mine), linesIn(theirs)]
+  const untouched = without(before, without(before, ours))
   const common = without(untouched, without(untouched, others))
-  const moved = [...movedIn(before, own, others), ...movedIn(before, others, own)]
-  const headings = [...headingsOf(before, own, others), ...headingsOf(before, others, own)]
-  const parents = [...parentsOf(before, mine, others), ...parentsOf(before, theirs, own)]
-  const relisted = [...relistedIn(before, own, others), ...relistedIn(before, others, own)]
-  const written = [...without(own, before), ...without(others, before)]
+  const moved = [...movedIn(before, ours, others), ...movedIn(before, others, ours)]
+  const headings = [...headingsOf(before, ours, others), ...headingsOf(before, others, ours)]
+  const parents = [...parentsOf(before, mine, others), ...parentsOf(before, theirs, ours)]
+  const relisted = [...relistedIn(before, ours, others), ...relistedIn(before, others, ours)]
+  const written = [...without(ours, before), ...without(others, before)]
   return [...common, ...written, ...moved, ...headings, ...parents, ...relisted]
 }
 
@@ -89,8 +89,8 @@ function parentsOf(
 ): readonly string[] {
   const raw = one.split('\n')
   return linesIn(one).filter((line, at) => {
-    const [own = '', next = ''] = raw.slice(at, at + 2)
-    const hasNewChild = next.search(/\S/) > own.search(/\S/) + 1 && !before.includes(next.trim())
+    const [ours = '', next = ''] = raw.slice(at, at + 2)
+    const hasNewChild = next.search(/\S/) > ours.search(/\S/) + 1 && !before.includes(next.trim())
     return hasNewChild && before.includes(line) && !other.includes(line)
   })
 }
@@ -162,7 +162,7 @@ function without(lines: readonly string[], others: readonly string[]): readonly 
 
 /** Lines that are there more often than either side has them, with no heading between and nothing that both left as it was. */
 function repeatedIn({ base, mine, theirs, merged }: Merge): readonly string[] {
-  const [before, own, others] = [base, mine, theirs].map(linesIn) as [string[], string[], string[]]
+  const [before, ours, others] = [base, mine, theirs].map(linesIn) as [string[], string[], string[]]
   const countIn = (lines: readonly string[], line: string) =>
     lines.filter((each) => each === line).length
   // Two lines that both shortened, each another one, may come to say the same.
@@ -178,12 +178,12 @@ function repeatedIn({ base, mine, theirs, merged }: Merge): readonly string[] {
   const repeated: string[] = []
   let near: string[] = []
   for (const line of linesIn(merged)) {
-    const isLeft = before.includes(line) && own.includes(line) && others.includes(line)
+    const isLeft = before.includes(line) && ours.includes(line) && others.includes(line)
     if (isLeft || isHeading(line)) near = []
     // Equal items in two lists are two items (rule 2).
     if (line !== '' && !isItem(line)) near = near.filter((each) => !isItem(each))
     near.push(line)
-    const max = Math.max(1, maxCountIn(own, others, line), maxCountIn(others, own, line))
+    const max = Math.max(1, maxCountIn(ours, others, line), maxCountIn(others, ours, line))
     if (countIn(near, line) > max) repeated.push(line)
   }
   return repeated

@@ -114,7 +114,7 @@ export class JoiningWorld {
   }
 
   /** Null: another process works on the directory. */
-  async #own(
+  async #acquireOwnership(
     machine: Machine,
     share: Share,
     clock: Clock,
@@ -134,7 +134,9 @@ export class JoiningWorld {
     const clock = virtualClock(this.schedule, incarnation, { driftPercent: 0, wallOffMs: 0 })
     const { share } = machine
     const check =
-      share === null ? () => undefined : await this.#own(machine, share, clock, incarnation)
+      share === null
+        ? () => undefined
+        : await this.#acquireOwnership(machine, share, clock, incarnation)
     if (!incarnation.isAlive || machine.isLost) return
     if (check === null) {
       incarnation.isAlive = false

@@ -38,7 +38,9 @@ export class Environment {
     let taken = 0
     for (const { id, drops } of recipients) {
       const requested = (message: Message) =>
-        message.to === id && (type === null || message.type === type) && !(drops && isOwn(message))
+        message.to === id &&
+        (type === null || message.type === type) &&
+        !(drops && isLocal(message))
       const messages = this.#messages.filter(requested)
       this.#messages = this.#messages.filter((message) => !requested(message))
       taken += messages.length
@@ -165,6 +167,6 @@ export class Environment {
 }
 
 /** Messages of a member to itself and to its storage are never lost. */
-function isOwn({ from, to }: Message): boolean {
+function isLocal({ from, to }: Message): boolean {
   return from === to || isStorageThread(from) || isStorageThread(to)
 }

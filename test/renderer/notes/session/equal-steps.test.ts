@@ -72,9 +72,9 @@ test('any two changes lead to one text, with all that only one of them inserted'
       .map((specs) => ChangeSet.of(specs, text.length))
   const times = (doc: Text, letter: string) => doc.toString().split(letter).length
   fc.assert(
-    fc.property(changesWith('A'), changesWith('B'), (own, remote) => {
-      const mapped = mapOnce(own, remote)
-      const [here, there] = [own.apply(text), remote.apply(text)]
+    fc.property(changesWith('A'), changesWith('B'), (local, remote) => {
+      const mapped = mapOnce(local, remote)
+      const [here, there] = [local.apply(text), remote.apply(text)]
       const merged = mapped.remote.apply(here)
       expect(mapped.local.apply(there).toString()).toBe(merged.toString())
       expect([times(merged, 'A'), times(merged, 'B')]).toEqual([

@@ -31,10 +31,10 @@ test('merging any three texts gives well-formed text and invents no word', () =>
     unit: fc.oneof(fc.string({ unit: 'grapheme' }), fc.constantFrom(...' \n|-#[x].*`')),
   })
   fc.assert(
-    fc.property(text, text, text, (base, committed, own) => {
-      const merged = merge(base, committed, own).text
+    fc.property(text, text, text, (base, committed, ours) => {
+      const merged = merge(base, committed, ours).text
       expect(isWellFormed(merged)).toBe(true)
-      const known = new Set([...wordsOf(committed), ...wordsOf(own)])
+      const known = new Set([...wordsOf(committed), ...wordsOf(ours)])
       expect(wordsOf(merged).filter((word) => !known.has(word))).toEqual([])
     }),
     { numRuns: 500 },
