@@ -78,7 +78,7 @@ async function measured(contenders: Named<Contender>, load: Load) {
     await quiet(contender.pids)
     return () => turn(contender, writers, load)
   })
-  return inTurns(turns, (take) => take())
+  return inTurns(turns, (run) => run())
 }
 
 async function turn(

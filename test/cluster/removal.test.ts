@@ -27,7 +27,7 @@ class StuckDisk extends NodeDisk {
   /** When the log was written last, by `performance.now`. */
   wroteAt = 0
 
-  takeOnly(writes: number): void {
+  acceptOnly(writes: number): void {
     this.#left = writes
   }
 
@@ -60,7 +60,7 @@ test('the last voter crashes before learning of the other’s removal, and learn
   await until('B has it', async () => (await textOf(b, id)) === 'shared')
   await until('nothing is owed to the disk', () => performance.now() - disk.wroteAt > owedMs)
 
-  disk.takeOnly(1)
+  disk.acceptOnly(1)
   const removing = a.group.remove(b.id)
   await until('the disk is stuck behind the entry', () => disk.isStuck)
   await a.notes.putText(id, { body: 'shared, and only on B', baseRev: null }, { ms: 0 })

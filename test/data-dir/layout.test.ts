@@ -39,7 +39,7 @@ async function twoMemberships(disk: Disk): Promise<void> {
   }
 }
 
-async function expectTakenOver(disk: Disk): Promise<void> {
+async function expectSwitched(disk: Disk): Promise<void> {
   expect(await text(disk, 'wal/file')).toBe('new wal')
   expect(await text(disk, 'snap/file')).toBe('new snap')
   expect(await text(disk, 'outbox/file')).toBeNull()
@@ -79,7 +79,7 @@ test('the joining membership becomes current, and the old one is archived whole'
   const disk = await newDisk()
   await twoMemberships(disk)
   await takeOver(disk, '7')
-  await expectTakenOver(disk)
+  await expectSwitched(disk)
 })
 
 test('a kill between any two disk calls leaves the old membership or the new one, never a mixture', async () => {
@@ -99,7 +99,7 @@ test('a kill between any two disk calls leaves the old membership or the new one
       expect(await text(disk, `${joiningDir}/wal/file`)).toBeNull()
     } else {
       outcome = 'new'
-      await expectTakenOver(disk)
+      await expectSwitched(disk)
     }
     if (!died) break
   }

@@ -32,11 +32,11 @@ async function scene() {
 
 test('an owner that could not reach the share for a while ends before the files are renewed', async () => {
   const { did, pass, start, ownersClock } = await scene()
-  const taking = start('the second')
+  const acquiring = start('the second')
   await pass(signMsMax + 500)
   await pass(1_000, ownersClock)
   await pass(signMsMax)
-  expect([(await taking).ok, did]).toEqual([true, ['the owner ends', 'the second renews']])
+  expect([(await acquiring).ok, did]).toEqual([true, ['the owner ends', 'the second renews']])
 })
 
 test('of two that start together one renews the files', async () => {

@@ -77,12 +77,12 @@ test.each([
   '\x1b[2J.md',
 ])('the entry %j is rejected and the next file is read', async (evil) => {
   for (const system of [0, 3]) {
-    const [rejected, taken] = await outcomesOf([
+    const [rejected, imported] = await outcomesOf([
       { name: evil, data: 'evil', system },
       { name: 'good.md', data: 'good' },
     ])
     expect(rejected?.[1]).toMatch(/^It/)
-    expect(taken).toEqual(['good.md', 'good'])
+    expect(imported).toEqual(['good.md', 'good'])
   }
 })
 
@@ -134,9 +134,9 @@ test.each<[string, RawEntry, string]>([
     'damaged',
   ],
 ])('an entry is rejected and the next file is read: %s', async (_, entry, reason) => {
-  const [rejected, taken] = await outcomesOf([entry, { name: 'good.md', data: 'good' }])
+  const [rejected, imported] = await outcomesOf([entry, { name: 'good.md', data: 'good' }])
   expect(rejected).toEqual([entry.name, expect.stringContaining(reason)])
-  expect(taken).toEqual(['good.md', 'good'])
+  expect(imported).toEqual(['good.md', 'good'])
 })
 
 test('a file may be as long as a note plus a byte order mark, and no longer', async () => {
@@ -208,7 +208,7 @@ test('a highly compressed zip is imported only after confirmation', async () => 
 })
 
 test('the entries imported from a zip in a folder match those counted', async () => {
-  const taken = async (source: string, entries: readonly RawEntry[]) => {
+  const imported = async (source: string, entries: readonly RawEntry[]) => {
     const paths: string[] = []
     const zip = { name, source, bytes: inChunks(rawZip(entries)) }
     const outcome = await withItems(new WatchedDisk(), zip, async (each) => {
@@ -216,11 +216,11 @@ test('the entries imported from a zip in a folder match those counted', async ()
     })
     return outcome.ok ? paths : outcome.error.kind
   }
-  expect(await taken('notes', [{ name: 'notes/a.md' }, { name: '.git/config.md' }])).toEqual([
+  expect(await imported('notes', [{ name: 'notes/a.md' }, { name: '.git/config.md' }])).toEqual([
     'a.md',
   ])
   const large = { name: '.trash/a.png', isPacked: true, claims: { size: unconfirmedBytesMax + 1 } }
-  expect(await taken('.trash', [large])).toBe('to-confirm')
+  expect(await imported('.trash', [large])).toBe('to-confirm')
 })
 
 test('reading stops when a zip exceeds the size limit', async () => {

@@ -39,16 +39,16 @@ test('[B46] with asynchronous writes the limit covers all entries not yet report
   const config = { maxCommittedSizePerReady: 3 * one, asyncStorageWrites: true }
   const member = new Member({ entries, hardState: { term: 1, commit: 6 }, config })
   const requests: Message[] = []
-  const takeWork = () => {
+  const handleReady = () => {
     const work = member.node.hasReady() ? member.node.ready().messages : []
     const apply = work.find(({ type }) => type === 'MsgStorageApply')
     if (apply !== undefined) requests.push(apply)
     return apply === undefined ? '' : namesOf(apply.entries)
   }
-  expect(takeWork()).toBe('1/1 1/2 1/3')
-  expect(takeWork()).toBe('')
+  expect(handleReady()).toBe('1/1 1/2 1/3')
+  expect(handleReady()).toBe('')
   for (const response of requests.flatMap(({ responses }) => responses)) member.step(response)
-  expect(takeWork()).toBe('1/4 1/5 1/6')
+  expect(handleReady()).toBe('1/4 1/5 1/6')
 })
 
 /** Pays no heed to the size it is asked to keep within. */

@@ -7,7 +7,7 @@ export interface Word {
   /** saved: its device holds it durably. applied: the group has it. */
   acknowledgement: 'nothing' | 'saved' | 'applied'
   /** Somebody took it away again: asked: it may be gone. applied: it is. */
-  taken: 'not' | 'asked' | 'applied'
+  deletion: 'not' | 'asked' | 'applied'
   noteId: string | null
   /** By the world's clock; Infinity while nobody knows that the group has it. */
   readonly called: number
@@ -34,7 +34,7 @@ export class History {
       character,
       member,
       acknowledgement: 'nothing',
-      taken: 'not',
+      deletion: 'not',
       noteId: null,
       called,
       returned: Number.POSITIVE_INFINITY,
@@ -64,11 +64,11 @@ export class History {
   }
 
   /** Somebody deletes this text from a note. Its writer may never have heard which note it made. */
-  take(noteId: string, text: string): readonly Word[] {
+  remove(noteId: string, text: string): readonly Word[] {
     const words = this.in(text)
     for (const word of words) {
       word.noteId ??= noteId
-      if (word.taken === 'not') word.taken = 'asked'
+      if (word.deletion === 'not') word.deletion = 'asked'
     }
     return words
   }
@@ -111,8 +111,8 @@ export class History {
       const times = seen.get(word) ?? 0
       const name = `word ${number} of ${word.member}, ${word.acknowledgement}`
       if (times > 1) problems.push(`${name}, is there ${times} times`)
-      if (times > 0 && word.taken === 'applied') problems.push(`${name}, has come back`)
-      const isMissing = times === 0 && word.acknowledgement !== 'nothing' && word.taken === 'not'
+      if (times > 0 && word.deletion === 'applied') problems.push(`${name}, has come back`)
+      const isMissing = times === 0 && word.acknowledgement !== 'nothing' && word.deletion === 'not'
       if (isMissing && !isForgiven(word)) problems.push(`${name}, is lost`)
     })
     return problems

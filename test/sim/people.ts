@@ -12,7 +12,7 @@ import type { World } from './world.ts'
 /** Notes that are made before people keep to those there are. */
 const notesMax = 5
 /** At most so many lines are replaced at once. */
-const takenMax = 3
+const replacedMax = 3
 /** Longer than one entry of the log may be. */
 const pasteLength = 70_000
 /** An edit that waits less is followed by a rename: about one in ten. */
@@ -51,7 +51,7 @@ function put(
   const wait = { ms: waitMs }
   if (isNew) {
     const note = { title: null, body: text, tags: [], fields: {}, origin: null }
-    trackWrite(world, member, { word, taken: [], written: process.writes.create(note, wait) })
+    trackWrite(world, member, { word, deleted: [], written: process.writes.create(note, wait) })
     return word
   }
   const note = dice.pick(notes)
@@ -59,9 +59,9 @@ function put(
   // People delete what they see, and there is more in it than the group has while something is on its way from here.
   const isSettled = !process.documents.get(note.id)?.pending.commands.length
   const changes = changeOf(world, note, text, isSettled ? world.profile.deletePercent : 0)
-  const taken = world.history.take(note.id, removedBy(note.body, changes))
+  const deleted = world.history.remove(note.id, removedBy(note.body, changes))
   const written = process.writes.changeText(note.id, { baseRev: note.rev, changes }, wait)
-  trackWrite(world, member, { word, taken, written })
+  trackWrite(world, member, { word, deleted, written })
   return word
 }
 
@@ -76,21 +76,21 @@ function changeOf({ dice }: World, { body }: Note, line: string, deletePercent: 
   const starts = [0, ...[...body.matchAll(/\n/g)].map(({ index }) => index + 1)]
   const at = dice.below(starts.length)
   const isReplacing = dice.chance(deletePercent)
-  const end = isReplacing ? Math.min(starts.length - 1, at + 1 + dice.below(takenMax)) : at
+  const end = isReplacing ? Math.min(starts.length - 1, at + 1 + dice.below(replacedMax)) : at
   const [from = 0, to = 0] = [starts[at], starts[end]]
   return replacing(body.length, from, to, line)
 }
 
 interface Put {
   readonly word: Word
-  readonly taken: readonly Word[]
+  readonly deleted: readonly Word[]
   readonly written: ReturnType<Process['writes']['create']>
 }
 
 function trackWrite(
   world: World,
   { id, incarnation, process }: Member,
-  { word, taken, written }: Put,
+  { word, deleted, written }: Put,
 ): void {
   written
     .then((outcome) => {
@@ -100,7 +100,7 @@ function trackWrite(
       word.noteId ??= outcome.value.id
       world.history.acknowledge(word, state, { index, now: world.schedule.now })
       if (state === 'applied') {
-        for (const each of taken) each.taken = 'applied'
+        for (const each of deleted) each.deletion = 'applied'
         checkThere(world, process, { word, noteId: outcome.value.id })
       }
       world.log(`${id} has ${state} its word`)
@@ -116,7 +116,7 @@ function checkThere(
 ): void {
   const note = process?.machine.state.notes.get(noteId)
   if (
-    word.taken !== 'not' ||
+    word.deletion !== 'not' ||
     note === undefined ||
     !isLoaded(note) ||
     note.body.includes(word.character)

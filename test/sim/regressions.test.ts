@@ -227,7 +227,7 @@ test('seed 806500831: data left in the cache by a failed fsync is rewritten befo
 test('seed 808100840: a deleted word of a purged note may be rescued twice, though its writer never received that note', () => {
   const history = new History()
   const { character = '' } = history.next(1, 0) ?? {}
-  history.take('note', character)
+  history.remove('note', character)
   expect(history.problems([character, character], () => false)).toHaveLength(1)
   history.purge('note', '')
   expect(history.problems([character, character], () => false)).toEqual([])

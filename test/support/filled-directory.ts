@@ -78,8 +78,8 @@ async function propose(replica: Replica, commands: Iterable<NoteCommand>): Promi
     const encoded = encodeCommand(command)
     if (!encoded.ok) throw new Error(encoded.error.kind)
     for (const entry of encoded.value) {
-      const taken = replica.propose(entry)
-      if (!taken.ok) throw new Error(taken.error.kind)
+      const accepted = replica.propose(entry)
+      if (!accepted.ok) throw new Error(accepted.error.kind)
       index += 1
     }
     if (index - replica.applied >= batchMax) await reached(replica, index)

@@ -76,9 +76,9 @@ export class Group {
 
   /** Takes what is on its way off the network. */
   intercept(): readonly Message[] {
-    const taken = this.#queue
+    const queued = this.#queue
     this.#queue = []
-    return taken
+    return queued
   }
 
   /** Everybody works and hears until nobody has anything left to say. */

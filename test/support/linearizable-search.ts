@@ -50,7 +50,7 @@ class Timeline {
   }
 
   /** Takes out the call at this place, and its answer. */
-  take(call: number): void {
+  remove(call: number): void {
     this.#unlink(call)
     this.#unlink(this.#returnAt(call))
   }
@@ -116,7 +116,7 @@ export class Search {
       const step = this.#stepAt(at)
       if (step === null) return { kind: 'linearizable', steps: this.#count }
       if (this.#timeline.isReturn[at] === 1) {
-        const call = this.#takeBack(step)
+        const call = this.#backtrack(step)
         if (call === null) return { kind: 'violated', steps: this.#count, reason: this.#reason }
         at = next[call] as number
       } else if (this.#choose(at, step)) {
@@ -175,13 +175,13 @@ export class Search {
 
   #place(call: number, { content, isFree }: { content: bigint; isFree: boolean }): void {
     this.#placed.push({ call, content: this.#content, done: this.#done, isFree })
-    this.#timeline.take(call)
+    this.#timeline.remove(call)
     this.#content = content
     this.#done |= this.#bitOf(call)
   }
 
   /** This answer's operation finds no place: takes back the last that was chosen, and answers where it stood. */
-  #takeBack(stuck: Step): number | null {
+  #backtrack(stuck: Step): number | null {
     if (this.#placed.length > this.#deepest) {
       this.#deepest = this.#placed.length
       const missed = this.#missed === undefined ? '' : `, nor ${this.#missed.name}`

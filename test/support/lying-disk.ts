@@ -145,11 +145,11 @@ export class LyingDisk implements Disk {
     const node = this.#names.get(name) ?? this.#create(name)
     const requested = fault?.kind === 'short' ? Math.min(fault.bytes, bytes.length) : bytes.length
     const room = Math.max(0, this.capacity - this.#used() + node.visible.size - at)
-    const taken = Math.min(requested, room)
-    if (taken === 0 && requested > 0) throw new DiskFailed('full', name, 'no space is left')
-    if (taken > 0)
-      node.change({ kind: 'bytes', at, bytes: new Uint8Array(bytes.subarray(0, taken)) })
-    return taken
+    const written = Math.min(requested, room)
+    if (written === 0 && requested > 0) throw new DiskFailed('full', name, 'no space is left')
+    if (written > 0)
+      node.change({ kind: 'bytes', at, bytes: new Uint8Array(bytes.subarray(0, written)) })
+    return written
   }
 
   async sync(name: string): Promise<void> {

@@ -17,7 +17,7 @@ export class Box {
   readonly device: HeadlessDevice
   readonly #disk: string
   /** Its process is ended, stopped or being started: only one trouble at a time has it. */
-  isTaken = false
+  isBusy = false
   isUp = false
 
   constructor(device: HeadlessDevice, disk: string) {

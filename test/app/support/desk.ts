@@ -144,7 +144,7 @@ export class Desk {
   }
 
   /** What left since the last time, as commands. */
-  takeSent(): object[] {
+  drainSent(): object[] {
     return this.sent.splice(0).map((entry) => {
       const decoded = decodeEntry(entry)
       if (!decoded.ok) throw new Error('not an entry')

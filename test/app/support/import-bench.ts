@@ -75,20 +75,20 @@ export class ImportBench {
   }
 
   async importFiles(files: readonly SourceFile[], source = ''): Promise<ImportReport> {
-    const taking = this.#importer(source).import(files.map((file) => ({ kind: 'file', file })))
-    return this.#agreeingTo(taking)
+    const importing = this.#importer(source).import(files.map((file) => ({ kind: 'file', file })))
+    return this.#agreeingTo(importing)
   }
 
   async importZip(bytes: AsyncIterable<Uint8Array>, source = ''): Promise<ImportReport> {
     // In one piece: the lying disk remembers every write that was not synced.
     const whole = await buffer(bytes)
     const zip = { name: 'import.zip', bytes: Readable.from([whole]), source }
-    const taking = withItems(new WatchedDisk(), zip, (members) =>
+    const importing = withItems(new WatchedDisk(), zip, (members) =>
       this.#importer(source).import(members),
     )
-    const taken = await this.#agreeingTo(taking)
-    if (!taken.ok) throw new Error(taken.error.message)
-    return taken.value
+    const imported = await this.#agreeingTo(importing)
+    if (!imported.ok) throw new Error(imported.error.message)
+    return imported.value
   }
 
   /** What is waited for may wait for the group. */
@@ -97,9 +97,9 @@ export class ImportBench {
   }
 
   /** Everything that is written is agreed to as it comes. */
-  async #agreeingTo<T>(taking: Promise<T>): Promise<T> {
+  async #agreeingTo<T>(importing: Promise<T>): Promise<T> {
     let isOver = false
-    const over = taking.finally(() => {
+    const over = importing.finally(() => {
       isOver = true
     })
     while (!isOver) {

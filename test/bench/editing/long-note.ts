@@ -37,7 +37,7 @@ export async function longNote(bytes: number, host?: DeviceHost): Promise<LongNo
     if (status > 201) throw new Error(`${method} ${to}: ${status}`)
     await arrived()
   }
-  const take = async (text: string) => {
+  const importNote = async (text: string) => {
     await importVault(device(0), await vaultZip([Buffer.from(text)]), 1)
     await arrived()
   }
@@ -55,8 +55,8 @@ export async function longNote(bytes: number, host?: DeviceHost): Promise<LongNo
     },
     // Nearly as many sections as a change set may have.
     scatteredMs: () => write('PUT', path, { body: last }),
-    importedMs: () => take(first),
-    importedAgainMs: () => take(edited(first, 7)),
+    importedMs: () => importNote(first),
+    importedAgainMs: () => importNote(edited(first, 7)),
     storedMs: async () => {
       const isStored = ({ dataDir }: HeadlessDevice) =>
         existsSync(join(dataDir, `notes/${id}.json`))

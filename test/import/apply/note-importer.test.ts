@@ -136,14 +136,14 @@ test('dates come from front matter, or else from the file', async () => {
   const bench = await ImportBench.open()
   const [old, older] = ['2019-03-01T08:30:15.000Z', '2015-01-01T00:00:00.000Z']
   const begun = '---\ncreated: 2018-01-01T00:00:00Z\n---\n'
-  const take = (path: string, text: string, modifiedAt: string) =>
+  const importNote = (path: string, text: string, modifiedAt: string) =>
     bench.importFiles([{ path, bytes: bytesOf(text), modifiedAt }])
-  await take('plain.md', 'x', old)
-  await take('begun.md', begun, old)
-  await take('copied.md', begun, older)
-  await take('no day.md', '---\ncreated: 2018-02-30\n---\n', old)
-  await take('future.md', 'y', '2999-01-01T00:00:00.000Z')
-  await take('no time.md', 'z', '1979-11-30T00:00:00.000Z')
+  await importNote('plain.md', 'x', old)
+  await importNote('begun.md', begun, old)
+  await importNote('copied.md', begun, older)
+  await importNote('no day.md', '---\ncreated: 2018-02-30\n---\n', old)
+  await importNote('future.md', 'y', '2999-01-01T00:00:00.000Z')
+  await importNote('no time.md', 'z', '1979-11-30T00:00:00.000Z')
   const dates = (title: string) => [bench.note(title).createdAt, bench.note(title).updatedAt]
   for (const title of ['plain', 'no day']) expect(dates(title)).toEqual([old, old])
   expect(dates('begun')).toEqual(['2018-01-01T00:00:00.000Z', old])

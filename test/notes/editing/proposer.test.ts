@@ -27,7 +27,7 @@ test('nothing is proposed before it is durable locally', async () => {
   free()
   value(await writing)
   await turns()
-  expect(desk.takeSent()).toMatchObject([{ kind: 'note.create', body: 'words', seq: 1 }])
+  expect(desk.drainSent()).toMatchObject([{ kind: 'note.create', body: 'words', seq: 1 }])
 })
 
 test('resending a longer text with the revision from a 202 does not duplicate it', async () => {
@@ -75,7 +75,7 @@ test('neither a tick nor a new leader proposes a command that is still being wri
   free()
   value(await writing)
   await turns()
-  expect(desk.takeSent()).toMatchObject([{ kind: 'note.change', seq: 3 }])
+  expect(desk.drainSent()).toMatchObject([{ kind: 'note.change', seq: 3 }])
 })
 
 test('the first keystroke is proposed at once, and those of the next 50 ms as one command', async () => {
@@ -90,7 +90,7 @@ test('the first keystroke is proposed at once, and those of the next 50 ms as on
   }
   type('a', 0)
   await turns()
-  expect(desk.takeSent()).toMatchObject([{ kind: 'note.change', changes: [[0, 'a']] }])
+  expect(desk.drainSent()).toMatchObject([{ kind: 'note.change', changes: [[0, 'a']] }])
   for (const [at, letter] of [...'bcd'].entries()) {
     desk.clock.advance(10)
     type(letter, at + 1)
@@ -155,7 +155,7 @@ test('a command waits for a leader and is then proposed', async () => {
   expect(desk.sent).toEqual([])
   expect(desk.proposer.sizes).toMatchObject({ commands: 1 })
   desk.proposer.led(true)
-  expect(desk.takeSent()).toHaveLength(1)
+  expect(desk.drainSent()).toHaveLength(1)
 })
 
 test('a dropped proposal is retried at the next tick', async () => {
@@ -166,7 +166,7 @@ test('a dropped proposal is retried at the next tick', async () => {
   expect(desk.sent).toEqual([])
   desk.isLed = true
   desk.proposer.tick()
-  expect(desk.takeSent()).toHaveLength(1)
+  expect(desk.drainSent()).toHaveLength(1)
 })
 
 test('a change overtaken by another is rebased and proposed again', async () => {
@@ -232,7 +232,7 @@ test('after a crash at any disk call, acknowledged commands are proposed again w
       desk.disk.crash(() => false),
     )
     await turns()
-    const sent = again.takeSent()
+    const sent = again.drainSent()
     if (written.ok) {
       expect(sent).toMatchObject([{ kind: 'note.create', noteId: written.value.id, seq: 1 }])
       done = true
@@ -245,7 +245,7 @@ test('the retry timeout grows with a command’s size, up to 20 s, unless it is 
     const desk = await Desk.open('1')
     value(await desk.writes.create(note('x'.repeat(bytes)), now))
     await turns()
-    expect(desk.takeSent()).not.toEqual([])
+    expect(desk.drainSent()).not.toEqual([])
     if (isLost) desk.proposer.lost()
     for (let ms = 0; ms < 2 * resendMsMax; ms += 100) {
       if (desk.sent.length > 0) return ms

@@ -92,12 +92,12 @@ test('a text for an older revision keeps edits typed while the thread works, and
 test('a long file is merged in a thread, and its note can give the text of the file again', async () => {
   const { desk, log, id, text, type } = await typedInto()
   const file = { source: 'Vault', path: 'Long.md', bom: false, base: page, text: edited }
-  const taking = desk.writes.importFile(id, { ...file, hash: textHash(edited) }, now)
+  const importing = desk.writes.importFile(id, { ...file, hash: textHash(edited) }, now)
   await type()
   await finish(desk)
   expect(text()).toBe(`x${page}`)
   await finish(desk)
-  await taking
+  await importing
   expect(text()).toBe(`x${edited}`)
   for (let round = 0; round < 3; round++) await desk.commit(log)
   const { rev, changes } = desk.machine.state.notes.get(id)?.origin?.imported ?? {}

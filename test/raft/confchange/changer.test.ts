@@ -68,14 +68,14 @@ test('[B76] one by one or through a joint configuration, the same changes end in
   fc.assert(
     fc.property(start, fc.array(change, { maxLength: 8 }), (membership, list) => {
       let simply = membership
-      const taken: ConfChangeSingle[] = []
+      const accepted: ConfChangeSingle[] = []
       for (const each of list) {
         const changed = changeSimply(basis(simply), [each])
         if (!changed.ok) continue
         simply = changed.value
-        taken.push(each)
+        accepted.push(each)
       }
-      const joint = must(enterJoint(basis(membership), true, taken))
+      const joint = must(enterJoint(basis(membership), true, accepted))
       const left = must(leaveJoint(basis(joint)))
       expect(show(left)).toBe(show(simply))
     }),

@@ -20,7 +20,7 @@ function logWith(room: number, committed = 6): RaftLog {
   return log
 }
 
-function take(log: RaftLog): string {
+function applyNext(log: RaftLog): string {
   const handed = log.nextCommitted(true)
   log.acceptApplying(handed, true)
   return namesOf(handed)
@@ -28,37 +28,37 @@ function take(log: RaftLog): string {
 
 test('[B46] unacknowledged entries handed out for applying stay below the limit', () => {
   const log = logWith(3 * one)
-  expect(take(log)).toBe('1/1 1/2 1/3')
-  expect(take(log)).toBe('')
+  expect(applyNext(log)).toBe('1/1 1/2 1/3')
+  expect(applyNext(log)).toBe('')
   log.appliedTo(1, one)
-  expect(take(log)).toBe('1/4')
-  expect(take(log)).toBe('')
+  expect(applyNext(log)).toBe('1/4')
+  expect(applyNext(log)).toBe('')
   log.appliedTo(4, 3 * one)
-  expect(take(log)).toBe('1/5 1/6')
+  expect(applyNext(log)).toBe('1/5 1/6')
 })
 
 test('[B46] a hand-out that the limit cut short pauses, though there are bytes left', () => {
   const log = logWith(3 * one - 1)
-  expect(take(log)).toBe('1/1 1/2')
+  expect(applyNext(log)).toBe('1/1 1/2')
   expect(log.hasNextCommitted(true)).toBe(false)
   log.appliedTo(1, one)
-  expect(take(log)).toBe('1/3')
+  expect(applyNext(log)).toBe('1/3')
 })
 
 test('[B46] at the limit nothing more goes, one byte below it the next entry does', () => {
-  const takenThenCommitted = (room: number) => {
+  const appliedThenCommitted = (room: number) => {
     const log = logWith(room, 5)
-    expect(take(log)).toBe(namesOf(entries.slice(0, 5)))
+    expect(applyNext(log)).toBe(namesOf(entries.slice(0, 5)))
     log.commitTo(6)
     return log.hasNextCommitted(true)
   }
-  expect(takenThenCommitted(5 * one)).toBe(false)
-  expect(takenThenCommitted(5 * one + 1)).toBe(true)
+  expect(appliedThenCommitted(5 * one)).toBe(false)
+  expect(appliedThenCommitted(5 * one + 1)).toBe(true)
 })
 
 test('[B46] acknowledging resumes only once there is room', () => {
   const log = logWith(2 * one)
-  take(log)
+  applyNext(log)
   log.appliedTo(0, 0)
   expect(log.hasNextCommitted(true)).toBe(false)
   log.appliedTo(1, one)
@@ -67,16 +67,16 @@ test('[B46] acknowledging resumes only once there is room', () => {
 
 test('[B46] acknowledging more than was handed out leaves zero outstanding', () => {
   const log = logWith(2 * one)
-  take(log)
+  applyNext(log)
   log.appliedTo(2, 100 * one)
-  expect(take(log)).toBe('1/3 1/4')
-  expect(take(log)).toBe('')
+  expect(applyNext(log)).toBe('1/3 1/4')
+  expect(applyNext(log)).toBe('')
 })
 
 test('[B46] a single entry above the limit still goes, one at a time', () => {
   const log = logWith(1)
-  expect(take(log)).toBe('1/1')
-  expect(take(log)).toBe('')
+  expect(applyNext(log)).toBe('1/1')
+  expect(applyNext(log)).toBe('')
   log.appliedTo(1, one)
-  expect(take(log)).toBe('1/2')
+  expect(applyNext(log)).toBe('1/2')
 })

@@ -22,8 +22,8 @@ const leaving = change([])
 const explicit = 'ConfChangeTransitionJointExplicit'
 
 function propose(group: Group, leader: NodeId, proposed: ConfChangeV2): void {
-  const taken = group.member(leader).node.proposeConfChange(proposed)
-  if (!taken.ok) throw new Error(taken.error.kind)
+  const accepted = group.member(leader).node.proposeConfChange(proposed)
+  if (!accepted.ok) throw new Error(accepted.error.kind)
   group.settle()
 }
 

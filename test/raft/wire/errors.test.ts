@@ -40,8 +40,8 @@ test.each(numberFields)(
   '%s field %i: 2^53-1 is accepted and one more is out of range',
   (...row) => {
     const [, number, field, decodeIt] = row
-    const taken = decodeIt(varintField(number, safeMax))
-    expect(taken).toMatchObject({ ok: true, value: { [field]: Number.MAX_SAFE_INTEGER } })
+    const accepted = decodeIt(varintField(number, safeMax))
+    expect(accepted).toMatchObject({ ok: true, value: { [field]: Number.MAX_SAFE_INTEGER } })
     for (const value of [safeMax + 1n, 2n ** 63n, 2n ** 64n - 1n]) {
       const error = { kind: 'out-of-range', at: 1, field }
       expect(decodeIt(varintField(number, value))).toEqual({ ok: false, error })

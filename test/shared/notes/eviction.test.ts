@@ -15,7 +15,7 @@ function evicted(): Log {
 }
 
 /** Applies a command as it comes by the log, and answers what became of its last entry. */
-function taken(log: Log, command: NoteCommand) {
+function applyViaLog(log: Log, command: NoteCommand) {
   const entries = encodeCommand(command)
   if (!entries.ok) throw new Error(entries.error.kind)
   return entries.value
@@ -29,12 +29,12 @@ test('[W1] an entry for an evicted text changes nothing until the text is loaded
     const log = evicted()
     const { body } = log.state.notes.get(noteId) ?? {}
     const command = change({ changes: [17, [0, inserted]] })
-    expect(taken(log, command)).toEqual({ kind: 'evicted', noteId })
+    expect(applyViaLog(log, command)).toEqual({ kind: 'evicted', noteId })
     expect(log.state.notes.get(noteId)?.body).toBe(body)
     const held = log.state.notes.get(noteId)
     if (held !== undefined)
       exchangeNote(log.state, { ...held, body: '# Title\nand words', recent: [] })
-    expect(taken(log, command)).toMatchObject({ kind: 'note', result: { kind: 'applied' } })
+    expect(applyViaLog(log, command)).toMatchObject({ kind: 'note', result: { kind: 'applied' } })
     expect(log.note.body).toBe(`# Title\nand words${inserted}`)
   }
 })

@@ -119,12 +119,12 @@ test('applying a field checks only its length, at the exact limit', () => {
 
 test('a field’s format is validated when it is proposed', () => {
   const [, { document }] = shared()
-  const isTaken = (field: string, value: FieldValue) =>
+  const isAccepted = (field: string, value: FieldValue) =>
     applyMetadataEdit(document, set(field, value), '').ok
-  expect(isTaken('notebook', 'n'.repeat(notebookLengthMax))).toBe(true)
+  expect(isAccepted('notebook', 'n'.repeat(notebookLengthMax))).toBe(true)
   const names = ['', ' x', 'x ', 'a\nb', 'a//b', '/a', '\ud800', 'n'.repeat(notebookLengthMax + 1)]
-  for (const name of [...names, 7]) expect(isTaken('notebook', name), String(name)).toBe(false)
-  expect(isTaken('pinned', 'yes')).toBe(false)
+  for (const name of [...names, 7]) expect(isAccepted('notebook', name), String(name)).toBe(false)
+  expect(isAccepted('pinned', 'yes')).toBe(false)
   expect(() => Desk.create(new Log(), one, 'x', { fields: { notebook: ' x' } })).toThrow('notebook')
 })
 

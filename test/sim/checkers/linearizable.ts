@@ -32,7 +32,7 @@ export function judgeNotes(
   const homes = homesOf(words, reads)
   const isLeft = (word: Word, noteId: string): boolean => {
     const home = homes.get(word)
-    return word.taken === 'not' && home?.size === 1 && home.has(noteId)
+    return word.deletion === 'not' && home?.size === 1 && home.has(noteId)
   }
   const notes = new Set([...homes.values()].flatMap((home) => [...home]))
   const violated: string[] = []

@@ -54,11 +54,11 @@ export class Wires {
         const proof = proofs.get(socket)
         return proof === undefined ? fail('it has shown no certificate') : ok(proof)
       },
-      connect: (to, _port, ms, taking) => {
+      connect: (to, _port, ms, onData) => {
         const connecting = this.#connect({ incarnation, host, pin }, to, ms)
-        if (taking === undefined) return connecting
+        if (onData === undefined) return connecting
         return connecting.then((connected) => {
-          if (connected.ok) connected.value.socket.on('data', taking)
+          if (connected.ok) connected.value.socket.on('data', onData)
           return connected
         })
       },

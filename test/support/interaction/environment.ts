@@ -35,7 +35,7 @@ export class Environment {
 
   /** How many messages were taken out of the list. */
   deliver(type: MessageType | null, recipients: readonly Recipient[]): number {
-    let taken = 0
+    let delivered = 0
     for (const { id, drops } of recipients) {
       const requested = (message: Message) =>
         message.to === id &&
@@ -43,13 +43,13 @@ export class Environment {
         !(drops && isLocal(message))
       const messages = this.#messages.filter(requested)
       this.#messages = this.#messages.filter((message) => !requested(message))
-      taken += messages.length
+      delivered += messages.length
       for (const message of messages) {
         this.output.write(`${drops ? 'dropped: ' : ''}${describeMessage(message)}\n`)
         if (!drops) this.#step(message)
       }
     }
-    return taken
+    return delivered
   }
 
   #step(message: Message): void {

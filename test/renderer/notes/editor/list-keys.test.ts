@@ -93,12 +93,12 @@ test.each(['|', 'plain|', '  plain|', '- one|', '> quote|'])(
   (marked) => {
     const tab = markdownKeys.find(({ key }) => key === 'Tab')
     for (const command of [tab?.run, tab?.shift] as unknown as StateCommand[]) {
-      let isTaken = false
+      let isHandled = false
       after((at) => {
-        isTaken = command(at)
-        return isTaken
+        isHandled = command(at)
+        return isHandled
       }, marked)
-      expect(isTaken).toBe(true)
+      expect(isHandled).toBe(true)
     }
   },
 )

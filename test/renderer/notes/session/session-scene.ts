@@ -91,7 +91,7 @@ export class Authority {
       case 'notes/kept':
         return ok(null)
       case 'notes/push':
-        return this.take(request as StepBatch)
+        return this.accept(request as StepBatch)
       case 'links/rename':
         if (this.refusal !== null) return fail(this.refusal)
         this.titles.push((request as { name: string | null }).name)
@@ -101,7 +101,7 @@ export class Authority {
     }
   }
 
-  take(push: StepBatch) {
+  accept(push: StepBatch) {
     this.pushes.push(push)
     if (this.refusal !== null) return fail(this.refusal)
     if (push.version !== this.version) {

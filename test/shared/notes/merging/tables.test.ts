@@ -66,7 +66,7 @@ test.each([
         )
         const edited = (all: readonly Step[], name: string) => {
           let count = 0
-          return all.reduce((table, take) => take(table, () => `${name}${count++}`), base as Table)
+          return all.reduce((table, step) => step(table, () => `${name}${count++}`), base as Table)
         }
         const [there, here] = [edited(one, 'north'), edited(other, 'south')]
         const { text } = merge(textOf(base), textOf(there), textOf(here))

@@ -105,5 +105,5 @@ export const editedOffline = fc
 function edited(lines: readonly string[], steps: readonly Step[], name: string): readonly string[] {
   let count = 0
   const fresh = () => `${name}${count++}`
-  return steps.reduce((now, take) => take(now, fresh), lines)
+  return steps.reduce((now, step) => step(now, fresh), lines)
 }
