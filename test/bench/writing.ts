@@ -23,8 +23,8 @@ export async function benchWriting(print: (line: object) => void): Promise<void>
   const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
   const { device, close } = await startGroup(['Laptop'])
   try {
-    for (const [note, units] of Object.entries({ '5 KB': 5_000, '1 MB': 1_000_000 })) {
-      const text = proseOf(units)
+    for (const [note, length] of Object.entries({ '5 KB': 5_000, '1 MB': 1_000_000 })) {
+      const text = proseOf(length)
       const contenders = {
         quire: (page: Page) => openNote(page, device(0), text),
         bare: (page: Page) => openBare(page, script, text, true),

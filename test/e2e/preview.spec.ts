@@ -249,8 +249,8 @@ test('bad maths, a bad diagram and unsafe HTML show their source and leave the n
   editor,
   page,
 }) => {
-  const formula = (units: number) =>
-    `$$\n${`${' '.repeat(999)}%\n`.repeat(8).padEnd(units, 'x')}\n$$`
+  const formula = (length: number) =>
+    `$$\n${`${' '.repeat(999)}%\n`.repeat(8).padEnd(length, 'x')}\n$$`
   const html =
     '<div style="position:fixed;color:teal" onclick="document.title=1">Kept<script>document.title=1</script><style>*{display:none}</style><img src="https://pictures.invalid/a.png"><a href="javascript:document.title=1">Bad link</a></div>'
   await editor.open(

@@ -322,8 +322,8 @@ test('with OR, a note that has one of the words in its title comes first', async
 
 test.each([0, excerptParseLengthMax])(
   'the excerpt shows plain text, before %i more characters',
-  async (units) => {
-    const notes = [note('a', 'Farm', `see the **big** [red](a.md) barn\n${' '.repeat(units)}`)]
+  async (length) => {
+    const notes = [note('a', 'Farm', `see the **big** [red](a.md) barn\n${' '.repeat(length)}`)]
     for (const query of ['"big red barn"', 'barn']) {
       expect(await search(notes, { query, limit: 1 }, free)).toEqual([
         { id: 'a', excerpt: 'see the big red barn' },

@@ -222,7 +222,7 @@ function heldBy({ id, process, disk }: Member): Held {
   const notes = [...(process?.machine.state.notes.values() ?? [])]
   const textLength = notes.reduce((sum, { body }) => sum + body.length, 0)
   const outboxBytes = process?.outbox.sizes().fileBytes ?? 0
-  return { id, entries, files, outboxBytes, textUnits: textLength }
+  return { id, entries, files, outboxBytes, textLength }
 }
 
 function imageOf({ process }: Member): string {

@@ -130,9 +130,9 @@ function* commandsOf(client: string, filling: Filling): Generator<NoteCommand> {
   }
 }
 
-function textOf(number: number, units: number): string {
+function textOf(number: number, length: number): string {
   let text = `# Note ${number}\n`
-  for (let word = number; text.length < units; word++) {
+  for (let word = number; text.length < length; word++) {
     text += words[(word * (number + 3)) % words.length]
     text += word % 11 === 0 ? '\n' : ' '
   }

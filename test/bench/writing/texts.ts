@@ -9,10 +9,10 @@ function section(number: number): string {
 }
 
 /** Prose with headings, lists, quotes and links. A megabyte of it stays below the editor's limit of lines. */
-export function proseOf(units: number): string {
+export function proseOf(length: number): string {
   let text = ''
-  for (let number = 1; text.length < units; number++) text += section(number)
-  return `${text.slice(0, text.lastIndexOf('. ', units) + 2)}\n\nAt last `
+  for (let number = 1; text.length < length; number++) text += section(number)
+  return `${text.slice(0, text.lastIndexOf('. ', length) + 2)}\n\nAt last `
 }
 
 export const pictureCount = 200

@@ -457,7 +457,7 @@ test('pending versions of a purged note do not count against the limit', async (
   const { history } = openHistory(disk)
   await failOnce(disk, history)
   history.purged(noteId)
-  for (let units = 0; units < waitingLengthMax; units += bodyBytesMax) {
+  for (let length = 0; length < waitingLengthMax; length += bodyBytesMax) {
     new Author().begin('x'.repeat(bodyBytesMax), history)
     history.purged(noteId)
   }

@@ -93,8 +93,8 @@ test('a rule at the start of a text is no front matter', () => {
 
 test('a value beyond `yamlTextLengthMax` is plain text', () => {
   const around = 'value: ""\n\n'.length
-  const titleOf = (units: number) =>
-    textUnder(matter(`title: "${'a'.repeat(units - around)}"`), 'title')
+  const titleOf = (length: number) =>
+    textUnder(matter(`title: "${'a'.repeat(length - around)}"`), 'title')
   expect([titleOf(yamlTextLengthMax)?.[0], titleOf(yamlTextLengthMax + 1)?.[0]]).toEqual(['a', '"'])
 })
 

@@ -129,7 +129,7 @@ test('a field’s format is validated when it is proposed', () => {
 })
 
 test('an icon is one grapheme of limited length', () => {
-  const piled = (units: number) => `e${'\u0301'.repeat(units - 1)}`
+  const piled = (length: number) => `e${'\u0301'.repeat(length - 1)}`
   for (const icon of [
     null,
     'A',

@@ -9,7 +9,7 @@ export interface Held {
   readonly files: ReadonlyMap<string, number>
   readonly outboxBytes: number
   /** UTF-16 units of all notes. */
-  readonly textUnits: number
+  readonly textLength: number
 }
 
 /** Entries above what the limits say: what was applied while a slow disk took the last snapshot. */
@@ -23,7 +23,7 @@ const outboxBytesPerUnit = 16
 
 /** Neither the log nor the snapshots nor the outbox grow without end. Answers what does. */
 export function boundsBroken(held: Held, profile: Profile): string[] {
-  const { id, entries, files, outboxBytes, textUnits } = held
+  const { id, entries, files, outboxBytes, textLength } = held
   const broken: string[] = []
   const names = [...files.keys()]
   const entriesMax = profile.snapshotEntries + profile.trailingEntries + logSlack
@@ -33,7 +33,7 @@ export function boundsBroken(held: Held, profile: Profile): string[] {
   if (count('snap') > snapshotFilesMax) broken.push(`${id} keeps ${count('snap')} snapshot files`)
   if (count('set-aside') > quarantinedFilesMax)
     broken.push(`${id} keeps ${count('set-aside')} copies`)
-  const outboxBytesMax = outboxBytesMin + outboxBytesPerUnit * textUnits
+  const outboxBytesMax = outboxBytesMin + outboxBytesPerUnit * textLength
   if (outboxBytes > outboxBytesMax) broken.push(`the outbox of ${id} has ${outboxBytes} bytes`)
   return broken
 }

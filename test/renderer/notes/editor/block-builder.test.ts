@@ -90,10 +90,10 @@ test('drawing only the changed blocks equals drawing everything', () => {
 })
 
 test('a footnote is numbered in a note of up to `numberedLengthMax` characters, and shows its label in a longer one', () => {
-  const drawnIn = (units: number) => {
-    const doc = '[^rye]\n\n'.padEnd(units, `${'word '.repeat(200)}\n\n`)
+  const drawnIn = (length: number) => {
+    const doc = '[^rye]\n\n'.padEnd(length, `${'word '.repeat(200)}\n\n`)
     const state = parsed(EditorState.create({ doc, extensions }))
-    const reference = ensureSyntaxTree(state, units)?.topNode.firstChild?.firstChild
+    const reference = ensureSyntaxTree(state, length)?.topNode.firstChild?.firstChild
     return reference && numberOf(state, reference)
   }
   expect([drawnIn(numberedLengthMax), drawnIn(numberedLengthMax + 1)]).toEqual(['1', 'rye'])

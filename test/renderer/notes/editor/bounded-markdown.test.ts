@@ -44,7 +44,7 @@ test('a line above the limit is plain text, and the lines around it are still Ma
 })
 
 test('a paragraph ends before the line that would take it beyond the limit', () => {
-  const withLine = (units: number) => `*a\n${'x'.repeat(units)}*`
+  const withLine = (length: number) => `*a\n${'x'.repeat(length)}*`
   expect(around(withLine(paragraphLengthMax - 3), 10)).toContain('Emphasis')
   expect(around(withLine(paragraphLengthMax - 2), 10)).not.toContain('Emphasis')
 })
@@ -83,7 +83,7 @@ async function inFence(name: string, code: string): Promise<string | undefined> 
 }
 
 test('code is highlighted unless one of its lines is above the limit', async () => {
-  const withComment = (units: number) => `let a\n${'// a note'.padEnd(units)}`
+  const withComment = (length: number) => `let a\n${'// a note'.padEnd(length)}`
   expect(await inFence('js', withComment(codeLineLengthMax))).toBe('let')
   expect(await inFence('js', withComment(codeLineLengthMax + 1))).toBe('CodeText')
 })

@@ -6,6 +6,6 @@ import {
 
 test('differences are marked up to `deletedLengthMax` deleted characters, however long the note is', () => {
   const rest = 'A line that stays.\n'.repeat(10_000)
-  const deleting = (units: number) => isComparable(`${'x'.repeat(units)}\n${rest}`, rest)
+  const deleting = (length: number) => isComparable(`${'x'.repeat(length)}\n${rest}`, rest)
   expect([deleting(deletedLengthMax), deleting(deletedLengthMax + 1)]).toEqual([true, false])
 })

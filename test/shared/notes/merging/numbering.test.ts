@@ -15,13 +15,13 @@ test('an unchanged text keeps its numbers, whatever its lists are like', () => {
     fc.property(fc.array(line, { maxLength: 12 }), (lines) => {
       const given = lines.join('\n')
       const numbered = numbering()
-      const units = segmentsOf(given)
+      const segments = segmentsOf(given)
       let text = ''
-      withoutNumbers(units).forEach((unit, at) => {
-        const space = given.slice(units[at - 1]?.to ?? 0, unit.from)
+      withoutNumbers(segments).forEach((unit, at) => {
+        const space = given.slice(segments[at - 1]?.to ?? 0, unit.from)
         text += space + numbered(unit.text, at === 0 || space.includes('\n'))
       })
-      expect(text).toBe(given.slice(0, units.at(-1)?.to ?? 0))
+      expect(text).toBe(given.slice(0, segments.at(-1)?.to ?? 0))
     }),
     { numRuns: 3000 },
   )
