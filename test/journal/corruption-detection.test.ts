@@ -5,8 +5,8 @@ import { LyingDisk } from '../support/lying-disk.ts'
 import { makeSpecimen } from '../torture/specimen.ts'
 
 test('any changed byte in wal/ or snap/ of a closed directory is detected', async () => {
-  const shape = { entries: 9, snapshots: [3, 6], segmentBytesMax: 700 }
-  const { disk } = await makeSpecimen(shape)
+  const layout = { entries: 9, snapshots: [3, 6], segmentBytesMax: 700 }
+  const { disk } = await makeSpecimen(layout)
   expect((await examineJournal(disk)).verdict).toBe('sound')
   const files = [...disk.files()]
   expect(files.filter(([name]) => /^wal\/0/.test(name)).length).toBeGreaterThan(1)

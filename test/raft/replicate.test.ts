@@ -214,7 +214,7 @@ test('[B38] appends to a replicating peer are pipelined, up to the in-flight lim
  * Entries with 1000 bytes of data each, proposed while member 2 is probed; then its acks, and what
  * each lets go.
  */
-function shapes(config: MemberOptions['config'], acks: readonly number[]): readonly string[] {
+function messageSizes(config: MemberOptions['config'], acks: readonly number[]): readonly string[] {
   const leader = leaderOf({ confState: votersAlone(1n, 2n), config: config ?? {} })
   const data = new Uint8Array(1000)
   for (let count = 0; count < 10; count++) {
@@ -251,7 +251,7 @@ test.each<[string, MemberOptions['config'], readonly string[]]>([
 ])(
   '[B38] [B40] the window lets %s go, and as many as fit after each acknowledgement',
   (_, config, expected) => {
-    expect(shapes(config, [1, 3, 5])).toEqual(expected)
+    expect(messageSizes(config, [1, 3, 5])).toEqual(expected)
   },
 )
 

@@ -76,7 +76,7 @@ test('the failure names the operation that could not be ordered', () => {
   expect(verdict).toMatchObject({ reason: expect.stringContaining('the read of the NAS [4, 5]') })
 })
 
-interface Shape {
+interface HistoryOptions {
   readonly clients: number
   readonly operations: number
   readonly unknownPercent: number
@@ -86,8 +86,8 @@ interface Shape {
 }
 
 /** What clients see that ask a register which is one: every operation happens at one moment between call and answer. */
-function honestHistory(random: Random, shape: Shape): Operation[] {
-  const { clients, operations, unknownPercent, writePercent, names } = shape
+function honestHistory(random: Random, options: HistoryOptions): Operation[] {
+  const { clients, operations, unknownPercent, writePercent, names } = options
   const isTrue = (percent: number): boolean => random.below(100) < percent
   const free = Array.from({ length: clients }, () => random.below(10))
   const moments: { at: number; operation: { -readonly [K in keyof Operation]: Operation[K] } }[] =
@@ -192,8 +192,8 @@ test.each([
   const { stepsMax, writePercent, names } = given
   for (let seed = 1; seed <= 3; seed++) {
     const random = seededRandom(seed)
-    const shape = { clients: 10, operations: 1_000, unknownPercent: 2, writePercent, names }
-    const history = honestHistory(random, shape)
+    const options = { clients: 10, operations: 1_000, unknownPercent: 2, writePercent, names }
+    const history = honestHistory(random, options)
     expect(judge(history, { stepsMax }).kind, `seed ${seed}`).toBe('linearizable')
     if (names > 0) continue
     const reads = history.filter(({ found }) => (found?.length ?? 0) > 0)

@@ -22,7 +22,7 @@ export function stateAt(index: number): Record<string, string> {
   return state
 }
 
-export async function makeSpecimen(shape: {
+export async function makeSpecimen(layout: {
   entries: number
   snapshots: readonly number[]
   segmentBytesMax: number
@@ -30,16 +30,16 @@ export async function makeSpecimen(shape: {
   leftAs?: 'closed' | 'idle' | 'killed'
 }): Promise<Specimen> {
   const disk = new LyingDisk()
-  const { segmentBytesMax, leftAs = 'closed' } = shape
+  const { segmentBytesMax, leftAs = 'closed' } = layout
   const clock = new StillClock()
   const { journal } = await opened(disk, { segmentBytesMax, clock })
   const entries: Entry[] = []
   const states = new Map<number, Record<string, string>>()
-  for (let n = 1; n <= shape.entries; n++) {
+  for (let n = 1; n <= layout.entries; n++) {
     const next = entry(n, 1 + Math.floor(n / 40), 'x'.repeat((n * 37) % 120))
     entries.push(next)
     await journal.save(hardState(next.term, n - 1, 3n), [next])
-    if (!shape.snapshots.includes(n)) continue
+    if (!layout.snapshots.includes(n)) continue
     states.set(n, stateAt(n))
     const records = (since: number) =>
       Object.entries(stateAt(n))
@@ -58,7 +58,7 @@ export async function makeSpecimen(shape: {
     disk: leftAs === 'closed' ? disk : disk.crash(() => false),
     segmentBytesMax,
     entries,
-    hardState: hardState(last?.term ?? 0, shape.entries - 1, 3n),
+    hardState: hardState(last?.term ?? 0, layout.entries - 1, 3n),
     states,
   }
 }

@@ -33,18 +33,18 @@ export async function tortureWal(options: TortureOptions): Promise<TortureResult
     refused: 0,
   }
   const tally = { counts, failures: new Failures() }
-  const shapes = isShort
+  const layouts = isShort
     ? [{ entries: 14, snapshots: [5, 11], segmentBytesMax: 500 }]
     : [
         { entries: 100, snapshots: [], segmentBytesMax: 4096 },
         { entries: 50, snapshots: [20, 30, 45], segmentBytesMax: 2048 },
       ]
-  for (const shape of shapes) {
-    const specimen = await makeSpecimen(shape)
+  for (const layout of layouts) {
+    const specimen = await makeSpecimen(layout)
     await tortureFiles(specimen, tally, { random, isShort })
     await tortureRecords(specimen, tally)
     await tortureWholeFiles(specimen, tally)
-    options.print(`${shape.entries} entries, ${shape.snapshots.length} snapshots: done`)
+    options.print(`${layout.entries} entries, ${layout.snapshots.length} snapshots: done`)
   }
   for (const leftAs of ['idle', 'killed'] as const) {
     await tortureEnd(leftAs, isShort ? 6 : 40, tally, random)

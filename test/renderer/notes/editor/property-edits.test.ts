@@ -58,7 +58,7 @@ test('YAML at the limit of depth is read', () => {
 })
 
 test('any text that is typed is read back, and the other lines keep their bytes', () => {
-  const shapes = [
+  const forms = [
     'a:',
     'a: ',
     'a: old # why',
@@ -93,7 +93,7 @@ test('any text that is typed is read back, and the other lines keep their bytes'
     const list = open('a: [x]', lineEnd)
     expect(parse(list.after(addItem(list.all, list.property, text))!).a).toEqual(['x', text])
   }
-  fc.assert(fc.property(fc.constantFrom(...shapes), fc.constantFrom('\n', '\r\n'), texts, holds), {
+  fc.assert(fc.property(fc.constantFrom(...forms), fc.constantFrom('\n', '\r\n'), texts, holds), {
     seed: 1,
     numRuns: 400,
   })

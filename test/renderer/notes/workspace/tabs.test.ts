@@ -15,7 +15,7 @@ import {
 } from '../../../../src-renderer/notes/workspace/tabs.ts'
 
 const note = (n: number) => ({ kind: 'note', id: String(n).padStart(32, '0') }) as const
-const shape = ({ panes }) => panes.map(({ tabs }) => tabs.map(({ page }) => Number(page.id)))
+const layoutOf = ({ panes }) => panes.map(({ tabs }) => tabs.map(({ page }) => Number(page.id)))
 
 test('Back skips deleted notes and drafts, and a new visit drops Forward', () => {
   const pages = [note(2), { kind: 'draft', draft: 1 }, note(3)]
@@ -34,9 +34,9 @@ test('a tab remembers the newest pages up to its limit', () => {
 test('a pane closes when its last tab is moved away, and the last tab leaves an empty one', () => {
   const one = singleTab(note(1))
   const split = addBeside(addTab(one, one.active, newTab(note(2))), newTab(note(3)))
-  expect(shape(split)).toEqual([[1, 2], [3]])
+  expect(layoutOf(split)).toEqual([[1, 2], [3]])
   const moved = moveTab(split, allTabs(split)[2].key, one.active, 1)
-  expect([shape(moved), activePage(moved)]).toEqual([[[1, 3, 2]], note(3)])
+  expect([layoutOf(moved), activePage(moved)]).toEqual([[[1, 3, 2]], note(3)])
   expect(activePage(removeTab(moved, allTabs(moved)[1].key))).toEqual(note(2))
   expect(activePage(removeTab(one, allTabs(one)[0].key))).toEqual({ kind: 'empty' })
 })
