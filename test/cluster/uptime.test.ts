@@ -20,7 +20,7 @@ const log = {
 }
 
 /** Device 1 among two others, whose clock is moved by hand. */
-class Life {
+class Incarnation {
   readonly disk = new LyingDisk()
   at = Date.UTC(2026, 4, 1, 12)
   voters = ['1', '2', '3']
@@ -46,17 +46,17 @@ class Life {
 }
 
 test('uptime hours are counted across restarts and dropped after a week', async () => {
-  const life = new Life()
-  const first = await life.open()
-  life.sample(first)
-  life.pass(first, 9)
+  const incarnation = new Incarnation()
+  const first = await incarnation.open()
+  incarnation.sample(first)
+  incarnation.pass(first, 9)
   expect(first.local).toEqual({ on: 10, of: 10 })
   await first.close()
-  life.at += 10 * hourMs
-  const second = await life.open()
-  life.sample(second)
+  incarnation.at += 10 * hourMs
+  const second = await incarnation.open()
+  incarnation.sample(second)
   expect(second.local).toEqual({ on: 11, of: 20 })
-  life.pass(second, hoursRetained)
+  incarnation.pass(second, hoursRetained)
   expect(second.local).toEqual({ on: hoursRetained, of: hoursRetained })
 })
 
@@ -68,39 +68,39 @@ test('a device counts as always on after nearly a full day of uptime', () => {
 })
 
 test('offline time is counted in whole hours and survives the observer’s restart', async () => {
-  const life = new Life()
-  const before = await life.open()
-  life.sample(before)
-  life.here.delete('3')
-  life.pass(before, dayHours)
+  const incarnation = new Incarnation()
+  const before = await incarnation.open()
+  incarnation.sample(before)
+  incarnation.here.delete('3')
+  incarnation.pass(before, dayHours)
   expect(before.away('3')).toBe(dayHours - 1)
   await before.close()
-  const after = await life.open()
-  life.pass(after, 1)
+  const after = await incarnation.open()
+  incarnation.pass(after, 1)
   expect([after.away('2'), after.away('3')]).toEqual([0, dayHours])
-  life.here.add('3')
-  life.sample(after)
+  incarnation.here.add('3')
+  incarnation.sample(after)
   expect(after.away('3')).toBe(0)
 })
 
 test('time during which this device was off does not count as others being offline', async () => {
-  const life = new Life()
-  const hours = await life.open()
-  life.sample(hours)
-  life.here.delete('3')
-  life.at += 60 * hourMs
-  life.sample(hours)
+  const incarnation = new Incarnation()
+  const hours = await incarnation.open()
+  incarnation.sample(hours)
+  incarnation.here.delete('3')
+  incarnation.at += 60 * hourMs
+  incarnation.sample(hours)
   expect(hours.away('3')).toBe(0)
-  life.pass(hours, noticedHoursMin - 1)
+  incarnation.pass(hours, noticedHoursMin - 1)
   expect(hours.away('3')).toBeGreaterThan(dayHours)
 })
 
 test('last-seen times reported by other members count, and older reports are ignored', async () => {
-  const life = new Life()
-  const hours = await life.open()
-  life.sample(hours)
-  life.here.delete('3')
-  life.pass(hours, 30)
+  const incarnation = new Incarnation()
+  const hours = await incarnation.open()
+  incarnation.sample(hours)
+  incarnation.here.delete('3')
+  incarnation.pass(hours, 30)
   hours.recordSilence('3', 40)
   expect(hours.away('3')).toBe(29)
   hours.recordSilence('3', 5)
@@ -108,33 +108,33 @@ test('last-seen times reported by other members count, and older reports are ign
 })
 
 test('the voter set counts as stable a day after a change, also one made while this device was off', async () => {
-  const life = new Life()
-  const hours = await life.open()
-  life.sample(hours)
-  life.pass(hours, dayHours)
+  const incarnation = new Incarnation()
+  const hours = await incarnation.open()
+  incarnation.sample(hours)
+  incarnation.pass(hours, dayHours)
   expect(hours.isSettled).toBe(false)
-  life.pass(hours, 1)
+  incarnation.pass(hours, 1)
   expect(hours.isSettled).toBe(true)
-  life.voters = ['3', '2', '1']
-  life.sample(hours)
+  incarnation.voters = ['3', '2', '1']
+  incarnation.sample(hours)
   expect(hours.isSettled).toBe(true)
   await hours.close()
-  life.voters = ['1', '2', '4']
-  const next = await life.open()
-  life.sample(next)
-  life.pass(next, dayHours)
+  incarnation.voters = ['1', '2', '4']
+  const next = await incarnation.open()
+  incarnation.sample(next)
+  incarnation.pass(next, dayHours)
   expect(next.isSettled).toBe(false)
-  life.pass(next, 1)
+  incarnation.pass(next, 1)
   expect(next.isSettled).toBe(true)
 })
 
 test('setting the clock back by years leaves no future timestamps', async () => {
-  const life = new Life()
-  const hours = await life.open()
-  life.sample(hours)
-  life.here.delete('3')
-  life.at -= 20_000 * hourMs
-  life.pass(hours, dayHours + 1)
+  const incarnation = new Incarnation()
+  const hours = await incarnation.open()
+  incarnation.sample(hours)
+  incarnation.here.delete('3')
+  incarnation.at -= 20_000 * hourMs
+  incarnation.pass(hours, dayHours + 1)
   expect(hours.local).toEqual({ on: dayHours + 1, of: dayHours + 1 })
   expect(hours.away('3')).toBe(dayHours - 1)
   expect(hours.isSettled).toBe(false)
@@ -142,24 +142,24 @@ test('setting the clock back by years leaves no future timestamps', async () => 
 
 test('an unreadable uptime file only loses the counts', async () => {
   for (const text of ['', '{"version":2}', '{"version":1,"on":["a"]}']) {
-    const life = new Life()
-    await life.disk.makeDir('identity')
-    await replaceFile(life.disk, hoursFile, new TextEncoder().encode(text))
-    const hours = await life.open()
-    life.sample(hours)
+    const incarnation = new Incarnation()
+    await incarnation.disk.makeDir('identity')
+    await replaceFile(incarnation.disk, hoursFile, new TextEncoder().encode(text))
+    const hours = await incarnation.open()
+    incarnation.sample(hours)
     expect(hours.local).toEqual({ on: 1, of: 1 })
   }
 })
 
 test('the uptime file is written with the property names of release 64d3656, and read back', async () => {
-  const life = new Life()
-  const hours = await life.open()
-  life.sample(hours)
+  const incarnation = new Incarnation()
+  const hours = await incarnation.open()
+  incarnation.sample(hours)
   await hours.close()
-  const now = life.at / hourMs
-  expect(Buffer.from(await life.disk.read(hoursFile, 0, 1_000)).toString()).toBe(
+  const now = incarnation.at / hourMs
+  expect(Buffer.from(await incarnation.disk.read(hoursFile, 0, 1_000)).toString()).toBe(
     `{"version":1,"began":${now},"on":[${now}],"heard":{"2":${now},"3":${now}},"voters":["1","2","3"],"since":${now}}`,
   )
-  life.at += 5 * hourMs
-  expect((await life.open()).silence('3')).toBe(4)
+  incarnation.at += 5 * hourMs
+  expect((await incarnation.open()).silence('3')).toBe(4)
 })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { afterOp, differs, type Model, outcomesOf } from '../torture/model.ts'
-import { beginLife, nextOp, perform, segmentBytes } from '../torture/workload.ts'
+import { beginIncarnation, nextOp, perform, segmentBytes } from '../torture/workload.ts'
 import { entries, opened } from './support/opening.ts'
 
 const ops = 30
@@ -13,26 +13,26 @@ async function workWithFailure(
   k: number,
 ): Promise<{ allowed: Model[]; isFailed: boolean }> {
   const random = seededRandom(3)
-  const life = await beginLife(disk)
-  let { model } = life
+  const incarnation = await beginIncarnation(disk)
+  let { model } = incarnation
   const from = disk.calls
   disk.fault = ({ number }) => (number === from + k ? { kind: 'fail', failure: 'broken' } : null)
   for (let n = 0; n < ops; n++) {
     const op = nextOp(model, random)
-    life.clock.ring()
+    incarnation.clock.ring()
     try {
-      await perform(life.journal, model, op)
+      await perform(incarnation.journal, model, op)
     } catch {
       for (let again = 0; again < 3; again++) {
-        await expect(life.journal.save(null, entries(1, 1))).rejects.toThrow()
-        await expect(perform(life.journal, model, op)).rejects.toThrow()
+        await expect(incarnation.journal.save(null, entries(1, 1))).rejects.toThrow()
+        await expect(perform(incarnation.journal, model, op)).rejects.toThrow()
       }
-      await life.journal.close()
+      await incarnation.journal.close()
       return { allowed: outcomesOf(model, op), isFailed: true }
     }
     model = afterOp(model, op)
   }
-  await life.journal.close().catch(() => undefined)
+  await incarnation.journal.close().catch(() => undefined)
   return { allowed: [model], isFailed: false }
 }
 

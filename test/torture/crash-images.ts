@@ -11,7 +11,14 @@ import { seededRandom } from '../support/seeded-random.ts'
 import { afterOp, differs, emptyModel, type Model, modelOf, type Op, outcomesOf } from './model.ts'
 import { type Recorded, RecordingDisk, replay } from './recording-disk.ts'
 import { Failures, type TortureOptions, type TortureResult } from './torture.ts'
-import { beginLife, type Life, nextOp, passTime, perform, segmentBytes } from './workload.ts'
+import {
+  beginIncarnation,
+  type Incarnation,
+  nextOp,
+  passTime,
+  perform,
+  segmentBytes,
+} from './workload.ts'
 
 /** Of so many unsynced things every subset is tried; of more, random ones. */
 const exhaustiveMax = 10
@@ -74,7 +81,7 @@ async function record(count: number, random: Random): Promise<Recording> {
   const ops: Op[] = []
   const models: Model[] = [emptyModel]
   try {
-    const { journal, clock } = await beginLife(disk)
+    const { journal, clock } = await beginIncarnation(disk)
     disk.beforeSync = () => passTime(clock, random)
     disk.mark('acknowledged', 0)
     for (let n = 1; n <= count; n++) {
@@ -161,9 +168,9 @@ async function wrongWith(disk: LyingDisk, allowed: readonly Model[]): Promise<st
 async function live(random: Random, tally: Tally): Promise<void> {
   let disk = new LyingDisk([tornSectorBytes, 512, 4096][random.below(3)])
   let allowed: Model[] = [emptyModel]
-  for (let life = 0; life < 12; life++) {
+  for (let incarnation = 0; incarnation < 12; incarnation++) {
     tally.counts.lives += 1
-    const cutAt = 1 + random.below(life === 0 ? 60 : 250)
+    const cutAt = 1 + random.below(incarnation === 0 ? 60 : 250)
     const clock = new StillClock()
     disk.fault = ({ number, verb }) => {
       if (verb === 'sync') passTime(clock, random)
@@ -175,19 +182,19 @@ async function live(random: Random, tally: Tally): Promise<void> {
       const model = modelOf(recovered, allowed)
       // When the cut came while the state was read, there is nothing to say about it.
       const wrong = await differs(recovered, journal, allowed).catch(() => null)
-      if (wrong !== null) return tally.failures.add(`life ${life}: ${wrong}`)
+      if (wrong !== null) return tally.failures.add(`life ${incarnation}: ${wrong}`)
       allowed = await work({ journal, model, clock }, random)
     } else if (outcome.error.kind !== 'disk') {
-      return tally.failures.add(`life ${life}: refused: ${JSON.stringify(outcome.error)}`)
+      return tally.failures.add(`life ${incarnation}: refused: ${JSON.stringify(outcome.error)}`)
     }
     disk = disk.crash(luck(random))
   }
 }
 
 /** Works until the power goes, or for a while; answers what may be found afterwards. */
-async function work(life: Life, random: Random): Promise<Model[]> {
-  const { journal, clock } = life
-  let { model } = life
+async function work(incarnation: Incarnation, random: Random): Promise<Model[]> {
+  const { journal, clock } = incarnation
+  let { model } = incarnation
   for (let n = 0; n < 60; n++) {
     const op = nextOp(model, random)
     passTime(clock, random)

@@ -11,7 +11,7 @@ import { LyingDisk, luck } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { afterOp, differs, type Model, modelOf, type Op, outcomesOf } from './model.ts'
 import { Failures, type TortureOptions, type TortureResult } from './torture.ts'
-import { beginLife, nextOp, passTime, perform, segmentBytes } from './workload.ts'
+import { beginIncarnation, nextOp, passTime, perform, segmentBytes } from './workload.ts'
 
 /** Bytes that are written one position at a time in a full run. */
 const positionsMax = 256 * 1024
@@ -37,7 +37,7 @@ export async function tortureEnospc(options: TortureOptions): Promise<TortureRes
   const tally = { counts, failures: new Failures() }
   const limit = { short: 400, full: positionsMax / 4, long: positionsMax }[options.effort]
   const disk = new LyingDisk()
-  let { journal, model, clock } = await beginLife(disk)
+  let { journal, model, clock } = await beginIncarnation(disk)
   while (counts.positions < limit && tally.failures.count === 0) {
     const op = nextOp(model, random)
     const used = usedBytes(disk)
@@ -155,13 +155,13 @@ async function tmpfsRound(
   tally.counts['tmpfs rounds'] += 1
   mkdirSync(directory)
   const disk = new NodeDisk(directory)
-  const life = await beginLife(disk)
-  let { model } = life
+  const incarnation = await beginIncarnation(disk)
+  let { model } = incarnation
   let failed: Op | null = null
   writeFileSync(ballast, Buffer.alloc(random.below(60) * 1024))
   for (let n = 0; n < 5_000 && failed === null; n++) {
     const op = nextOp(model, random)
-    await perform(life.journal, model, op).then(
+    await perform(incarnation.journal, model, op).then(
       () => {
         model = afterOp(model, op)
       },

@@ -4,7 +4,7 @@ import { DiskFailed } from '../../src-main/disk/disk.ts'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { afterOp, type Model, type Op } from './model.ts'
-import { beginLife, type Life, nextOp, passTime, perform } from './workload.ts'
+import { beginIncarnation, type Incarnation, nextOp, passTime, perform } from './workload.ts'
 
 const [directory = '', seed = '1', count = '1'] = process.argv.slice(2)
 const random = seededRandom(Number(seed))
@@ -12,7 +12,7 @@ const time = seededRandom(Number(seed) + 1)
 const disk = new NodeDisk(directory)
 
 /** After a failure the disk may answer as if nothing had been: nothing may be acknowledged all the same. */
-async function tryAgain(journal: Life['journal'], model: Model, op: Op): Promise<void> {
+async function tryAgain(journal: Incarnation['journal'], model: Model, op: Op): Promise<void> {
   for (let again = 0; again < 3; again++) {
     await perform(journal, model, op).then(
       () => writeSync(1, 'acknowledged after a failure\n'),
@@ -23,22 +23,22 @@ async function tryAgain(journal: Life['journal'], model: Model, op: Op): Promise
 }
 
 try {
-  const life = await beginLife(disk)
-  let { model } = life
+  const incarnation = await beginIncarnation(disk)
+  let { model } = incarnation
   writeSync(1, 'acknowledged 0\n')
   for (let n = 1; n <= Number(count); n++) {
     const op = nextOp(model, random)
-    passTime(life.clock, time)
+    passTime(incarnation.clock, time)
     try {
-      await perform(life.journal, model, op)
+      await perform(incarnation.journal, model, op)
     } catch (cause) {
-      if (op.saves.length > 0) await tryAgain(life.journal, model, op)
+      if (op.saves.length > 0) await tryAgain(incarnation.journal, model, op)
       throw cause
     }
     writeSync(1, `acknowledged ${n}\n`)
     model = afterOp(model, op)
   }
-  await life.journal.close()
+  await incarnation.journal.close()
 } catch (cause) {
   if (!(cause instanceof DiskFailed) && !String(cause).includes('refused')) throw cause
   writeSync(1, 'stopped\n')

@@ -68,17 +68,17 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
   }
 }
 
-interface Lives {
+interface Actors {
   readonly scene: Scene
   readonly injector: FaultInjector
   readonly writers: readonly Person[]
   readonly readers: readonly Person[]
 }
 
-async function live({ scene, injector, writers, readers }: Lives, seconds: number): Promise<void> {
+async function live({ scene, injector, writers, readers }: Actors, seconds: number): Promise<void> {
   const people = new AbortController()
   const faultControl = new AbortController()
-  const lives = [
+  const activities = [
     ...writers.map((writer) => writer.write(people.signal)),
     ...readers.map((reader) => reader.read(people.signal)),
   ]
@@ -91,7 +91,7 @@ async function live({ scene, injector, writers, readers }: Lives, seconds: numbe
   await Promise.all(befalling)
   for (const box of scene.boxes) if (!box.isUp) await box.start()
   people.abort()
-  await Promise.all(lives)
+  await Promise.all(activities)
 }
 
 /** Nothing waits in an outbox, nobody is in trouble, and all have applied the same. */

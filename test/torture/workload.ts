@@ -117,13 +117,13 @@ async function donation({ index, term }: { index: number; term: number }): Promi
   return Buffer.from(await reader.chunk(0, reader.size))
 }
 
-export interface Life {
+export interface Incarnation {
   readonly journal: Journal
   readonly model: Model
   readonly clock: StillClock
 }
 
-export async function beginLife(disk: Disk): Promise<Life> {
+export async function beginIncarnation(disk: Disk): Promise<Incarnation> {
   const clock = new StillClock()
   const { journal } = await opened(disk, { segmentBytesMax: segmentBytes, clock })
   return { journal, model: emptyModel, clock }

@@ -27,7 +27,7 @@ export class PaperLog {
 }
 
 /** Each has dice of its own: no id is given twice. */
-let lives = 0
+let incarnations = 0
 
 /** One device's edge without its group: documents, proposer and a real outbox, on a disk and a clock of the test's. */
 export class Desk {
@@ -103,7 +103,7 @@ export class Desk {
         proposer: this.proposer,
         contact: this.contact,
         clock: this.clock,
-        random: seededRandom(++lives),
+        random: seededRandom(++incarnations),
         get longMerges() {
           return desk.longMerges
         },

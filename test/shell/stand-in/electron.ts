@@ -7,7 +7,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { extname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { MenuItemConstructorOptions, MessageBoxOptions } from 'electron'
-import { app, needsReady } from './life.ts'
+import { app, needsReady } from './lifecycle.ts'
 import { type MenuLike, stand } from './stand.ts'
 import { BrowserWindow, ipcHandlers, permissions, schemes } from './window.ts'
 

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs'
 import type { BrowserWindowConstructorOptions, Rectangle } from 'electron'
 import { type BrowserContext, chromium, type Page } from 'playwright-core'
 import { findChromium } from '../../e2e/support/chromium.ts'
-import { app, isPrevented, needsReady, windows } from './life.ts'
+import { app, isPrevented, needsReady, windows } from './lifecycle.ts'
 import { stand } from './stand.ts'
 
 type Handle = (request: Request) => Promise<Response> | Response
