@@ -70,8 +70,8 @@ test(`a learner is promoted with a lag of at most ${promoteLagMax} entries`, () 
 test('a learner is not promoted until every voter has acknowledged the entry that adds it', () => {
   const asleep = voter('3', { match: 899 })
   expect(nextRoleChange(group(voter('1'), asleep, copy('4')))).toBeNull()
-  const awake = voter('3', { match: 900 })
-  expect(nextRoleChange(group(voter('1'), awake, copy('4')))).toEqual({ kind: 'promote', id: '4' })
+  const online = voter('3', { match: 900 })
+  expect(nextRoleChange(group(voter('1'), online, copy('4')))).toEqual({ kind: 'promote', id: '4' })
 })
 
 test('no promotion is made that would leave the group without a majority', () => {
@@ -144,12 +144,12 @@ test('a learner that is offline, behind or unknown to a voter replaces no voter'
 
 test('a learner promoted on request replaces the offline or least available voter, never the leader', () => {
   const copies = [copy('4', { hours: 1 }), copy('5', { hours: 9 })]
-  const awake = group(voter('1'), voter('2', { hours: 8 }), voter('3', { hours: 7 }), ...copies)
-  expect(changeToVote(awake, '4')).toEqual({ kind: 'exchange', id: '3', by: '4' })
+  const online = group(voter('1'), voter('2', { hours: 8 }), voter('3', { hours: 7 }), ...copies)
+  expect(changeToVote(online, '4')).toEqual({ kind: 'exchange', id: '3', by: '4' })
   const asleep = group(voter('1'), voter('2', { active: false }), voter('3'), ...copies)
   expect(changeToVote(asleep, '4')).toEqual({ kind: 'exchange', id: '2', by: '4' })
-  expect(changeToVote({ ...awake, voterLimit: 5 }, '4')).toEqual({ kind: 'promote', id: '4' })
-  expect(changeToVote(awake, '2')).toBeNull()
+  expect(changeToVote({ ...online, voterLimit: 5 }, '4')).toEqual({ kind: 'promote', id: '4' })
+  expect(changeToVote(online, '2')).toBeNull()
   expect(changeToVote(group(voter('1'), copy('2', { match: 1 })), '2')).toBeNull()
 })
 
