@@ -115,7 +115,7 @@ export class EvictionBench {
     await this.texts.evictIdle()
   }
 
-  resting(): string[] {
+  evicted(): string[] {
     const notes = [...this.machine.state.notes.values()]
     return notes.filter((note) => !isLoaded(note)).map(({ id }) => id)
   }

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts'
 
-const rest = ['test/sim/scenarios/group-at-rest.test.ts']
+const rest = ['test/sim/scenarios/idle-group.test.ts']
 const batching = ['test/replica/batching.test.ts']
 const index = ['test/search/search-index.test.ts']
 
