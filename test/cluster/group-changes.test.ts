@@ -36,7 +36,7 @@ const view = {
   hours: 0,
   away: 0,
 } as const
-const steady = { leaderId: '1', commit: 5, voterLimit: null, isSettled: true } as const
+const settled = { leaderId: '1', commit: 5, voterLimit: null, isSettled: true } as const
 
 /** A leader whose group agrees to everything at once, unless the test says otherwise. */
 class Leader {
@@ -181,7 +181,7 @@ test('one change at a time: the next waits until the one before is applied or gi
 test('a leader that is to be removed hands over first and removes nobody', async () => {
   const leader = new Leader()
   leader.roles = {
-    ...steady,
+    ...settled,
     members: [
       { id: '1', ...view },
       { id: '2', ...view, match: 4 },
@@ -199,7 +199,7 @@ test('a learner replaces a voter in one change, and an offline learner is reject
   const copy = { role: 'learner' } as const
   leader.members = [member('1'), member('2'), member('3'), member('4', copy), member('5', copy)]
   leader.roles = {
-    ...steady,
+    ...settled,
     members: [
       { id: '1', ...view },
       { id: '2', ...view },
@@ -226,7 +226,7 @@ test('a voter offline for a day is swapped with a learner in a single change', a
   const leader = new Leader()
   leader.members = [...leader.members, member('4', { role: 'learner' })]
   leader.roles = {
-    ...steady,
+    ...settled,
     members: [
       { id: '1', ...view },
       { id: '2', ...view },
@@ -258,7 +258,7 @@ test('a learner is promoted on request, or the request fails with a reason', asy
   leader.members = [...leader.members, member('4', copy), member('5', { ...copy, online: false })]
   const members = ['1', '2', '3'].map((id) => ({ id, ...view, hours: Number(id) }))
   leader.roles = {
-    ...steady,
+    ...settled,
     members: [
       ...members,
       { id: '4', ...view, ...copy },
@@ -314,7 +314,7 @@ test('a chosen successor is not rejected in the moment after a quorum check', as
   leader.members.push(member('4', { role: 'learner' }))
   const voters = ['1', '2', '3'].map((id) => ({ ...view, id }))
   const withLearner = (active: boolean): GroupRoles => ({
-    ...steady,
+    ...settled,
     members: [...voters, { ...view, id: '4', role: 'learner', active }],
   })
   leader.roles = withLearner(false)

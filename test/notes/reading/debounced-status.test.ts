@@ -24,7 +24,7 @@ function scene() {
       debounced.tick()
     }
   }
-  return { steady: debounced, byIndex, reported, now, pass }
+  return { debounced, byIndex, reported, now, pass }
 }
 
 const pending = (since: number) =>
@@ -34,40 +34,40 @@ const pending = (since: number) =>
   }) as unknown as OpenNote
 
 test('the debounced index is unlimited for the first second, then lags by a second', () => {
-  const { steady, byIndex, reported, now, pass } = scene()
+  const { debounced, byIndex, reported, now, pass } = scene()
   now.index = 7
-  steady.tick()
-  expect(steady.index).toBe(Number.POSITIVE_INFINITY)
+  debounced.tick()
+  expect(debounced.index).toBe(Number.POSITIVE_INFINITY)
   pass(debounceMs)
-  expect(steady.index).toBe(7)
+  expect(debounced.index).toBe(7)
   now.index = 8
   byIndex.touch(note, 8)
   pass(debounceMs - 100)
-  expect(steady.index).toBe(7)
+  expect(debounced.index).toBe(7)
   expect(reported).toEqual([])
   pass(200)
-  expect(steady.index).toBe(8)
+  expect(debounced.index).toBe(8)
   expect(reported).toEqual([note])
 })
 
 test('during typing the index lags by a second and keeps advancing', () => {
-  const { steady, now, pass } = scene()
-  steady.tick()
+  const { debounced, now, pass } = scene()
+  debounced.tick()
   for (let key = 1; key <= 100; key++) {
     now.index = key
     pass(100)
   }
-  expect(steady.index).toBeGreaterThanOrEqual(100 - debounceMs / 100 - 1)
-  expect(steady.index).toBeLessThan(100)
+  expect(debounced.index).toBeGreaterThanOrEqual(100 - debounceMs / 100 - 1)
+  expect(debounced.index).toBeLessThan(100)
 })
 
 test('an edit pending for a second is reported as waiting, once', () => {
-  const { steady, reported, now, pass } = scene()
-  steady.tick()
+  const { debounced, reported, now, pass } = scene()
+  debounced.tick()
   now.pending = [pending(now.at)]
   pass(debounceMs - 100)
-  expect(steady.waiting).toBe(0)
+  expect(debounced.waiting).toBe(0)
   pass(2 * debounceMs)
-  expect(steady.waiting).toBe(1)
+  expect(debounced.waiting).toBe(1)
   expect(reported).toEqual([note])
 })
