@@ -30,7 +30,7 @@ export interface Device {
     readonly presence: { id: string; online: boolean }[]
     readonly unreachable: string[]
     readonly refused: { bye: Bye; known: boolean }[]
-    readonly disowned: string[]
+    readonly fenced: string[]
     readonly broken: unknown[]
     readonly snapshots: { message: Message; staged: StagedSnapshot }[]
     readonly receivers: ByteReceiver[]
@@ -70,7 +70,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
     presence: [],
     unreachable: [],
     refused: [],
-    disowned: [],
+    fenced: [],
     broken: [],
     snapshots: [],
     receivers: [],
@@ -83,7 +83,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
     onHello: (from, hello) => received.hellos.push({ from, hello }),
     onPresence: (of, online) => received.presence.push({ id: of, online }),
     onRejected: (bye, known) => received.refused.push({ bye, known }),
-    onFenced: (of) => received.disowned.push(of),
+    onFenced: (of) => received.fenced.push(of),
     receiveSnapshot: async () => {
       const receiver = new ByteReceiver()
       received.receivers.push(receiver)

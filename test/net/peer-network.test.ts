@@ -195,7 +195,7 @@ test('[N5] a member whose log ends before its acknowledged index is rejected, al
     known: true,
   })
   expect(a.network.isOnline('2')).toBe(false)
-  expect(new Set(a.received.disowned)).toEqual(new Set(['2']))
+  expect(new Set(a.received.fenced)).toEqual(new Set(['2']))
 })
 
 test('[N5] a clone is rejected while the other runs, and after it', async () => {
@@ -203,7 +203,7 @@ test('[N5] a clone is rejected while the other runs, and after it', async () => 
   const clone = await device('2', { clock, boot: 1, seed: 99 })
   clone.table = [...a.table]
   clone.network.start()
-  await until(() => a.received.disowned.length > 0 && clone.received.refused.length > 0)
+  await until(() => a.received.fenced.length > 0 && clone.received.refused.length > 0)
   expect(clone.received.refused[0]).toMatchObject({
     bye: { reason: 'clone', from: '1' },
     known: true,
@@ -225,7 +225,7 @@ test('a second process with our own identity is rejected, and we stay a member',
   twin.network.start()
   await until(() => twin.received.refused.length > 0)
   expect(twin.received.refused[0]?.bye.reason).toBe('clone')
-  expect(a.received.disowned).toEqual([])
+  expect(a.received.fenced).toEqual([])
 })
 
 test('a device of another cluster learns only that it is in another cluster', async () => {
