@@ -59,13 +59,13 @@ function scene() {
     await turns()
   }
   const took = (): string[] => did.splice(0)
-  return { clock, conditions, now, peers, mending: repair, tick, took }
+  return { clock, conditions, now, peers, repair, tick, took }
 }
 
 const requestSteps = ['set aside', 'hold', `${sendRequest} {"above":9} to 2`]
 
 test('a diverged device that is elected transfers leadership, then takes the new leader’s state', async () => {
-  const { now, mending, tick, took } = scene()
+  const { now, repair, tick, took } = scene()
   await tick()
   expect(took()).toEqual([])
   now.leader = '1'
@@ -75,7 +75,7 @@ test('a diverged device that is elected transfers leadership, then takes the new
   now.leader = '2'
   await tick()
   expect(took()).toEqual(requestSteps)
-  mending.restored(10)
+  repair.restored(10)
   await turns()
   expect(took()).toEqual(['let in', 'mended'])
 })
