@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { type Browser, chromium } from '@playwright/test'
 import { findChromium } from '../e2e/support/chromium.ts'
 import { HeadlessDevice, type StatusBody, startGroup, until } from '../support/headless-device.ts'
-import { rounded } from './editing/figures.ts'
+import { rounded } from './editing/stats.ts'
 import { keysAcross } from './keystroke.ts'
 import { inTurns } from './speed/turns.ts'
 
@@ -49,12 +49,12 @@ async function whileTyping(print: (line: object) => void): Promise<void> {
 async function inATransfer(browser: Browser, from: HeadlessDevice, to: HeadlessDevice) {
   await put(from, 'film.bin', film())
   await until('the film to be on its way', async () => (await arrived(to)) === false)
-  const figures = await keysAcross(browser, from, to)
+  const stats = await keysAcross(browser, from, to)
   if (await arrived(to)) throw new Error('the film arrived before the last key')
   await until('the film to arrive', async () => (await arrived(to)) === true)
   await from.call('DELETE', '/v1/files/film.bin?purge=true')
   await wait(5_000) // until the file system has freed it
-  return figures
+  return stats
 }
 
 async function* film(): AsyncGenerator<Uint8Array> {

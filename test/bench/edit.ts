@@ -3,8 +3,8 @@ import { chromium } from '@playwright/test'
 import { buildWindow } from '../e2e/support/build.ts'
 import { findChromium } from '../e2e/support/chromium.ts'
 import { measureAcross } from './editing/across.ts'
-import { rounded } from './editing/figures.ts'
 import { measureMerge } from './editing/merge.ts'
+import { rounded } from './editing/stats.ts'
 import { measureToScreen } from './editing/to-screen.ts'
 
 /** What is promised. The rival's times are of the same run, on the same machine, with the same editor. */

@@ -4,7 +4,7 @@
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import { here } from '../support/headless-device.ts'
-import { figuresOf } from './editing/figures.ts'
+import { statsOf } from './editing/stats.ts'
 import { type Contender, etcd, floor, hasEtcd, quire } from './speed/contenders.ts'
 import { builds, forEachOf, inTurns, type Named, timesOf } from './speed/turns.ts'
 import { meter, quiet } from './speed/usage.ts'
@@ -99,6 +99,6 @@ async function turn(
   await Promise.all(writers.map(writeOn))
   const { seconds, cpuMs, othersPercent } = used()
   await quiet(pids) // or the next contender would pay for it
-  const { p50Ms, p99Ms, count } = figuresOf(times)
+  const { p50Ms, p99Ms, count } = statsOf(times)
   return { perSecond: count / seconds, p50Ms, p99Ms, cpuMsPerEdit: cpuMs / count, othersPercent }
 }

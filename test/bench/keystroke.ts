@@ -2,7 +2,7 @@
 import { type Browser, chromium, type Page } from '@playwright/test'
 import { findChromium } from '../e2e/support/chromium.ts'
 import { type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
-import { type Figures, figuresOf } from './editing/figures.ts'
+import { type Stats, statsOf } from './editing/stats.ts'
 
 const keys = 200
 /** The first ones find code that was never run. */
@@ -14,8 +14,8 @@ export async function benchKeystroke(print: (line: object) => void): Promise<voi
   const group = await startGroup(['Laptop', 'Desktop', 'NAS'])
   const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
   try {
-    const figures = await keysAcross(browser, group.device(0), group.device(1))
-    print({ what: 'a key in one browser to another', ...figures })
+    const stats = await keysAcross(browser, group.device(0), group.device(1))
+    print({ what: 'a key in one browser to another', ...stats })
   } finally {
     await browser.close()
     await group.close()
@@ -27,7 +27,7 @@ export async function keysAcross(
   browser: Browser,
   from: HeadlessDevice,
   to: HeadlessDevice,
-): Promise<Figures> {
+): Promise<Stats> {
   const title = `Keys ${Date.now()}`
   const made = await from.call<{ id: string }>('POST', '/v1/notes', { body: `${title} ` })
   await until('the other to have it', async () => {
@@ -49,7 +49,7 @@ export async function keysAcross(
     }
     await until('the last letter', async () => (await seenBy(reader)).length >= keys)
     const times = (await seenBy(reader)).map((at, n) => at - (pressed[n] ?? at))
-    return figuresOf(times.slice(keysLeftOut))
+    return statsOf(times.slice(keysLeftOut))
   } finally {
     await context.close()
   }

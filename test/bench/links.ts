@@ -10,7 +10,7 @@ import { LinkIndex } from '../../src-main/links/link-index.ts'
 import { noOffload } from '../../src-shared/base/offload.ts'
 import { Household, value } from '../app/support/devices.ts'
 import { noteIdAt } from '../support/filled-directory.ts'
-import { rounded } from './editing/figures.ts'
+import { rounded } from './editing/stats.ts'
 
 const sizes = (process.env.QUIRE_BENCH_NOTES ?? '1000,10000').split(',').map(Number)
 const [linksPerNote, renamedLinks, requests] = [10, 500, 200]
@@ -98,7 +98,7 @@ async function measureRequests(count: number) {
     const typed = (n: number) => nameOf(someNote(n >> 3)).slice(0, 1 + (n % 8) * 2)
     const names = (n: number, more: object) =>
       calls['links/names']({ query: typed(n), limit: 50, ...more }, 'bench')
-    const figures = {
+    const stats = {
       completionP95Ms: await p95((n) => names(n, { from: noteIdAt(1) })),
       switcherP95Ms: await p95((n) => names(n, {})),
       backlinksP95Ms: await p95((n) =>
@@ -115,7 +115,7 @@ async function measureRequests(count: number) {
     })
     const { user, system } = process.cpuUsage(before)
     const renameCpuMs = rounded((user + system) / 1000)
-    return { listMs, readyMs, ...figures, renamedNotes, renameMs, renameCpuMs }
+    return { listMs, readyMs, ...stats, renamedNotes, renameMs, renameCpuMs }
   } finally {
     await house.close()
     await rm(dir, { recursive: true, force: true })

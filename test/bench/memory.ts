@@ -23,9 +23,9 @@ async function memoryWith(notes: number): Promise<object> {
       const device = await new HeadlessDevice('Bench', dir, [], build).start()
       await device.call('GET', '/v1/notes?limit=50')
       await wait(idleMs)
-      const figures = { residentMiB: residentMiB(device.pid) }
+      const stats = { residentMiB: residentMiB(device.pid) }
       await device.end('SIGTERM')
-      return figures
+      return stats
     })
     return { notes, ...medians }
   } finally {

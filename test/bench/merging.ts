@@ -6,10 +6,10 @@ const limitMs = 100
 export async function benchMerging(print: (line: object) => void): Promise<void> {
   const { waits, mergedMs } = await longMerge(1_000_000)
   const at = (share: number) => Math.round(waits[Math.floor(share * (waits.length - 1))] ?? 0)
-  const figures = { medianMs: at(0.5), p99Ms: at(0.99), longestMs: at(1), limitMs }
+  const stats = { medianMs: at(0.5), p99Ms: at(0.99), longestMs: at(1), limitMs }
   print({
     figure: 'another call while 1 MB is merged',
-    ...figures,
+    ...stats,
     calls: waits.length,
     mergedMs,
   })

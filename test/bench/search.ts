@@ -13,7 +13,7 @@ import {
 import { searchHits } from '../../src-renderer/notes/list/browse-store.ts'
 import type { SearchResult } from '../../src-shared/ipc/contract.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
-import { figuresOf, rounded } from './editing/figures.ts'
+import { rounded, statsOf } from './editing/stats.ts'
 import { builds, forEachOf, inTurns } from './speed/turns.ts'
 import { cpuMsOf } from './speed/usage.ts'
 import { filesWritten, importVault, vaultZip } from './speed/vault.ts'
@@ -55,7 +55,7 @@ async function firstSearches(device: HeadlessDevice) {
     await device.call('GET', `/v1/notes?limit=${searchHits}&query=${encodeURIComponent(query)}`)
     times.push(performance.now() - begun)
   }
-  return { idleAfterMs, window, api: { ...figuresOf(times), p95Ms: p95Of(times) } }
+  return { idleAfterMs, window, api: { ...statsOf(times), p95Ms: p95Of(times) } }
 }
 
 /** Waits for three seconds in which the device hardly uses the processor. Returns how long it worked before. */
@@ -102,10 +102,10 @@ async function typed(device: HeadlessDevice) {
     }
   }
   socket.close()
-  const figures = {
+  const stats = {
     firstMs: rounded(pages[0] ?? Number.NaN),
-    ...figuresOf(pages),
+    ...statsOf(pages),
     p95Ms: p95Of(pages),
   }
-  return { ...figures, ...(counts.length > 0 && { countP99Ms: figuresOf(counts).p99Ms }) }
+  return { ...stats, ...(counts.length > 0 && { countP99Ms: statsOf(counts).p99Ms }) }
 }

@@ -155,7 +155,7 @@ async function filled(notes: number): Promise<Filled> {
   const reading = performance.now()
   await again.read(noteId(1))
   const read = performance.now()
-  const figures = {
+  const stats = {
     writeMs: rounded(written - began),
     notesPerSecond: Math.round((notes / (written - began)) * 1000),
     scanMs: rounded(read - reading),
@@ -165,7 +165,7 @@ async function filled(notes: number): Promise<Filled> {
     await disk.close()
     rmSync(root, { recursive: true })
   }
-  return { store: again, notes, figures, next, end }
+  return { store: again, notes, figures: stats, next, end }
 }
 
 function open(disk: NodeDisk): NoteStore {

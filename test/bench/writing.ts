@@ -7,7 +7,7 @@ import { type Browser, chromium, type Page } from '@playwright/test'
 import { build, type Rolldown } from 'vite'
 import { findChromium } from '../e2e/support/chromium.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
-import { figuresOf } from './editing/figures.ts'
+import { statsOf } from './editing/stats.ts'
 import { inTurns, timesOf } from './speed/turns.ts'
 import { illustrated, picture, pictureCount, proseOf } from './writing/texts.ts'
 
@@ -137,5 +137,5 @@ async function scrolling(page: Page, usedMs: Meter): Promise<object> {
     before = now
   }
   const framesOver32Ms = frames.filter((ms) => ms > 32).length
-  return { ...figuresOf(frames), framesOver32Ms }
+  return { ...statsOf(frames), framesOver32Ms }
 }

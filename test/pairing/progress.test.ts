@@ -34,10 +34,12 @@ test('a joining device reports its download progress, and then that it has joine
     if (event.name === 'pairing') seen.push(event.event)
   })
   await house.pair(full, joiner)
-  const figures = seen.flatMap(({ state, progress }) => (state === 'joining' && progress) || [])
-  expect(figures.length).toBeGreaterThan(0)
-  for (const { done, total } of figures) expect(done).toBeLessThanOrEqual(total)
-  expect(figures[0]?.total).toBeGreaterThan(filling.notes)
+  const progressSeen = seen.flatMap(
+    ({ state, progress }) => (state === 'joining' && progress) || [],
+  )
+  expect(progressSeen.length).toBeGreaterThan(0)
+  for (const { done, total } of progressSeen) expect(done).toBeLessThanOrEqual(total)
+  expect(progressSeen[0]?.total).toBeGreaterThan(filling.notes)
   await until('it says so', async () => (await joiner.pairing.state()).state === 'joined')
   expect((await joiner.pairing.state()).progress).toBe(null)
   expect((await joiner.pairing.close()).state).toBe('closed')

@@ -10,8 +10,8 @@ import {
   startGroup,
   until,
 } from '../../support/headless-device.ts'
-import { type Figures, figuresOf } from './figures.ts'
 import { startRival } from './rival.ts'
+import { type Stats, statsOf } from './stats.ts'
 import { appearedOn, pressedOn, typeLetters, watchLetters } from './watch.ts'
 
 const roundsOfEach = 3
@@ -20,8 +20,8 @@ const keysARound = 80
 const warmKeys = 5
 
 export interface Across {
-  readonly quire: Figures
-  readonly rival: Figures
+  readonly quire: Stats
+  readonly rival: Stats
   /** Bytes of each log entry of the typing. */
   readonly entryBytes: readonly number[]
 }
@@ -44,8 +44,8 @@ export async function measureAcross(browser: Browser): Promise<Across> {
     }
     await Promise.all([...ours, ...theirs].map((page) => page.context().close()))
     return {
-      quire: figuresOf(times.quire),
-      rival: figuresOf(times.rival),
+      quire: statsOf(times.quire),
+      rival: statsOf(times.rival),
       entryBytes: await entriesOf(group),
     }
   } finally {

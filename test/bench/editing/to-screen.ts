@@ -1,7 +1,7 @@
 import type { Browser } from '@playwright/test'
 import { manyNotes } from '../../e2e/support/sample-library.ts'
 import { minutesAgo, TestDevice } from '../../e2e/support/test-device.ts'
-import { type Figures, figuresOf } from './figures.ts'
+import { type Stats, statsOf } from './stats.ts'
 import { appearedOn, pressedOn, typeLetters, watchLetters } from './watch.ts'
 
 const keys = 200
@@ -17,7 +17,7 @@ const stepMs = 4
 export async function measureToScreen(
   browser: Browser,
   { isQuiet }: { readonly isQuiet: boolean },
-): Promise<Figures & { told: number }> {
+): Promise<Stats & { told: number }> {
   const device = await TestDevice.start()
   const context = await browser.newContext()
   try {
@@ -46,7 +46,7 @@ export async function measureToScreen(
     await Promise.all(edits)
     await page.waitForFunction((expected) => window.typing.shown.length >= expected, keys)
     const [pressed, appeared] = [await pressedOn(page), await appearedOn(page)]
-    return { ...figuresOf(appeared.map((at, n) => at - (pressed[n] ?? at))), told: reported }
+    return { ...statsOf(appeared.map((at, n) => at - (pressed[n] ?? at))), told: reported }
   } finally {
     await context.close()
     await device.close()

@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { type DeviceHost, here } from '../../support/headless-device.ts'
-import { figuresOf, rounded } from '../editing/figures.ts'
+import { rounded, statsOf } from '../editing/stats.ts'
 
 /** `NAME… [--against DIR] [--turns N]` */
 export const commandLine = parseArgs({
@@ -42,7 +42,7 @@ export async function inTurns<T>(
   const mediansOf = (name: string) =>
     Object.keys(turns[0]?.[name] ?? {}).map((figure) => [
       figure,
-      figuresOf(turns.flatMap((turn) => turn[name]?.[figure] ?? [])).p50Ms,
+      statsOf(turns.flatMap((turn) => turn[name]?.[figure] ?? [])).p50Ms,
     ])
   return Object.fromEntries(
     Object.keys(contenders).map((name) => [name, Object.fromEntries(mediansOf(name))]),

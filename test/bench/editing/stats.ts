@@ -1,12 +1,12 @@
 /** What a row of times comes to, in ms. */
-export interface Figures {
+export interface Stats {
   readonly p50Ms: number
   readonly p99Ms: number
   readonly maxMs: number
   readonly count: number
 }
 
-export function figuresOf(times: readonly number[]): Figures {
+export function statsOf(times: readonly number[]): Stats {
   const sorted = [...times].sort((a, b) => a - b)
   const at = (q: number): number => sorted[Math.floor((sorted.length - 1) * q)] ?? Number.NaN
   return {
