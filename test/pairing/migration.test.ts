@@ -296,9 +296,9 @@ test('a device whose log lost its end keeps the name of a file that it had not s
   const { info } = value(await later.files.put('picture.txt', [toUtf8('p')], now))
   await house.stop(later)
   await cp(early, join(dirOfB, 'wal'), { recursive: true })
-  const forgetful = await house.start('B', dirOfB)
-  value(await forgetful.group.recover('B'))
-  expect(await filesOf(forgetful)).toEqual([info.path])
+  const truncated = await house.start('B', dirOfB)
+  value(await truncated.group.recover('B'))
+  expect(await filesOf(truncated)).toEqual([info.path])
 })
 
 test('a file whose last bytes arrive after the move is rejected, not called saved', async () => {

@@ -203,12 +203,12 @@ test('[B66] while the snapshot is being made nothing is sent, and the next occas
 })
 
 test('[B66] a log that begins after its beginning without a snapshot is a bug', () => {
-  class Forgetful extends MemoryStorage {
+  class LosingStorage extends MemoryStorage {
     override snapshot(): Outcome<Snapshot, never> {
       return ok(snapshotOf(0, 0, votersAlone()))
     }
   }
-  const leader = compactedLeader(new Forgetful())
+  const leader = compactedLeader(new LosingStorage())
   expect(() => leader.step(rejection(11))).toThrow('snapshot')
 })
 
