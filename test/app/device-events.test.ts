@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import type { DeviceEvent } from '../../src-main/app/api/device-events.ts'
 import { DeviceEvents, listGapMs } from '../../src-main/app/api/device-events.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 
 function events() {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const requests: string[] = []
   const made = new DeviceEvents({
     clock,

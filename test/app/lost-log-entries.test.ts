@@ -9,7 +9,7 @@ import { outdatedRequest } from '../../src-main/cluster/outdated-members.ts'
 import { soloIdentity } from '../../src-main/identity/identity.ts'
 import { newMessage } from '../../src-main/raft/message.ts'
 import { noOffload } from '../../src-shared/base/offload.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { value } from './support/devices.ts'
@@ -29,7 +29,7 @@ async function started(disk: LyingDisk) {
     await openMembership({
       disk,
       contents: new Contents({ disk, warn: nothing }),
-      clock: new HandClock(),
+      clock: new ManualClock(),
       random,
       log: idle(),
       offload: noOffload,

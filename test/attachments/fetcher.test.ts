@@ -16,14 +16,14 @@ import type { PipeIn, PipeOut } from '../../src-main/net/pipes.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
 import type { FileRecord } from '../../src-shared/files/file.ts'
 import { turns } from '../app/support/desk.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 
 const log = { debug() {}, info() {}, warn() {}, error() {} }
 const film = Buffer.alloc(100 * chunkBytes, 'film')
 
 test('fetching is throttled to one chunk at a time during typing, and speeds up afterwards', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
   const added = await there.add('film', [film])
   if (!added.ok) throw new Error(added.error.kind)
@@ -75,7 +75,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
  * are those asked for; what comes over the link is counted.
  */
 async function piped({ bytesMax }: { readonly bytesMax: number }) {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
   const here = new Contents({ disk: new LyingDisk(), warn: () => undefined })
   const added = await there.add('film', [film])

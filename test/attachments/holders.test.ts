@@ -3,7 +3,7 @@ import { Holders, repollMs } from '../../src-main/attachments/holders.ts'
 import { Peers } from '../../src-main/net/peer-requests.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
 import type { FileRecord } from '../../src-shared/files/file.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 
 const hash = 'a'.repeat(64)
 const named = { source: '', path: 'a.png', hash, size: 1, type: 'image/png' }
@@ -13,7 +13,7 @@ const picture: FileRecord = { ...named, state: 'active', client: '1', at: '', ch
 async function withReport(lacks: readonly string[]) {
   const [members, records] = [['1', '2'], [picture]]
   const request = async () => ok({ index: 5, lacks, isAll: true })
-  const [clock, peers] = [new HandClock(), new Peers({ online: () => ['2'], request })]
+  const [clock, peers] = [new ManualClock(), new Peers({ online: () => ['2'], request })]
   const holders = new Holders({
     selfId: '1',
     clock,

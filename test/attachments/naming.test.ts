@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { Naming } from '../../src-main/attachments/naming.ts'
 import { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../src-shared/files/file.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { quiet } from '../support/replica-world.ts'
 
@@ -20,7 +20,7 @@ function alone(
   files = new Map<string, FileRecord>(),
   saved = { commit: 0 },
 ): Naming {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   return new Naming({
     disk,
     clock,

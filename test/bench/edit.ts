@@ -2,7 +2,7 @@
 import { chromium } from '@playwright/test'
 import { buildWindow } from '../e2e/support/build.ts'
 import { findChromium } from '../e2e/support/chromium.ts'
-import { measureAcross } from './editing/across.ts'
+import { measureAcross } from './editing/cross-device.ts'
 import { measureMerge } from './editing/merge.ts'
 import { rounded } from './editing/stats.ts'
 import { measureToScreen } from './editing/to-screen.ts'

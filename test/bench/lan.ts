@@ -12,7 +12,7 @@ import { WebSocket, WebSocketServer } from 'ws'
 import { ZipFile } from 'yazl'
 import { byteReader, pattern, snapshotMessage } from '../net/byte-snapshot.ts'
 import { credentialFor } from '../net/examples.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { closeAll, device as networkDevice, start } from '../net/network-scene.ts'
 import {
   type Group,
@@ -73,7 +73,7 @@ async function transfer(print: Print): Promise<void> {
 }
 
 async function oursMs(bytes: Uint8Array): Promise<number> {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const [from, to] = [await networkDevice('1', { clock }), await networkDevice('2', { clock })]
   await start(from, to)
   const { reader } = byteReader(bytes)

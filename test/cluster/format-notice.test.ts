@@ -5,7 +5,7 @@ import { applyEntry } from '../../src-shared/notes/replicated/apply-entry.ts'
 import { commandVersion } from '../../src-shared/notes/replicated/command-codec.ts'
 import { newState } from '../../src-shared/notes/replicated/state.ts'
 import { Household, until } from '../app/support/devices.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { at } from '../shared/notes/commands.ts'
 
 let house = new Household()
@@ -17,7 +17,7 @@ afterEach(async () => {
 const context = { id: '7', name: 'D7', addresses: [], pin: null, by: '7' }
 
 test('a device announces its format version until the log has it, and again after an app update', () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const state = newState()
   const added = { added: ['7'], removed: [], kept: [] }
   state.members = applyMemberChange(new Map(), added, context, 1)

@@ -14,7 +14,7 @@ import { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
 import type { MemberEntry } from '../../src-shared/members/member.ts'
 import { turns } from '../app/support/desk.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 
 const member = (id: string, more: Partial<MemberView> = {}): MemberView => ({
   id,
@@ -50,7 +50,7 @@ class Leader {
   /** What it finds out once it has applied all that was agreed. */
   applies: () => void = () => undefined
   roles: GroupRoles | null = null
-  readonly clock = new HandClock()
+  readonly clock = new ManualClock()
   readonly conditions = new ConditionWaiter(this.clock)
   readonly peers = new Peers({ online: () => [], request: async () => fail({ kind: 'lost' }) })
   readonly changes = new GroupChanges({

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
-import { HastyClock } from '../app/support/hasty-clock.ts'
+import { FastClock } from '../app/support/fast-clock.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -98,7 +98,7 @@ test('18 (etcd#15096, #19563): a learner that never connected is not promoted, a
   await house.settled([a, b, c])
   value(await a.group.remove(idOfC))
   for (const device of [a, b, c]) await house.stop(device)
-  const clock = new HastyClock()
+  const clock = new FastClock()
   const a2 = await house.start('A', dirs[0], { clock })
   const b2 = await house.start('B', dirs[1], { clock })
   await house.settled([a2, b2])

@@ -4,7 +4,7 @@ import { Peers } from '../../src-main/net/peer-requests.ts'
 import { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
 import { turns } from '../app/support/desk.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 
 /** A copy of member 2 is refused while the link to member 2 is open. Then that link closes. Returns who was removed. */
 async function removedAfterACopy({
@@ -16,7 +16,7 @@ async function removedAfterACopy({
 }): Promise<readonly string[]> {
   const removed: string[] = []
   let isOnline = true
-  const conditions = new ConditionWaiter(new HandClock())
+  const conditions = new ConditionWaiter(new ManualClock())
   const peers: Peers = new Peers({
     online: () => ['2'],
     request: async (_to, name, body) =>
@@ -59,7 +59,7 @@ test.each([
 ])('after a clone was rejected without a majority, %s', async (_, returning, expected) => {
   const happened: string[] = []
   let isOnline = false
-  const conditions = new ConditionWaiter(new HandClock())
+  const conditions = new ConditionWaiter(new ManualClock())
   const outdated = new OutdatedMembers({
     peers: new Peers({ online: () => [], request: async () => fail({ kind: 'timed-out' }) }),
     conditions,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { acknowledgedEveryMs, PeerRecords } from '../../src-main/cluster/peer-records.ts'
 import { turns } from '../app/support/desk.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 
 const session = 'a'.repeat(32)
@@ -16,7 +16,7 @@ async function newDisk(): Promise<LyingDisk> {
   return disk
 }
 
-async function opened(disk: LyingDisk, clock = new HandClock()) {
+async function opened(disk: LyingDisk, clock = new ManualClock()) {
   const outcome = await PeerRecords.open({ disk, clock, log: silent })
   if (!outcome.ok) throw new Error(outcome.error)
   return outcome.value
@@ -68,7 +68,7 @@ test('acknowledgements of a later incarnation are not counted before it has conn
 
 test('acknowledged indices are saved periodically and on close', async () => {
   const disk = await newDisk()
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const records = await opened(disk, clock)
   records.set('2', { boot: 5, session, acknowledged: 0 })
   await turns()
@@ -95,6 +95,6 @@ test('a damaged file is quarantined, and a newer one prevents the start', async 
   expect((await opened(disk)).get('2')).toBe(undefined)
   expect((await disk.list('identity')).map(({ name }) => name)).toEqual(['met.json.unreadable'])
   await disk.write('identity/met.json', 0, new TextEncoder().encode('{"version": 2}'))
-  const newer = await PeerRecords.open({ disk, clock: new HandClock(), log: silent })
+  const newer = await PeerRecords.open({ disk, clock: new ManualClock(), log: silent })
   expect(newer).toEqual({ ok: false, error: 'newer' })
 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { recover } from '../../src-main/data-dir/recover.ts'
 import { StateMachine } from '../../src-main/state/machine.ts'
+import { FrozenClock } from '../journal/support/frozen-clock.ts'
 import { entries, hardState, metadata, opened } from '../journal/support/opening.ts'
-import { StillClock } from '../journal/support/still-clock.ts'
 import { flipBit, LyingDisk } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 
@@ -27,7 +27,7 @@ test('a corrupt spare snapshot does not delay the start and is reported later', 
   const [spare] = await disk.list('snap')
   flipBit(disk, `snap/${spare?.name}`, 8 * 100)
 
-  const [clock, machine, warned] = [new StillClock(), newMachine(), [] as string[]]
+  const [clock, machine, warned] = [new FrozenClock(), newMachine(), [] as string[]]
   const log = {
     debug: nothing,
     info: nothing,

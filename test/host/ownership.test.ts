@@ -4,13 +4,13 @@ import { expect, test } from 'vitest'
 import { acquireOwnership, type SharedDirectory, signMsMax } from '../../src-main/host/ownership.ts'
 import { turns } from '../app/support/desk.ts'
 import { value } from '../app/support/devices.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { Machine } from '../sim/joining/machine.ts'
 import { Share } from '../sim/joining/share.ts'
 
 /** A share with an owner whose clock stands still until it is moved. */
 async function scene() {
-  const [share, ownersClock, clock] = [new Share(), new HandClock(), new HandClock()]
+  const [share, ownersClock, clock] = [new Share(), new ManualClock(), new ManualClock()]
   const did: string[] = []
   const pass = async (ms: number, of = clock): Promise<void> => {
     for (let passed = 0; passed < ms; passed += 250) {
@@ -48,7 +48,7 @@ test('of two that start together one renews the files', async () => {
 })
 
 test('a process that has the system lock and cannot write its record is not ended by the record of a dead one', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const dead = { pid: 9, mark: '-', owner: 'dead', isLocked: true, beat: 0 }
   const directory: SharedDirectory = {
     ...new Share().seenBy(new Machine(1), clock),
@@ -63,7 +63,7 @@ test('a process that has the system lock and cannot write its record is not ende
 })
 
 test('an owner also stops if a successor started and exited during its pause', async () => {
-  const directory = new Share().seenBy(new Machine(1), new HandClock())
+  const directory = new Share().seenBy(new Machine(1), new ManualClock())
   const lost: unknown[] = []
   let pausedMs = 0
   const paused = { ...directory, now: () => pausedMs, wait: async () => null }
@@ -83,7 +83,7 @@ test('a record that is deleted under a running owner is written again', async ()
 })
 
 test('a process that released the directory neither reclaims it nor exits', async () => {
-  const directory = new Share().seenBy(new Machine(1), new HandClock())
+  const directory = new Share().seenBy(new Machine(1), new ManualClock())
   const lost: unknown[] = []
   let now = 0
   const timed = { ...directory, now: () => now, wait: async () => null }

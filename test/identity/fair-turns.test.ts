@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { Turns } from '../../src-main/identity/fair-turns.ts'
 import { longTryMs, windowMs } from '../../src-main/identity/pairing.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { settle } from './link-pair.ts'
 
 const never = new Promise<void>(() => undefined)
 
 function scene() {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const turns = new Turns(clock, longTryMs)
   const served: string[] = []
   const comes = (host: string, closed = never) =>

@@ -17,7 +17,7 @@ import {
 import { encodePairing } from '../../src-main/identity/pairing-message.ts'
 import { openPairing, type PairingWindow } from '../../src-main/identity/pairing-window.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { dialTo, linkPair, settle, shownPin, typedPin } from './link-pair.ts'
 
@@ -48,7 +48,7 @@ const invitation: Invitation = {
 }
 
 function scene(seed = 1, isLong = false) {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const states: PairingWindowState[] = []
   const joins: Invitation[] = []
   let reason: string | null = null
@@ -398,7 +398,7 @@ test('garbage at the window ends the connection and leaves the code as it was', 
 })
 
 test('a silent joiner times out after five seconds', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const [near] = linkPair()
   const attempt = pairWith({
     address: '127.0.0.1:4711',

@@ -4,11 +4,11 @@ import { markRideMs, markRidesMax } from '../../src-main/journal/limits.ts'
 import { readMark } from '../../src-main/journal/mark-file.ts'
 import { markSlotBytes } from '../../src-main/journal/mark-format.ts'
 import { segmentHeaderBytes } from '../../src-main/journal/segment.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { flipBit, LyingDisk, luck } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
+import { FrozenClock } from './support/frozen-clock.ts'
 import { entries, hardState, open, openError, opened } from './support/opening.ts'
-import { StillClock } from './support/still-clock.ts'
 
 const segment = 'wal/0000000001-0000000000000001'
 
@@ -33,7 +33,7 @@ function syncsOfMark(disk: LyingDisk): () => number {
 
 test('the mark names a batch a moment after it is durable, and costs no sync while more come', async () => {
   const disk = new LyingDisk()
-  const clock = new StillClock()
+  const clock = new FrozenClock()
   const { journal } = await opened(disk, { clock })
   const syncs = syncsOfMark(disk)
   for (let n = 1; n <= 9; n++) {
@@ -50,7 +50,7 @@ test('the mark names a batch a moment after it is durable, and costs no sync whi
 
 test('closely spaced batches do not postpone the mark', async () => {
   const disk = new LyingDisk()
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const { journal } = await opened(disk, { clock })
   for (let n = 1; n <= 9; n++) {
     await journal.save(null, entries(n, n))
@@ -62,7 +62,7 @@ test('closely spaced batches do not postpone the mark', async () => {
 
 test('the mark never covers entries that are not durable', async () => {
   const disk = new LyingDisk()
-  const clock = new StillClock()
+  const clock = new FrozenClock()
   const { journal } = await opened(disk, { clock })
   await journal.save(null, entries(1, 1))
   disk.fault = ({ verb, name }) =>
@@ -78,7 +78,7 @@ test('the mark never covers entries that are not durable', async () => {
 
 test('the mark is synced once when the journal goes idle', async () => {
   const disk = new LyingDisk()
-  const clock = new StillClock()
+  const clock = new FrozenClock()
   const { journal } = await opened(disk, { clock })
   const syncs = syncsOfMark(disk)
   await journal.save(hardState(4, 1), entries(1, 3, 2))
@@ -96,7 +96,7 @@ test('the mark is synced once when the journal goes idle', async () => {
 
 test('under constant load the mark is synced after a fixed number of writes', async () => {
   const disk = new LyingDisk()
-  const clock = new StillClock()
+  const clock = new FrozenClock()
   const { journal } = await opened(disk, { clock })
   const syncs = syncsOfMark(disk)
   for (let n = 1; n <= 2 * markRidesMax; n++) {
@@ -110,7 +110,7 @@ test('under constant load the mark is synced after a fixed number of writes', as
 
 test('[scenario 33] a mark that failed on a full disk is written when there is space', async () => {
   const disk = new LyingDisk()
-  const clock = new StillClock()
+  const clock = new FrozenClock()
   const { journal } = await opened(disk, { clock })
   await journal.save(null, entries(1, 3))
   disk.fault = ({ verb, name }) =>
@@ -129,7 +129,7 @@ test('[scenario 33] a mark that failed on a full disk is written when there is s
 
 test('[scenario 34] a mark that cannot be synced is a failure like any other, and after it nothing is written', async () => {
   const disk = new LyingDisk()
-  const clock = new StillClock()
+  const clock = new FrozenClock()
   const { journal } = await opened(disk, { clock })
   await journal.save(null, entries(1, 3))
   disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)
@@ -150,7 +150,7 @@ test('one copy of the mark is whole whatever a power cut leaves, at any call, ho
   for (let k = 1; k <= 14; k++) {
     for (let seed = 1; seed <= 12; seed++) {
       const disk = new LyingDisk(64)
-      const clock = new StillClock()
+      const clock = new FrozenClock()
       const { journal } = await opened(disk, { clock })
       const from = disk.calls
       disk.fault = ({ number }) => (number === from + k ? { kind: 'cut' } : null)
@@ -193,7 +193,7 @@ test.each([0, 1])(
 test('a batch that arrives while both copies of the mark are written leaves one intact', async () => {
   for (let seed = 1; seed <= 80; seed++) {
     const disk = new LyingDisk(64)
-    const clock = new StillClock()
+    const clock = new FrozenClock()
     const { journal } = await opened(disk, { clock })
     await journal.save(null, entries(1, 1))
     clock.ring()
@@ -252,7 +252,7 @@ test('a log that could not be repaired is not marked durable on close', async ()
 
 test('truncating an idle member’s log is detected at every length', async () => {
   const disk = new LyingDisk()
-  const clock = new StillClock()
+  const clock = new FrozenClock()
   const { journal } = await opened(disk, { clock })
   for (let n = 1; n <= 5; n++) await journal.save(hardState(1, n), entries(n, n))
   clock.ring()

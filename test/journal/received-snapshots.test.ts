@@ -374,10 +374,10 @@ test('[scenario 35] a parent snapshot corrupted at run time is replaced by a ful
   const disk = new LyingDisk()
   const reported: string[] = []
   const { openJournal } = await import('../../src-main/journal/open.ts')
-  const { StillClock } = await import('./support/still-clock.ts')
+  const { FrozenClock } = await import('./support/frozen-clock.ts')
   const { seededRandom } = await import('../support/seeded-random.ts')
   const outcome = await openJournal(disk, {
-    clock: new StillClock(),
+    clock: new FrozenClock(),
     random: seededRandom(1),
     onNotice: (notice) => reported.push(notice.kind),
   })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { OpenedJournal } from '../../src-main/journal/open.ts'
 import { flipBit, LyingDisk } from '../support/lying-disk.ts'
+import { FrozenClock } from './support/frozen-clock.ts'
 import { contentOf, entries, hardState, metadata, opened, state } from './support/opening.ts'
-import { StillClock } from './support/still-clock.ts'
 
 const newest = 'snap/0000000000000006-0000000000000001'
 const spare = 'snap/0000000000000004-0000000000000001'
@@ -27,14 +27,14 @@ async function filesIn(disk: LyingDisk): Promise<string[]> {
 }
 
 interface Start extends OpenedJournal {
-  readonly clock: StillClock
+  readonly clock: FrozenClock
   /** Of all that is told, the kind and the file. */
   readonly reported: string[]
 }
 
 /** As the app starts: the state is restored on the way. */
 async function start(disk: LyingDisk, segmentBytesMax = 1_024): Promise<Start> {
-  const clock = new StillClock()
+  const clock = new FrozenClock()
   const reported: string[] = []
   const restore = () => () => undefined
   const onNotice = ({ kind, file }: { kind: string; file: string }) => {

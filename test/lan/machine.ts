@@ -28,7 +28,7 @@ export class Machine {
   /** The device is not started. */
   static async make(lan: Lan, at: number, of: { folder: string; name: string }): Promise<Machine> {
     const socket = join(of.folder, `${at}.sock`)
-    const doorway = lan.run(at, 'test/lan/doorway.ts', [socket, String(apiPort)])
+    const doorway = lan.run(at, 'test/lan/port-forward.ts', [socket, String(apiPort)])
     if (doorway.stdout !== null) await once(doorway.stdout, 'data')
     const host: DeviceHost = {
       args: ['--api-port', String(apiPort)],

@@ -5,9 +5,9 @@
  */
 import { parseArgs } from 'node:util'
 import { attacks } from './attacks.ts'
-import { beginning } from './beginning.ts'
 import { faults } from './faults.ts'
 import { filtersSkipReason } from './namespaces.ts'
+import { pairAll } from './pair-all.ts'
 import { real } from './real/main.ts'
 import { round } from './round.ts'
 import { makeScene, type Scene } from './scene.ts'
@@ -50,7 +50,7 @@ async function main(): Promise<void> {
   const scene = await makeScene(names)
   const lost = new Set<string>()
   try {
-    await beginning(scene, table)
+    await pairAll(scene, table)
     await rounds(scene, table, count)
     await slowLine(scene, table)
     await attacks(scene, table)

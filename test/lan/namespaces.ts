@@ -1,7 +1,7 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { slowed } from './slowed.ts'
+import { slowed } from './slow-cable.ts'
 
 /**
  * A little network of its own: a switch and some machines, each a network namespace, so that no packet leaves them. The

@@ -8,10 +8,10 @@ import {
   redialMsMin,
 } from '../../src-main/net/limits.ts'
 import { seededRandom } from '../support/seeded-random.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 
 function scene(requested: string[], response: (address: string) => boolean = () => false) {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const dials: { at: number; address: string }[] = []
   const taken = new Set<string>()
   const open: (() => void)[] = []
@@ -42,7 +42,7 @@ function scene(requested: string[], response: (address: string) => boolean = () 
   }
 }
 
-async function pass(clock: HandClock, ms: number): Promise<void> {
+async function pass(clock: ManualClock, ms: number): Promise<void> {
   for (let left = ms; left > 0; left -= 25) {
     clock.advance(25)
     await turns()

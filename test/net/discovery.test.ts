@@ -14,11 +14,11 @@ import {
 import type { Advertised, Multicast, Seen } from '../../src-main/net/multicast.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { clusterA, clusterB } from './examples.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 import { recordingLog } from './recording-log.ts'
 
 function scene() {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const log = recordingLog()
   const sessions: {
     advertised: (Advertised | null)[]

@@ -15,7 +15,7 @@ import { memberProtocol } from '../../src-main/net/upgrade.ts'
 import { newMessage } from '../../src-main/raft/message.ts'
 import { encodeMessage } from '../../src-main/raft/wire/message.ts'
 import { clusterB, heartbeat, hello, member } from './examples.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 import { closeAll, type Device, device, pass, quiet, until } from './network-scene.ts'
 import {
   type RawPeer,
@@ -29,8 +29,8 @@ import {
 afterEach(closeAll)
 
 /** Device 1, which knows members 2 and 3. */
-async function scene(): Promise<{ clock: HandClock; a: Device }> {
-  const clock = new HandClock()
+async function scene(): Promise<{ clock: ManualClock; a: Device }> {
+  const clock = new ManualClock()
   const a = await device('1', { clock })
   a.table = [member('1'), member('2'), member('3')]
   a.network.start()
@@ -293,7 +293,7 @@ test('[N4] of two links the side with the lower id keeps the newest, and closes 
 })
 
 test('[N4] the side with the higher id lets the other choose a link, and holds at most two', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const c = await device('3', { clock })
   c.table = [member('2'), member('3')]
   c.network.start()

@@ -15,7 +15,7 @@ import { memberProtocol } from '../../src-main/net/upgrade.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { credentialFor, hello, member } from './examples.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 import { closeAll, type Device, device, pass, quiet, until } from './network-scene.ts'
 import { type RawPeer, rawPeer, rawSocket, upgradeStatus } from './raw-peer.ts'
 import { recordingLog } from './recording-log.ts'
@@ -27,15 +27,15 @@ afterEach(async () => {
 })
 
 /** Device 1, which knows members 2 and 3; 9 is a stranger. */
-async function scene(): Promise<{ clock: HandClock; a: Device }> {
-  const clock = new HandClock()
+async function scene(): Promise<{ clock: ManualClock; a: Device }> {
+  const clock = new ManualClock()
   const a = await device('1', { clock })
   a.table = [member('1'), member('2'), member('3')]
   a.network.start()
   return { clock, a }
 }
 
-async function openListener(id: string, clock: HandClock): Promise<PeerListener> {
+async function openListener(id: string, clock: ManualClock): Promise<PeerListener> {
   const listen = { host: '127.0.0.1', port: 0 }
   const listener = new PeerListener({ listen, hosts: () => [], clock, log: recordingLog() })
   listeners.push(listener)
@@ -166,7 +166,7 @@ test('a handshake that comes byte by byte is cut off like one that never comes',
 })
 
 test('a man in the middle pairs with neither side, even with the right code', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const joiner = await openListener('7', clock)
   const joins: unknown[] = []
   const window = openPairing({

@@ -8,7 +8,7 @@ import {
   recordsMax,
   trimmed,
 } from '../../src-main/net/multicast-guard.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 
 const service = '_quire._tcp.local'
 
@@ -47,7 +47,7 @@ test('questions are deduplicated and capped at `questionsMax`, keeping ours', ()
 })
 
 test('traffic is limited by `packetBytesMax` and `bytesPerSecondMax`', () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const allows = packetBudget(clock)
   expect([allows(packetBytesMax + 1), allows(packetBytesMax)]).toEqual([false, true])
   expect(many(bytesPerSecondMax - packetBytesMax, () => allows(1))).not.toContain(false)

@@ -11,7 +11,7 @@ import type { MemberRecord } from '../../src-shared/members/member.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { ByteReceiver } from './byte-snapshot.ts'
 import { clusterA, credentialFor, member } from './examples.ts'
-import type { HandClock } from './hand-clock.ts'
+import type { ManualClock } from './manual-clock.ts'
 import { recordingLog } from './recording-log.ts'
 
 export interface Device {
@@ -39,7 +39,7 @@ export interface Device {
 }
 
 export interface DeviceOptions {
-  readonly clock: HandClock
+  readonly clock: ManualClock
   readonly cluster?: string
   readonly boot?: number
   readonly incarnations?: Incarnations
@@ -172,7 +172,7 @@ export async function quiet(turns = 300): Promise<void> {
 }
 
 /** Moves time in steps, with room for the sockets in between. */
-export async function pass(clock: HandClock, ms: number, step = 250): Promise<void> {
+export async function pass(clock: ManualClock, ms: number, step = 250): Promise<void> {
   for (let left = ms; left > 0; left -= step) {
     clock.advance(Math.min(step, left))
     await quiet(20)

@@ -14,7 +14,7 @@ import { tlsChannel } from '../../src-main/net/tls-channel.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { credentialFor } from './examples.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 import { quiet, until } from './network-scene.ts'
 import { type RawPeer, rawPeer, upgradeStatus } from './raw-peer.ts'
 import { recordingLog } from './recording-log.ts'
@@ -25,7 +25,7 @@ afterEach(async () => {
 })
 
 async function joiner() {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const { pin } = credentialFor('7')
   const listen = { host: '127.0.0.1', port: 0 }
   const log = recordingLog()
@@ -135,7 +135,7 @@ test('a listener can be closed and opened again on its port, with another key', 
 test('a wildcard listener offers the machine’s current addresses', () => {
   let hosts = ['192.168.1.7', '2001:db8::7']
   const listen = { host: null, port: 4711 }
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const listener = new PeerListener({ listen, hosts: () => hosts, clock, log: recordingLog() })
   expect(listener.addresses).toEqual(['192.168.1.7:4711', '[2001:db8::7]:4711'])
   hosts = ['10.0.0.3']
@@ -172,7 +172,7 @@ function pairingSocket(address: string) {
 }
 
 test('the first address is dialled alone, for `headStartMs` or until it fails', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const dialled: string[] = []
   const dial: DialPairing = (address) => {
     dialled.push(address)

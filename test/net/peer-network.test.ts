@@ -8,7 +8,7 @@ import { newMessage } from '../../src-main/raft/message.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
 import { byteReader, pattern, snapshotMessage } from './byte-snapshot.ts'
 import { heartbeat, member } from './examples.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 import {
   acquaint,
   closeAll,
@@ -23,8 +23,8 @@ import {
 
 afterEach(closeAll)
 
-async function pair(): Promise<{ clock: HandClock; a: Device; b: Device }> {
-  const clock = new HandClock()
+async function pair(): Promise<{ clock: ManualClock; a: Device; b: Device }> {
+  const clock = new ManualClock()
   const a = await device('1', { clock })
   const b = await device('2', { clock })
   await start(a, b)
@@ -42,7 +42,7 @@ test('two members find each other by their addresses and introduce themselves', 
 })
 
 test('messages arrive in order, and only where they were sent', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const devices = [
     await device('1', { clock }),
     await device('2', { clock }),
@@ -60,7 +60,7 @@ test('messages arrive in order, and only where they were sent', async () => {
 
 test('[N4] simultaneous dials leave one link and lose no message', async () => {
   for (let seed = 1; seed <= 8; seed++) {
-    const clock = new HandClock()
+    const clock = new ManualClock()
     const a = await device('1', { clock, seed })
     const b = await device('2', { clock, seed: seed + 50 })
     await start(a, b)
@@ -81,7 +81,7 @@ test('[N4] simultaneous dials leave one link and lose no message', async () => {
 })
 
 test('a message to a member that is away is reported, not kept', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const a = await device('1', { clock })
   a.table = [member('1'), member('2', { addresses: ['127.0.0.1:9'] })]
   a.network.start()
@@ -124,7 +124,7 @@ test('a member at a new address finds the others and is known there', async () =
 })
 
 test('an address from discovery is enough', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const a = await device('1', { clock })
   const b = await device('2', { clock })
   a.table = [member('1'), member('2')]
@@ -182,7 +182,7 @@ test('[N3] a removed member is told so with index and remover, and cut off in th
 })
 
 test('[N5] a member whose log ends before its acknowledged index is rejected, also by a restarted peer', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const incarnations = new Map([['2', { boot: 1, session: '5'.repeat(32), acknowledged: 40 }]])
   const a = await device('1', { clock, incarnations })
   const b = await device('2', { clock, boot: 2, lastIndex: 39 })
@@ -216,7 +216,7 @@ test('[N5] a clone is rejected while the other runs, and after it', async () => 
 })
 
 test('a second process with our own identity is rejected, and we stay a member', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const a = await device('1', { clock })
   const twin = await device('1', { clock, seed: 98 })
   acquaint(a)
@@ -229,7 +229,7 @@ test('a second process with our own identity is rejected, and we stay a member',
 })
 
 test('a device of another cluster learns only that it is in another cluster', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const a = await device('1', { clock })
   const foreign = await device('2', { clock, cluster: 'b'.repeat(32) })
   acquaint(a, foreign)
@@ -353,7 +353,7 @@ test('a snapshot survives a broken link: it goes on where it stood', async () =>
 })
 
 test('a snapshot for a member that is away fails at once, and its reader is closed', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const a = await device('1', { clock })
   a.network.start()
   const { reader, closed } = byteReader(pattern(10))

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { requestsInFlightMax, requestTimeoutMsMax } from '../../src-main/net/limits.ts'
 import { PendingRequests } from '../../src-main/net/pending-requests.ts'
 import { requestNumbers } from '../../src-main/net/request-numbers.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 
 test('a response resolves only its own request', async () => {
-  const requests = new PendingRequests(new HandClock(), 1)
+  const requests = new PendingRequests(new ManualClock(), 1)
   const first = requests.open(1_000)
   const second = requests.open(1_000)
   requests.resolve(second.id, { ok: true, value: 'two' })
@@ -18,7 +18,7 @@ test('a response resolves only its own request', async () => {
 })
 
 test('an unanswered request times out, and the late response is dropped', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const requests = new PendingRequests(clock, 1)
   const { id, response } = requests.open(1_000)
   clock.advance(999)
@@ -30,14 +30,14 @@ test('an unanswered request times out, and the late response is dropped', async 
 })
 
 test('timeouts are capped at two minutes', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const { response } = new PendingRequests(clock, 1).open(Number.MAX_SAFE_INTEGER)
   clock.advance(requestTimeoutMsMax)
   expect(await response).toEqual({ ok: false, error: { kind: 'timed-out' } })
 })
 
 test('at most 64 requests may be pending', () => {
-  const requests = new PendingRequests(new HandClock(), 1)
+  const requests = new PendingRequests(new ManualClock(), 1)
   for (let at = 0; at < requestsInFlightMax; at++) {
     expect(requests.isFull).toBe(false)
     requests.open(1)
@@ -48,7 +48,7 @@ test('at most 64 requests may be pending', () => {
 })
 
 test('losing the peer fails every pending request', async () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const requests = new PendingRequests(clock, 1)
   const open = [requests.open(9_000).response, requests.open(9_000).response]
   requests.failAll('lost')

@@ -5,14 +5,14 @@ import { bytesProtocol } from '../../src-main/net/upgrade.ts'
 import { fail } from '../../src-shared/base/outcome.ts'
 import { pattern } from './byte-snapshot.ts'
 import { member } from './examples.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 import { closeAll, type Device, device, start, until } from './network-scene.ts'
 import { upgradeStatus } from './raw-peer.ts'
 
 afterEach(closeAll)
 
 async function pair(): Promise<{ a: Device; b: Device }> {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const [a, b] = [await device('1', { clock }), await device('2', { clock })]
   await start(a, b)
   return { a, b }
@@ -60,7 +60,7 @@ test('[N15] removing a member stops its pipe at once', async () => {
 })
 
 test('[N15] a pipe is refused to strangers, to the removed, and to members that have no link', async () => {
-  const a = await device('1', { clock: new HandClock() })
+  const a = await device('1', { clock: new ManualClock() })
   a.table = [member('1'), member('2'), member('3', { removedAt: 7, removedBy: '1' })]
   a.network.start()
   const headers = { 'Sec-WebSocket-Protocol': bytesProtocol }
@@ -75,7 +75,7 @@ test('a member that cannot be reached for a pipe is not tried again while its li
   }
   const pipes = new Pipes({
     channel: { connect } as unknown as SecureChannel,
-    clock: new HandClock(),
+    clock: new ManualClock(),
   })
   const from = () => pipes.from('2', 'pin', { host: '127.0.0.1', port: 1 })
   expect([await from(), await from()]).toEqual([null, null])

@@ -5,13 +5,13 @@ import { handshakeMs } from '../../src-main/net/limits.ts'
 import { probe } from '../../src-main/net/probe.ts'
 import { tlsChannel } from '../../src-main/net/tls-channel.ts'
 import { credentialFor, member } from './examples.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 import { closeAll, device, quiet } from './network-scene.ts'
 
 afterEach(closeAll)
 
 /** As member 2 looks for member 1. */
-async function tried(address: string, clock = new HandClock(), self = '2') {
+async function tried(address: string, clock = new ManualClock(), self = '2') {
   return probe(
     { channel: tlsChannel(clock, credentialFor(self)), clock },
     address,
@@ -20,7 +20,7 @@ async function tried(address: string, clock = new HandClock(), self = '2') {
 }
 
 async function members() {
-  const a = await device('1', { clock: new HandClock() })
+  const a = await device('1', { clock: new ManualClock() })
   a.table = [member('1'), member('2')]
   a.network.start()
   return a
@@ -35,7 +35,7 @@ test('probing a running member succeeds and sends it nothing else', async () => 
 })
 
 test('a different device at the address is distinguished from the expected one', async () => {
-  const b = await device('3', { clock: new HandClock() })
+  const b = await device('3', { clock: new ManualClock() })
   b.table = [member('3'), member('2')]
   b.network.start()
   expect(await tried(b.address)).toBe('somebody-else')
@@ -43,7 +43,7 @@ test('a different device at the address is distinguished from the expected one',
 
 test('a probe from a non-member is rejected', async () => {
   const a = await members()
-  expect(await tried(a.address, new HandClock(), '4')).toBe('turns-away')
+  expect(await tried(a.address, new ManualClock(), '4')).toBe('turns-away')
 })
 
 test('a closed port, a silent host and an invalid address each give their own result', async () => {
@@ -51,7 +51,7 @@ test('a closed port, a silent host and an invalid address each give their own re
   const server = createServer((visitor) => visitors.push(visitor)).listen(0, '127.0.0.1')
   await new Promise((settle) => server.once('listening', settle))
   const at = `127.0.0.1:${(server.address() as AddressInfo).port}`
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const silent = tried(at, clock)
   await quiet()
   clock.advance(handshakeMs)

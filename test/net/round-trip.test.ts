@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { tripEveryMs } from '../../src-main/net/limits.ts'
 import { RoundTrip } from '../../src-main/net/round-trip.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 
 function measured(...times: readonly number[]): number | null {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const trip = new RoundTrip(clock)
   for (const ms of times) {
     const mark = trip.due()
@@ -27,7 +27,7 @@ test('jitter raises the estimate above the mean', () => {
 })
 
 test('pings are sent periodically, and an unsolicited reply is ignored', () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const trip = new RoundTrip(clock)
   const mark = trip.due()
   expect(mark).toBeLessThan(0)

@@ -8,7 +8,7 @@ import {
   partBytesMax,
 } from '../../src-main/net/limits.ts'
 import { SendWindow } from '../../src-main/net/send-window.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 
 /** Sends until there is no room; answers how much that was and what the way was asked with. */
 function fill(pace: SendWindow): { bytes: number; marks: readonly number[] } {
@@ -23,7 +23,7 @@ function fill(pace: SendWindow): { bytes: number; marks: readonly number[] } {
 }
 
 /** So many full windows, each answered after so long. */
-function windows(pace: SendWindow, clock: HandClock, count: number, ms: number): number {
+function windows(pace: SendWindow, clock: ManualClock, count: number, ms: number): number {
   let last = 0
   for (let at = 0; at < count; at++) {
     const { bytes, marks } = fill(pace)
@@ -35,13 +35,13 @@ function windows(pace: SendWindow, clock: HandClock, count: number, ms: number):
 }
 
 test('the initial window is 32 KiB, and a ping is sent before it is used up', () => {
-  const { bytes, marks } = fill(new SendWindow(new HandClock()))
+  const { bytes, marks } = fill(new SendWindow(new ManualClock()))
   expect(bytes).toBe(paceBytesStart)
   expect(marks.length).toBe(2)
 })
 
 test('the window grows to 2 MiB on a fast link and shrinks to 8 KiB on a slow one', () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const pace = new SendWindow(clock)
   expect(windows(pace, clock, 10, 1)).toBe(paceBytesMax)
   expect(pace.partBytes).toBe(partBytesMax)
@@ -50,14 +50,14 @@ test('the window grows to 2 MiB on a fast link and shrinks to 8 KiB on a slow on
 })
 
 test('a moderate delay leaves the window unchanged', () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const pace = new SendWindow(clock)
   expect(windows(pace, clock, 5, paceMs / 2)).toBe(paceBytesStart)
   expect(windows(pace, clock, 5, paceMs)).toBe(paceBytesStart)
 })
 
 test('sending stops without acknowledgements, and unsolicited ones are ignored', () => {
-  const pace = new SendWindow(new HandClock())
+  const pace = new SendWindow(new ManualClock())
   const { marks } = fill(pace)
   for (const mark of [0, 1, 2 ** 40, Number.NaN]) pace.arrived(mark)
   expect(pace.hasRoom).toBe(false)
@@ -68,7 +68,7 @@ test('sending stops without acknowledgements, and unsolicited ones are ignored',
 })
 
 test('the window resets after an idle second, except on a slow link', () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const quick = new SendWindow(clock)
   windows(quick, clock, 10, 1)
   clock.advance(paceIdleMs - 1)

@@ -12,14 +12,14 @@ import { SnapshotDownloader } from '../../src-main/net/snapshot-downloader.ts'
 import { SnapshotSender } from '../../src-main/net/snapshot-sender.ts'
 import type { StagedSnapshot } from '../../src-main/replica/ports.ts'
 import { ByteReceiver, byteReader, pattern, snapshotMessage } from './byte-snapshot.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 import { recordingLog } from './recording-log.ts'
 
 type Direction = 'there' | 'back'
 
 /** A sender and an intake with a wire between them that the test may cut, or damage frame by frame. */
 function scene(size: number) {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const log = recordingLog()
   const bytes = pattern(size)
   const { reader, reads, closed } = byteReader(bytes)
@@ -408,7 +408,7 @@ function slowScene() {
         return source.reader.chunk(offset, length)
       },
     },
-    clock: new HandClock(),
+    clock: new ManualClock(),
     log: recordingLog(),
     send: (frame) => sent.push(frame.kind),
     settled: () => undefined,

@@ -7,7 +7,7 @@ import { afterEach, expect, test } from 'vitest'
 import { newCredential } from '../../src-main/identity/credential.ts'
 import { tlsChannel } from '../../src-main/net/tls-channel.ts'
 import { seededRandom } from '../support/seeded-random.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 import { quiet, until } from './network-scene.ts'
 
 const server = newCredential(seededRandom(21))
@@ -19,7 +19,7 @@ afterEach(async () => {
 
 /** A server of the channel that answers whatever it is asked, and says whom it takes each caller for. */
 async function serving() {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const channel = tlsChannel(clock, server)
   const listening = channel.createServer({})
   const accepted: (string | null)[] = []
@@ -185,7 +185,7 @@ test('an unfinished handshake times out by the injected clock', async () => {
   ends.push(async () => void silent.close())
   const address = silent.address()
   const port = typeof address === 'object' && address !== null ? address.port : 0
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const connecting = tlsChannel(clock, client).connect('127.0.0.1', port, 3_000)
   await quiet()
   clock.advance(3_000)

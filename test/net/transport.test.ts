@@ -1,12 +1,12 @@
 import { afterEach } from 'vitest'
 import { type TransportGroup, transportContract } from '../support/contracts/transport.ts'
-import { HandClock } from './hand-clock.ts'
+import { ManualClock } from './manual-clock.ts'
 import { closeAll, type Device, device, kill, quiet, start, until } from './network-scene.ts'
 
 afterEach(closeAll)
 
 transportContract('peers over loopback', async (): Promise<TransportGroup> => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const devices = new Map<string, Device>()
   for (const id of ['1', '2', '3']) devices.set(id, await device(id, { clock }))
   await start(...devices.values())

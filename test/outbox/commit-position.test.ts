@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import { asLoaded } from '../../src-shared/notes/evicted-text.ts'
-import { Desk, deskWithNote, PaperLog, turns } from '../app/support/desk.ts'
+import { Desk, deskWithNote, FakeLog, turns } from '../app/support/desk.ts'
 import { value } from '../app/support/devices.ts'
 
 const now = { ms: 0 }
 const note = (body: string) => ({ title: null, body, tags: [], fields: {}, origin: null })
 
 /** The power goes now, and the log on this disk knows of nothing that it is agreed. */
-async function restarted(desk: Desk, log: PaperLog): Promise<Desk> {
+async function restarted(desk: Desk, log: FakeLog): Promise<Desk> {
   const image = desk.disk.crash(() => false)
   return Desk.open('1', image, log, 0)
 }
@@ -43,7 +43,7 @@ test('a command dropped from the outbox is known to be committed before the log 
 
 test('the next edit of the note keeps the recorded commit position', async () => {
   const desk = await Desk.open('1')
-  const log = new PaperLog()
+  const log = new FakeLog()
   const made = { ...note('one'), title: 'Title', tags: ['tag'] }
   const { id } = value(await desk.writes.create(made, now))
   await turns()
@@ -107,7 +107,7 @@ test('a drop that hits a full disk is written with the next write, without an er
 
 test('a pending command that shares its number with a forgotten purge is dropped with the note', async () => {
   const { desk, log, id } = await deskWithNote('one')
-  const known = new PaperLog()
+  const known = new FakeLog()
   known.entries.push(...log.entries)
   const backup = desk.disk.copy()
   value(await desk.writes.edit(id, { pinned: true }, now))

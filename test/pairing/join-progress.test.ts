@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import { progressIntervalMs, reportJoinProgress } from '../../src-main/pairing/join-progress.ts'
 import type { JoiningProgress } from '../../src-shared/ipc/devices.ts'
 import { formatJoinProgress } from '../../src-shared/ipc/join-progress.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 
 const idleMs = 60_000
 const total = 100
 
 function scene() {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const reported: JoiningProgress[] = []
   let now: JoiningProgress | null = null
   let end: boolean | null = null

@@ -5,7 +5,7 @@ import { PeerListener } from '../../src-main/net/listener.ts'
 import { tlsChannel } from '../../src-main/net/tls-channel.ts'
 import { Listening, lingerMs, retryMs } from '../../src-main/pairing/listening.ts'
 import { Household, value } from '../app/support/devices.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { recordingLog } from '../net/recording-log.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 
@@ -18,7 +18,7 @@ const old = newCredential(seededRandom(31))
 const fresh = newCredential(seededRandom(32))
 
 function scene(port = 0) {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const log = recordingLog()
   const listen = { host: '127.0.0.1', port }
   const listener = new PeerListener({ listen, hosts: () => [], clock, log })
@@ -38,7 +38,7 @@ function scene(port = 0) {
 }
 
 async function keyAt(port: number): Promise<string | null> {
-  const connection = await tlsChannel(new HandClock(), old).connect('127.0.0.1', port, 3_000)
+  const connection = await tlsChannel(new ManualClock(), old).connect('127.0.0.1', port, 3_000)
   if (!connection.ok) return null
   connection.value.socket.destroy()
   return connection.value.proof.pin

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
-import { HastyClock } from '../app/support/hasty-clock.ts'
+import { FastClock } from '../app/support/fast-clock.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -26,7 +26,7 @@ class HoldingDisk extends NodeDisk {
 }
 
 async function scene() {
-  const clock = new HastyClock()
+  const clock = new FastClock()
   const host = await house.start('Laptop', undefined, { clock })
   const dir = await house.newDir()
   const disk = new HoldingDisk(dir)

@@ -14,14 +14,14 @@ import { plainLetters } from '../../src-shared/notes/letter-patterns.ts'
 import { highlightPatterns, queryLengthMax, readQuery } from '../../src-shared/notes/query.ts'
 import { runsOf, SignatureList, Signer } from '../../src-shared/notes/signature.ts'
 import { applied, Household, wait } from '../app/support/devices.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 
 const house = new Household()
 afterAll(() => house.close())
 
 /** `reads`: the notes whose text was asked for. */
 function indexOf(texts: ReadonlyMap<string, string>) {
-  const [clock, reads] = [new HandClock(), new Set<string>()]
+  const [clock, reads] = [new ManualClock(), new Set<string>()]
   const metadata = { title: 'Tø', tags: ['œt'], notebook: 'Sé', trashed: false, updatedAt: '' }
   const index = new SearchIndex({
     clock,

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest'
 import { keepMemorySmall, pauseMs } from '../../src-main/serve/resident-memory.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 
 test('no collection is forced while somebody types, and one in the first pause', () => {
-  const [clock, collect] = [new HandClock(), vi.fn()]
+  const [clock, collect] = [new ManualClock(), vi.fn()]
   const changed = keepMemorySmall(clock, collect)
   for (let key = 0; key < 20; key++) {
     changed()

@@ -17,7 +17,7 @@ type Storage = Pick<
 >
 
 /** As Chromium seals on Linux: with the secret service's key (v11), or with one that everybody knows (v10). */
-class PaperRing implements Storage {
+class FakeKeyRing implements Storage {
   hasService: boolean
   isDenied = false
 
@@ -42,11 +42,11 @@ class PaperRing implements Storage {
   }
 }
 
-const ringOf = (ring: PaperRing, platform = 'linux') =>
+const ringOf = (ring: FakeKeyRing, platform = 'linux') =>
   keyRing(ring as Storage as SafeStorage, platform)
 
 test('a key ring seals a secret and unseals it', async () => {
-  const { vault, caution } = await ringOf(new PaperRing(true))
+  const { vault, caution } = await ringOf(new FakeKeyRing(true))
   const secret = Uint8Array.from({ length: 32 }, (_, at) => 255 - at)
   const sealed = await vault.seal(secret)
   expect(caution).toBe(null)
@@ -55,22 +55,22 @@ test('a key ring seals a secret and unseals it', async () => {
 })
 
 test('a backend with a well-known password is reported as no key ring', async () => {
-  const { vault, caution } = await ringOf(new PaperRing(false))
+  const { vault, caution } = await ringOf(new FakeKeyRing(false))
   expect(vault.name).toBe(fileVault.name)
   expect(caution?.text).toContain('only your account can read')
 })
 
 test('outside Linux there is a single key ring, whatever its backend', async () => {
   for (const platform of ['darwin', 'win32']) {
-    expect((await ringOf(new PaperRing(false), platform)).caution).toBe(null)
+    expect((await ringOf(new FakeKeyRing(false), platform)).caution).toBe(null)
   }
-  const denyingRing = new PaperRing(true)
+  const denyingRing = new FakeKeyRing(true)
   denyingRing.isDenied = true
   expect((await ringOf(denyingRing, 'darwin')).vault.name).toBe(fileVault.name)
 })
 
 /** One identity through starts on a machine whose key ring changes. */
-async function starts(...rings: readonly PaperRing[]) {
+async function starts(...rings: readonly FakeKeyRing[]) {
   const disk = new WatchedDisk()
   const [first, ...later] = rings
   if (first === undefined) throw new Error('it starts at least once')
@@ -87,7 +87,7 @@ async function starts(...rings: readonly PaperRing[]) {
 }
 
 test('the key moves into a new key ring, and is available again when a missing or locked ring returns', async () => {
-  const [service, none] = [new PaperRing(true), new PaperRing(false)]
+  const [service, none] = [new FakeKeyRing(true), new FakeKeyRing(false)]
   expect(await starts(none, service)).toEqual({ opened: ['opens'], by: 'system-key-ring' })
   expect(await starts(service, none, service)).toEqual({
     opened: ['locked', 'opens'],
@@ -96,7 +96,7 @@ test('the key moves into a new key ring, and is available again when a missing o
 })
 
 test('a key that an earlier version sealed with a well-known password is opened and kept in the file', async () => {
-  const none = new PaperRing(false)
+  const none = new FakeKeyRing(false)
   const disk = new WatchedDisk()
   const early = {
     name: 'system-key-ring',

@@ -4,10 +4,10 @@ import {
   firstRecountMs,
   recountEveryMs,
 } from '../../src-main/state/digest-recount.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 
 /** A clock on which every look takes 2 ms. */
-class BusyClock extends HandClock {
+class BusyClock extends ManualClock {
   #spent = 0
 
   override now(): number {
@@ -22,7 +22,7 @@ function* steps(count: number, isRight: boolean): Generator<undefined, boolean> 
 }
 
 test('the digest is recomputed some time after the start, and then every few hours', () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   let counts = 0
   const recounting = new DigestRecount({
     clock,

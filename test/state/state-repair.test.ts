@@ -10,11 +10,11 @@ import {
 import { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
 import { turns } from '../app/support/desk.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 
 /** Device 1 and what it does about its state; the others are whatever the test says. */
 function scene() {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const conditions = new ConditionWaiter(clock)
   const did: string[] = []
   const now = {

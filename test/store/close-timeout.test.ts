@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { NoteStore, roundNotesMax } from '../../src-main/store/note-store.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 
 const at = '2030-01-01T00:00:00.000Z'
@@ -16,7 +16,7 @@ function note(n: number): Note {
 
 test('a close that times out stops after the current round, and the rest is rebuilt', async () => {
   const disk = new LyingDisk()
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const store = new NoteStore(disk, { clock, dir: 'notes' })
   const notes = Array.from({ length: 3 * roundNotesMax }, (_, n) => note(n + 1))
   store.reconcile(notes, notes.length)

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { NoteStore, putOffMsMax } from '../../src-main/store/note-store.ts'
 import { settleMs } from '../../src-main/store/waiting-notes.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { note } from './examples.ts'
 
@@ -9,7 +9,7 @@ const keyMs = 100
 
 /** When the disk is first asked for anything while somebody types for so long, in ms, and how many timers that took. */
 async function firstWrite(typingMs: number) {
-  const [clock, disk] = [new HandClock(), new LyingDisk()]
+  const [clock, disk] = [new ManualClock(), new LyingDisk()]
   const timers = vi.spyOn(clock, 'after')
   const fault = vi.fn(() => null)
   disk.fault = fault

@@ -3,7 +3,7 @@ import type { StoredNote } from '../../src-main/store/note-file.ts'
 import { NoteStore } from '../../src-main/store/note-store.ts'
 import { scan } from '../../src-main/store/scan.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
-import { HandClock } from '../net/hand-clock.ts'
+import { ManualClock } from '../net/manual-clock.ts'
 import type { WatchedDisk } from '../support/watched-disk.ts'
 
 export const dir = 'notes'
@@ -44,12 +44,12 @@ export function note(number: number, index: number, parts: Partial<Note> = {}): 
 
 export interface Opened {
   readonly store: NoteStore
-  readonly clock: HandClock
+  readonly clock: ManualClock
   readonly failures: DiskFailed[]
 }
 
 export function opened(disk: WatchedDisk): Opened {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const failures: DiskFailed[] = []
   const failed = (failure: DiskFailed) => void failures.push(failure)
   return { store: new NoteStore(disk, { clock, dir, failed }), clock, failures }

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { tornSectorBytes } from '../../src-main/journal/limits.ts'
 import type { Random } from '../../src-shared/base/random.ts'
+import { FrozenClock } from '../journal/support/frozen-clock.ts'
 import { open } from '../journal/support/opening.ts'
-import { StillClock } from '../journal/support/still-clock.ts'
 import { LyingDisk, luck } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { afterOp, differs, emptyModel, type Model, modelOf, type Op, outcomesOf } from './model.ts'
@@ -171,7 +171,7 @@ async function live(random: Random, tally: Tally): Promise<void> {
   for (let incarnation = 0; incarnation < 12; incarnation++) {
     tally.counts.lives += 1
     const cutAt = 1 + random.below(incarnation === 0 ? 60 : 250)
-    const clock = new StillClock()
+    const clock = new FrozenClock()
     disk.fault = ({ number, verb }) => {
       if (verb === 'sync') passTime(clock, random)
       return number === cutAt ? { kind: 'cut' } : null

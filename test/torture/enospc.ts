@@ -5,8 +5,8 @@ import { dirname, join } from 'node:path'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import type { Random } from '../../src-shared/base/random.ts'
+import { FrozenClock } from '../journal/support/frozen-clock.ts'
 import { open } from '../journal/support/opening.ts'
-import { StillClock } from '../journal/support/still-clock.ts'
 import { LyingDisk, luck } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { afterOp, differs, type Model, modelOf, type Op, outcomesOf } from './model.ts'
@@ -59,7 +59,7 @@ export async function tortureEnospc(options: TortureOptions): Promise<TortureRes
     if (counts.positions % 20 === 0) options.print(`${counts.positions} positions`)
     if (random.below(40) > 0) continue
     await journal.close()
-    clock = new StillClock()
+    clock = new FrozenClock()
     const outcome = await open(disk, { segmentBytesMax: segmentBytes, clock })
     if (!outcome.ok) throw new Error('a journal that was closed opens')
     journal = outcome.value.journal

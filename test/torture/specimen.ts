@@ -1,8 +1,8 @@
 import type { Disk } from '../../src-main/disk/disk.ts'
 import { examineJournal } from '../../src-main/journal/examine.ts'
 import type { Entry, HardState } from '../../src-main/raft/entry.ts'
+import { FrozenClock } from '../journal/support/frozen-clock.ts'
 import { contentOf, entry, hardState, metadata, open, opened } from '../journal/support/opening.ts'
-import { StillClock } from '../journal/support/still-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 
 /** A directory that nobody uses, and all that it must still say. */
@@ -31,7 +31,7 @@ export async function makeSpecimen(layout: {
 }): Promise<Specimen> {
   const disk = new LyingDisk()
   const { segmentBytesMax, leftAs = 'closed' } = layout
-  const clock = new StillClock()
+  const clock = new FrozenClock()
   const { journal } = await opened(disk, { segmentBytesMax, clock })
   const entries: Entry[] = []
   const states = new Map<number, Record<string, string>>()

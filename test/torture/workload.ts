@@ -2,8 +2,8 @@ import type { Disk } from '../../src-main/disk/disk.ts'
 import type { HardState } from '../../src-main/raft/entry.ts'
 import type { Journal } from '../../src-main/replica/ports.ts'
 import type { Random } from '../../src-shared/base/random.ts'
+import { FrozenClock } from '../journal/support/frozen-clock.ts'
 import { metadata, opened } from '../journal/support/opening.ts'
-import { StillClock } from '../journal/support/still-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import {
   emptyModel,
@@ -120,16 +120,16 @@ async function donation({ index, term }: { index: number; term: number }): Promi
 export interface Incarnation {
   readonly journal: Journal
   readonly model: Model
-  readonly clock: StillClock
+  readonly clock: FrozenClock
 }
 
 export async function beginIncarnation(disk: Disk): Promise<Incarnation> {
-  const clock = new StillClock()
+  const clock = new FrozenClock()
   const { journal } = await opened(disk, { segmentBytesMax: segmentBytes, clock })
   return { journal, model: emptyModel, clock }
 }
 
 /** Now and then time goes by between two operations, or while one is under way: enough for the mark to be written. */
-export function passTime(clock: StillClock, random: Random): void {
+export function passTime(clock: FrozenClock, random: Random): void {
   if (random.below(4) === 0) clock.ring()
 }

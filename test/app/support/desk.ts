@@ -12,13 +12,13 @@ import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { StepBatch } from '../../../src-shared/ipc/contract.ts'
 import { decodeEntry } from '../../../src-shared/notes/replicated/command-codec.ts'
-import { HandClock } from '../../net/hand-clock.ts'
+import { ManualClock } from '../../net/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { value } from './devices.ts'
 
 /** The log of a group in one array: what is put in is committed, whoever put it there. */
-export class PaperLog {
+export class FakeLog {
   readonly entries: Entry[] = []
 
   add(data: Uint8Array): void {
@@ -31,7 +31,7 @@ let incarnations = 0
 
 /** One device's edge without its group: documents, proposer and a real outbox, on a disk and a clock of the test's. */
 export class Desk {
-  readonly clock = new HandClock()
+  readonly clock = new ManualClock()
   readonly contact = new GroupContact(this.clock)
   readonly machine: StateMachine
   readonly proposer: Proposer
@@ -128,7 +128,7 @@ export class Desk {
   static async open(
     client: string,
     disk = new LyingDisk(),
-    log = new PaperLog(),
+    log = new FakeLog(),
     known = log.entries.length,
   ): Promise<Desk> {
     const opened = await openOutbox(disk, { dir: 'outbox' })
@@ -153,12 +153,12 @@ export class Desk {
   }
 
   /** The group agrees to what this device sent. */
-  async commit(log: PaperLog): Promise<void> {
+  async commit(log: FakeLog): Promise<void> {
     for (const entry of this.sent.splice(0)) log.add(entry)
     await this.learn(log)
   }
 
-  async learn(log: PaperLog): Promise<void> {
+  async learn(log: FakeLog): Promise<void> {
     await this.machine.apply(log.entries.slice(this.machine.index))
     await turns()
   }
@@ -172,9 +172,9 @@ export async function turns(): Promise<void> {
 /** A device with a note that its group of one has agreed to. */
 export async function deskWithNote(
   body: string,
-): Promise<{ desk: Desk; log: PaperLog; id: string }> {
+): Promise<{ desk: Desk; log: FakeLog; id: string }> {
   const desk = await Desk.open('1')
-  const log = new PaperLog()
+  const log = new FakeLog()
   const note = { title: null, body, tags: [], fields: {}, origin: null }
   const { id } = value(await desk.writes.create(note, { ms: 0 }))
   await turns()

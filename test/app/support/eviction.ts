@@ -8,7 +8,7 @@ import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
-import { HandClock } from '../../net/hand-clock.ts'
+import { ManualClock } from '../../net/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 
@@ -18,7 +18,7 @@ export const at = '2030-01-01T00:00:00.000Z'
 /** A machine whose texts rest, on its real files; beside it the same log in a state that keeps all in memory. */
 export class EvictionBench {
   readonly disk = new LyingDisk()
-  readonly clock = new HandClock()
+  readonly clock = new ManualClock()
   readonly witness: NotesState = newState()
   readonly failures: unknown[] = []
   readonly open = new Set<string>()

@@ -23,7 +23,7 @@ import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { withItems } from '../../import/items.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
-import { Desk, PaperLog, turns } from './desk.ts'
+import { Desk, FakeLog, turns } from './desk.ts'
 
 const quiet = {
   debug: () => undefined,
@@ -37,7 +37,7 @@ export type Files = Readonly<Record<string, string | Uint8Array>>
 /** One device that takes in files and gives them out, alone in its group. */
 export class ImportBench {
   readonly desk: Desk
-  readonly #log = new PaperLog()
+  readonly #log = new FakeLog()
   readonly contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
   readonly attachments: Attachments
 

@@ -9,7 +9,7 @@ import {
 import { replaceFile } from '../../../src-main/disk/durable.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
-import { HandClock } from '../../net/hand-clock.ts'
+import { ManualClock } from '../../net/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { quiet } from '../../support/replica-world.ts'
 
@@ -35,7 +35,7 @@ const record = (
 
 async function opened(disk = new LyingDisk()) {
   await disk.makeDir('identity')
-  const clock = new HandClock()
+  const clock = new ManualClock()
   return { disk, clock, hints: await AddressHints.open({ disk, clock, log: quiet }) }
 }
 

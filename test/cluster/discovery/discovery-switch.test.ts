@@ -4,10 +4,10 @@ import {
   searchMs,
   warmUpMs,
 } from '../../../src-main/cluster/discovery/discovery-switch.ts'
-import { HandClock } from '../../net/hand-clock.ts'
+import { ManualClock } from '../../net/manual-clock.ts'
 
 function setUp() {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const calls: string[] = []
   const discovery = new DiscoverySwitch({
     clock,

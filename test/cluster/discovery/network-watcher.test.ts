@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { pollMs, watchNetworks } from '../../../src-main/cluster/discovery/network-watcher.ts'
-import { HandClock } from '../../net/hand-clock.ts'
+import { ManualClock } from '../../net/manual-clock.ts'
 
 function scene() {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const at = { networks: '192.168.1.7' }
   let moves = 0
   const stop = watchNetworks(

@@ -4,10 +4,10 @@ import {
   unreachableMs,
   unreachablePollMs,
 } from '../../../src-main/cluster/discovery/unreached-members.ts'
-import { HandClock } from '../../net/hand-clock.ts'
+import { ManualClock } from '../../net/manual-clock.ts'
 
 function scene() {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const at = { unlinked: ['2'] as readonly string[], changes: 0 }
   const unreachable = new UnreachedMembers({
     clock,
@@ -48,7 +48,7 @@ test('a connection or silence clears the unreachable state, and a brief disconne
 })
 
 test('the member list is not read while the device is still loading its group', () => {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   let requestCount = 0
   const unlinked = () => {
     requestCount += 1

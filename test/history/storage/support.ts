@@ -15,7 +15,7 @@ import {
   type NotesState,
   newState,
 } from '../../../src-shared/notes/replicated/state.ts'
-import { HandClock } from '../../net/hand-clock.ts'
+import { ManualClock } from '../../net/manual-clock.ts'
 import { at, create, noteId, one } from '../../shared/notes/commands.ts'
 import type { LyingDisk } from '../../support/lying-disk.ts'
 
@@ -100,7 +100,7 @@ export function createAll(history: History, bodies: readonly string[], first: nu
 }
 
 /** Time passes where somebody waits for it: `after(0)` is the next turn. */
-export class TurningClock extends HandClock {
+export class TurningClock extends ManualClock {
   override after(ms: number, call: () => void): () => void {
     if (ms > 0) return super.after(ms, call)
     const timer = setImmediate(call)

@@ -7,7 +7,7 @@ import type { FrozenState, StateRecord } from '../../../src-main/replica/ports.t
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
-import { StillClock } from './still-clock.ts'
+import { FrozenClock } from './frozen-clock.ts'
 
 export interface Opening {
   readonly segmentBytesMax?: number
@@ -21,7 +21,7 @@ export function open(
   disk: Disk,
   opening: Opening = {},
 ): Promise<Outcome<OpenedJournal, JournalError>> {
-  const { clock = new StillClock(), seed = 1, ...rest } = opening
+  const { clock = new FrozenClock(), seed = 1, ...rest } = opening
   return openJournal(disk, { clock, random: seededRandom(seed), ...rest })
 }
 

@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest'
 import { catchingUpMs, liveMs, sleptMs } from '../../../src-main/notes/editing/group-contact.ts'
 import type { ConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
-import { Desk, PaperLog, turns } from '../../app/support/desk.ts'
+import { Desk, FakeLog, turns } from '../../app/support/desk.ts'
 import { value } from '../../app/support/devices.ts'
 
 const now = { ms: 0 }
 
 /** Two devices of one log, both in touch for long, with a note of one line. */
-async function two(): Promise<{ mine: Desk; theirs: Desk; log: PaperLog; id: string }> {
-  const [mine, theirs, log] = [await Desk.open('1'), await Desk.open('2'), new PaperLog()]
+async function two(): Promise<{ mine: Desk; theirs: Desk; log: FakeLog; id: string }> {
+  const [mine, theirs, log] = [await Desk.open('1'), await Desk.open('2'), new FakeLog()]
   const note = { title: null, body: 'milk', tags: [], fields: {}, origin: null }
   const { id } = value(await mine.writes.create(note, now))
   await turns()
@@ -25,7 +25,7 @@ async function type(desk: Desk, id: string, body: string): Promise<void> {
 }
 
 /** Everything of both reaches the log. */
-async function settle(desks: readonly Desk[], log: PaperLog): Promise<void> {
+async function settle(desks: readonly Desk[], log: FakeLog): Promise<void> {
   for (let round = 0; round < 6; round++) {
     for (const desk of desks) {
       await desk.commit(log)

@@ -3,7 +3,7 @@ import { systemClock } from '../../../src-main/host/system-clock.ts'
 import { longMerges, type Merging } from '../../../src-main/notes/editing/long-merges.ts'
 import { threads } from '../../../src-main/threads/threads.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
-import { Desk, PaperLog, turns } from '../../app/support/desk.ts'
+import { Desk, FakeLog, turns } from '../../app/support/desk.ts'
 import { value } from '../../app/support/devices.ts'
 
 const now = { ms: 0 }
@@ -11,7 +11,7 @@ const page = 'One more line of a long note.\n'.repeat(1_000)
 
 /** Two devices with one long note; `desk` merges when it is told to. */
 async function offlinePair() {
-  const [desk, other, log] = [await Desk.open('1'), await Desk.open('2'), new PaperLog()]
+  const [desk, other, log] = [await Desk.open('1'), await Desk.open('2'), new FakeLog()]
   const made = {
     title: null,
     body: `Call Ann\n${page}milk\n`,

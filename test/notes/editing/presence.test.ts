@@ -15,7 +15,7 @@ import { openDocument } from '../../../src-shared/notes/editing/opening.ts'
 import { turns } from '../../app/support/desk.ts'
 import { DeskWindow } from '../../app/support/desk-window.ts'
 import { applied, Household, textOf, until, wait } from '../../app/support/devices.ts'
-import { HandClock } from '../../net/hand-clock.ts'
+import { ManualClock } from '../../net/manual-clock.ts'
 import { create, Log, noteId } from '../../shared/notes/commands.ts'
 
 let house = new Household()
@@ -28,7 +28,7 @@ const caret = (at: number) => ({ anchor: at, head: at })
 
 /** One device's presence, with a note that is open, one other member, and the clock in the test's hand. */
 function scene() {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const log = new Log()
   log.apply(create({ body: 'one two three' }))
   const document = openDocument({ noteId, client: '1', note: log.note, pending: null, version: 7 })

@@ -8,7 +8,7 @@ import {
   resendMsMax,
   typingPauseMs,
 } from '../../../src-main/notes/editing/proposer.ts'
-import { Desk, deskWithNote, PaperLog, turns } from '../../app/support/desk.ts'
+import { Desk, deskWithNote, FakeLog, turns } from '../../app/support/desk.ts'
 import { value } from '../../app/support/devices.ts'
 
 const now = { ms: 0 }
@@ -123,7 +123,7 @@ test('a burst is made durable before it may be proposed', async () => {
     '1',
     desk.disk.crash(() => false),
   )
-  await again.learn(new PaperLog())
+  await again.learn(new FakeLog())
   expect(again.documents.get(id)?.text).toBe('xx')
 })
 
@@ -133,7 +133,7 @@ function retain(length: number): number[] {
 
 test('an unanswered command is proposed again and applied once', async () => {
   const desk = await Desk.open('1')
-  const log = new PaperLog()
+  const log = new FakeLog()
   const { id } = value(await desk.writes.create(note('once'), now))
   await turns()
   const first = desk.sent.splice(0)
@@ -263,7 +263,7 @@ test('the retry timeout grows with a command’s size, up to 20 s, unless it is 
 
 test(`at most ${flyingNotesMax} notes are in flight, and the next follows when one is applied`, async () => {
   const desk = await Desk.open('1')
-  const log = new PaperLog()
+  const log = new FakeLog()
   const all = Array.from({ length: flyingNotesMax + 1 }, (_, n) =>
     desk.writes.create(note(String(n)), now),
   )
@@ -295,7 +295,7 @@ test('edits to a note that another device purged become a new note', async () =>
 
 test('a waiting caller is resolved when its command is applied, or times out', async () => {
   const desk = await Desk.open('1')
-  const log = new PaperLog()
+  const log = new FakeLog()
   const waiting = desk.writes.create(note('soon'), { ms: 5_000 })
   await turns()
   await desk.commit(log)

@@ -3,7 +3,7 @@ import { diskRetryMs } from '../../../src-main/notes/editing/disk-retry.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { asLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
-import { Desk, PaperLog, turns } from '../../app/support/desk.ts'
+import { Desk, FakeLog, turns } from '../../app/support/desk.ts'
 import { value } from '../../app/support/devices.ts'
 import { Dice } from '../../sim/editing/dice.ts'
 import { luck } from '../../support/lying-disk.ts'
@@ -12,8 +12,8 @@ import { seededRandom } from '../../support/seeded-random.ts'
 const now = { ms: 0 }
 
 /** The log as far as somebody knows it to be agreed. */
-function upTo(log: PaperLog, index: number): PaperLog {
-  const known = new PaperLog()
+function upTo(log: FakeLog, index: number): FakeLog {
+  const known = new FakeLog()
   known.entries.push(...log.entries.slice(0, index))
   return known
 }
@@ -49,7 +49,7 @@ class Scene {
   readonly #dice: Dice
   readonly #luck: () => boolean
   readonly #isShared: boolean
-  readonly #log = new PaperLog()
+  readonly #log = new FakeLog()
   readonly #other: Desk
   readonly #written = new Map<string, Written>()
   /** Words of notes that the other device deleted for ever, and those of them that it had seen. */

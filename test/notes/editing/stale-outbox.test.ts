@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
-import { Desk, PaperLog, turns } from '../../app/support/desk.ts'
+import { Desk, FakeLog, turns } from '../../app/support/desk.ts'
 import { value } from '../../app/support/devices.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 
 test('with an outbox ahead of the applied state, the note keeps its title and merges both devices’ edits', async () => {
   const now = { ms: 0 }
-  const [desk, log, other] = [await Desk.open('1'), new PaperLog(), await Desk.open('2')]
+  const [desk, log, other] = [await Desk.open('1'), new FakeLog(), await Desk.open('2')]
   const made = { title: 'Title', body: 'one', tags: ['tag'], fields: {}, origin: null }
   const { id } = value(await desk.writes.create(made, now))
   await turns()
   await desk.commit(log)
-  const sure = new PaperLog()
+  const sure = new FakeLog()
   sure.entries.push(...log.entries)
   await other.learn(log)
   value(await other.writes.putText(id, { body: 'one two', baseRev: null }, now))
@@ -44,7 +44,7 @@ test('with an outbox ahead of the applied state, the note keeps its title and me
 })
 
 test('outbox edits for a purged note become a new note at startup, and a pending purge is dropped', async () => {
-  const [desk, log, other] = [await Desk.open('1'), new PaperLog(), await Desk.open('2')]
+  const [desk, log, other] = [await Desk.open('1'), new FakeLog(), await Desk.open('2')]
   const made = { title: null, body: 'one', tags: [], fields: {}, origin: null }
   const { id: ours } = value(await desk.writes.create(made, { ms: 0 }))
   const { id: theirs } = value(await desk.writes.create(made, { ms: 0 }))
@@ -68,12 +68,12 @@ test('outbox edits for a purged note become a new note at startup, and a pending
 })
 
 test('a write that reuses a sequence number of an earlier incarnation resolves only when it is applied itself', async () => {
-  const [earlier, log] = [await Desk.open('1'), new PaperLog()]
+  const [earlier, log] = [await Desk.open('1'), new FakeLog()]
   const made = { title: null, body: 'one', tags: [], fields: {}, origin: null }
   const { id } = value(await earlier.writes.create(made, { ms: 0 }))
   await turns()
   await earlier.commit(log)
-  const sure = new PaperLog()
+  const sure = new FakeLog()
   sure.entries.push(...log.entries)
   value(await earlier.writes.putText(id, { body: 'one two', baseRev: null }, { ms: 0 }))
   await turns()

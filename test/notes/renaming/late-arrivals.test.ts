@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import { LateArrivals } from '../../../src-main/notes/renaming/late-arrivals.ts'
 import { newState } from '../../../src-shared/notes/replicated/state.ts'
 import { turns } from '../../app/support/desk.ts'
-import { HandClock } from '../../net/hand-clock.ts'
+import { ManualClock } from '../../net/manual-clock.ts'
 
 /** Device 1 has renamed Work to Job at index 10; the test plays device 2. */
 function watching({ isLinked = true, aheadMs = 0 } = {}) {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const state = newState()
   state.members = new Map(['1', '2'].map((id) => [id, { id, addedAt: 1, removedAt: null }]))
   const job = { id: 'a', what: 'notebook', from: 'Work', to: 'Job', stage: 'watching' }

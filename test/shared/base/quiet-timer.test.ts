@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { floodChangesPerSecond, QuietTimer } from '../../../src-shared/base/quiet-timer.ts'
-import { HandClock } from '../../net/hand-clock.ts'
+import { ManualClock } from '../../net/manual-clock.ts'
 
 function started(work = async () => undefined) {
-  const clock = new HandClock()
+  const clock = new ManualClock()
   const begun = clock.now()
   const runs = []
   const timer = new QuietTimer(clock, { quietMs: 1_000, waitMsMax: 5_000 }, () => {

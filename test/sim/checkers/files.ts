@@ -3,7 +3,7 @@ import { NoteStore } from '../../../src-main/store/note-store.ts'
 import { scan } from '../../../src-main/store/scan.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { HandClock } from '../../net/hand-clock.ts'
+import { ManualClock } from '../../net/manual-clock.ts'
 import type { LyingDisk } from '../../support/lying-disk.ts'
 import type { Accuse, Checker } from './witness.ts'
 
@@ -21,7 +21,7 @@ export function filesStayBehind(accuse: Accuse): Checker {
 /** Once all is written they are the state. Answers what is wrong, or null. */
 export async function filesDiffer(disk: LyingDisk, notes: readonly Note[]): Promise<string | null> {
   const stored = new Map<NoteId, Note>()
-  const store = new NoteStore(disk.copy(), { clock: new HandClock(), dir: 'notes' })
+  const store = new NoteStore(disk.copy(), { clock: new ManualClock(), dir: 'notes' })
   const { files } = await scan(disk.copy(), 'notes')
   for (const id of files.keys()) {
     const read = await store.read(id)

@@ -2,7 +2,7 @@ import { systemClock } from '../../../src-main/host/system-clock.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
 /** The real time, which a test can make pass faster from some moment on: what was already waited for included. */
-export class HastyClock implements Clock {
+export class FastClock implements Clock {
   #speed = 1
   #ahead = 0
   #from = 0

@@ -1,7 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
 /** A clock on which nothing is ever due until the test says so. */
-export class StillClock implements Clock {
+export class FrozenClock implements Clock {
   readonly #due = new Set<() => void>()
 
   now(): number {

@@ -1,5 +1,5 @@
 /**
- * doorway.ts SOCKET PORT: lets somebody outside a machine reach a port of its loopback, for a local socket is a file and
+ * port-forward.ts SOCKET PORT: lets somebody outside a machine reach a port of its loopback, for a local socket is a file and
  * belongs to no network.
  */
 import { connect, createServer } from 'node:net'

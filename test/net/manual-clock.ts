@@ -7,7 +7,7 @@ interface Alarm {
 }
 
 /** Time that moves when the test says so. */
-export class HandClock implements Clock {
+export class ManualClock implements Clock {
   #now = 1_000
   readonly #alarms = new Set<Alarm>()
 

@@ -9,7 +9,7 @@ const pairedMsMax = 8_000
 const multicastIn = 'udp dport 5353 drop'
 
 /** Devices find one another and become one group, by what was found and, where nothing can be, by what was typed. */
-export async function beginning({ machines, ledger }: Scene, table: Table): Promise<void> {
+export async function pairAll({ machines, ledger }: Scene, table: Table): Promise<void> {
   const [first, ...joiners] = machines
   if (first === undefined) throw new Error('a network without a device')
   const last = joiners.pop()
