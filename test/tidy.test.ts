@@ -449,9 +449,9 @@ test('no source files import each other in a cycle, not even for types', () => {
 test('no modules import each other in a cycle', () => {
   const graph = new Map<string, Set<string>>()
   for (const [file, targets] of dependencies) {
-    const own = moduleOf(file)
-    const others = targets.map(moduleOf).filter((other) => other !== own)
-    graph.set(own, new Set([...(graph.get(own) ?? []), ...others]))
+    const fileModule = moduleOf(file)
+    const others = targets.map(moduleOf).filter((other) => other !== fileModule)
+    graph.set(fileModule, new Set([...(graph.get(fileModule) ?? []), ...others]))
   }
   expect(cyclesIn(graph)).toEqual([])
 })
@@ -534,9 +534,9 @@ test('no file has to-do markers, skipped or focused tests, or suppressed type ch
 
 test('files are written only through the durable operations', () => {
   // Each with its reason beside the call: one write must not be continued, and a read-only disk holds what it has.
-  const own = ['src-main/journal/journal-writer.ts', 'src-main/journal/repair.ts']
+  const journalFiles = ['src-main/journal/journal-writer.ts', 'src-main/journal/repair.ts']
   const others = sources.filter(
-    (file) => !/^src-main\/(disk|host)\//.test(file) && !own.includes(file),
+    (file) => !/^src-main\/(disk|host)\//.test(file) && !journalFiles.includes(file),
   )
   expect(others.filter((file) => /[dD]isk\.(sync|syncDir|write)\(/.test(read(file)))).toEqual([])
 })

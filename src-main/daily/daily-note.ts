@@ -47,17 +47,18 @@ export async function openDailyNote(
   const isPurged = (id: NoteId): boolean => documents.isGiven(id) && view.summary(id) === null
   while (isPurged(dailyNoteId(date, attempt))) attempt++
   const id = dailyNoteId(date, attempt)
-  const own = view.summary(id)
-  if (own?.trashed === false) return ok({ id, date, state: 'found', written: null })
+  const existing = view.summary(id)
+  if (existing?.trashed === false) return ok({ id, date, state: 'found', written: null })
 
   const notes = view.all()
   // An imported vault has daily notes with other ids.
   const named = first(notes.filter((note) => isNamedAfter(note, date)))
   if (named !== undefined) return ok({ id: named.id, date, state: 'found', written: null })
   const template = first(notes.filter(isDailyTemplate))
-  const text = own !== null || template === undefined ? null : await links.notes.text(template.id)
+  const text =
+    existing !== null || template === undefined ? null : await links.notes.text(template.id)
   const body = fillTemplate(text ?? '', { ...now, title: date })
-  const state = own !== null ? 'restored' : documents.isGiven(id) ? 'found' : 'created'
+  const state = existing !== null ? 'restored' : documents.isGiven(id) ? 'found' : 'created'
   const tags = template?.tags.slice(0, tagsMax) ?? []
   const fields = { notebook: dailyNotebook, ...templateMark(body) }
   const written = await (state === 'restored'

@@ -78,20 +78,20 @@ export async function acquireOwnership(
     await release()
     return fail({ kind: 'in-use', pid: before.pid })
   }
-  const own = await directory.createRecord(isLocked)
+  const ourRecord = await directory.createRecord(isLocked)
   // On a full or read-only disk the last record stays, and the notes can still be read.
-  const written = (await directory.write(own)) ? own : before
-  const isOurs = ({ owner }: OwnerRecord) => owner === own.owner || owner === written?.owner
+  const written = (await directory.write(ourRecord)) ? ourRecord : before
+  const isOurs = ({ owner }: OwnerRecord) => owner === ourRecord.owner || owner === written?.owner
   if (!isLocked || isInDoubt) {
     // An owner that woke up just before this record has seen it by then.
     await directory.wait(isInDoubt ? pausedMsMax + pollMs : settleMs)
     const now = directory.record()
-    if (now !== null && now.owner !== own.owner) {
+    if (now !== null && now.owner !== ourRecord.owner) {
       await release()
       return fail({ kind: 'in-use', pid: now.pid })
     }
   }
-  const lock = held(directory, own, { release, lost, isOurs, hasRecord: written !== null })
+  const lock = held(directory, ourRecord, { release, lost, isOurs, hasRecord: written !== null })
   // Last, because it takes long: only one process may do it, and the old owner must not write meanwhile.
   if (isInDoubt) {
     await directory.renewFiles().catch(async (error: unknown) => {
@@ -112,13 +112,13 @@ interface Holding {
 
 function held(
   directory: SharedDirectory,
-  own: OwnerRecord,
+  ourRecord: OwnerRecord,
   { release, lost, isOurs, hasRecord }: Holding,
 ): DirectoryLock {
   let seenAt = directory.now()
   /** Like `seenAt`, but only when the share answered. */
   let readAt = seenAt
-  let { beat } = own
+  let { beat } = ourRecord
   const isOwner = (): boolean => {
     seenAt = directory.now()
     const record = directory.record()
@@ -127,7 +127,7 @@ function held(
     const isKept = record === null ? seenAt - readAt < signMsMax : isOurs(record)
     readAt = seenAt
     if (!isKept) lost(record?.pid ?? null)
-    else if (record === null) void directory.write({ ...own, beat })
+    else if (record === null) void directory.write({ ...ourRecord, beat })
     return isKept
   }
   let isReleased = false
@@ -138,7 +138,7 @@ function held(
   const stop = directory.every(pollMs, () => {
     if (!isOwner() || !directory.isHeartbeatRequested()) return
     beat += 1
-    void directory.requestHeartbeat(false).then(() => directory.write({ ...own, beat }))
+    void directory.requestHeartbeat(false).then(() => directory.write({ ...ourRecord, beat }))
   })
   return {
     check,

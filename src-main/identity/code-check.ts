@@ -18,12 +18,12 @@ const exporterBytes = 32
 export function codeCheck(random: Random): CodeCheck {
   return {
     typed: (code, channel) => {
-      const own = exchange('a', wordScalar(code, salt), randomScalar(random), contextOf(channel))
+      const ours = exchange('a', wordScalar(code, salt), randomScalar(random), contextOf(channel))
       let expected: Uint8Array | null = null
       return {
-        share: own.share,
+        share: ours.share,
         prove: (share) => {
-          const confirmations = own.finish(share)
+          const confirmations = ours.finish(share)
           expected = confirmations?.b ?? null
           return confirmations?.a ?? null
         },
@@ -31,12 +31,12 @@ export function codeCheck(random: Random): CodeCheck {
       }
     },
     responder: (code, channel) => {
-      const own = exchange('b', wordScalar(code, salt), randomScalar(random), contextOf(channel))
-      let confirmations: ReturnType<typeof own.finish> = null
+      const ours = exchange('b', wordScalar(code, salt), randomScalar(random), contextOf(channel))
+      let confirmations: ReturnType<typeof ours.finish> = null
       return {
         respond: (share) => {
-          confirmations = own.finish(share)
-          return confirmations === null ? null : own.share
+          confirmations = ours.finish(share)
+          return confirmations === null ? null : ours.share
         },
         check: (proof) =>
           confirmations !== null && equalBytes(proof, confirmations.a) ? confirmations.b : null,

@@ -60,10 +60,10 @@ export function randomScalar(random: Random): bigint {
   return 1n + (bytesToNumberBE(random.bytes(wideBytes)) % (Point.Fn.ORDER - 1n))
 }
 
-/** Starts one side of the exchange. The secret scalar `own` must be used only once. */
-export function exchange(side: Side, word: bigint, own: bigint, context: Context): Exchange {
+/** Starts one side of the exchange. The secret scalar `scalar` must be used only once. */
+export function exchange(side: Side, word: bigint, scalar: bigint, context: Context): Exchange {
   const [ourBlind, theirBlind] = side === 'a' ? [blindA, blindB] : [blindB, blindA]
-  const share = Point.BASE.multiply(own).add(ourBlind.multiply(word)).toBytes(false)
+  const share = Point.BASE.multiply(scalar).add(ourBlind.multiply(word)).toBytes(false)
   return {
     share,
     finish: (othersShare) => {
@@ -71,7 +71,7 @@ export function exchange(side: Side, word: bigint, own: bigint, context: Context
       const unblinded = point?.subtract(theirBlind.multiply(word))
       // The identity element would make the shared secret predictable (§6).
       if (unblinded === undefined || unblinded.is0()) return null
-      const secret = unblinded.multiply(own).toBytes(false)
+      const secret = unblinded.multiply(scalar).toBytes(false)
       const [shareA, shareB] = side === 'a' ? [share, othersShare] : [othersShare, share]
       return confirmations({ shareA, shareB, secret, word, context })
     },

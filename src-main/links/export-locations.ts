@@ -26,7 +26,7 @@ export function exportLocations(ports: Ports, from: NoteId, text: string): Expor
   const paths = notePaths(ports)
   // A note in the trash is exported alone.
   const pathOf = (id: NoteId) => paths.get(id) ?? exportPaths(exported(notes, id))[0]?.path ?? null
-  const [own] = exported(notes, from)
+  const [source] = exported(notes, from)
   let files: ReadonlyMap<FileRecord, string> | null = null
   const filePaths = (note: ExportedNote) => {
     // Only this note's links decide where a file that was added in Quire goes.
@@ -42,9 +42,9 @@ export function exportLocations(ports: Ports, from: NoteId, text: string): Expor
   return {
     note: pathOf,
     file: (link) => {
-      const file = own && attachments.names.resolve(link, homeOfNote(own.origin))
-      if (own === undefined || !file) return null
-      files ??= filePaths(own)
+      const file = source && attachments.names.resolve(link, homeOfNote(source.origin))
+      if (source === undefined || !file) return null
+      files ??= filePaths(source)
       return files.get(file) ?? null
     },
   }

@@ -198,9 +198,9 @@ export class LinkIndex implements NoteObserver {
   #setNames(note: ReadNote, aliases: readonly string[]): null {
     const { id, tags, trashed, updatedAt, stamp } = note
     const title = detached(note.title)
-    const own = namesOf({ ...note, title }, aliases.length === 0 ? none : detached(aliases))
+    const derived = namesOf({ ...note, title }, aliases.length === 0 ? none : detached(aliases))
     const name = this.#held.get(id)
-    const names = name === undefined ? own : { ...own, name }
+    const names = name === undefined ? derived : { ...derived, name }
     const known = this.#notes.get(id)
     if (known?.trashed === trashed && JSON.stringify(known.names) === JSON.stringify(names)) {
       Object.assign(known, { tags, updatedAt, aliasStamp: stamp })

@@ -117,9 +117,9 @@ export async function matchNames(
     let at = 0
     for (let each = 0; query !== '' && each < searchNames.length; each++) {
       const name = searchNames[each] ?? ''
-      const own = each === 1 && name === searchNames[0] ? null : rankOf(name)
-      if (own === null || own >= rank) continue
-      rank = own
+      const nameRank = each === 1 && name === searchNames[0] ? null : rankOf(name)
+      if (nameRank === null || nameRank >= rank) continue
+      rank = nameRank
       at = each
     }
     if (path !== null && rank > pathRank && searchForm(pathOf(note.names)).includes(path)) {
@@ -153,7 +153,7 @@ export async function tagCounts(index: LinkIndex): Promise<readonly TagCount[]> 
   const counts = new Map<string, { tag: string; own: number; count: number }>()
   for (const { trashed, tags, text } of index.all()) {
     if (trashed || tags.length + (text?.tags.length ?? 0) === 0) continue
-    const isOwnByKey = new Map<string, boolean>()
+    const isExactByKey = new Map<string, boolean>()
     for (const whole of [...tags, ...(text?.tags ?? [])]) {
       const parts = whole.split('/')
       for (let length = 1; length <= parts.length; length++) {
@@ -161,14 +161,14 @@ export async function tagCounts(index: LinkIndex): Promise<readonly TagCount[]> 
         const key = folded(tag)
         if (tag === '') continue
         if (!counts.has(key)) counts.set(key, { tag, own: 0, count: 0 })
-        isOwnByKey.set(key, isOwnByKey.get(key) === true || length === parts.length)
+        isExactByKey.set(key, isExactByKey.get(key) === true || length === parts.length)
       }
     }
-    for (const [key, isOwn] of isOwnByKey) {
+    for (const [key, isExact] of isExactByKey) {
       const row = counts.get(key)
       if (row === undefined) continue
       row.count++
-      row.own += Number(isOwn)
+      row.own += Number(isExact)
     }
   }
   return [...counts].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)

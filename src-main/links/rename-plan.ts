@@ -149,10 +149,12 @@ async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | nu
   if (naming !== undefined && note.origin !== null) {
     settings.push({ field: renamedField, value: naming.isRenamed || null })
   }
-  const own = naming === undefined ? note.explicitTitle : naming.title
-  const isUnchanged = own === note.explicitTitle && request.text === undefined
+  const explicitTitle = naming === undefined ? note.explicitTitle : naming.title
+  const isUnchanged = explicitTitle === note.explicitTitle && request.text === undefined
   const text = async () => request.text ?? (await ports.notes.text(id)) ?? ''
-  const title = isUnchanged ? note.title : (own ?? derivedTitle(await text(), note.origin?.path))
+  const title = isUnchanged
+    ? note.title
+    : (explicitTitle ?? derivedTitle(await text(), note.origin?.path))
   const fields = settings.reduce(withField, note.fields)
   const names = namesOf({ ...note, title, fields }, before.aliases)
   const isMoved = !isSameName(pathOf(before), pathOf(names))

@@ -93,12 +93,12 @@ export class RenameRunner {
     }
     // Without the file a crash leaves some links unrepaired, and former names keep those working.
     const number = await this.#onDisk(journal.begin(plan))
-    const own = (await write?.()) ?? ok(null)
+    const written = (await write?.()) ?? ok(null)
     const changes = write === undefined ? plan.changes : plan.changes.map(withoutNotebook)
-    const named = own.ok ? await this.#name(changes, write !== undefined) : own
+    const named = written.ok ? await this.#name(changes, write !== undefined) : written
     const updated = named.ok ? await this.#repair(planned.repairs) : named
     if (number === null) return updated
-    const isRefused = !own.ok && own.error !== notSaved
+    const isRefused = !written.ok && written.error !== notSaved
     if (updated.ok) await this.#saved({ number, plan, isSaved: false })
     // What the disk did not take is made at the next start.
     else if (isRefused || !isStopped(updated)) await this.#onDisk(journal.end(number))

@@ -200,7 +200,7 @@ export class Discovery {
   }
 
   #seen(seen: Seen): void {
-    if (seen.instance === this.#instance) return this.#onOwnAnnouncement(seen.source)
+    if (seen.instance === this.#instance) return this.#onLocalAnnouncement(seen.source)
     const read = readSeen(seen, this.#localSources.has(seen.source))
     if (read === null) return
     const key = `${seen.source} ${seen.instance}`
@@ -240,7 +240,7 @@ export class Discovery {
     return { ...first, addresses: [...new Set(all)] }
   }
 
-  #onOwnAnnouncement(source: string): void {
+  #onLocalAnnouncement(source: string): void {
     if (this.#localSources.size >= localSourcesMax) this.#localSources.clear()
     this.#localSources.add(source)
   }

@@ -42,11 +42,11 @@ export function becomeLeader(raft: Raft): Leader {
     configuration: raft.configuration,
     progress: freshProgress(raft, raft.configuration),
   })
-  const own = tracker.progressOf(raft.id)
-  if (own !== undefined) {
-    own.match = raft.log.lastIndex()
-    becomeReplicate(own)
-    own.recentActive = true
+  const selfProgress = tracker.progressOf(raft.id)
+  if (selfProgress !== undefined) {
+    selfProgress.match = raft.log.lastIndex()
+    becomeReplicate(selfProgress)
+    selfProgress.recentActive = true
   }
   const leader: Leader = {
     kind: 'leader',

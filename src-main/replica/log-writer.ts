@@ -119,11 +119,13 @@ export class LogWriter {
 
   /** An append without a hard state still carries the commit index that was left unwritten before it. */
   #hardStateFor(append: Append): HardState | null {
-    const own = hardStateOf(append)
+    const hardState = hardStateOf(append)
     const unsaved = this.#unsavedCommit
     this.#unsavedCommit = 0
     // A newer hard state may already have covered the unsaved commit index.
-    return own !== null || unsaved <= this.#saved.commit ? own : { ...this.#saved, commit: unsaved }
+    return hardState !== null || unsaved <= this.#saved.commit
+      ? hardState
+      : { ...this.#saved, commit: unsaved }
   }
 
   #deferCommit(batch: readonly Append[]): void {

@@ -148,14 +148,16 @@ function run(options: ServeOptions, settings: SettingsFile): void {
     const isDone = await (await started)?.handleStartRequest(parseStartRequest(argv))
     if (isDone === false) startAgain(argv.slice(1))
   }
-  const own = process.defaultApp ? [process.execPath, app.getAppPath()] : [process.execPath]
+  const launchArguments = process.defaultApp
+    ? [process.execPath, app.getAppPath()]
+    : [process.execPath]
 
   app.on('second-instance', (_event, argv) => void handleStart(argv))
   app.on('open-url', (event, address) => {
     event.preventDefault()
-    void handleStart([...own, address])
+    void handleStart([...launchArguments, address])
   })
-  app.on('activate', () => void handleStart(own))
+  app.on('activate', () => void handleStart(launchArguments))
   app.on('before-quit', (event) => {
     if (desktop !== null && !hasFailed && !desktop.mayQuit()) event.preventDefault()
   })

@@ -45,8 +45,8 @@ export class TaskList {
       ({ note: a }, { note: b }) =>
         compareCodeUnits(b.createdAt, a.createdAt) || compareCodeUnits(a.id, b.id),
     )
-    const tasks = groups.flatMap(({ note, tasks: own }) =>
-      own.map((task): ListedTask => ({ noteId: note.id, noteTitle: note.title, ...task })),
+    const tasks = groups.flatMap(({ note, tasks: noteTasks }) =>
+      noteTasks.map((task): ListedTask => ({ noteId: note.id, noteTitle: note.title, ...task })),
     )
     if (by === 'due')
       tasks.sort((a, b) => compareCodeUnits(a.due ?? afterAllDates, b.due ?? afterAllDates))

@@ -46,14 +46,16 @@ export interface Insertion {
 export function insertTemplate(text: string, offset: number, template: string): Insertion {
   const lineEnd = text.includes('\r\n') ? '\r\n' : '\n'
   const source = template.replace(/\r\n?|\n/g, lineEnd)
-  const [own, added] = [frontMatterOf(text), frontMatterOf(source)]
+  const [existing, added] = [frontMatterOf(text), frontMatterOf(source)]
   const ended = (block: string): string => (block === '' || block.endsWith('\n') ? '' : lineEnd)
   let properties: Edit = { from: 0, to: 0, insert: source.slice(0, added?.end ?? 0) }
-  const block = text.slice(0, own?.end ?? 0)
-  if (own === null)
+  const block = text.slice(0, existing?.end ?? 0)
+  if (existing === null)
     properties = { ...properties, insert: properties.insert + ended(properties.insert) }
   else {
-    const missing = added?.fields.filter(({ key }) => !own.fields.some((each) => each.key === key))
+    const missing = added?.fields.filter(
+      ({ key }) => !existing.fields.some((each) => each.key === key),
+    )
     const lines = missing?.flatMap((field) => field.lines) ?? []
     const closing = block.trimEnd().lastIndexOf('\n') + 1
     properties = {

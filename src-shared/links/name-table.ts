@@ -142,10 +142,10 @@ export class NameTable {
     if (isAlone && entry?.nameLength === only.path.length && !name.includes('/')) return entry
     const folder = foldedFolder(from.folder)
     for (const kind of kinds) {
-      for (const isOwn of [true, false]) {
+      for (const isSameSource of [true, false]) {
         for (const { path, entries } of spellings) {
           const fits = (entry: Entry) =>
-            entry.kind === kind && (entry.note.source === from.source) === isOwn
+            entry.kind === kind && (entry.note.source === from.source) === isSameSource
           const found = best(entries.filter(fits), path, folder, form)
           if (found !== null) return found
         }
@@ -163,9 +163,9 @@ export class NameTable {
   }
 
   #named(key: string): readonly Entry[] {
-    const own = this.#entries.get(key) ?? []
-    if (this.#base === null) return own
-    return [...this.#base.#named(key).filter(({ note }) => !this.#notes.has(note.id)), ...own]
+    const entries = this.#entries.get(key) ?? []
+    if (this.#base === null) return entries
+    return [...this.#base.#named(key).filter(({ note }) => !this.#notes.has(note.id)), ...entries]
   }
 }
 

@@ -41,7 +41,10 @@ type Tagged = Pick<Placed, 'tags' | 'inlineTags'>
 /** A note's own tags and those in its text, each once. */
 export function tagsOf({ tags, inlineTags = [] }: Tagged): readonly string[] {
   if (inlineTags.length === 0) return tags
-  return [...tags, ...inlineTags.filter((tag) => !tags.some((own) => isSameName(own, tag)))]
+  return [
+    ...tags,
+    ...inlineTags.filter((tag) => !tags.some((explicit) => isSameName(explicit, tag))),
+  ]
 }
 
 /** Counts both kinds of tag, and nested ones. */

@@ -19,13 +19,13 @@ export function linkPair(): [PairingLink, PairingLink] {
 export const typedPin = 'a'.repeat(64)
 export const shownPin = 'b'.repeat(64)
 
-function side(own: End, other: End, pin: string): PairingLink {
+function side(local: End, other: End, pin: string): PairingLink {
   return {
     address: '127.0.0.1:1',
     pin,
     exported: (_label, length) => new Uint8Array(length).fill(7),
     send: (bytes) => {
-      if (!own.isOpen) return
+      if (!local.isOpen) return
       queueMicrotask(() => {
         if (!other.isOpen) return
         if (other.ears === null) other.waiting.push(bytes)
@@ -33,13 +33,13 @@ function side(own: End, other: End, pin: string): PairingLink {
       })
     },
     listen: (ears) => {
-      own.ears = ears
-      for (const bytes of own.waiting.splice(0)) ears.message(bytes)
+      local.ears = ears
+      for (const bytes of local.waiting.splice(0)) ears.message(bytes)
     },
     isPeerOutdated: () => false,
     proven: () => undefined,
     close: () => {
-      for (const end of [own, other]) {
+      for (const end of [local, other]) {
         queueMicrotask(() => {
           if (!end.isOpen) return
           end.isOpen = false

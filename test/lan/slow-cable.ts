@@ -14,12 +14,12 @@ export function slowed(
 ): void {
   const ip = (...args: readonly string[]) =>
     execFileSync('ip', ['-n', hub, ...args], { stdio: ['ignore', 'ignore', 'pipe'] })
-  const [near, far, own] = [`a${machine}`, `b${machine}`, `own${machine}`]
+  const [near, far, bridge] = [`a${machine}`, `b${machine}`, `own${machine}`]
   for (const tap of [near, far]) ip('tuntap', 'add', 'dev', tap, 'mode', 'tap')
-  ip('link', 'add', own, 'type', 'bridge', 'mcast_snooping', '0')
-  ip('link', 'set', own, 'up')
-  ip('link', 'set', `v${machine}`, 'master', own)
-  ip('link', 'set', near, 'master', own, 'up')
+  ip('link', 'add', bridge, 'type', 'bridge', 'mcast_snooping', '0')
+  ip('link', 'set', bridge, 'up')
+  ip('link', 'set', `v${machine}`, 'master', bridge)
+  ip('link', 'set', near, 'master', bridge, 'up')
   ip('link', 'set', far, 'master', 'hub', 'up')
   const folder = mkdtempSync(join(tmpdir(), 'quire-wire-'))
   const run = (log: string, program: string, ...args: readonly string[]) => {

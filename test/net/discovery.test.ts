@@ -299,12 +299,12 @@ test('a service that is not a valid Quire announcement is not listed', () => {
 test('a loopback address is announced and accepted only on the same machine', () => {
   const { answer, discovery, sessions } = scene()
   discovery.announce({ clusterId: clusterA, state: 'other', name: 'x', host: '127.0.0.1', port: 5 })
-  const own = sessions[0]?.advertised.at(-1)
-  expect(own?.txt).toMatchObject({ a: '127.0.0.1' })
+  const advertised = sessions[0]?.advertised.at(-1)
+  expect(advertised?.txt).toMatchObject({ a: '127.0.0.1' })
   const txt = { v: '1', c: clusterA, s: 'other', n: 'x', a: '127.0.0.1' }
   answer({ txt })
   expect(discovery.list()).toEqual([])
-  answer({ instance: own?.instance ?? '', source: '10.77.0.1' })
+  answer({ instance: advertised?.instance ?? '', source: '10.77.0.1' })
   answer({ txt })
   answer({ txt: { ...txt, a: '10.0.0.5' }, source: '10.77.0.1' })
   expect(discovery.list()).toEqual([])

@@ -122,10 +122,10 @@ test.each<[string, readonly number[], readonly number[], number, number]>([
     // It leads since the entries of its term; the empty one that it begins with is the last of those.
     const before = terms.slice(0, -1)
     const last = terms.at(-1) ?? 0
-    const isOwn = last === term
+    const isCurrentTerm = last === term
     const leader = new Member({
       confState: votersAlone(...ids),
-      entries: entriesOf(1, ...(isOwn ? before : terms)),
+      entries: entriesOf(1, ...(isCurrentTerm ? before : terms)),
       hardState: { term: term - 1 },
       config: { maxSizePerMsg: 0 },
     })

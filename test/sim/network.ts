@@ -51,10 +51,10 @@ export class Network implements Transport {
 
   /** A process takes part: it meets everybody that it can reach. */
   connectAll(station: Links): void {
-    const own = station.incarnation.id
+    const localId = station.incarnation.id
     for (const id of this.#options.ids()) {
-      if (id !== own) station.greet(String(id))
-      this.#connect(id, own)
+      if (id !== localId) station.greet(String(id))
+      this.#connect(id, localId)
     }
   }
 

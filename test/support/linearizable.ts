@@ -85,10 +85,10 @@ function narrow(steps: readonly Step[], unique: bigint): void {
   const reads = steps.filter(({ kind }) => kind === 'read')
   const isGrowing = steps.every(({ kind }) => kind !== 'write')
   for (const step of steps) {
-    const own = step.tokens & unique
-    if (step.kind === 'read' || own === 0n) continue
+    const uniqueTokens = step.tokens & unique
+    if (step.kind === 'read' || uniqueTokens === 0n) continue
     for (const read of reads) {
-      if ((read.tokens & own) !== 0n) {
+      if ((read.tokens & uniqueTokens) !== 0n) {
         step.returned = Math.min(step.returned, read.returned)
         if (read.called > (step.lastReader?.called ?? -1)) step.lastReader = read
       } else if (isGrowing) step.called = Math.max(step.called, read.called)
@@ -102,10 +102,10 @@ function obviousViolation(steps: readonly Step[], unique: bigint): string | null
     const { lastReader, name } = step
     if (step.returned < step.called) return `${name} is seen too early or too late`
     if (lastReader === null) continue
-    const own = step.tokens & unique
+    const uniqueTokens = step.tokens & unique
     const between = steps.find((other) => {
       const isLasting =
-        other.kind === 'append' || (other.kind === 'read' && (other.tokens & own) !== 0n)
+        other.kind === 'append' || (other.kind === 'read' && (other.tokens & uniqueTokens) !== 0n)
       return !isLasting && step.returned < other.called && other.returned < lastReader.called
     })
     if (between !== undefined) {

@@ -73,10 +73,14 @@ async function tortureEnd(
     [...specimen.disk.files()].findLast(([file]) => /^wal\/0/.test(file)) ?? []
   if (name === undefined || content === undefined) throw new Error('there is a log')
   for (let at = 0; at < content.length; at++) {
-    const own = content[at] ?? 0
-    const values = [own ^ (1 << random.below(8)), own ^ 0xff, ...(leftAs === 'idle' ? [0] : [])]
+    const original = content[at] ?? 0
+    const values = [
+      original ^ (1 << random.below(8)),
+      original ^ 0xff,
+      ...(leftAs === 'idle' ? [0] : []),
+    ]
     for (const value of values) {
-      if (value === own) continue
+      if (value === original) continue
       const changed = Buffer.from(content)
       changed[at] = value
       await attempt(specimen, tally, { kind: leftAs, name, at, content: changed })
@@ -165,10 +169,10 @@ async function tortureRecords(specimen: Specimen, tally: Tally): Promise<void> {
 /** Every file missing, and every file in the place of every other. */
 async function tortureWholeFiles(specimen: Specimen, tally: Tally): Promise<void> {
   const files = [...specimen.disk.files()]
-  for (const [name, own] of files) {
+  for (const [name, original] of files) {
     for (const [other, content] of files) {
       const changed = other === name ? null : content
-      if (changed !== null && own.equals(changed)) continue
+      if (changed !== null && original.equals(changed)) continue
       await attempt(specimen, tally, { kind: 'swaps', name, at: 0, content: changed })
     }
   }

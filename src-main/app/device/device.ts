@@ -342,8 +342,9 @@ export class Device {
     this.#events.status()
     this.pairing.refresh()
     if (this.#memberships.current.roster.memberIds().length > 1) this.#memberships.dismissUpgrade()
-    const own = this.#memberships.current.machine.state.members.get(this.id)?.name
-    if (own !== undefined && own !== this.#settings.current.name) this.#settings.save({ name: own })
+    const memberName = this.#memberships.current.machine.state.members.get(this.id)?.name
+    if (memberName !== undefined && memberName !== this.#settings.current.name)
+      this.#settings.save({ name: memberName })
   }
 
   #startLinks({ links }: Membership): void {

@@ -124,11 +124,11 @@ function sinceBase(
   const [first, ...rest] = over
   if (first === undefined) return null
   const isOffline = committed.some((each) => each.client !== client && !isLive(each.rev))
-  const isOwn = committed.length === 0 && pending.commands.length > 0
+  const isLocal = committed.length === 0 && pending.commands.length > 0
   return {
     base,
     changes: [first, ...rest],
-    kind: isOffline ? 'apart' : isOwn ? 'own' : 'live',
+    kind: isOffline ? 'apart' : isLocal ? 'own' : 'live',
     revs: { base: baseRev, over: [baseRev + 1, note?.rev ?? 0] },
   }
 }

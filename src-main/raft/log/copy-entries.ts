@@ -12,8 +12,8 @@ export function copyEntries(entries: readonly Entry[]): readonly Entry[] {
   return entries.map(({ type, term, index, data }) => {
     if (data === null) return { type, term, index, data }
     bytes.set(data, at)
-    const own = bytes.subarray(at, at + data.length)
+    const copy = bytes.subarray(at, at + data.length)
     at += data.length
-    return { type, term, index, data: own }
+    return { type, term, index, data: copy }
   })
 }

@@ -53,5 +53,7 @@ export function groupTasks(
     groups.set(key, group)
     group.push(task)
   }
-  return [...groups].flatMap(([key, own]) => (own.length === 0 ? [] : { key, tasks: own }))
+  return [...groups].flatMap(([key, groupedTasks]) =>
+    groupedTasks.length === 0 ? [] : { key, tasks: groupedTasks },
+  )
 }

@@ -67,19 +67,19 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys move between the checkboxes inside. */}
       <div className="page-scroll tasks" tabIndex={-1} data-page-focus onKeyDown={moveByKey}>
         {rows?.length === 0 ? <NoTasks /> : null}
-        {groupTasks(rows ?? [], by, today).map(({ key, tasks: own }) => (
+        {groupTasks(rows ?? [], by, today).map(({ key, tasks: groupedTasks }) => (
           <section key={key}>
             <h3>
               {by === 'due' ? (
                 periodLabels[key as Period]
               ) : (
                 <OpenButton id={key} className="task-note">
-                  {displayTitle(own[0]?.noteTitle ?? '')}
+                  {displayTitle(groupedTasks[0]?.noteTitle ?? '')}
                 </OpenButton>
               )}
             </h3>
             <ul>
-              {own.map((task) => (
+              {groupedTasks.map((task) => (
                 <TaskRow key={taskId(task)} {...{ task, tasks, today }} namesNote={by === 'due'} />
               ))}
             </ul>

@@ -47,15 +47,15 @@ export function loadTabs(): Tabs {
   const isExpected = named !== null && localStorage.getItem(expectedKey) === named
   if (isExpected) localStorage.removeItem(expectedKey)
   // A browser copies the sessionStorage of the opener.
-  const own = isExpected ? null : parseTabs(sessionStorage.getItem(tabsKey))
+  const sessionTabs = isExpected ? null : parseTabs(sessionStorage.getItem(tabsKey))
   const last = parseTabs(localStorage.getItem(tabsKey))
   const isRestored = named !== null && extraNotes().includes(named) && named !== openNoteOf(last)
-  if (own === null) {
+  if (sessionTabs === null) {
     const role = isExpected || isRestored ? 'extra' : 'main'
     setRole(location.hash === freshPage ? 'quick-note' : role)
   }
   watchMainWindow()
-  if (own !== null) return own
+  if (sessionTabs !== null) return sessionTabs
   if (roleOfWindow() !== 'main') return singleTab(emptyPage)
   wasPlainStart = named === null || named === openNoteOf(last)
   return last ?? singleTab(parsePage({ kind: 'note', id: localStorage.getItem(lastNoteKey) }))

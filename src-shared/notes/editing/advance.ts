@@ -246,13 +246,14 @@ function applyRun(walk: Walk, run: Run): void {
 /** False if `change` is not our next pending change: another command used that seq, and ours is still pending. */
 function confirmLocal(walk: Walk, change: AppliedChange): boolean {
   const at = walk.commands.findIndex((command) => command.kind === 'note.change')
-  const own = walk.commands[at]
-  if (own?.kind !== 'note.change' || own.seq !== change.seq || own.at !== change.at) return false
+  const local = walk.commands[at]
+  if (local?.kind !== 'note.change' || local.seq !== change.seq || local.at !== change.at)
+    return false
   confirm(walk, at + 1)
   const text = splice(walk.text, change.changes)
-  if (!areEqual(own.changes, change.changes)) {
+  if (!areEqual(local.changes, change.changes)) {
     // Another app version mapped the command again after it was sent. The applied form wins.
-    const expected = splice(walk.text, own.changes)
+    const expected = splice(walk.text, local.changes)
     const remote = remoteChangeOf(walk, diff(expected, text), [change.rev, change.rev])
     applyRemote(walk, walk.client, { ...remote, text: expected, offlineUpTo: noneOffline })
   }

@@ -36,9 +36,9 @@ export function inherited(left: PendingNote, note: Note, former: Former): Pendin
 
 /** The pending commands that the group is known to have applied, in their order. */
 function sentOf(left: PendingNote, note: Note, { before, history = [] }: Former): NoteCommand[] {
-  const own = [...note.recent, ...history].filter(({ client }) => client === before)
+  const clientChanges = [...note.recent, ...history].filter(({ client }) => client === before)
   const last = note.seqs[before]
-  const stamps: readonly Stamp[] = last === undefined ? own : [...own, last]
+  const stamps: readonly Stamp[] = last === undefined ? clientChanges : [...clientChanges, last]
   const sent = new Set(stamps.map((stamp) => pendingAs(left, stamp)))
   return left.commands.filter((command) => sent.has(command))
 }

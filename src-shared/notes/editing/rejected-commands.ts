@@ -50,10 +50,10 @@ function same(document: Document): CommandOutcome {
   return { document, rescued: null, rejection: null }
 }
 
-function isSameForm(own: NoteCommand, other: NoteCommand): boolean {
-  if (own.kind !== other.kind || own.seq !== other.seq || own.at !== other.at) return false
-  if (own.kind !== 'note.change' || other.kind !== 'note.change') return true
-  return own.base === other.base && areEqual(own.changes, other.changes)
+function isSameForm(local: NoteCommand, other: NoteCommand): boolean {
+  if (local.kind !== other.kind || local.seq !== other.seq || local.at !== other.at) return false
+  if (local.kind !== 'note.change' || other.kind !== 'note.change') return true
+  return local.base === other.base && areEqual(local.changes, other.changes)
 }
 
 /**

@@ -75,8 +75,8 @@ export async function floor(): Promise<Contender> {
   const dir = mkdtempSync(join(tmpdir(), 'quire-bench-'))
   const ports = (await freePorts(3)).map(String)
   const children: ChildProcess[] = []
-  for (const own of [ports.slice(1, 2), ports.slice(2), ports]) {
-    const args = ['--import', 'tsx', join(import.meta.dirname, 'floor.ts'), dir, ...own]
+  for (const processPorts of [ports.slice(1, 2), ports.slice(2), ports]) {
+    const args = ['--import', 'tsx', join(import.meta.dirname, 'floor.ts'), dir, ...processPorts]
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] })
     children.push(child)
     await once(child.stdout, 'data')

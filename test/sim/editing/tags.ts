@@ -22,7 +22,7 @@ export class Tags {
 
   /** One of the device's own that it shows on this note, to be taken away; null when there is none. */
   remove(noteId: string, device: string, visible: readonly string[]): string | null {
-    const own = this.#tags.find(
+    const matching = this.#tags.find(
       (tag) =>
         tag.noteId === noteId &&
         tag.device === device &&
@@ -30,9 +30,9 @@ export class Tags {
         !tag.isForgiven &&
         visible.includes(tag.name),
     )
-    if (own === undefined) return null
-    own.isAdded = false
-    return own.name
+    if (matching === undefined) return null
+    matching.isAdded = false
+    return matching.name
   }
 
   recordSaved(command: NoteCommand): void {

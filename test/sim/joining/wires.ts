@@ -100,26 +100,26 @@ export class Wires {
   }
 
   /** What a server does with a port. */
-  #port(own: Listening): Pick<Server, 'listen' | 'address' | 'close'> {
+  #port(local: Listening): Pick<Server, 'listen' | 'address' | 'close'> {
     let address = ''
     const listen = ({ host }: { host: string }, opened: () => void): Server => {
       address = host
       const before = this.#listening.get(host)
       if (before?.incarnation.isAlive === true) throw new Error(`${host} is taken`)
-      this.#listening.set(host, own)
+      this.#listening.set(host, local)
       process.nextTick(opened)
-      return own.server
+      return local.server
     }
     const close = (closed?: () => void): Server => {
-      if (this.#listening.get(address) === own) this.#listening.delete(address)
+      if (this.#listening.get(address) === local) this.#listening.delete(address)
       if (closed !== undefined) process.nextTick(closed)
-      return own.server
+      return local.server
     }
     return { listen: listen as never, close, address: () => ({ address, family: 'IPv4', port }) }
   }
 
   #connect(
-    own: { readonly incarnation: Incarnation; readonly host: string; readonly pin: string },
+    local: { readonly incarnation: Incarnation; readonly host: string; readonly pin: string },
     to: string,
     ms: number,
   ): Promise<Outcome<Connected, string>> {
@@ -129,38 +129,38 @@ export class Wires {
         isOver = true
         settle(outcome)
       }
-      this.#schedule.after(1_000 * ms, 'gives up', own.incarnation, () =>
+      this.#schedule.after(1_000 * ms, 'gives up', local.incarnation, () =>
         end(fail('no answer in time')),
       )
       const knock = (): void => {
-        if (isOver || this.#isCut(own.host, to)) return
+        if (isOver || this.#isCut(local.host, to)) return
         const there = this.#listening.get(to)
         if (there?.incarnation.isAlive !== true) return end(fail('ECONNREFUSED'))
-        end(ok(this.#connected(own, there, to)))
+        end(ok(this.#connected(local, there, to)))
       }
-      this.#schedule.after(100 + this.#dice.below(delayUsMax), 'connects', own.incarnation, knock)
+      this.#schedule.after(100 + this.#dice.below(delayUsMax), 'connects', local.incarnation, knock)
     })
   }
 
   #connected(
-    own: { readonly incarnation: Incarnation; readonly host: string; readonly pin: string },
+    local: { readonly incarnation: Incarnation; readonly host: string; readonly pin: string },
     there: Listening,
     to: string,
   ): Connected {
     const secret = ++this.#connections
     const exported = (_label: string, length: number): Uint8Array =>
       new Uint8Array(length).fill(secret)
-    const near = new End(this, own.incarnation, own.host, secret)
+    const near = new End(this, local.incarnation, local.host, secret)
     const far = new End(this, there.incarnation, to, secret)
     near.other = far
     far.other = near
-    far.remoteAddress = own.host
+    far.remoteAddress = local.host
     near.remoteAddress = to
     for (const each of [near, far]) {
       this.#ends.add(each)
       each.once('close', () => this.#ends.delete(each))
     }
-    there.proofs.set(far, { pin: own.pin, exported })
+    there.proofs.set(far, { pin: local.pin, exported })
     const accept = (): void => void there.server.emit('connection', far)
     this.#schedule.after(1, 'is connected', there.incarnation, accept)
     return { socket: near, proof: { pin: there.pin, exported } }

@@ -72,21 +72,21 @@ function confined(
     return links.slice(first, next)
   }
   const linksOfEntry = (from: number, to: number): readonly UnitLink[] => {
-    const own = takeBefore(to)
-    const [first, last] = [own[0], own.at(-1)]
-    if (first?.from !== from || last === undefined || last.to > to) return own
+    const entryLinks = takeBefore(to)
+    const [first, last] = [entryLinks[0], entryLinks.at(-1)]
+    if (first?.from !== from || last === undefined || last.to > to) return entryLinks
     const { otherFrom } = first
     while ((newStarts[nextNew] ?? Infinity) < otherFrom) nextNew++
     const otherTo = newStarts[nextNew] ?? Infinity
-    const strays = own.filter((each) => each.otherFrom > otherTo)
+    const strays = entryLinks.filter((each) => each.otherFrom > otherTo)
     const areTwins = (each: UnitLink) => isSameLine(each, one.segments, other.segments)
-    if (strays.length === 0 || !strays.every(areTwins)) return own
+    if (strays.length === 0 || !strays.every(areTwins)) return entryLinks
     const again = link(one.segments.slice(from, to), other.segments.slice(otherFrom, otherTo)).map(
       (each) => shifted(each, from, otherFrom),
     )
     // Without twins of the strays here, a new first line was only put above them.
     const found = again.filter((each) => each.from >= (strays[0] as UnitLink).from)
-    return 2 * found.length >= strays.length && found.every(areTwins) ? again : own
+    return 2 * found.length >= strays.length && found.every(areTwins) ? again : entryLinks
   }
   for (const [at, from] of one.starts.entries()) {
     found.push(takeBefore(from), linksOfEntry(from, one.starts[at + 1] ?? one.segments.length))

@@ -126,8 +126,8 @@ function rewritesOf(base: string, later: string): (part: string) => number {
   return (part) => {
     all ??= { counts: countsOf(wordsIn(base)), left: new Set(wordsIn(later)) }
     const { counts, left } = all
-    const own = wordsIn(part).filter((word) => counts.get(word) === 1)
-    return own.filter((word) => left.has(word)).length / Math.max(1, own.length)
+    const uniqueWords = wordsIn(part).filter((word) => counts.get(word) === 1)
+    return uniqueWords.filter((word) => left.has(word)).length / Math.max(1, uniqueWords.length)
   }
 }
 

@@ -77,12 +77,16 @@ test('drawing only the changed blocks equals drawing everything', () => {
             .state,
         )
         state = state.update({ selection: { anchor: cursor % (state.doc.length + 1) } }).state
-        const [own, all] = [
+        const [incremental, all] = [
           blocksOf(state),
           blocksOf(state.update({ effects: redraw.of(null) }).state),
         ]
-        expect(own.map(({ from, to }) => [from, to])).toEqual(all.map(({ from, to }) => [from, to]))
-        expect(own.every(({ value }, index) => value.eq(all[index]?.value ?? value))).toBe(true)
+        expect(incremental.map(({ from, to }) => [from, to])).toEqual(
+          all.map(({ from, to }) => [from, to]),
+        )
+        expect(incremental.every(({ value }, index) => value.eq(all[index]?.value ?? value))).toBe(
+          true,
+        )
       }
     },
   )
