@@ -58,10 +58,10 @@ export class OpenFiles {
     }
   }
 
-  async #makeRoom(keep: string): Promise<void> {
+  async #makeRoom(exceptKey: string): Promise<void> {
     for (const key of this.#files.keys()) {
       if (this.#files.size <= openFilesMax) return
-      if (key !== keep) await this.#forgetKey(key)
+      if (key !== exceptKey) await this.#forgetKey(key)
     }
   }
 

@@ -124,11 +124,11 @@ function held(
     const record = directory.record()
     if (record === null && !(hasRecord && directory.isRecordMissing())) return true
     // A successor removes the record when it ends. If there was no time for a takeover, somebody has deleted it by hand.
-    const isKept = record === null ? seenAt - readAt < signMsMax : isOurs(record)
+    const isHeld = record === null ? seenAt - readAt < signMsMax : isOurs(record)
     readAt = seenAt
-    if (!isKept) lost(record?.pid ?? null)
+    if (!isHeld) lost(record?.pid ?? null)
     else if (record === null) void directory.write({ ...ourRecord, beat })
-    return isKept
+    return isHeld
   }
   let isReleased = false
   const check = (): void => {

@@ -30,12 +30,12 @@ export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
   const otherName = useStore(otherDevice)
   const loss = status && fieldText(status, 'loss')
   const keptNotes = keptNotesMessage(status?.keptNotes ?? [])
-  const kept = keptNotes && translate(keptNotes)
+  const keptNotesText = keptNotes && translate(keptNotes)
   const message = isLost
     ? disconnectedMessage(hasUnsent)
     : ((status && fieldText(status, 'trouble')) ??
       loss ??
-      kept ??
+      keptNotesText ??
       (status && fieldText(status.diagnostics.store, 'failure')) ??
       (otherName === null ? null : otherDeviceMessage(otherName)))
   const advice = message === null && status !== null ? adviceOf(status) : null
@@ -53,7 +53,7 @@ export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
           <CircleAlert size={17} aria-hidden />
           <p>{message}</p>
           {isLost ? <Button onClick={() => model.retryNow()}>{t('Try again')}</Button> : null}
-          {message === loss || message === kept ? (
+          {message === loss || message === keptNotesText ? (
             <Button onClick={() => model.dismiss(message === loss ? 'loss' : 'keptNotes')}>
               {t('OK')}
             </Button>

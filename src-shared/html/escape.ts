@@ -47,8 +47,8 @@ export function linkDestination(url: string): string {
 /** Markdown as the words of a link: on one line, and with no bracket that would end it. */
 export function linkLabel(markdown: string): string {
   const line = markdown.replace(/\s+/g, ' ').trim()
-  const kept = /\\.|`[^`]*`|!\[(?:\\.|[^\]\\])*\]\([^)]*\)|[[\]]/g
-  return line.replace(kept, (match) => (match.length === 1 ? `\\${match}` : match))
+  const tokens = /\\.|`[^`]*`|!\[(?:\\.|[^\]\\])*\]\([^)]*\)|[[\]]/g
+  return line.replace(tokens, (match) => (match.length === 1 ? `\\${match}` : match))
 }
 
 export function fencedCode(code: string, language = ''): string {

@@ -112,10 +112,12 @@ export function remembering(
     if (path.name !== '')
       added.set(formerField(path), [path.since, path.folder, path.name].join('\n'))
   }
-  const kept = Object.keys(fields).filter((field) => isFormerField(field) && !added.has(field))
+  const formerFields = Object.keys(fields).filter(
+    (field) => isFormerField(field) && !added.has(field),
+  )
   // A value starts with its time.
-  kept.sort((a, b) => (String(fields[a]) < String(fields[b]) ? 1 : -1))
-  const dropped = kept.slice(Math.max(0, formerNamesMax - added.size))
+  formerFields.sort((a, b) => (String(fields[a]) < String(fields[b]) ? 1 : -1))
+  const dropped = formerFields.slice(Math.max(0, formerNamesMax - added.size))
   return [
     ...dropped.map((field) => ({ field, value: null })),
     ...Array.from(added, ([field, value]) => ({ field, value })),

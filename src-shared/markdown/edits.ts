@@ -6,12 +6,12 @@ export interface Edit extends Span {
 
 /** The edits in the order of the text. Repetitions, and edits that overlap an earlier one, are dropped. */
 export function disjointEdits(edits: readonly Edit[]): Edit[] {
-  const kept: Edit[] = []
+  const disjoint: Edit[] = []
   for (const edit of edits.toSorted((a, b) => a.from - b.from)) {
-    const last = kept.at(-1)
-    if (last === undefined || (edit.from >= last.to && edit.to > last.from)) kept.push(edit)
+    const last = disjoint.at(-1)
+    if (last === undefined || (edit.from >= last.to && edit.to > last.from)) disjoint.push(edit)
   }
-  return kept
+  return disjoint
 }
 
 /** All offsets refer to `text` as given. */

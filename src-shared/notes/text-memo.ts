@@ -125,11 +125,11 @@ function packed(edits: readonly Edit[]): string {
   const parts: string[] = []
   let at = 0
   for (const { from, to, insert } of edits) {
-    let [kept, dropped] = [from - at, to - from]
-    for (; kept > unitMax; kept -= unitMax) parts.push(String.fromCharCode(unitMax, 0, 0))
-    for (; dropped > unitMax; dropped -= unitMax, kept = 0)
-      parts.push(String.fromCharCode(kept, unitMax, 0))
-    parts.push(String.fromCharCode(kept, dropped, insert.length), insert)
+    let [retained, dropped] = [from - at, to - from]
+    for (; retained > unitMax; retained -= unitMax) parts.push(String.fromCharCode(unitMax, 0, 0))
+    for (; dropped > unitMax; dropped -= unitMax, retained = 0)
+      parts.push(String.fromCharCode(retained, unitMax, 0))
+    parts.push(String.fromCharCode(retained, dropped, insert.length), insert)
     at = to
   }
   return parts.join('')

@@ -20,10 +20,10 @@ async function lastSegment(dir: string): Promise<string> {
 /** The log loses what `write` made of it, in good order; its mark does not. */
 async function losing(dir: string, write: () => Promise<void>): Promise<void> {
   const segment = await lastSegment(dir)
-  const kept = join(await household.newDir(), 'segment')
-  await copyFile(segment, kept)
+  const backupPath = join(await household.newDir(), 'segment')
+  await copyFile(segment, backupPath)
   await write()
-  await copyFile(kept, segment)
+  await copyFile(backupPath, segment)
 }
 
 test('[22] a member with a truncated log halts, stays readable, and rejoins under a new id', async () => {

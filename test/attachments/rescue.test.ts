@@ -15,13 +15,13 @@ test('an offline edit rescues the files that it links to, and those of a note th
   await house.settled([a, b, c])
   const names = ['linked.png', 'of-gone.png', 'unused.png']
   for (const name of names) value(await a.files.put(name, [Buffer.from(name)], wait))
-  const kept = applied(await a.notes.create({ body: 'Kept\n' }, wait))
+  const note = applied(await a.notes.create({ body: 'Kept\n' }, wait))
   const purged = applied(await a.notes.create({ body: '![](of-gone.png)\n' }, wait))
   for (const name of names) await until(name, async () => (await c.files.open(name)).ok)
   await until('the notes', () => textOf(c, purged.id))
 
   await Promise.all([house.stop(a), house.stop(b)])
-  value(await c.notes.putText(kept.id, { body: 'Kept\n![[linked.png]]\n', baseRev: null }, now))
+  value(await c.notes.putText(note.id, { body: 'Kept\n![[linked.png]]\n', baseRev: null }, now))
   value(await c.notes.putText(purged.id, { body: '![](of-gone.png)\nmore\n', baseRev: null }, now))
   await house.stop(c)
   ;[a, b] = await Promise.all([0, 1].map(start))

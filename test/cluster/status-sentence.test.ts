@@ -70,27 +70,27 @@ const copy = (name: string, more: Partial<MemberView> = {}): MemberView =>
 
 test('an offline learner is not listed as awaited', () => {
   const leaderless = (...members: MemberView[]) => sentence(group(members, { leaderId: null }))
-  const kept = 'Your edits are saved here. Syncing resumes'
+  const savedHere = 'Your edits are saved here. Syncing resumes'
   const three = [self, other('Desktop'), other('NAS', unknown)]
   expect(leaderless(...three, copy('Old', unknown), copy('Tablet', unknown))).toBe(
-    `NAS is offline. ${kept} in a moment.`,
+    `NAS is offline. ${savedHere} in a moment.`,
   )
   expect(leaderless(self, other('Desktop'), other('NAS'), copy('Old', unknown))).toBe(
-    `${kept} in a moment.`,
+    `${savedHere} in a moment.`,
   )
   const two = [other('Desktop', unknown), other('NAS', unknown)]
   expect(leaderless(self, ...two, copy('Old', unknown))).toBe(
-    `Desktop and NAS are offline. ${kept} when one of them is back.`,
+    `Desktop and NAS are offline. ${savedHere} when one of them is back.`,
   )
   // This device has no vote itself.
   expect(leaderless({ ...self, role: 'learner' }, ...two, other('Attic', unknown))).toBe(
-    `Attic, Desktop and NAS are offline. ${kept} when 2 of them are back.`,
+    `Attic, Desktop and NAS are offline. ${savedHere} when 2 of them are back.`,
   )
   const old = copy('Old', { ...unknown, isFenced: true })
   expect(leaderless(...three, old)).not.toContain('Recover')
   const restored = other('Desktop', { ...unknown, isFenced: true })
   expect(leaderless(self, restored, other('NAS', unknown))).toBe(
-    `Desktop reconnected with an older copy of the notes and can no longer sync. NAS is offline. ${kept} when it is back.`,
+    `Desktop reconnected with an older copy of the notes and can no longer sync. NAS is offline. ${savedHere} when it is back.`,
   )
 })
 

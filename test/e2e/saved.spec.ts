@@ -197,8 +197,8 @@ test('unconfirmed edits resent by a duplicated tab are applied once', async ({ p
     .toContain(' words')
   const storage = await page.evaluate(() => ({ ...sessionStorage }))
   const copy = await context.newPage()
-  await copy.addInitScript((kept) => {
-    for (const [key, value] of Object.entries(kept)) sessionStorage.setItem(key, value as string)
+  await copy.addInitScript((stored) => {
+    for (const [key, value] of Object.entries(stored)) sessionStorage.setItem(key, value as string)
   }, storage)
   device.signal('SIGCONT')
   await copy.goto(device.ready.api)
@@ -239,12 +239,12 @@ test('unconfirmed edits are not sent to another device at the same address, and 
   await device.end('SIGKILL')
   const otherDir = `${device.dataDir}-other`
   const other = await new HeadlessDevice('Stranger', otherDir, ['--api-port', port]).start()
-  const kept = page.getByText('This tab has unsaved edits for Laptop')
+  const unsavedNotice = page.getByText('This tab has unsaved edits for Laptop')
   try {
     await page.evaluate((hash) => {
       location.hash = hash
     }, new URL(other.ready.open).hash)
-    await expect(kept).toBeVisible({ timeout: 20_000 })
+    await expect(unsavedNotice).toBeVisible({ timeout: 20_000 })
     const { body } = await other.call<{ notes: unknown[] }>('GET', '/v1/notes')
     expect(body.notes).toEqual([])
   } finally {
@@ -253,7 +253,7 @@ test('unconfirmed edits are not sent to another device at the same address, and 
   }
   await openPrinted(page)
   await expect.poll(() => bodyOf(id), { timeout: 20_000 }).toBe('Faithful words')
-  await expect(kept).toBeHidden()
+  await expect(unsavedNotice).toBeHidden()
 })
 
 test('reloading the page during IME composition keeps the composed text, once', async ({

@@ -71,17 +71,17 @@ test('[scenario 29] remains of a truncated tail never mix with the next save', a
 
 test('only the newest quarantined tails are kept', async () => {
   let disk = new LyingDisk()
-  const kept: string[] = []
+  const retained: string[] = []
   for (let n = 1; n <= quarantinedFilesMax + 4; n++) {
     const { journal } = await opened(disk)
     await journal.save(null, [entry(n, 1, 'y'.repeat(100))])
     disk = await cutInSave(disk, journal, n + 1)
     await opened(disk)
     const quarantined = (await disk.list('set-aside')).map(({ name }) => name)
-    const fresh = quarantined.filter((name) => !kept.includes(name))
+    const fresh = quarantined.filter((name) => !retained.includes(name))
     expect(fresh).toHaveLength(1)
-    kept.push(...fresh)
-    expect(quarantined.sort()).toEqual(kept.slice(-quarantinedFilesMax).sort())
+    retained.push(...fresh)
+    expect(quarantined.sort()).toEqual(retained.slice(-quarantinedFilesMax).sort())
   }
   expect(disk.files().get(segment)?.length).toBeGreaterThan(1000) // their places have three digits, then four
 })

@@ -35,7 +35,8 @@ async function cutInSave({ sectorBytes, shortBytes, cutAt }: Cut): Promise<Lying
 function* images(disk: LyingDisk): Generator<LyingDisk> {
   const { pending } = disk
   if (pending <= 6) {
-    for (let kept = 0; kept < 2 ** pending; kept++) yield disk.crash((n) => ((kept >> n) & 1) === 1)
+    for (let persistedMask = 0; persistedMask < 2 ** pending; persistedMask++)
+      yield disk.crash((n) => ((persistedMask >> n) & 1) === 1)
     return
   }
   for (const survives of [true, false]) yield disk.crash(() => survives)

@@ -32,11 +32,11 @@ test('the filter passes a device’s records in any letter case and drops a prin
 })
 
 test('a packet gives `pointersMax` devices and `recordsMax` records at most', () => {
-  const kept = (devices: number) =>
+  const retained = (devices: number) =>
     trimmed({ answers: many(devices, (at) => recordsOf(`d${at}`)).flat() }, service).answers
-  expect(kept(pointersMax)).toHaveLength(4 * pointersMax)
-  expect(kept(pointersMax + 1).filter(({ type }) => type === 'PTR')).toHaveLength(pointersMax)
-  expect(kept(2 * pointersMax)).toHaveLength(recordsMax)
+  expect(retained(pointersMax)).toHaveLength(4 * pointersMax)
+  expect(retained(pointersMax + 1).filter(({ type }) => type === 'PTR')).toHaveLength(pointersMax)
+  expect(retained(2 * pointersMax)).toHaveLength(recordsMax)
 })
 
 test('questions are deduplicated and capped at `questionsMax`, keeping ours', () => {

@@ -102,15 +102,15 @@ for (const seed of [1, 2, 3]) {
     const verbs = await verbsOf(seed)
     expect(verbs).toBeGreaterThan(30)
     for (let diesAt = 1; diesAt <= verbs; diesAt++) {
-      for (const kept of [0, 1, 2, 3]) {
+      for (const retained of [0, 1, 2, 3]) {
         const expected: Expected = new Map()
-        const roll = dice(seed * 1000 + diesAt * 10 + kept)
-        const survives = () => (kept === 0 ? false : kept === 1 ? true : roll(2) === 0)
+        const roll = dice(seed * 1000 + diesAt * 10 + retained)
+        const survives = () => (retained === 0 ? false : retained === 1 ? true : roll(2) === 0)
         const disk = new WatchedDisk()
         disk.diesAt = diesAt
         await work(disk, seed, expected).catch(unlessDead)
         const after = disk.afterPowerCut(survives)
-        await check(after, expected, `verb ${diesAt}, kept ${kept}`)
+        await check(after, expected, `verb ${diesAt}, kept ${retained}`)
         // And the same again, from what was found: a second crash meets the leavings of the first.
         after.calls = []
         after.diesAt = 1 + roll(verbs)
@@ -118,7 +118,7 @@ for (const seed of [1, 2, 3]) {
         await check(
           after.afterPowerCut(survives),
           expected,
-          `verb ${diesAt}, then ${after.diesAt}, kept ${kept}`,
+          `verb ${diesAt}, then ${after.diesAt}, kept ${retained}`,
         )
       }
     }
@@ -151,15 +151,15 @@ function unlessDead(cause: unknown): void {
 }
 
 test('a full disk at any call loses nothing, and the outbox resumes when there is space', async () => {
-  const kept = pendingNote(noteId(9), { baseText: 'kept '.repeat(900) })
+  const retained = pendingNote(noteId(9), { baseText: 'kept '.repeat(900) })
   for (let free = 0; free < 30_000; free += 997) {
     const disk = new WatchedDisk()
     const first = await opened(disk, 2_000)
-    await first.outbox.put(kept)
+    await first.outbox.put(retained)
     await first.outbox.close()
     disk.freeBytes = free
     const { outbox } = await opened(disk, 2_000)
-    const expected = new Map<string, PendingNote>([[noteId(9), kept]])
+    const expected = new Map<string, PendingNote>([[noteId(9), retained]])
     const roll = dice(free)
     let rejectedWrites = 0
     for (let turn = 0; turn < 40; turn++) {

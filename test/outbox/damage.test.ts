@@ -221,8 +221,10 @@ test('a damaged log is preserved through any power cut', async () => {
       await work(disk).catch(() => undefined)
       const after = disk.afterPowerCut(() => random.below(2) === 0)
       await work(after)
-      const kept = after.fileNames().filter((name) => Buffer.compare(after.get(name), bytes) === 0)
-      expect(kept, `verb ${diesAt}, luck ${luckOf}`).toEqual([`${file}.damaged`])
+      const copies = after
+        .fileNames()
+        .filter((name) => Buffer.compare(after.get(name), bytes) === 0)
+      expect(copies, `verb ${diesAt}, luck ${luckOf}`).toEqual([`${file}.damaged`])
     }
   }
 })

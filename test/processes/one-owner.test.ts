@@ -80,8 +80,8 @@ testInContainers(
   async () => {
     const first = await at('stopped', lockless).start()
     const { api, token } = first.apiFile()
-    const kept = await first.call<{ id: string }>('POST', '/v1/notes', { body: 'from the first' })
-    expect(kept.status).toBe(201)
+    const note = await first.call<{ id: string }>('POST', '/v1/notes', { body: 'from the first' })
+    expect(note.status).toBe(201)
     first.signal('SIGSTOP')
     const second = await at('stopped', locklessContainer).start()
     const write = (body: string) => second.call('POST', '/v1/notes', { body })

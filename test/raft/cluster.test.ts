@@ -42,8 +42,8 @@ function expectOneLog(group: Group, texts: readonly string[]): void {
     expect(other.texts).toEqual(first?.texts)
     expect(other.storage.lastIndex()).toBe(first?.storage.lastIndex())
   }
-  const kept = (first?.texts ?? []).filter((text) => texts.includes(text))
-  expect(kept).toEqual(texts)
+  const common = (first?.texts ?? []).filter((text) => texts.includes(text))
+  expect(common).toEqual(texts)
 }
 
 test('[B91] five members make progress under proposals', () => {

@@ -47,16 +47,17 @@ describe('[B59] founding a group', () => {
     const first = new Member({ confState: nobodyYet })
     first.node.bootstrap(peers)
     const { entries } = first.node.ready()
-    const restarted = (kept: number, commit = 0) => {
+    const restarted = (retained: number, commit = 0) => {
       const hardState = { term: 1, vote: 0n, commit }
-      return new Member({ confState: nobodyYet, entries: entries.slice(0, kept), hardState }).node
+      return new Member({ confState: nobodyYet, entries: entries.slice(0, retained), hardState })
+        .node
     }
 
-    test.each([1, 2])('is completed when %i of two entries are kept', (kept) => {
-      const node = restarted(kept)
+    test.each([1, 2])('is completed when %i of two entries are kept', (retained) => {
+      const node = restarted(retained)
       expect(node.bootstrap(peers).ok).toBe(true)
       expect(node.ready()).toMatchObject({
-        entries: entries.slice(kept),
+        entries: entries.slice(retained),
         committedEntries: entries,
       })
     })

@@ -34,10 +34,10 @@ export async function minimised(given: Profile, breaks: Breaks): Promise<Profile
 
 /** One trouble less each. */
 function kinderThan(profile: Profile): Partial<Profile>[] {
-  const kept: ReadonlySet<string> = new Set(['kind', 'founders', 'troubleMs'])
+  const fixedKeys: ReadonlySet<string> = new Set(['kind', 'founders', 'troubleMs'])
   const fields = Object.keys(quietProfile) as (keyof Profile)[]
   return fields
-    .filter((field) => !kept.has(field) && profile[field] !== quietProfile[field])
+    .filter((field) => !fixedKeys.has(field) && profile[field] !== quietProfile[field])
     .map((field) => ({ [field]: quietProfile[field] }))
 }
 

@@ -244,17 +244,17 @@ export class LyingDisk implements Disk {
     let requestCount = 0
     const contents = new Map<Inode, Inode>()
     for (const node of this.#nodes()) {
-      const kept = new Content(node.durable.share())
-      for (const chunk of this.#chunks(node)) if (survives(requestCount++)) kept.apply(chunk)
-      contents.set(node, new Inode(kept.share()))
+      const retained = new Content(node.durable.share())
+      for (const chunk of this.#chunks(node)) if (survives(requestCount++)) retained.apply(chunk)
+      contents.set(node, new Inode(retained.share()))
     }
     const names: Names = new Map(this.#durableNames)
     for (const naming of this.#pendingNames) if (survives(requestCount++)) rename(names, naming)
     for (const [name, node] of names) {
       if (!isReachable(names, name)) continue
-      const kept = node === null ? null : (contents.get(node) ?? null)
-      after.#names.set(name, kept)
-      after.#durableNames.set(name, kept)
+      const retained = node === null ? null : (contents.get(node) ?? null)
+      after.#names.set(name, retained)
+      after.#durableNames.set(name, retained)
     }
     return after
   }
@@ -263,9 +263,9 @@ export class LyingDisk implements Disk {
   copy(): LyingDisk {
     const copy = new LyingDisk(this.#sector)
     for (const [name, node] of this.#names) {
-      const kept = node === null ? null : new Inode(node.visible.share())
-      copy.#names.set(name, kept)
-      copy.#durableNames.set(name, kept)
+      const retained = node === null ? null : new Inode(node.visible.share())
+      copy.#names.set(name, retained)
+      copy.#durableNames.set(name, retained)
     }
     return copy
   }

@@ -183,14 +183,14 @@ function fromMarkdown(written: string, properties: PageProperties | null): strin
   let text = withLineFeeds(written).replace(/^# .*\n*/, '')
   const [head] = /^(?:[^\n:#>|`*-][^\n:]{0,99}: .*(?:\n|$))+(?:\n|$)/.exec(text) ?? []
   if (head !== undefined && properties !== null) {
-    const kept = head.split('\n').flatMap((line) => {
+    const remaining = head.split('\n').flatMap((line) => {
       if (/%20\S*\.\w+\)?(,|$)/.test(line))
         return line.replace(/(?<=[:,] )([^,:]+?) \((\S+\.(?:md|csv))\)/g, '[$1]($2)')
       if (line !== '')
         properties.set(line.slice(0, line.indexOf(': ')), line.slice(line.indexOf(': ') + 2))
       return []
     })
-    text = [...kept, ...(kept.length > 0 ? [''] : []), text.slice(head.length)].join('\n')
+    text = [...remaining, ...(remaining.length > 0 ? [''] : []), text.slice(head.length)].join('\n')
   }
   return outsideCode(text.replace(/^( *)<aside>\n([\s\S]*?)\n\s*<\/aside>/gm, asCallout), (part) =>
     part.replace(/^(\s*- \[[ x]\]) {2}/gm, '$1 '),

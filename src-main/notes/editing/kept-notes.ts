@@ -33,8 +33,8 @@ export class KeptNotes {
   }
 
   add(note: Note): void {
-    const kept = { id: note.id, title: headOf(note).title, trashed: note.trashed }
-    this.#added = [...this.#added, kept].slice(-keptNotesMax)
+    const entry = { id: note.id, title: headOf(note).title, trashed: note.trashed }
+    this.#added = [...this.#added, entry].slice(-keptNotesMax)
     this.#save()
   }
 

@@ -83,6 +83,6 @@ function checked(membership: Membership): Changed {
 
 /** Size of the symmetric difference. */
 function differences(before: readonly NodeId[], after: ReadonlySet<NodeId>): number {
-  const kept = before.filter((id) => after.has(id)).length
-  return before.length - kept + (after.size - kept)
+  const common = before.filter((id) => after.has(id)).length
+  return before.length - common + (after.size - common)
 }

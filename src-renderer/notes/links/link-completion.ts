@@ -147,10 +147,11 @@ function inserting(target: string, label: string | null): Apply {
     const ending = target.includes('#')
       ? /^[^[\]|]*?(\\?\|[^[\]]*)?\]\]/
       : /^[^[\]|#]*?((?:\\?\||#)[^[\]]*)?\]\]/
-    const [replaced = '', kept = ''] = ending.exec(following) ?? []
+    const [replaced = '', suffix = ''] = ending.exec(following) ?? []
     const bar = isIn(state, from, /^Table$/) ? '\\|' : '|'
-    const displayText = label === null || kept.includes('|') ? '' : bar + labelSource('wiki', label)
-    const insert = `${target}${kept}${displayText}]]`
+    const displayText =
+      label === null || suffix.includes('|') ? '' : bar + labelSource('wiki', label)
+    const insert = `${target}${suffix}${displayText}]]`
     view.dispatch({
       changes: { from, to: to + replaced.length, insert },
       selection: { anchor: from + insert.length },

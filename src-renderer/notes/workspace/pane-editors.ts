@@ -86,8 +86,8 @@ export function createPaneEditors(
     }
     const visible = state.panes.map((pane) => ({ slot: slotOf(pane.key), ...activeTab(pane) }))
     const changed = visible.filter(({ slot, page }) => !isShowing(slot, page))
-    const kept = visible.filter((each) => !changed.includes(each))
-    const taken = new Set(kept.map(({ slot }) => slot.session.get()))
+    const unchanged = visible.filter((each) => !changed.includes(each))
+    const taken = new Set(unchanged.map(({ slot }) => slot.session.get()))
     for (const { slot, page } of changed) {
       const next = sessionFor(page, taken)
       taken.add(next)

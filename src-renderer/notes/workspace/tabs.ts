@@ -89,12 +89,17 @@ export function changeTab(state: Tabs, key: number, change: (tab: Tab) => Tab): 
 }
 
 /** An untouched draft and an empty page are not worth coming back to. */
-function ifKept(page: Page): readonly Page[] {
+function asHistoryEntries(page: Page): readonly Page[] {
   return page.kind === 'draft' || page.kind === 'empty' ? [] : [page]
 }
 
 export function visit(tab: Tab, page: Page): Tab {
-  return { ...tab, back: [...tab.back, ...ifKept(tab.page)].slice(-historyMax), page, forward: [] }
+  return {
+    ...tab,
+    back: [...tab.back, ...asHistoryEntries(tab.page)].slice(-historyMax),
+    page,
+    forward: [],
+  }
 }
 
 /** One step back or forward, over pages that no longer exist. Null: there is none. */
@@ -102,8 +107,8 @@ export function travel(tab: Tab, step: -1 | 1, exists: (page: Page) => boolean):
   const [back, forward] = [tab.back.filter(exists), tab.forward.filter(exists)]
   const page = step < 0 ? back.pop() : forward.shift()
   if (page === undefined) return null
-  if (step < 0) forward.unshift(...ifKept(tab.page))
-  else back.push(...ifKept(tab.page))
+  if (step < 0) forward.unshift(...asHistoryEntries(tab.page))
+  else back.push(...asHistoryEntries(tab.page))
   return { ...tab, back, page, forward }
 }
 

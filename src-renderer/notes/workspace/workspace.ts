@@ -192,8 +192,9 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     },
     close: (key) =>
       change((state) => {
-        const isKept = ({ page }: Tab): boolean => page.kind !== 'draft' && page.kind !== 'empty'
-        const tabs = allTabs(state).filter((tab) => tab.key === key && isKept(tab))
+        const isReopenable = ({ page }: Tab): boolean =>
+          page.kind !== 'draft' && page.kind !== 'empty'
+        const tabs = allTabs(state).filter((tab) => tab.key === key && isReopenable(tab))
         closed = [...closed, ...tabs].slice(-closedMax)
         return removeTab(state, key)
       }),

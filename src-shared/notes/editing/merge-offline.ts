@@ -122,9 +122,9 @@ function mergedSpell(
   const { text, foreign, over } = remote
   const sent = new Set(spell.slice(0, sentCount))
   const edits = spell.filter((each) => each.kind === 'note.change')
-  const kept = edits.filter((each) => sent.has(each) || !isIdle(each.changes))
-  const before = knownParts(kept, known)
-  const parts = before ?? partsOf(kept, sent, remote)
+  const remaining = edits.filter((each) => sent.has(each) || !isIdle(each.changes))
+  const before = knownParts(remaining, known)
+  const parts = before ?? partsOf(remaining, sent, remote)
   const theirs = splice(text, foreign)
   let merged: MergedText = { text: theirs, conflicts: [] }
   const results = new Map<NoteCommand, Part & EarlierMerge>()
@@ -234,8 +234,8 @@ function conflictRecordOf(part: Part | undefined, over: RemoteChange['over']): M
 function between(before: string, after: string): Changes {
   const changes = diff(before, after)
   if (changes.length <= splitSectionsMax) return changes
-  const [start, end] = [changes[0], changes.at(-1)].map((kept) =>
-    typeof kept === 'number' ? kept : 0,
+  const [start, end] = [changes[0], changes.at(-1)].map((section) =>
+    typeof section === 'number' ? section : 0,
   ) as [number, number]
   return replacing(
     before.length,

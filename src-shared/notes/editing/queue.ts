@@ -68,8 +68,12 @@ export function addCommand(pending: PendingNote, command: NoteCommand): PendingN
   if (command.kind === 'note.purge') return withCommands(pending, [...sent, command])
   const last = waiting.at(-1)
   const isReplaced = last !== undefined && isSuperseded(last, command)
-  const kept = isReplaced ? waiting.slice(0, -1) : waiting
-  return withCommands(pending, [...sent, ...kept, isReplaced ? following(last, command) : command])
+  const remaining = isReplaced ? waiting.slice(0, -1) : waiting
+  return withCommands(pending, [
+    ...sent,
+    ...remaining,
+    isReplaced ? following(last, command) : command,
+  ])
 }
 
 function isSuperseded(last: NoteCommand, command: NoteCommand): boolean {
@@ -107,7 +111,7 @@ export function withCommands(
   commands: readonly NoteCommand[],
   firstSeq: number | undefined = pending.commands[0]?.seq ?? commands[0]?.seq,
 ): PendingNote {
-  const kept = commands.filter(
+  const remaining = commands.filter(
     (command, at) =>
       at < pending.sentCount ||
       command.kind !== 'note.change' ||
@@ -116,12 +120,16 @@ export function withCommands(
   )
   let seq = firstSeq ?? 1
   let base = pending.base
-  const numbered = kept.map((command) => {
+  const numbered = remaining.map((command) => {
     const before = base
     if (raisesRev(command)) base++
     return renumbered(command, seq++, before)
   })
-  return { ...pending, commands: numbered, sentCount: Math.min(pending.sentCount, kept.length) }
+  return {
+    ...pending,
+    commands: numbered,
+    sentCount: Math.min(pending.sentCount, remaining.length),
+  }
 }
 
 export function raisesRev(command: NoteCommand): boolean {

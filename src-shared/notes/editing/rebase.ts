@@ -71,9 +71,9 @@ export function rebasedFile(
 ): RebasedFile {
   const { text, conflicts } = merge(file.base, screen, file.text)
   const toFile = text === file.text ? null : diff(committed, file.text)
-  const isKept = toFile !== null && weightOf(toFile) <= importChangesLengthMax
+  const isSmallEnough = toFile !== null && weightOf(toFile) <= importChangesLengthMax
   const conflicting = conflicts.length > 0 ? diff(file.base, file.text) : null
-  return { changes: diff(screen, text), conflicting, toFile: isKept ? toFile : null }
+  return { changes: diff(screen, text), conflicting, toFile: isSmallEnough ? toFile : null }
 }
 
 function addsOnly(changes: Changes): boolean {

@@ -60,10 +60,10 @@ export function withoutChoice(document: Document, first: ChangeNote): Document {
     splice(pending.baseText, first.changes),
   )
   const isSent = pending.sentCount > 0
-  const kept = isSent ? [emptyCommand(first), ...commands] : commands
+  const remaining = isSent ? [emptyCommand(first), ...commands] : commands
   return {
     ...withSteps(document, [{ author: client, changes: foreign }]),
-    pending: withCommands(pending, kept, first.seq),
+    pending: withCommands(pending, remaining, first.seq),
     text: splice(document.text, foreign),
     proposedSeq: 0,
   }

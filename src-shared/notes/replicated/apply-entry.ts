@@ -139,9 +139,9 @@ function applyPart(
   const before = state.series.get(client)
   const isSame = isOf(before, part)
   if (!isSame && part.part !== 1) return missing(part)
-  const kept = isSame ? before.parts.length : 0
-  if (part.part <= kept) return { kind: 'part', client }
-  if (part.part > kept + 1) return missing(part)
+  const storedParts = isSame ? before.parts.length : 0
+  if (part.part <= storedParts) return { kind: 'part', client }
+  if (part.part > storedParts + 1) return missing(part)
   const series = withPart(isSame ? before : null, part)
   if (part.part < part.of) {
     putSeries(state, client, series)

@@ -279,10 +279,10 @@ export function editedTags(
   tags: readonly string[],
   edit: Pick<EditTags, 'add' | 'remove'>,
 ): readonly string[] {
-  const kept = new Set(tags)
-  for (const tag of edit.remove) kept.delete(tag)
-  for (const tag of edit.add) kept.add(tag)
-  return sortedTags([...kept])
+  const edited = new Set(tags)
+  for (const tag of edit.remove) edited.delete(tag)
+  for (const tag of edit.add) edited.add(tag)
+  return sortedTags([...edited])
 }
 
 /** Sorted by code unit, which does not depend on the locale, and without duplicates. */
@@ -313,9 +313,9 @@ function withRecent(
   while (ring.length - from > recentChangesMax || weight > recentLengthMax) {
     weight -= weightIn(ring[from++] as AppliedChange)
   }
-  const kept = from === 0 ? ring : ring.slice(from)
-  ringWeights.set(kept, weight)
-  return kept
+  const retained = from === 0 ? ring : ring.slice(from)
+  ringWeights.set(retained, weight)
+  return retained
 }
 
 function weightIn({ removed, changes }: AppliedChange): number {

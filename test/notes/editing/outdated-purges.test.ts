@@ -85,11 +85,11 @@ test('beside an older member, every proposal of a purge waits until the device h
 
 test('the notice lists the newest notes that stayed, also after a restart', async () => {
   const ports = { disk: new LyingDisk(), log: console, isClosed: () => false }
-  const kept = new KeptNotes(ports, () => undefined)
-  await kept.open()
+  const keptNotes = new KeptNotes(ports, () => undefined)
+  await keptNotes.open()
   for (let n = 0; n <= keptNotesMax; n++)
-    kept.add({ id: `${n}`, title: `Note ${n}`, body: '', origin: null, trashed: true })
-  await kept.settled()
+    keptNotes.add({ id: `${n}`, title: `Note ${n}`, body: '', origin: null, trashed: true })
+  await keptNotes.settled()
   const again = new KeptNotes(ports, () => undefined)
   await again.open()
   expect([again.all.length, again.all[0].title]).toEqual([keptNotesMax, 'Note 1'])

@@ -128,10 +128,10 @@ test('an unknown type is rejected unless it is to be kept, and then round-trips'
   ] as const) {
     const error = { kind: 'unknown-type', at: 1, number }
     expect(decodeEntry(hex(bytes))).toEqual({ ok: false, error })
-    const kept = decode(hex(`${bytes} 1000 1800`), readEntry, { unknownTypes: 'keep' })
-    if (!kept.ok) throw new Error(describeWireError(kept.error))
-    expect(kept.value.type).toBe(String(number))
-    expect(Buffer.from(encodeEntry(kept.value)).toString('hex')).toBe(`${bytes}10001800`)
+    const retained = decode(hex(`${bytes} 1000 1800`), readEntry, { unknownTypes: 'keep' })
+    if (!retained.ok) throw new Error(describeWireError(retained.error))
+    expect(retained.value.type).toBe(String(number))
+    expect(Buffer.from(encodeEntry(retained.value)).toString('hex')).toBe(`${bytes}10001800`)
   }
   for (const rejected of [
     decodeMessage(hex('0818')),

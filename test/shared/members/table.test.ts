@@ -28,7 +28,7 @@ const context = (id: string, name: string | null, by = '1'): MemberContext => {
 }
 const added = (id: string) => ({ added: [id], removed: [], kept: [] })
 const removed = (id: string) => ({ added: [], removed: [id], kept: [] })
-const kept = (id: string) => ({ added: [], removed: [], kept: [id] })
+const retained = (id: string) => ({ added: [], removed: [], kept: [id] })
 
 function table(): MemberTable {
   const first = applyMemberChange(new Map(), added('1'), context('1', 'Desk'), 1)
@@ -50,7 +50,7 @@ test('the context speaks of its own device only, also where one change names sev
 })
 
 test('a promotion may bring newer addresses and leaves the name alone', () => {
-  const after = applyMemberChange(table(), kept('20'), context('20', 'New'), 9)
+  const after = applyMemberChange(table(), retained('20'), context('20', 'New'), 9)
   expect(after.get('20')).toMatchObject({ name: 'Lap', addresses: ['New:1'], changedAt: 9 })
 })
 
@@ -59,7 +59,7 @@ test('a removed device leaves a tombstone, and nothing brings its id back (synct
   expect(removal.get('20')).toMatchObject({ removedAt: 7, removedBy: '1', changedAt: 7 })
   expect(isTombstoned(removal, '20')).toBe(true)
   expect(currentMembers(removal).map((member) => member.id)).toEqual(['1'])
-  for (const change of [added('20'), kept('20'), removed('20')]) {
+  for (const change of [added('20'), retained('20'), removed('20')]) {
     const again = applyMemberChange(removal, change, context('20', 'Back'), 8)
     expect(again.get('20')).toBe(removal.get('20'))
   }

@@ -133,7 +133,7 @@ test('identical lines written offline on both sides are kept once, different one
 })
 
 test('a conflict record over the size limit keeps only the position, and one at the limit keeps the edit', () => {
-  for (const [length, isKept] of [
+  for (const [length, isStored] of [
     [conflictRecordLengthMax - 3, true],
     [conflictRecordLengthMax - 2, false],
   ] as const) {
@@ -142,7 +142,7 @@ test('a conflict record over the size limit keeps only the position, and one at 
     sync(mine.type('eggs\n', 'x'.repeat(length))).settle()
     const [conflictRecord] = log.note.conflicts
     expect(conflictRecord).toMatchObject({ kind: 'text', base: 1, over: [2, 2] })
-    expect((conflictRecord as TextConflictRecord).changes !== null).toBe(isKept)
+    expect((conflictRecord as TextConflictRecord).changes !== null).toBe(isStored)
   }
 })
 
@@ -150,8 +150,8 @@ function changeWith(log: Log, seq: number, length = 1): NoteCommand {
   const { rev } = log.note
   const conflictRecord = { base: rev - 1, over: [rev, rev] as const }
   const text = log.note.body
-  const kept = { ...conflictRecord, changes: replacing(0, 0, 0, 'x'.repeat(length)) }
-  return change({ seq, base: rev, changes: replacing(text.length, 0, 0, '.'), receipt: kept })
+  const record = { ...conflictRecord, changes: replacing(0, 0, 0, 'x'.repeat(length)) }
+  return change({ seq, base: rev, changes: replacing(text.length, 0, 0, '.'), receipt: record })
 }
 
 test(`a note keeps the newest ${conflictRecordsMax} conflict records and ${conflictRecordsLengthMax} units of their changes`, () => {
@@ -306,8 +306,12 @@ test('a title overwritten unseen is recorded as a conflict and can be restored',
   mine.catchUp().editMetadata({ kind: 'title', title: 'Mine' })
   theirs.editMetadata({ kind: 'title', title: 'Last' }).settle()
   mine.settle()
-  const kept = { receipt: log.note.conflicts[0]?.index ?? 0, as: 'mine', changes: null } as const
-  choose(theirs.catchUp(), kept).settle()
+  const resolution = {
+    receipt: log.note.conflicts[0]?.index ?? 0,
+    as: 'mine',
+    changes: null,
+  } as const
+  choose(theirs.catchUp(), resolution).settle()
   expect(log.note).toMatchObject({ title: 'Mine', conflicts: [] })
 })
 

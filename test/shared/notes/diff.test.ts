@@ -56,13 +56,13 @@ test('a line too long to compare keeps its common prefix and suffix', () => {
 
 test('in a long line with changes close together, only the changed words are replaced', () => {
   const long = 'x '.repeat(refineLengthMax)
-  const kept = 2 * refineLengthMax
+  const retained = 2 * refineLengthMax
   expect(diff(`${long}one two three ${long}`, `${long}1 two 3 ${long}`)).toEqual([
-    kept,
+    retained,
     [3, '1'],
     5,
     [5, '3'],
-    kept + 1,
+    retained + 1,
   ])
 })
 

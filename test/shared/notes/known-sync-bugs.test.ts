@@ -118,11 +118,11 @@ test('renames from two sides make no conflict, and repeating one makes nothing a
 })
 
 test('a purge on one device does not delete another’s unsent edits (joplin#883)', () => {
-  const [offline, kept] = shared('draft\n') as [Desk, Desk]
-  kept.type('draft', ' with words nobody else has')
+  const [offline, writer] = shared('draft\n') as [Desk, Desk]
+  writer.type('draft', ' with words nobody else has')
   offline.editMetadata({ kind: 'purge' })
   offline.apply(offline.send())
-  const rescued = bury(kept.document)
+  const rescued = bury(writer.document)
   expect(rescued?.commands).toMatchObject([{ body: 'draft with words nobody else has\n' }])
 })
 

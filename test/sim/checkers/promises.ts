@@ -23,9 +23,9 @@ export function promisesAreKept(accuse: Accuse): Checker {
       if (message.type === 'MsgVoteResp') {
         vote(id, message.term, message.to)
         const { hardState } = durable
-        const isKept = hardState.term === message.term && hardState.vote === message.to
+        const isStored = hardState.term === message.term && hardState.vote === message.to
         // A higher term on disk means that the vote was there before.
-        if (!isKept && hardState.term <= message.term) {
+        if (!isStored && hardState.term <= message.term) {
           accuse('a vote is durable before it leaves', `${id} votes in term ${message.term}`)
         }
       }

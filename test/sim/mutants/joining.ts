@@ -107,8 +107,8 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'an owner that was paused goes on beside its successor',
     file: 'src-main/host/ownership.ts',
-    from: 'const isKept = record === null ? seenAt - readAt < signMsMax : isOurs(record)',
-    to: 'const isKept = true',
+    from: 'const isHeld = record === null ? seenAt - readAt < signMsMax : isOurs(record)',
+    to: 'const isHeld = true',
     world: 'joining',
   },
 ]

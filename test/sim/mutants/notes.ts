@@ -155,7 +155,7 @@ const notes: readonly Mutant[] = [
   {
     name: 'a part of a long command may be missing',
     file: 'src-shared/notes/replicated/apply-entry.ts',
-    from: '  if (part.part > kept + 1) return missing(part)\n',
+    from: '  if (part.part > storedParts + 1) return missing(part)\n',
     to: '',
     tests: ['test/shared/notes/apply-entry.test.ts'],
   },

@@ -32,7 +32,7 @@ export type Result =
   /** Both versions are kept whole. */
   | { readonly kind: 'versions' }
 
-export function resultOf(versions: TextVersions, block: Block, isKept: boolean): Result {
+export function resultOf(versions: TextVersions, block: Block, isRetained: boolean): Result {
   const { committed, ours } = block
   const piece = { base: block, committed, ours, isVersion: false }
   const stands = (text: string, conflict: Stretch['conflict'] = null): Result => ({
@@ -42,7 +42,7 @@ export function resultOf(versions: TextVersions, block: Block, isKept: boolean):
   })
   if (committed === null || ours === null) {
     const left = committed ?? ours
-    if (left === null || !isKept) return { kind: 'gone' }
+    if (left === null || !isRetained) return { kind: 'gone' }
     return stands(textOfRange(versions[committed === null ? 'ours' : 'committed'], left))
   }
   const before = textOfRange(versions.base, block)

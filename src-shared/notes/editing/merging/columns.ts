@@ -138,7 +138,7 @@ function versionOf(base: Table, table: Table): Version {
 
 /** Uses the committed order, unless only the own side moved columns. The other side's extra columns follow their predecessors. */
 function columnsOfBoth(base: Version, committed: Version, ours: Version): readonly Column[] {
-  const isKept = (column: Column) =>
+  const isRetained = (column: Column) =>
     typeof column === 'string' ||
     [committed, ours].every(
       (side, _, [one, other]) =>
@@ -147,12 +147,12 @@ function columnsOfBoth(base: Version, committed: Version, ours: Version): readon
     )
   const isOurOrder = isInOrder(committed) && !isInOrder(ours)
   const [first, second] = isOurOrder ? [ours, committed] : [committed, ours]
-  const all = first.columns.filter(isKept)
+  const all = first.columns.filter(isRetained)
   let position = 0
   for (const column of second.columns) {
     const known = all.indexOf(column)
     if (known >= 0) position = known + 1
-    else if (isKept(column)) {
+    else if (isRetained(column)) {
       while (typeof all[position] === 'string' && !second.columns.includes(all[position] as Column))
         position++
       all.splice(position++, 0, column)

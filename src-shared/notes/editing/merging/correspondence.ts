@@ -143,13 +143,13 @@ function withoutMovesInside(pairs: readonly SharedWords[], moved: Moved): readon
   const encloses = (last: SharedWords, next: SharedWords) =>
     (last.segment === next.segment && hasBetween(moved.other, last.other, next.other)) ||
     (last.other === next.other && hasBetween(moved.old, last.segment, next.segment))
-  const kept: SharedWords[] = []
+  const retained: SharedWords[] = []
   for (const next of pairs) {
-    const rivals = kept.splice(kept.findLastIndex((last) => !encloses(last, next)) + 1)
+    const rivals = retained.splice(retained.findLastIndex((last) => !encloses(last, next)) + 1)
     const isBest = rivals.every(({ letters }) => letters < next.letters)
-    for (const each of isBest ? [next] : rivals) kept.push(each)
+    for (const each of isBest ? [next] : rivals) retained.push(each)
   }
-  return kept
+  return retained
 }
 
 /** Rows match one to one, best match first: users do not split or join rows, and rows of numbers all look similar. */

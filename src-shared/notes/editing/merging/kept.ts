@@ -9,15 +9,18 @@ import { comparisonKey, isWord, tokensOf } from './tokens.ts'
 type Side = 'committed' | 'ours'
 
 /** Indexes of the blocks that are kept although one side deleted them. */
-export function keptBlocks(versions: TextVersions, blocks: readonly Block[]): ReadonlySet<number> {
+export function retainedBlocks(
+  versions: TextVersions,
+  blocks: readonly Block[],
+): ReadonlySet<number> {
   return new Set([
-    ...keptFor('ours', 'committed', versions, blocks),
-    ...keptFor('committed', 'ours', versions, blocks),
+    ...retainedFor('ours', 'committed', versions, blocks),
+    ...retainedFor('committed', 'ours', versions, blocks),
   ])
 }
 
 /** The blocks that `deleter` deleted and that the edits of `editor` need. */
-function keptFor(
+function retainedFor(
   editor: Side,
   deleter: Side,
   versions: TextVersions,
@@ -39,22 +42,22 @@ function keptFor(
   const areDeleted = (from: number, to: number) =>
     (deleted[to] as number) - (deleted[from] as number) === to - from
 
-  const kept = new Set<number>()
-  const keepHeadings = (segment: number) => {
+  const retained = new Set<number>()
+  const retainHeadings = (segment: number) => {
     let at = segment
-    while (at >= 0 && areDeleted(at, outline.sectionEnd[at] as number) && !kept.has(at)) {
-      kept.add(at)
+    while (at >= 0 && areDeleted(at, outline.sectionEnd[at] as number) && !retained.has(at)) {
+      retained.add(at)
       at = outline.heading[at] as number
     }
   }
-  const keepWithAll = (segment: number) => {
-    if (kept.has(segment)) return
-    for (let at = segment; at < (outline.end[segment] as number); at++) kept.add(at)
+  const retainWithAll = (segment: number) => {
+    if (retained.has(segment)) return
+    for (let at = segment; at < (outline.end[segment] as number); at++) retained.add(at)
   }
   /** An item that comes back alone would otherwise join the list above, under another date or name. */
-  const keepLabel = (item: number) => {
+  const retainLabel = (item: number) => {
     const label = leads[item] as number
-    if (kept.has(label)) return
+    if (retained.has(label)) return
     if (
       !isListed(base[item] as Segment) ||
       base[item]?.head !== -1 ||
@@ -68,17 +71,17 @@ function keptFor(
     const isReplaced =
       end < versions[deleter].segments.length &&
       !blocks.some((block) => block[deleter]?.from === end)
-    if (!isReplaced) kept.add(label)
+    if (!isReplaced) retained.add(label)
   }
-  const keepWhole = (segment: number) => {
+  const retainWhole = (segment: number) => {
     let root = segment
     for (let at = segment; at >= 0 && areDeleted(at, outline.end[at] as number); ) {
       root = at
       at = (base[at] as Segment).head
     }
-    keepWithAll(root)
-    keepLabel(root)
-    keepHeadings(outline.heading[root] as number)
+    retainWithAll(root)
+    retainLabel(root)
+    retainHeadings(outline.heading[root] as number)
   }
 
   const isElsewhere = movesOf(versions, editor, blocks)
@@ -95,22 +98,22 @@ function keptFor(
     if (isElsewhere(block, edited)) {
       // A heading that moved past a line is too little reason to keep the line beside its rewritten form.
       // Nor is a moved line kept if the other side has all its words in another line.
-      if (isChanged || shareLeft(before) < (edited.isMoved ? 1 : 0.5)) keepWithAll(block.from)
-    } else if (isChanged) keepWhole(block.from)
+      if (isChanged || shareLeft(before) < (edited.isMoved ? 1 : 0.5)) retainWithAll(block.from)
+    } else if (isChanged) retainWhole(block.from)
   }
   const additions = additionsOf(versions[editor], editor, blocks, isElsewhere)
   for (const { head, above, newLevel, isItem } of additions) {
-    if (head >= 0 && areDeleted(head, outline.end[head] as number)) keepWhole(head)
+    if (head >= 0 && areDeleted(head, outline.end[head] as number)) retainWhole(head)
     else if (above >= 0 && isDeleted(above)) {
-      if (isItem) keepLabel(above)
+      if (isItem) retainLabel(above)
       let heading = levelOf(base[above] as Segment) > 0 ? above : (outline.heading[above] as number)
       // A new heading ends the sections of its own level and below.
       while (heading >= 0 && levelOf(base[heading] as Segment) >= newLevel)
         heading = outline.heading[heading] as number
-      keepHeadings(heading)
+      retainHeadings(heading)
     }
   }
-  return [...kept].map((segment) => blockOf[segment] as number)
+  return [...retained].map((segment) => blockOf[segment] as number)
 }
 
 /** A line of prose that is a paragraph by itself, and not the first one. */

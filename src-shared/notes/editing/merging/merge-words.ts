@@ -299,9 +299,9 @@ function after(old: readonly Token[], group: Group, isCommitted: boolean): reado
   if (edits.length === 0) return null
   let at = group.from
   const out = edits.flatMap(({ from, to, put }) => {
-    const kept = old.slice(at, from)
+    const unchanged = old.slice(at, from)
     at = to
-    return [...kept, ...put]
+    return [...unchanged, ...put]
   })
   return [...out, ...old.slice(at, group.to)]
 }

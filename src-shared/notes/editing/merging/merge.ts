@@ -13,7 +13,7 @@ import { type Block, blocksOf } from './blocks.ts'
 import { withBulletsOfList } from './bullets.ts'
 import { withSameColumns } from './columns.ts'
 import { additionsOf, followersOf, outdatedFields } from './insertions.ts'
-import { keptBlocks } from './kept.ts'
+import { retainedBlocks } from './kept.ts'
 import type { MergedText } from './merged-text.ts'
 import { withoutNumbers } from './numbering.ts'
 import type { TextVersions } from './pieces.ts'
@@ -52,8 +52,8 @@ export function merge(base: string, committed: string, ours: string): MergedText
 function settle(given: TextVersions): readonly Stretch[] {
   const blocks = blocksOf(given)
   const versions = withBulletsOfList(given, blocks)
-  const kept = keptBlocks(versions, blocks)
-  const results = blocks.map((block, at) => resultOf(versions, block, kept.has(at)))
+  const retained = retainedBlocks(versions, blocks)
+  const results = blocks.map((block, at) => resultOf(versions, block, retained.has(at)))
   const followers = new Map([
     ...followersOf(versions, 'committed', blocks),
     ...followersOf(versions, 'ours', blocks),

@@ -51,9 +51,9 @@ test('different edits are all kept, and identical edits appear once', () => {
       for (const word of all) expect(words.has(word) || otherWords.has(word), word).toBe(true)
       for (const word of [...words, ...otherWords]) {
         // Of a word that was there twice each may have taken out another one.
-        const isKept = words.has(word) && otherWords.has(word)
+        const isInBoth = words.has(word) && otherWords.has(word)
         const count = before.filter((each) => each === word).length
-        if (count === 0 || (count === 1 && isKept)) expect(all.has(word), word).toBe(true)
+        if (count === 0 || (count === 1 && isInBoth)) expect(all.has(word), word).toBe(true)
       }
     }),
     { numRuns: 500 },
