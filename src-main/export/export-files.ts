@@ -77,14 +77,14 @@ function filesIn(note: Linking, names: FileNames): readonly (FileMatch & { link:
 
 /** The paths assigned so far in the export. */
 class AssignedPaths {
-  readonly #taken: Set<string>
+  readonly #used: Set<string>
   readonly #folders: Set<string>
   readonly #files = new Map<string, ExportedFile>()
   readonly #placed = new Set<FileRecord>()
 
   constructor(notes: readonly string[]) {
-    this.#taken = new Set([...notes, manifestName].map(folded))
-    this.#folders = new Set([...this.#taken].flatMap(foldersOf))
+    this.#used = new Set([...notes, manifestName].map(folded))
+    this.#folders = new Set([...this.#used].flatMap(foldersOf))
   }
 
   get all(): readonly ExportedFile[] {
@@ -103,9 +103,9 @@ class AssignedPaths {
   #claim(path: string, file: FileRecord): boolean {
     const key = folded(path)
     const there = this.#files.get(key)
-    if (this.#taken.has(key) || (there !== undefined && there.file !== file)) return false
+    if (this.#used.has(key) || (there !== undefined && there.file !== file)) return false
     const folders = foldersOf(key)
-    const isFile = (folder: string) => this.#taken.has(folder) || this.#files.has(folder)
+    const isFile = (folder: string) => this.#used.has(folder) || this.#files.has(folder)
     if (this.#folders.has(key) || folders.some(isFile)) return false
     for (const folder of folders) this.#folders.add(folder)
     if (there === undefined) this.#files.set(key, { path, file })

@@ -60,7 +60,7 @@ export class KnownNotes {
     const isWhole =
       known === undefined || known.updates >= updatesMax || pendingLength(pending) <= wholeLengthMax
     const before = isWhole ? noneOf(noteId) : known.pending
-    const update = updateFrom(before, pending, this.#takeTrail(before, pending))
+    const update = updateFrom(before, pending, this.#consumeTrail(before, pending))
     return { after: isWhole ? 0 : known.sequence, committed, ...update }
   }
 
@@ -109,7 +109,7 @@ export class KnownNotes {
   }
 
   /** The changes between the two base texts, if they are known. The next trail begins at the later text. */
-  #takeTrail(before: PendingNote, { noteId, baseText }: PendingNote): Trail['changes'] | null {
+  #consumeTrail(before: PendingNote, { noteId, baseText }: PendingNote): Trail['changes'] | null {
     const trail = this.#trails.get(noteId)
     this.#trails.set(noteId, { from: baseText, changes: [], to: baseText })
     return trail?.from === before.baseText && trail.to === baseText ? trail.changes : null

@@ -124,7 +124,7 @@ export class LoggedOutbox {
   async #drain(): Promise<void> {
     await null // Puts of the same turn share one batch.
     do {
-      const batch = this.#takeBatch()
+      const batch = this.#dequeueBatch()
       try {
         if (this.#failed !== null) throw this.#failed.cause
         await this.#write(
@@ -139,7 +139,7 @@ export class LoggedOutbox {
     this.#draining = null
   }
 
-  #takeBatch(): Map<NoteId, Waiting> {
+  #dequeueBatch(): Map<NoteId, Waiting> {
     // Deferred removals join this write: text that moved to another note must not be in both notes after a crash.
     const batch = this.#deferred
     this.#deferred = new Map()

@@ -69,10 +69,10 @@ async function withQuarantinePaths(
   errors: readonly Omit<DamagedFile, 'quarantinedAs'>[],
 ): Promise<DamagedFile[]> {
   if (errors.length === 0) return []
-  const taken = new Set(await disk.names(`${dir}/${quarantineDir}`))
+  const used = new Set(await disk.names(`${dir}/${quarantineDir}`))
   return errors.map((error) => {
     let number = 1
-    while (taken.has(`${error.noteId}-${number}.json`)) number += 1
+    while (used.has(`${error.noteId}-${number}.json`)) number += 1
     return { ...error, quarantinedAs: `${dir}/${quarantineDir}/${error.noteId}-${number}.json` }
   })
 }

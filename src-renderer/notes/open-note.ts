@@ -38,14 +38,14 @@ export function openSomething(
   else if (byId.size === 0) workspace.openDraft(null)
 }
 
-/** The note to open when `taken` leave the list: the next remaining one below them, else above. */
+/** The note to open when `removed` leave the list: the next remaining one below them, else above. */
 export function neighbour(
   { store, browse }: OpenableNotes,
-  taken: readonly NoteId[],
+  removed: readonly NoteId[],
   leaving: WeakSet<NoteSummary>,
 ): NoteId | null {
   const ids = idsInList(store, browse)
-  const last = ids.findLastIndex((id) => taken.includes(id))
+  const last = ids.findLastIndex((id) => removed.includes(id))
   const stays = (id: NoteId): boolean => {
     const note = store.get().byId.get(id)
     return note !== undefined && !leaving.has(note)

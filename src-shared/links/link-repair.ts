@@ -225,7 +225,7 @@ function matched(sites: readonly Site[], plan: readonly LinkRewrite[], side: 'be
   for (const site of sites) groups.get(keyOf(site.written))?.sites.push(site)
   for (const group of groups.values()) {
     const left = new Set(group.rewrites)
-    const take = (site: Site, fits: (each: LinkRewrite) => boolean): void => {
+    const claim = (site: Site, fits: (each: LinkRewrite) => boolean): void => {
       for (const each of pairs.has(site) ? [] : left) {
         if (!fits(each)) continue
         left.delete(each)
@@ -233,9 +233,9 @@ function matched(sites: readonly Site[], plan: readonly LinkRewrite[], side: 'be
       }
     }
     if (group.sites.length !== left.size) {
-      for (const site of group.sites) take(site, ({ around }) => around === site.around)
+      for (const site of group.sites) claim(site, ({ around }) => around === site.around)
     }
-    for (const site of group.sites) take(site, () => true)
+    for (const site of group.sites) claim(site, () => true)
   }
   return pairs
 }

@@ -102,13 +102,13 @@ test('a directory that cannot be created gives an error message', async () => {
 })
 
 test('a port in use fails the start and releases the directory', async () => {
-  const taken = createServer()
-  await new Promise<void>((resolve) => taken.listen(0, '127.0.0.1', resolve))
-  const { port } = taken.address() as AddressInfo
+  const blocker = createServer()
+  await new Promise<void>((resolve) => blocker.listen(0, '127.0.0.1', resolve))
+  const { port } = blocker.address() as AddressInfo
   const dir = await house.newDir()
   const listen = { host: '127.0.0.1', port }
   const outcome = await openDevice({ dataDir: dir, defaultName: 'x', listen, discovery: false })
   expect(errorOf(outcome)).toMatchObject({ kind: 'listen' })
-  await new Promise((resolve) => taken.close(resolve))
+  await new Promise((resolve) => blocker.close(resolve))
   await house.start('B', dir)
 })

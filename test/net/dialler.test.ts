@@ -13,14 +13,14 @@ import { ManualClock } from './manual-clock.ts'
 function scene(requested: string[], response: (address: string) => boolean = () => false) {
   const clock = new ManualClock()
   const dials: { at: number; address: string }[] = []
-  const taken = new Set<string>()
+  const used = new Set<string>()
   const open: (() => void)[] = []
   let isHolding = false
   const dialler = new Dialler({
     clock,
     random: seededRandom(3),
     candidates: () => (requested.length === 0 ? null : requested),
-    isTaken: (text) => taken.has(text),
+    isTaken: (text) => used.has(text),
     dial: async (to) => {
       const address = formatAddress(to)
       dials.push({ at: clock.now(), address })
@@ -32,7 +32,7 @@ function scene(requested: string[], response: (address: string) => boolean = () 
     clock,
     dials,
     dialler,
-    taken,
+    taken: used,
     hold: () => {
       isHolding = true
     },

@@ -112,12 +112,12 @@ test('a lone device whose port was taken meanwhile pairs on another port', async
   const house = new Household()
   ends.push(() => house.close())
   const device = await house.start('Laptop')
-  const taken = device.peerAddress
-  const other = createServer().listen(Number(taken.split(':')[1]), '127.0.0.1')
+  const usedAddress = device.peerAddress
+  const other = createServer().listen(Number(usedAddress.split(':')[1]), '127.0.0.1')
   ends.push(async () => void other.close())
-  expect(await isListening(taken)).toBe(true)
+  expect(await isListening(usedAddress)).toBe(true)
   const { address } = value(await device.pairing.open())
-  expect([address === taken, address]).toEqual([false, device.peerAddress])
+  expect([address === usedAddress, address]).toEqual([false, device.peerAddress])
   expect(await isListening(address)).toBe(true)
 })
 

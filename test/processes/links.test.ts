@@ -108,8 +108,8 @@ test.each(renames)('rename %s', async (_title, before, to, after) => {
 test('a taken or invalid name is rejected, and nothing changes', async () => {
   const vault = { 'Work/A.md': '[[B]]\n', 'Work/B.md': 'b\n' }
   const ids = await given(vault)
-  const taken = await rename(ids['Work/B.md'], 'a')
-  expect(taken).toMatchObject({ status: 409, body: { type: 'urn:quire:problem:name-taken' } })
+  const collision = await rename(ids['Work/B.md'], 'a')
+  expect(collision).toMatchObject({ status: 409, body: { type: 'urn:quire:problem:name-taken' } })
   expect((await rename(ids['Work/B.md'], ' ')).status).toBe(400)
   expect((await rename(ids['Work/B.md'], 'x'.repeat(201))).status).toBe(400)
   expect((await rename(ids['Work/B.md'], 'two\nlines')).status).toBe(422)

@@ -58,7 +58,7 @@ test('adding a device while the leader is stopped is 409, and the same code work
 test('a device reuses its HTTP port after any exit, and picks another when it is taken', async () => {
   const box = await new HeadlessDevice('Box', join(group.device(0).dataDir, '../Box')).start()
   const { api } = box.ready
-  const taken = createServer()
+  const blocker = createServer()
   try {
     await box.end('SIGKILL')
     expect((await box.start()).ready.api).toBe(api)
@@ -66,10 +66,10 @@ test('a device reuses its HTTP port after any exit, and picks another when it is
     expect((await box.start()).ready.api).toBe(api)
     await box.end('SIGTERM')
     const port = Number(new URL(api).port)
-    await new Promise<void>((resolve) => taken.listen(port, '127.0.0.1', resolve))
+    await new Promise<void>((resolve) => blocker.listen(port, '127.0.0.1', resolve))
     expect((await box.start()).ready.api).not.toBe(api)
   } finally {
     await box.end('SIGKILL')
-    taken.close()
+    blocker.close()
   }
 })

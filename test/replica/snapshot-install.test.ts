@@ -248,11 +248,11 @@ test('a local snapshot waits until the state machine has finished applying', asy
   }
   world.propose(world.member(1), 'half applied')
   await world.settle()
-  const taken = replica.snapshot()
+  const snapshotting = replica.snapshot()
   await world.settle()
   expect(journal.snapshot?.records).toEqual([])
   goOn()
-  await taken
+  await snapshotting
   expect([journal.snapshot?.metadata.index, journal.snapshot?.records.length]).toEqual([
     replica.applied,
     1,

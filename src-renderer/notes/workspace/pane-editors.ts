@@ -69,10 +69,10 @@ export function createPaneEditors(
     slots.set(pane, slot)
     return slot
   }
-  const sessionFor = (page: Page, taken: ReadonlySet<NoteSession | null>): NoteSession | null => {
+  const sessionFor = (page: Page, used: ReadonlySet<NoteSession | null>): NoteSession | null => {
     if (page.kind === 'note') {
       const first = sessions.open(page.id)
-      return taken.has(first) ? sessions.second(page.id) : first
+      return used.has(first) ? sessions.second(page.id) : first
     }
     if (page.kind !== 'draft') return null
     const draft = drafts.get(page.draft) ?? sessions.draft((id) => draftBecame(page.draft, id))
@@ -87,10 +87,10 @@ export function createPaneEditors(
     const visible = state.panes.map((pane) => ({ slot: slotOf(pane.key), ...activeTab(pane) }))
     const changed = visible.filter(({ slot, page }) => !isShowing(slot, page))
     const unchanged = visible.filter((each) => !changed.includes(each))
-    const taken = new Set(unchanged.map(({ slot }) => slot.session.get()))
+    const used = new Set(unchanged.map(({ slot }) => slot.session.get()))
     for (const { slot, page } of changed) {
-      const next = sessionFor(page, taken)
-      taken.add(next)
+      const next = sessionFor(page, used)
+      used.add(next)
       slot.waiting = []
       slot.session.set(next)
     }
@@ -99,7 +99,7 @@ export function createPaneEditors(
     for (const draft of drafts.keys()) {
       if (!pages.some((page) => isSamePage(page, { kind: 'draft', draft }))) drafts.delete(draft)
     }
-    sessions.retain([...taken, ...drafts.values()].filter((each) => each !== null))
+    sessions.retain([...used, ...drafts.values()].filter((each) => each !== null))
     active = state.active
     session.set(slotOf(active).session.get())
     editor.set(slotOf(active).editor.get())

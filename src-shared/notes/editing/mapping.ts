@@ -41,11 +41,11 @@ function keepingLines(text: string, changes: Changes, other: Changes): Changes {
 function withLineEnds(text: string, changes: Changes, other: Changes): Changes {
   const removed = lineRemovals(text, other).reverse()
   if (removed.length === 0) return changes
-  let [to, taken] = [0, 0]
+  let [to, absorbed] = [0, 0]
   const sections = changes.map((section, at): Section => {
     const from = to
     to += typeof section === 'number' ? section : section[0]
-    if (typeof section === 'number') return section - taken
+    if (typeof section === 'number') return section - absorbed
     while ((removed.at(-1)?.to ?? Number.POSITIVE_INFINITY) <= to) removed.pop()
     const [length, ...lines] = section
     const end = /^\r?\n/.exec(text.slice(to, to + 2))?.[0] ?? ''
@@ -53,8 +53,8 @@ function withLineEnds(text: string, changes: Changes, other: Changes): Changes {
     const isWholeLine = length > 0 && isLineStart(text, from)
     const isRemoved = (removed.at(-1)?.from ?? Number.POSITIVE_INFINITY) <= to
     const isEndRetained = typeof next === 'number' && next >= end.length
-    taken = isWholeLine && isRemoved && isEndRetained && lines.at(-1) ? end.length : 0
-    return taken === 0 ? section : [length + taken, insertedBy(section) + end]
+    absorbed = isWholeLine && isRemoved && isEndRetained && lines.at(-1) ? end.length : 0
+    return absorbed === 0 ? section : [length + absorbed, insertedBy(section) + end]
   })
   return normalise(sections)
 }

@@ -38,8 +38,8 @@ test('keys in use name all their owners, which lose them', () => {
 })
 
 test('a reset conflicts with a command that took the keys, but not with one that shares the default', () => {
-  const taken = { 'note.pin': null, 'go.graph': 'CmdOrCtrl+D' }
-  expect(assign('note.pin', 'CmdOrCtrl+D', taken)).toEqual({
+  const overrides = { 'note.pin': null, 'go.graph': 'CmdOrCtrl+D' }
+  expect(assign('note.pin', 'CmdOrCtrl+D', overrides)).toEqual({
     kind: 'possible',
     owners: ['go.graph'],
     changes: {},

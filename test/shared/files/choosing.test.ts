@@ -30,7 +30,7 @@ test('the longest name keeps its ending, and fits with a number too', () => {
 })
 
 test('a name that is taken gets the first number that is free', () => {
-  const taken = ['photo.png', 'photo-2.png']
-  expect(numbered('photo.png', (name) => taken.includes(name))).toBe('photo-3.png')
+  const used = ['photo.png', 'photo-2.png']
+  expect(numbered('photo.png', (name) => used.includes(name))).toBe('photo-3.png')
   expect(numbered('notes', () => false)).toBe('notes')
 })

@@ -66,14 +66,14 @@ export async function rejoin(world: JoiningWorld): Promise<void> {
     }
     if (stuck.length === 0 || world.violations.length > 0) return
     if (round === roundsMax) break
-    for (const machine of stuck) await takeStep(world, machine, usable)
+    for (const machine of stuck) await runStep(world, machine, usable)
     await world.run(pollMs)
   }
   const descriptions = await Promise.all(world.remaining.map((machine) => describe(world, machine)))
   world.accuse('the ways that the window names lead back', descriptions.join(' | '))
 }
 
-async function takeStep(
+async function runStep(
   world: JoiningWorld,
   machine: Machine,
   usable: readonly Machine[],

@@ -122,9 +122,9 @@ test('37 (cockroach#31618): a leader at its uncommitted-size limit accepts propo
   const world = await openStory()
   const leader = await leaderOf(world)
   isolate(world, leader)
-  let taken = 0
-  while (propose(leader, 1_000_000)) taken++
-  expect(taken).toBeGreaterThan(1)
+  let proposed = 0
+  while (propose(leader, 1_000_000)) proposed++
+  expect(proposed).toBeGreaterThan(1)
   world.network.healAll()
   await writeThrough(world, leader)
   await endWell(world)

@@ -140,9 +140,9 @@ function withMoves(
   ranges: readonly Range[],
   became: readonly (Became | null)[],
 ): readonly (Became | null)[] {
-  const isTaken = new Uint8Array(side.length)
-  for (const range of became) if (range !== null) isTaken.fill(1, range.from, range.to)
-  const words = side.map((segment, at) => (isTaken[at] === 1 ? '' : wordsIn(segment)))
+  const isUsed = new Uint8Array(side.length)
+  for (const range of became) if (range !== null) isUsed.fill(1, range.from, range.to)
+  const words = side.map((segment, at) => (isUsed[at] === 1 ? '' : wordsIn(segment)))
   const newOnes = new Map<string, number[]>()
   words.forEach((key, at) => {
     if (key === '') return
@@ -155,15 +155,15 @@ function withMoves(
     if (known !== null) return known
     const key = base.slice(from, to).map(wordsIn)
     const positions = newOnes.get(key[0] ?? '') ?? []
-    while (isTaken[positions[0] ?? -1] === 1) positions.shift()
+    while (isUsed[positions[0] ?? -1] === 1) positions.shift()
     const position = positions[0]
     const isThere = (each: string, index: number) =>
-      isTaken[(position ?? 0) + index] === 0 && each === words[(position ?? 0) + index]
+      isUsed[(position ?? 0) + index] === 0 && each === words[(position ?? 0) + index]
     if (position === undefined || !key.every(isThere)) return null
-    isTaken.fill(1, position, position + to - from)
+    isUsed.fill(1, position, position + to - from)
     return { from: position, to: position + to - from, isMoved: true }
   })
-  const free = words.flatMap((key, at) => (key === '' || isTaken[at] === 1 ? [] : at))
+  const free = words.flatMap((key, at) => (key === '' || isUsed[at] === 1 ? [] : at))
   if (free.length * found.filter((each) => each === null).length > movedPairsMax) return found
   return ranges.map(({ from, to }, at) => {
     const [known = null, segment] = [found[at], base[from] as Segment]
@@ -171,12 +171,12 @@ function withMoves(
     const key = wordsIn(segment)
     const [position, rival] = free.filter(
       (each) =>
-        isTaken[each] === 0 &&
+        isUsed[each] === 0 &&
         side[each]?.form === segment.form &&
         isWrittenInto(key, words[each] as string),
     )
     if (position === undefined || rival !== undefined) return null
-    isTaken[position] = 1
+    isUsed[position] = 1
     return { from: position, to: position + 1, isMoved: true }
   })
 }

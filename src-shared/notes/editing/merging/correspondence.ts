@@ -160,12 +160,12 @@ function withOneRowEach(
 ): readonly SharedWords[] {
   const isRows = (both: SharedWords) =>
     old[both.segment]?.form === 'row' && other[both.other]?.form === 'row'
-  const [taken, otherTaken] = [new Set<number>(), new Set<number>()]
+  const [used, otherUsed] = [new Set<number>(), new Set<number>()]
   const chosen = new Set<SharedWords>()
   for (const both of pairs.filter(isRows).sort((a, b) => b.letters - a.letters)) {
-    if (taken.has(both.segment) || otherTaken.has(both.other)) continue
-    taken.add(both.segment)
-    otherTaken.add(both.other)
+    if (used.has(both.segment) || otherUsed.has(both.other)) continue
+    used.add(both.segment)
+    otherUsed.add(both.other)
     chosen.add(both)
   }
   return pairs.filter((both) => !isRows(both) || chosen.has(both))

@@ -66,13 +66,13 @@ function confined(
   if (newStarts.length === 0) return links
   const found: (readonly UnitLink[])[] = []
   let [next, nextNew] = [0, 0]
-  const takeBefore = (end: number) => {
+  const consumeBefore = (end: number) => {
     const first = next
     while ((links[next]?.from ?? end) < end) next++
     return links.slice(first, next)
   }
   const linksOfEntry = (from: number, to: number): readonly UnitLink[] => {
-    const entryLinks = takeBefore(to)
+    const entryLinks = consumeBefore(to)
     const [first, last] = [entryLinks[0], entryLinks.at(-1)]
     if (first?.from !== from || last === undefined || last.to > to) return entryLinks
     const { otherFrom } = first
@@ -89,7 +89,7 @@ function confined(
     return 2 * found.length >= strays.length && found.every(areTwins) ? again : entryLinks
   }
   for (const [at, from] of one.starts.entries()) {
-    found.push(takeBefore(from), linksOfEntry(from, one.starts[at + 1] ?? one.segments.length))
+    found.push(consumeBefore(from), linksOfEntry(from, one.starts[at + 1] ?? one.segments.length))
   }
   return [...found.flat(), ...links.slice(next)]
 }
