@@ -58,12 +58,12 @@ const known = new WeakMap<object, FieldValues>()
 export function fieldsWithDefaults(fields: Readonly<Record<string, unknown>>): FieldValues {
   const before = known.get(fields)
   if (before !== undefined) return before
-  const shown = fieldNames.map((name) => {
+  const entries = fieldNames.map((name) => {
     const { unset, validate } = noteFields[name]
     const value = fields[name]
     return [name, value === undefined || validate(value) !== null ? unset : value]
   })
-  const values = Object.fromEntries(shown) as FieldValues
+  const values = Object.fromEntries(entries) as FieldValues
   known.set(fields, values)
   return values
 }

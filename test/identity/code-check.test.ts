@@ -15,10 +15,10 @@ function channel(secret = 1, fields: Partial<Binding> = {}): Binding {
   }
 }
 
-function exchange(typed: string, shown: string, left = channel(), right = channel()) {
+function exchange(typed: string, displayed: string, left = channel(), right = channel()) {
   const check = codeCheck(seededRandom(1))
   const member = check.typed(typed, left)
-  const joiner = check.responder(shown, right)
+  const joiner = check.responder(displayed, right)
   const share = joiner.respond(member.share)
   const proof = share === null ? null : member.prove(share)
   const response = proof === null ? null : joiner.check(proof)

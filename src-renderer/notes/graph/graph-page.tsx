@@ -27,7 +27,7 @@ interface GraphPageProps {
 export function GraphPage({ around, before }: GraphPageProps) {
   const { store, workspace } = useNotes()
   const title = useSelected(store, (state) => pageTitle({ kind: 'graph', around }, state))
-  const [shownAs, steps] = [useStore(form), useStore(depth)]
+  const [viewKind, steps] = [useStore(form), useStore(depth)]
   const [typed, setTyped] = useState('')
   const filter = useDeferredValue(typed)
   const { data } = useLiveQuery(
@@ -50,7 +50,7 @@ export function GraphPage({ around, before }: GraphPageProps) {
           matches: matches.size,
           notes,
         })
-  const View = shownAs === 'graph' ? GraphCanvas : GraphList
+  const View = viewKind === 'graph' ? GraphCanvas : GraphList
   return (
     <>
       <header className="pane-bar page-bar">
@@ -62,7 +62,7 @@ export function GraphPage({ around, before }: GraphPageProps) {
         <Segments
           label={t('Show as')}
           options={{ graph: t('Graph'), list: t('List') }}
-          value={shownAs}
+          value={viewKind}
           onChange={form.set}
         />
       </header>

@@ -15,11 +15,11 @@ export class NoteEmbed extends WidgetType {
   readonly #embedTarget: EmbedTarget & { readonly within: NoteId | null }
   readonly #key: string
 
-  constructor(ports: ContentPorts, shown: EmbedTarget & { readonly within: NoteId | null }) {
+  constructor(ports: ContentPorts, embedTarget: EmbedTarget & { readonly within: NoteId | null }) {
     super()
     this.#ports = ports
-    this.#embedTarget = shown
-    this.#key = keyOf(shown.target.id, shown.anchor)
+    this.#embedTarget = embedTarget
+    this.#key = keyOf(embedTarget.target.id, embedTarget.anchor)
   }
 
   override eq(other: NoteEmbed): boolean {

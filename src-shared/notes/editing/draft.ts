@@ -21,19 +21,19 @@ export interface NoteDraft {
 }
 
 /**
- * Null if there is neither a note nor a pending creation. Pass `shown`, the text with all pending changes, if it is known:
+ * Null if there is neither a note nor a pending creation. Pass `displayText`, the text with all pending changes, if it is known:
  * computing it is slow for a long note.
  */
 export function draftOf(
   note: Note | null,
   pending: PendingNote | null,
-  shown: string | null = null,
+  displayText: string | null = null,
 ): NoteDraft | null {
   const text = pending?.baseText ?? note?.body ?? ''
   let draft: NoteDraft | null = note === null ? null : { ...metadataOf(note), text, purged: false }
   // The member lost its cache and has not replayed this note yet: show the text from the outbox.
   if (note === null && pending !== null && pending.base > 0) draft = bare(pending)
-  for (const command of pending?.commands ?? []) draft = after(draft, command, shown)
+  for (const command of pending?.commands ?? []) draft = after(draft, command, displayText)
   return draft
 }
 
@@ -60,7 +60,7 @@ function bare({ baseText: text, commands }: PendingNote): NoteDraft {
 function after(
   draft: NoteDraft | null,
   command: NoteCommand,
-  shown: string | null,
+  displayText: string | null,
 ): NoteDraft | null {
   if (command.kind === 'note.create') {
     const { title, body: text, tags, fields, origin, at } = command
@@ -81,7 +81,7 @@ function after(
   const updatedAt = command.at
   switch (command.kind) {
     case 'note.change':
-      return { ...draft, text: shown ?? splice(draft.text, command.changes), updatedAt }
+      return { ...draft, text: displayText ?? splice(draft.text, command.changes), updatedAt }
     case 'note.title':
       return { ...draft, title: command.title, updatedAt }
     case 'note.tags':

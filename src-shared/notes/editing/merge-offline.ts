@@ -151,8 +151,8 @@ function mergedSpell(
     const carried = command === carrier && receipt !== null ? { receipt } : {}
     return { ...plain, at, changes: result, ...carried }
   })
-  const shown = between(textAfter(text, spell), merged.text)
-  return { commands, foreign: shown, offlineMerges: [...results.values()] }
+  const displayChanges = between(textAfter(text, spell), merged.text)
+  return { commands, foreign: displayChanges, offlineMerges: [...results.values()] }
 }
 
 /**

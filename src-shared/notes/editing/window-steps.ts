@@ -61,9 +61,9 @@ export function push(
     length = lengthAfter(changes)
     steps.push({ author, changes })
   }
-  const shown = withSteps(document, steps)
+  const updated = withSteps(document, steps)
   const [first, ...rest] = steps.map((step) => step.changes).filter((changes) => !isIdle(changes))
-  if (first === undefined) return ok(shown)
+  if (first === undefined) return ok(updated)
   // Only the sum of the steps meets the text, because each splice copies all of it.
   const edit = composeAll([first, ...rest])
   const error = misfit(edit, document.text)
@@ -73,7 +73,7 @@ export function push(
   const text = splice(document.text, edit)
   if (length > document.text.length && !fitsInBytes(text, mergedBodyBytesMax)) return fail(tooLarge)
   const pending = addChanges(document.pending, { at, ...nextHeader(document) }, edit, merged)
-  return ok({ ...shown, pending, text })
+  return ok({ ...updated, pending, text })
 }
 
 /** A step may have cut into a character that an earlier one inserted. */
