@@ -1,12 +1,12 @@
 /** Combines the insertions of both sides at one point. What both began alike is shared; everything else stays whole. */
 import { type Item, match, type Pair } from './matching.ts'
-import type { Piece, TextVersion } from './pieces.ts'
+import type { Fragment, TextVersion } from './pieces.ts'
 import { isBreakBefore, sharesLineWith, textOfRange } from './pieces.ts'
 import { isListed, keyOf, levelOf, type Segment } from './segments.ts'
 import { begins, isTicked, itemComparisonKey, tokensOf, withoutEnd } from './tokens.ts'
 
 export interface Addition {
-  readonly pieces: readonly Piece[]
+  readonly fragments: readonly Fragment[]
   /** Ranks how much preceding structure the segment ends: a sub-item leaves its list open, a heading ends the section. */
   readonly closes: number
   /** The front matter key; null for other segments and for continuation lines. */
@@ -39,9 +39,9 @@ export function additionOf(
   const range = { from: at, to: at + 1 }
   const none = { base: null, committed: null, ours: null }
   const segment = version.segments[at] as Segment
-  const piece = { ...none, [side]: range, text: segment.text, isVersion }
+  const fragment = { ...none, [side]: range, text: segment.text, isVersion }
   return {
-    pieces: [piece],
+    fragments: [fragment],
     closes: closedBy(version, at),
     key: keyOf(segment),
     line: lineOf(version, at),
@@ -100,7 +100,7 @@ export function together(
   committed: readonly Addition[],
   all: readonly Addition[],
   areVersions: boolean,
-): readonly Piece[] {
+): readonly Fragment[] {
   const names = new Map<string, number>()
   const items = itemsFor(names, committed)
   const allItems = itemsFor(names, all)
@@ -109,13 +109,13 @@ export function together(
     pairsWithin(all, committed)?.map(([at, other]): Pair => [other, at]) ??
     match(items, allItems)
   const ours = withoutStrays(all, items, allItems, pairs)
-  const found: Piece[] = []
+  const found: Fragment[] = []
   let [at, ourAt] = [0, 0]
   for (const [next, ourNext] of [...pairs, [committed.length, all.length] as const]) {
     const run = committed.slice(at, next)
     const ourRun = ours.slice(ourAt, ourNext).filter((each) => each !== null)
     const both = areVersions ? beforeVersions(run, ourRun) : inOrder(run, ourRun)
-    for (const { pieces } of both) for (const piece of pieces) found.push(piece)
+    for (const { fragments } of both) for (const fragment of fragments) found.push(fragment)
     const [one, other] = [committed[next], all[ourNext]]
     if (one !== undefined && other !== undefined) found.push(...asOne(one, other))
     at = next + 1
@@ -128,7 +128,7 @@ export function together(
 function pairsWithin(some: readonly Addition[], all: readonly Addition[]): readonly Pair[] | null {
   const [first, last] = [some[0], some.at(-1)]
   if (!first?.isFirst || first.isLine || !last?.isLast || some.length >= all.length) return null
-  const textOf = ({ pieces }: Addition) => pieces.map(({ text }) => text).join('\n')
+  const textOf = ({ fragments }: Addition) => fragments.map(({ text }) => text).join('\n')
   const texts = some.map(textOf)
   const from = all.findIndex((each) => each.isFirst && textOf(each) === texts[0])
   const within = from < 0 ? [] : all.slice(from, from + some.length)
@@ -144,7 +144,7 @@ function beforeVersions(
 ): readonly Addition[] {
   const newOnes = (all: readonly Addition[]) => {
     const end = all.findIndex(
-      ({ isLine, pieces }) => !isLine || pieces.some(({ isVersion }) => isVersion),
+      ({ isLine, fragments }) => !isLine || fragments.some(({ isVersion }) => isVersion),
     )
     return end < 0 ? 0 : end
   }
@@ -163,9 +163,9 @@ function itemsFor(names: Map<string, number>, additions: readonly Addition[]): r
   return additions.map((addition) => {
     const { closes, introduces, isInside, isLine } = addition
     const keys =
-      addition.line ?? addition.pieces.map(({ text }) => itemComparisonKey(text)).join('\n')
+      addition.line ?? addition.fragments.map(({ text }) => itemComparisonKey(text)).join('\n')
     // A version of an existing segment does not belong to a new entry that one side inserted before it.
-    const isVersion = addition.pieces.some(({ isVersion }) => isVersion)
+    const isVersion = addition.fragments.some(({ isVersion }) => isVersion)
     if (isVersion) headings.length = 0
     if (isVersion || addition.isInOldList) lead = -1
     // A heading ends a new section, and is the same however the two sides filled that.
@@ -210,11 +210,11 @@ function withoutStrays(
 }
 
 /** A task is ticked if either side ticked it. */
-function asOne(one: Addition, other: Addition): readonly Piece[] {
-  return one.pieces.map((piece, at) => {
-    const same = other.pieces[at] ?? piece
-    const { text } = isTicked(same.text) && !isTicked(piece.text) ? same : piece
-    return { ...piece, text, ours: same.ours ?? piece.ours, isVersion: false }
+function asOne(one: Addition, other: Addition): readonly Fragment[] {
+  return one.fragments.map((fragment, at) => {
+    const same = other.fragments[at] ?? fragment
+    const { text } = isTicked(same.text) && !isTicked(fragment.text) ? same : fragment
+    return { ...fragment, text, ours: same.ours ?? fragment.ours, isVersion: false }
   })
 }
 
@@ -249,7 +249,7 @@ export function putInTwice(
     const { list, stretch } = lists[position >> 1] as Lists
     return line === null || (isLine && list < 0) ? null : `${isLine ? list : stretch} ${line}`
   }
-  const isDone = ({ pieces }: Addition) => isTicked(pieces[0]?.text ?? '')
+  const isDone = ({ fragments }: Addition) => isTicked(fragments[0]?.text ?? '')
   const lines = function* (side: 'committed' | 'ours') {
     const others = reworded[side === 'ours' ? 'committed' : 'ours']
     const standing = new Map(others.map((each) => [nameOf(each), each]))
@@ -344,7 +344,7 @@ function partsOf(additions: readonly Addition[]): readonly Part[] {
 
 /** Whether `other` is a prefix of `one`, ignoring its final punctuation and empty cells. */
 function isBegunBy(one: Addition | undefined, other: Addition | undefined): boolean {
-  const [text, begun] = [one?.pieces[0]?.text, other?.pieces[0]?.text]
+  const [text, begun] = [one?.fragments[0]?.text, other?.fragments[0]?.text]
   if (text === undefined || begun === undefined) return false
   return begins(withoutEnd(tokensOf(begun.replace(/[\s|]+$/, ''))), tokensOf(text))
 }

@@ -5,12 +5,12 @@ import { mergeRows } from './columns.ts'
 import { mergeWords } from './merge-words.ts'
 import type { MergeConflict, Span } from './merged-text.ts'
 import type { Range } from './pieces.ts'
-import { type Piece, type TextVersion, type TextVersions, textOfRange } from './pieces.ts'
+import { type Fragment, type TextVersion, type TextVersions, textOfRange } from './pieces.ts'
 import { isHeadOfTable, levelOf, type Segment } from './segments.ts'
 
-/** Consecutive pieces of the result. `conflict` is null if they are not a conflict. */
+/** Consecutive fragments of the result. `conflict` is null if they are not a conflict. */
 export interface Stretch {
-  readonly pieces: readonly Piece[]
+  readonly fragments: readonly Fragment[]
   readonly conflict: Omit<MergeConflict, 'merged'> | null
 }
 
@@ -34,10 +34,10 @@ export type Result =
 
 export function resultOf(versions: TextVersions, block: Block, isRetained: boolean): Result {
   const { committed, ours } = block
-  const piece = { base: block, committed, ours, isVersion: false }
+  const fragment = { base: block, committed, ours, isVersion: false }
   const stands = (text: string, conflict: Stretch['conflict'] = null): Result => ({
     kind: 'stands',
-    pieces: [{ ...piece, text }],
+    fragments: [{ ...fragment, text }],
     conflict,
   })
   if (committed === null || ours === null) {
@@ -89,8 +89,8 @@ export function versionsIn(
   const textsIn = ({ segments }: TextVersion, range: Range) =>
     new Set(segments.slice(range.from, range.to).map(({ text }) => text))
   const [before, others] = [textsIn(versions.base, block), textsIn(versions[rival], other)]
-  return made.filter(({ pieces }) => {
-    const text = pieces[0]?.text ?? ''
+  return made.filter(({ fragments }) => {
+    const text = fragments[0]?.text ?? ''
     return !before.has(text) || others.has(text)
   })
 }

@@ -59,7 +59,7 @@ export function additionsOf(
   const found: Addition[][] = Array.from({ length: blocks.length + 1 }, () => [])
   const blockOf = blocksBySide(versions[side], side, blocks)
   const isDeleted = new Set(
-    [...followers.values()].flat().flatMap(({ pieces }) => pieces[0]?.[side]?.from ?? []),
+    [...followers.values()].flat().flatMap(({ fragments }) => fragments[0]?.[side]?.from ?? []),
   )
   const isInOldList = inOldLists(
     versions[side],
@@ -79,8 +79,8 @@ export function additionsOf(
     // A moved block goes to the position of its first segment. If both sides moved it, the committed move wins.
     else if (block[side].from === at && (side === 'committed' || !block.committed?.isMoved)) {
       const moved = movedTo(versions, addition(), block, results[index] as Result)
-      const along = (followers.get(index) ?? []).flatMap(({ pieces }) => pieces)
-      found[point]?.push({ ...moved, line: null, pieces: [...moved.pieces, ...along] })
+      const along = (followers.get(index) ?? []).flatMap(({ fragments }) => fragments)
+      found[point]?.push({ ...moved, line: null, fragments: [...moved.fragments, ...along] })
     }
   })
   return found
@@ -91,12 +91,12 @@ export function outdatedFields(
   committed: readonly Addition[],
   ours: readonly Addition[],
 ): ReadonlySet<Addition> {
-  const given = new Map(ours.map((addition) => [addition.key, addition.pieces[0]?.text]))
+  const given = new Map(ours.map((addition) => [addition.key, addition.fragments[0]?.text]))
   const outdated = new Set<Addition>()
   let isOutdated = false
   for (const addition of committed) {
-    const { key, pieces } = addition
-    if (key !== null) isOutdated = given.has(key) && given.get(key) !== pieces[0]?.text
+    const { key, fragments } = addition
+    if (key !== null) isOutdated = given.has(key) && given.get(key) !== fragments[0]?.text
     else if (!addition.isContinued) isOutdated = false
     if (isOutdated) outdated.add(addition)
   }
@@ -112,13 +112,13 @@ function movedTo(
 ): Addition {
   switch (result.kind) {
     case 'gone':
-      return { ...position, pieces: [] }
+      return { ...position, fragments: [] }
     case 'stands':
-      return { ...position, pieces: result.pieces, isShared: result.conflict !== null }
+      return { ...position, fragments: result.fragments, isShared: result.conflict !== null }
     case 'versions': {
       const sides = ['committed', 'ours'] as const
       const both = sides.flatMap((side) => versionsIn(versions, side, block))
-      return { ...position, pieces: both.flatMap(({ pieces }) => pieces), isShared: true }
+      return { ...position, fragments: both.flatMap(({ fragments }) => fragments), isShared: true }
     }
   }
 }

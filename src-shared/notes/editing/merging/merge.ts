@@ -65,7 +65,7 @@ function settle(given: TextVersions): readonly Stretch[] {
   const [points, standing]: [Point[], Stretch[]] = [[], []]
   const restored = new Map<number, Block>()
   let point = newPoint()
-  const endPoint = (next: Point, between: Stretch = { pieces: [], conflict: null }) => {
+  const endPoint = (next: Point, between: Stretch = { fragments: [], conflict: null }) => {
     points.push(point)
     standing.push(between)
     point = next

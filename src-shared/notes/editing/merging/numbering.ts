@@ -41,8 +41,8 @@ export function withoutNumbers(segments: readonly Segment[]): readonly Segment[]
   return found
 }
 
-/** Returns a function that restores the numbers. Call it for every piece in order. `isLine`: the piece starts a line. */
-export function numbering(): (piece: string, isLine: boolean) => string {
+/** Returns a function that restores the numbers. Call it for every fragment in order. `isLine`: the fragment starts a line. */
+export function numbering(): (fragment: string, isLine: boolean) => string {
   const open: Counts = []
   const numbered = (line: string) => {
     const { indent, number } = numberIn(line)
@@ -52,10 +52,10 @@ export function numbering(): (piece: string, isLine: boolean) => string {
     open.push({ indent, number: count, at: -1 })
     return number === next ? line.replace(next, String(count)) : line
   }
-  return (piece, isLine) => {
+  return (fragment, isLine) => {
     // A sentence inside a line may start with a number without being a list item.
     if (!isLine) open.length = 0
-    const lines = piece.split('\n')
+    const lines = fragment.split('\n')
     return lines
       .map((line, at) => (line.trim() === '' || (at === 0 && !isLine) ? line : numbered(line)))
       .join('\n')

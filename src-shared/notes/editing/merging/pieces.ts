@@ -1,4 +1,4 @@
-/** The pieces of the merged text, and the white space between them. */
+/** The fragments of the merged text, and the white space between them. */
 import { assert } from '../../../base/assert.ts'
 import { isListed, type Segment } from './segments.ts'
 
@@ -19,22 +19,22 @@ export interface TextVersions {
 }
 
 /** One or more segments of the merged text, with the corresponding segments of each version (null: none). */
-export interface Piece {
+export interface Fragment {
   readonly text: string
   readonly base: Range | null
   readonly committed: Range | null
   readonly ours: Range | null
-  /** The piece is one of two conflicting versions that are both kept. */
+  /** The fragment is one of two conflicting versions that are both kept. */
   readonly isVersion: boolean
 }
 
-/** The white space between the last piece of `before` and `next`. */
+/** The white space between the last fragment of `before` and `next`. */
 export function spaceBetween(
   versions: TextVersions,
-  before: readonly Piece[],
-  next: Piece,
+  before: readonly Fragment[],
+  next: Fragment,
 ): string {
-  const last = before.at(-1) as Piece
+  const last = before.at(-1) as Fragment
   const direct = (side: keyof TextVersions) => {
     const [one, other] = [last[side], next[side]]
     const isDirect = one !== null && other !== null && one.to === other.from
@@ -53,7 +53,7 @@ export function spaceBetween(
   return fitting(versions, last, next, known)
 }
 
-/** The white space before the first piece or after the last. */
+/** The white space before the first fragment or after the last. */
 export function spaceAt(end: 'start' | 'end', { base, committed, ours }: TextVersions): string {
   const at = ({ text, segments }: TextVersion) => {
     if (end === 'start') return text.slice(0, segments[0]?.from ?? 0)
@@ -92,8 +92,8 @@ function hasBlankLine(space: string): boolean {
 /** A blank line if the committed version has several paragraphs, else nothing. Null unless `next` begins the own version. */
 function betweenVersions(
   { committed }: TextVersions,
-  before: readonly Piece[],
-  next: Piece,
+  before: readonly Fragment[],
+  next: Fragment,
 ): string | null {
   if (!next.isVersion || next.committed !== null) return null
   const run = before.slice(before.findLastIndex(({ ours }) => ours !== null) + 1)
@@ -101,13 +101,17 @@ function betweenVersions(
   if (first < 0) return null
   const spaces = run
     .slice(first + 1)
-    .map((piece) => spaceBefore(committed, sourceRange(piece).from))
+    .map((fragment) => spaceBefore(committed, sourceRange(fragment).from))
   return spaces.find(hasBlankLine) ?? ''
 }
 
-/** The item spacing of either piece's list; null unless both pieces are list items. */
-function inOneList(versions: TextVersions, before: readonly Piece[], next: Piece): string | null {
-  const [one, other] = [sourceRange(before.at(-1) as Piece), sourceRange(next)]
+/** The item spacing of either fragment's list; null unless both fragments are list items. */
+function inOneList(
+  versions: TextVersions,
+  before: readonly Fragment[],
+  next: Fragment,
+): string | null {
+  const [one, other] = [sourceRange(before.at(-1) as Fragment), sourceRange(next)]
   const [above, below] = [versions[one.side], versions[other.side]]
   const isItem = ({ segments }: TextVersion, at: number) => {
     const segment = segments[at]
@@ -117,21 +121,23 @@ function inOneList(versions: TextVersions, before: readonly Piece[], next: Piece
   if (isItem(below, other.from - 1)) return spaceBefore(below, other.from)
   if (isItem(above, one.to)) return spaceBefore(above, one.to)
   // Two new lists of several items stay two, unless both sides wrote them under one new line.
-  const followsOld = () => before.findLast((piece) => piece[other.side] !== null)?.base !== null
+  const followsOld = () =>
+    before.findLast((fragment) => fragment[other.side] !== null)?.base !== null
   const areEntries = isItem(above, one.to - 2) && isItem(below, other.from + 1) && followsOld()
   return areEntries && other.from > 0 ? spaceBefore(below, other.from) : ''
 }
 
-/** The widest white space that either side has between `next` and the nearest earlier piece from that side. */
-function widest(versions: TextVersions, before: readonly Piece[], next: Piece): string {
-  const { committed, ours } = before.at(-1) as Piece
+/** The widest white space that either side has between `next` and the nearest earlier fragment from that side. */
+function widest(versions: TextVersions, before: readonly Fragment[], next: Fragment): string {
+  const { committed, ours } = before.at(-1) as Fragment
   // The white space after an own addition goes before the committed version, which stands between it and the own one.
   const isParted = ours !== null && committed === null && next.isVersion && next.ours === null
   let found = isParted ? spaceBefore(versions.ours, ours.to) : ''
   for (const side of ['committed', 'ours'] as const) {
     const to = next[side]?.from
     if (to === undefined) continue
-    const from = before.findLast((piece) => (piece[side]?.to ?? to + 1) <= to)?.[side]?.to ?? 0
+    const from =
+      before.findLast((fragment) => (fragment[side]?.to ?? to + 1) <= to)?.[side]?.to ?? 0
     for (let at = Math.max(from, 1); at <= to; at++) {
       const space = spaceBefore(versions[side], at)
       if (widthOf(space) > widthOf(found)) found = space
@@ -145,7 +151,7 @@ function widthOf(space: string): number {
 }
 
 /** Only sentences may share a line. Two newly adjacent sentences do so if either shared a line before. */
-function fitting(versions: TextVersions, last: Piece, next: Piece, space: string): string {
+function fitting(versions: TextVersions, last: Fragment, next: Fragment, space: string): string {
   if (space.includes('\n')) return space
   const [one, other] = [sourceRange(last), sourceRange(next)]
   const [end, start] = [one.to - 1, other.from]
@@ -168,7 +174,10 @@ function isBeforeOldEnd({ text, segments }: TextVersion, at: number): boolean {
   return text.startsWith('\r\n', segments[at]?.to)
 }
 
-function sourceRange({ committed, ours }: Piece): Range & { readonly side: 'committed' | 'ours' } {
+function sourceRange({
+  committed,
+  ours,
+}: Fragment): Range & { readonly side: 'committed' | 'ours' } {
   if (ours !== null) return { ...ours, side: 'ours' }
   assert(committed !== null, 'what stands in the merged text was in one of the two')
   return { ...committed, side: 'committed' }

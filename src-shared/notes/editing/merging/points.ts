@@ -3,7 +3,7 @@ import { type Addition, type Placed, together } from './additions.ts'
 import { type Stretch, spanOf } from './block-result.ts'
 import type { Block } from './blocks.ts'
 import type { Range } from './pieces.ts'
-import { type Piece, structureOf, type TextVersion, type TextVersions } from './pieces.ts'
+import { type Fragment, structureOf, type TextVersion, type TextVersions } from './pieces.ts'
 import type { Segment } from './segments.ts'
 
 /** The insertions and conflicting versions at one position of the base. */
@@ -41,7 +41,7 @@ export function cutOffNew(point: Point, position: number, isUnderHeading: boolea
 }
 
 function shareUnit(some: readonly Addition[], others: readonly Addition[]): boolean {
-  const nameOf = ({ line, pieces }: Addition) => line ?? pieces[0]?.text
+  const nameOf = ({ line, fragments }: Addition) => line ?? fragments[0]?.text
   const names = new Set(some.map(nameOf))
   return others.some((each) => names.has(nameOf(each)))
 }
@@ -56,7 +56,7 @@ export function beginsStructure({ segments }: TextVersion, at: number): boolean 
 export function hasBreakAfterNew(point: Point): boolean {
   return (['committed', 'ours'] as const).some((side) =>
     point[side]
-      .slice(point[side].findLastIndex(({ pieces }) => pieces[0]?.isVersion) + 1)
+      .slice(point[side].findLastIndex(({ fragments }) => fragments[0]?.isVersion) + 1)
       .some(({ isLast }) => isLast),
   )
 }
@@ -68,24 +68,25 @@ export function rivalTo(point: Point, { committed, ours }: Block): 'committed' |
 }
 
 export function stretchAt(versions: TextVersions, point: Point): Stretch {
-  const pieces = together(point.committed, point.ours, point.areVersions)
-  return { pieces, conflict: conflictAt(versions, point, pieces) }
+  const fragments = together(point.committed, point.ours, point.areVersions)
+  return { fragments, conflict: conflictAt(versions, point, fragments) }
 }
 
 /** Null if there is no conflict: the sides changed no common block here, or the result equals one side. */
 function conflictAt(
   versions: TextVersions,
   point: Point,
-  pieces: readonly Piece[],
+  fragments: readonly Fragment[],
 ): Stretch['conflict'] {
   const isMoved = [...point.committed, ...point.ours].some(({ isShared }) => isShared)
   const isShared = point.blocks.length > 0 || versions.base.segments.length === 0
-  const areAllOf = (side: 'committed' | 'ours') => pieces.every((piece) => piece[side] !== null)
+  const areAllOf = (side: 'committed' | 'ours') =>
+    fragments.every((fragment) => fragment[side] !== null)
   const isMixed = isMoved || (isShared && !areAllOf('committed') && !areAllOf('ours'))
   if (!isMixed && !point.isShortened) return null
   const within = (side: 'committed' | 'ours') => {
     const ranges = point[side].flatMap((addition) =>
-      addition.pieces.flatMap((piece) => piece[side] ?? []),
+      addition.fragments.flatMap((fragment) => fragment[side] ?? []),
     )
     return spanOf(versions[side], rangeOver(ranges))
   }

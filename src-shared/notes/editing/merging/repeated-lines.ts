@@ -14,18 +14,18 @@ export function restoredLines(
   const names = new Set<string>()
   for (const [at, block] of restored) {
     const isOurDeletion = block.ours === null
-    for (const { line, pieces } of versionsIn(
+    for (const { line, fragments } of versionsIn(
       versions,
       isOurDeletion ? 'committed' : 'ours',
       block,
     )) {
-      if (line !== null) names.add(`${isOurDeletion} ${lists[at]?.stretch} ${pieces[0]?.text}`)
+      if (line !== null) names.add(`${isOurDeletion} ${lists[at]?.stretch} ${fragments[0]?.text}`)
     }
   }
-  return ({ line, isLine, position, pieces: [piece] }) =>
+  return ({ line, isLine, position, fragments: [fragment] }) =>
     line !== null &&
     !isLine &&
-    names.has(`${piece?.ours !== null} ${lists[position >> 1]?.stretch} ${piece?.text}`)
+    names.has(`${fragment?.ours !== null} ${lists[position >> 1]?.stretch} ${fragment?.text}`)
 }
 
 /** The lines that one side made of lines which the other side left unchanged. A tick does not make another line. */

@@ -3,8 +3,8 @@ import type { MergeConflict, MergedText } from './merged-text.ts'
 import { numbering } from './numbering.ts'
 import type { Range } from './pieces.ts'
 import {
+  type Fragment,
   isBreakBefore,
-  type Piece,
   sharesLineWith,
   spaceAt,
   spaceBetween,
@@ -14,24 +14,27 @@ import {
 import type { Segment } from './segments.ts'
 
 export function written(versions: TextVersions, stretches: readonly Stretch[]): MergedText {
-  const before: Piece[] = []
+  const before: Fragment[] = []
   const conflicts: MergeConflict[] = []
   const numbered = numbering()
   let text = spaceAt('start', versions)
-  for (const { pieces, conflict } of stretches) {
+  for (const { fragments, conflict } of stretches) {
     let from = text.length
-    pieces.forEach((piece, at) => {
+    fragments.forEach((fragment, at) => {
       const last = before.at(-1)
-      if (last !== undefined && isSameLine(versions, last, piece, at === 0 || conflict !== null)) {
-        const { committed, ours } = piece
+      if (
+        last !== undefined &&
+        isSameLine(versions, last, fragment, at === 0 || conflict !== null)
+      ) {
+        const { committed, ours } = fragment
         before.splice(-1, 1, { ...last, ...(ours === null ? { committed } : { ours }) })
         return
       }
-      const space = before.length > 0 ? spaceBetween(versions, before, piece) : '\n'
+      const space = before.length > 0 ? spaceBetween(versions, before, fragment) : '\n'
       if (before.length > 0) text += space
       if (at === 0) from = text.length
-      text += numbered(piece.text, space.includes('\n'))
-      before.push(piece)
+      text += numbered(fragment.text, space.includes('\n'))
+      before.push(fragment)
     })
     if (conflict !== null && text.length > from)
       conflicts.push({ ...conflict, merged: { from, to: text.length } })
@@ -40,7 +43,12 @@ export function written(versions: TextVersions, stretches: readonly Stretch[]): 
 }
 
 /** Whether both sides inserted the same line, and the two end up adjacent. The first line of a new entry counts only if `mayBegin`. */
-function isSameLine(versions: TextVersions, last: Piece, next: Piece, mayBegin: boolean): boolean {
+function isSameLine(
+  versions: TextVersions,
+  last: Fragment,
+  next: Fragment,
+  mayBegin: boolean,
+): boolean {
   const [ours, committed] = last.ours === null ? [next, last] : [last, next]
   if (last.text !== next.text || ours.committed !== null || committed.ours !== null) return false
   const side = next === ours ? 'ours' : 'committed'
