@@ -1,6 +1,6 @@
 /**
  * Parses a whole text at once, outside the editor. Lezer takes quadratic time on some machine-made texts. The editor shows those
- * as plain text, but here every link must be found, so they are parsed in pieces instead.
+ * as plain text, but here every link must be found, so they are parsed in chunks instead.
  */
 import type { Tree } from '@lezer/common'
 import {
@@ -17,9 +17,9 @@ import { isGrowingTable } from './syntax/tables.ts'
 export const containerDepthMax = 64
 /** In UTF-16 units. A longer paragraph is split between two lines. */
 export const leafLengthMax = 8_192
-/** A paragraph with more marks is parsed in pieces, because each mark may search the rest of its piece. */
+/** A paragraph with more marks is parsed in chunks, because each mark may search the rest of its chunk. */
 export const inlineMarksMax = 512
-/** A piece ends at the first space outside all brackets and code after this many marks. */
+/** A chunk ends at the first space outside all brackets and code after this many marks. */
 const chunkMarks = 64
 
 /** `parseMarkdown`, or a function that remembers its result. */
@@ -53,7 +53,7 @@ function normalised(text: string): string {
 
 const marks = /[\\*_~=[\]()<>`$%&^\n]/g
 
-/** Where the piece that begins at `from` ends. */
+/** Where the chunk that begins at `from` ends. */
 function chunkEnd(text: string, from: number): number {
   let [count, open, isCode, lastOpening] = [0, 0, false, from]
   marks.lastIndex = from
@@ -64,7 +64,7 @@ function chunkEnd(text: string, from: number): number {
       const space = open === 0 ? text.slice(previous, at).indexOf(' ') : -1
       if (space >= 0) return previous + space
     }
-    // A link that has just begun goes into the next piece whole.
+    // A link that has just begun goes into the next chunk whole.
     if ((sign === '[' || sign === '<') && at > from && !/[[\](]/.test(text.charAt(at - 1))) {
       lastOpening = text[at - 1] === '!' ? at - 1 : at
     }

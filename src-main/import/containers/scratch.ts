@@ -44,7 +44,7 @@ export class Scratch {
     this.#size = size
   }
 
-  /** What was appended from this offset on. Reads ahead, because archives are read in pieces of about fifty bytes. */
+  /** What was appended from this offset on. Reads ahead, because archives are read in chunks of about fifty bytes. */
   since(offset: number): ByteRange {
     const end = this.#size
     let held: { readonly start: number; readonly bytes: Uint8Array } = {

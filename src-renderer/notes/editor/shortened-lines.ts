@@ -27,9 +27,9 @@ export const uncollapsedLengthMax = 16_384
 const contextLength = 2_048
 /** Revealed by one click. */
 const expandLength = 8_192
-/** A cursor closer than this to the edge of a visible piece opens a new piece. */
+/** A cursor closer than this to the edge of a visible range opens a new range. */
 const marginLength = 256
-/** Maximum number of visible pieces; the oldest collapse again. */
+/** Maximum number of visible ranges; the oldest collapse again. */
 const visibleRangesMax = 12
 
 interface CollapsedLines {

@@ -7,7 +7,7 @@ export interface Counts {
   readonly characters: number
 }
 
-/** A longer text is counted in pieces, so a comment or a code block that spans two may be miscounted. UTF-16 units. */
+/** A longer text is counted in chunks, so a comment or a code block that spans two may be miscounted. UTF-16 units. */
 export const chunkLengthMax = 16_384
 const sliceMs = 8
 
