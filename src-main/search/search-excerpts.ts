@@ -23,11 +23,11 @@ export function excerptOf(note: Searchable, patterns: readonly RegExp[]): string
   const { title, tags, notebook } = note
   const excerpt = excerptOfText(note, patterns)
   const unseen = patterns.filter((word) => !word.test(title) && !word.test(excerpt))
-  const places = [...tags.map((tag) => `#${tag}`), notebook ?? ''].filter((place) =>
-    unseen.some((word) => word.test(place)),
+  const labels = [...tags.map((tag) => `#${tag}`), notebook ?? ''].filter((label) =>
+    unseen.some((word) => word.test(label)),
   )
-  if (places.length === 0) return excerpt
-  return [...places, excerpt || preview(note.text, title)].filter((part) => part !== '').join(' · ')
+  if (labels.length === 0) return excerpt
+  return [...labels, excerpt || preview(note.text, title)].filter((part) => part !== '').join(' · ')
 }
 
 /** Shows plain text, unless the match is only in what is hidden: an address, a comment, a property. */

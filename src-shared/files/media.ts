@@ -68,8 +68,8 @@ const marks: readonly (readonly [type: string, ...places: (readonly [number, str
 export function typeOf(head: Uint8Array): string {
   let text = ''
   for (const byte of head.subarray(0, kindBytes)) text += String.fromCharCode(byte)
-  const found = marks.find(([, ...places]) =>
-    places.every(([at, mark]) => text.startsWith(mark, at)),
+  const found = marks.find(([, ...signatures]) =>
+    signatures.every(([at, mark]) => text.startsWith(mark, at)),
   )
   if (found !== undefined) return found[0]
   return isSvg(text) ? 'image/svg+xml' : unknownType

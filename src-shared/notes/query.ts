@@ -82,15 +82,15 @@ function readTerm({ 0: all, groups = {} }: RegExpExecArray): Condition | null {
     return { isPositive, kind: 'any', options: options.map((option) => [option]) }
   }
   const name = (phrase ?? word).trim()
-  const [place, state] = [key.toLowerCase(), name.toLowerCase()]
+  const [field, state] = [key.toLowerCase(), name.toLowerCase()]
   if (name === '' || (phrase === undefined && /^(?:-|(?:tag|notebook|is):)$/i.test(name)))
     return null
-  if (place === 'tag' || place === 'notebook') {
-    const start = place === 'tag' ? '^' : '(?:^|/)'
+  if (field === 'tag' || field === 'notebook') {
+    const start = field === 'tag' ? '^' : '(?:^|/)'
     const pattern = `${start}${patternOf(name.replace(/^#/, ''))}(?:/|$)`
-    return { isPositive, kind: place, name: new RegExp(pattern, 'iu') }
+    return { isPositive, kind: field, name: new RegExp(pattern, 'iu') }
   }
-  if (place === 'is' && isState(state)) return { isPositive, kind: 'is', what: state }
+  if (field === 'is' && isState(state)) return { isPositive, kind: 'is', what: state }
   // With an unknown key, the colon is part of the search word.
   return termCondition(key === '' ? name : written, isPositive)
 }

@@ -107,13 +107,13 @@ export class PresenceExchange {
 
   #onPeerPresence(from: DeviceId, report: z.infer<typeof schema>): PeerReply {
     if (!this.#ports.isOn() || this.#isClosed) return ok(null)
-    const places = report.places.map(({ note, rev, cursors }) => ({
+    const positions = report.places.map(({ note, rev, cursors }) => ({
       note,
       rev,
       cursors: cursors.map(([anchor, head]) => ({ anchor, head })),
     }))
-    if (places.length === 0) this.#peerPresence.delete(from)
-    else this.#peerPresence.set(from, { places, at: this.#ports.clock.now() })
+    if (positions.length === 0) this.#peerPresence.delete(from)
+    else this.#peerPresence.set(from, { places: positions, at: this.#ports.clock.now() })
     this.#ports.changed()
     return ok(null)
   }

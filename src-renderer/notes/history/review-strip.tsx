@@ -24,9 +24,9 @@ export function ReviewStrip({ note }: { readonly note: NoteSummary }) {
   const close = () => notes.openDialog.set(null)
   if (review === undefined || reviews === null) return null
   const isByHand = edited === review.id
-  /** Without `places`, which has a choice for each conflict, `as` applies to all. */
-  const resolve = async (as: ResolvedAs, places?: readonly ConflictChoice[]): Promise<void> => {
-    const request = { id: note.id, review: review.id, as, ...(places && { places }) }
+  /** Without `choices`, which has a choice for each conflict, `as` applies to all. */
+  const resolve = async (as: ResolvedAs, choices?: readonly ConflictChoice[]): Promise<void> => {
+    const request = { id: note.id, review: review.id, as, ...(choices && { places: choices }) }
     notes.notices.report(await errorMessageOf(notes.device.call('notes/resolve', request)))
     setEdited(null)
   }
@@ -52,9 +52,9 @@ export function ReviewStrip({ note }: { readonly note: NoteSummary }) {
           left={reviews.length}
           onClose={close}
           key={review.id}
-          onChoose={(as, places) => {
+          onChoose={(as, choices) => {
             if (reviews.length === 1) close()
-            void resolve(as, places)
+            void resolve(as, choices)
           }}
           onEdit={() => {
             // Close first: the dialog restores the previous focus, and only then can the editor take it.

@@ -100,7 +100,7 @@ class HoverPreview {
       true,
     )
     document.body.append(box)
-    place(box, anchor.getBoundingClientRect())
+    position(box, anchor.getBoundingClientRect())
     this.#close = () => {
       content.destroy()
       box.remove()
@@ -120,7 +120,7 @@ function linkBehind(view: EditorView, anchor: Element): MarkdownLink | null {
 }
 
 /** Below the link, or above it if there is more room. */
-function place(box: HTMLElement, { left, top, bottom }: DOMRect): void {
+function position(box: HTMLElement, { left, top, bottom }: DOMRect): void {
   const [above, below] = [top - 2 * gap, innerHeight - bottom - 2 * gap]
   const isBelow = below >= Math.min(above, innerHeight / 2.5)
   box.style.left = `${Math.max(gap, Math.min(left - gap, innerWidth - box.offsetWidth - gap))}px`

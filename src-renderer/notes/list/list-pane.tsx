@@ -110,10 +110,13 @@ function foundText({ total: count, isComplete }: SearchResult, filter: Filter): 
       ? t('{count, plural, one {# note} other {# notes}}', { count })
       : t('At least {count, plural, one {# note} other {# notes}}', { count })
   }
-  const place = titleOf(filter)
+  const scope = titleOf(filter)
   return isComplete
-    ? t('{count, plural, one {# note} other {# notes}} in “{place}”', { count, place })
-    : t('At least {count, plural, one {# note} other {# notes}} in “{place}”', { count, place })
+    ? t('{count, plural, one {# note} other {# notes}} in “{place}”', { count, place: scope })
+    : t('At least {count, plural, one {# note} other {# notes}} in “{place}”', {
+        count,
+        place: scope,
+      })
 }
 
 /** Shows the number of hits, and a button for the hits outside the current filter. */
