@@ -41,11 +41,11 @@ export function utf8Length(text: string): number {
 
 /** The longest prefix of whole characters that has at most `bytesMax` bytes in UTF-8. */
 export function withinBytes(text: string, bytesMax: number): string {
-  let [bytes, units] = [0, 0]
+  let [bytes, length] = [0, 0]
   for (const letter of text) {
     bytes += utf8Length(letter)
-    if (bytes > bytesMax) return text.slice(0, units)
-    units += letter.length
+    if (bytes > bytesMax) return text.slice(0, length)
+    length += letter.length
   }
   return text
 }

@@ -50,12 +50,12 @@ const endLetters = 8
 
 function letterRun(run: string): LetterRun {
   const whole = new RegExp(patternOf(run), 'iu')
-  const units = [...run]
+  const characters = [...run]
   if (/\p{M}/u.test(run)) return { whole, ends: [] }
   // Hidden markup that follows a letter, or ends with one of these.
   const before = String.raw`(?:(?:(?<!^|[\s!-/:-@[-\x60{-~])${sign}|[)>|%\]\u{1f534}-\u{1f7e3}])${sign}{0,40})`
-  const [first = '', ...next] = units.slice(0, endLetters).map(patternOf)
-  const [last = '', ...previous] = units.toReversed().slice(0, endLetters).map(patternOf)
+  const [first = '', ...next] = characters.slice(0, endLetters).map(patternOf)
+  const [last = '', ...previous] = characters.toReversed().slice(0, endLetters).map(patternOf)
   // The first letters up to a mark, and the last letters from one.
   const start = next.reduceRight((rest, unit) => `(?:${sign}|${unit}${rest})`, '')
   const end = previous.reduceRight((rest, unit) => `(?:${before}|${rest}${unit})`, '')

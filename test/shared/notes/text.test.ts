@@ -29,16 +29,16 @@ import { changesOf, edit, text } from './arbitraries.ts'
 
 /** The plain model: a text is a list of units, a change set is walked unit by unit. */
 function plain(before: string, changes: Changes): string {
-  const units = before.split('')
+  const characters = before.split('')
   const after: string[] = []
   for (const section of changes) {
-    if (typeof section === 'number') after.push(...units.splice(0, section))
+    if (typeof section === 'number') after.push(...characters.splice(0, section))
     else {
-      units.splice(0, section[0])
+      characters.splice(0, section[0])
       after.push(...section.slice(1).join('\n').split(''))
     }
   }
-  expect(units).toEqual([])
+  expect(characters).toEqual([])
   return after.join('')
 }
 

@@ -1,6 +1,6 @@
 /** Groups the segments of the base text into blocks, and finds each block's counterpart on both sides. */
 import { linksBetween } from './correspondence.ts'
-import { linksByEntry, type UnitLink } from './entries.ts'
+import { linksByEntry, type SegmentLink } from './entries.ts'
 import type { Range } from './pieces.ts'
 import { spaceBefore, type TextVersion, type TextVersions } from './pieces.ts'
 import type { Segment } from './segments.ts'
@@ -87,16 +87,16 @@ function together(last: Block, next: Block): Block {
  */
 function withoutMovesBetween(
   base: readonly Segment[],
-  links: readonly UnitLink[],
+  links: readonly SegmentLink[],
   other: readonly Segment[],
-  otherLinks: readonly UnitLink[],
-): readonly UnitLink[] {
+  otherLinks: readonly SegmentLink[],
+): readonly SegmentLink[] {
   if (links.every(({ from, to }) => to - from === 1)) return links
-  const linkOf = new Map<number, UnitLink>()
+  const linkOf = new Map<number, SegmentLink>()
   for (const link of otherLinks) for (let at = link.from; at < link.to; at++) linkOf.set(at, link)
   const deleted = new Set(base.flatMap((segment, at) => (linkOf.has(at) ? [] : [wordsIn(segment)])))
   deleted.delete('')
-  const isMovedBetween = (one: UnitLink | undefined, next: UnitLink | undefined) =>
+  const isMovedBetween = (one: SegmentLink | undefined, next: SegmentLink | undefined) =>
     one !== undefined &&
     next !== undefined &&
     other.slice(one.otherTo, next.otherFrom).some((segment) => deleted.has(wordsIn(segment)))
@@ -108,7 +108,7 @@ function withoutMovesBetween(
 }
 
 /** Splits the base into the smallest ranges that split no link. */
-function joined(length: number, links: readonly UnitLink[]): readonly Range[] {
+function joined(length: number, links: readonly SegmentLink[]): readonly Range[] {
   const isInside = new Uint8Array(length + 1)
   for (const { from, to } of links) isInside.fill(1, from + 1, to)
   const ranges: Range[] = []
@@ -122,13 +122,13 @@ function joined(length: number, links: readonly UnitLink[]): readonly Range[] {
 }
 
 /** Links are sorted, and each lies within one range. */
-function becameIn(ranges: readonly Range[], links: readonly UnitLink[]): (Became | null)[] {
+function becameIn(ranges: readonly Range[], links: readonly SegmentLink[]): (Became | null)[] {
   let next = 0
   return ranges.map(({ to }) => {
     const first = links[next]
     if (first === undefined || first.from >= to) return null
     while ((links[next + 1]?.from ?? to) < to) next++
-    const last = links[next++] as UnitLink
+    const last = links[next++] as SegmentLink
     return { from: first.otherFrom, to: last.otherTo, isMoved: false }
   })
 }

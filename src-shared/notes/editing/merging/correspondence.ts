@@ -1,5 +1,5 @@
 /** Finds the counterpart of each segment in a later version of the text. */
-import type { UnitLink } from './entries.ts'
+import type { SegmentLink } from './entries.ts'
 import { type Item, match, type Pair } from './matching.ts'
 import { type Segment, untickedText } from './segments.ts'
 import { countsOf, type SharedWords, withoutStrays } from './stray-words.ts'
@@ -10,7 +10,7 @@ export function linksBetween(
   old: readonly Segment[],
   other: readonly Segment[],
   rival: readonly Segment[] = old,
-): readonly UnitLink[] {
+): readonly SegmentLink[] {
   const names = new Map<string, number>()
   const counts = [old, other].map((segments) => countsOf(segments.map(untickedText)))
   const items = (segments: readonly Segment[]) =>
@@ -18,7 +18,7 @@ export function linksBetween(
       const isRepeated = counts.some((each) => (each.get(untickedText(segment)) ?? 0) > 1)
       return itemFor(names, segment.text, segment.text.length * (isRepeated ? repeatedWeight : 1))
     })
-  const links: (readonly UnitLink[])[] = []
+  const links: (readonly SegmentLink[])[] = []
   let [at, otherAt] = [0, 0]
   const [all, others] = [items(old), items(other)]
   const same = match(all, others)
@@ -82,9 +82,9 @@ interface Word {
 function reworded(
   old: readonly Segment[],
   other: readonly Segment[],
-  range: UnitLink,
+  range: SegmentLink,
   { moved, contested }: Readonly<Record<'moved' | 'contested', Moved>>,
-): readonly UnitLink[] {
+): readonly SegmentLink[] {
   const { from, to, otherFrom, otherTo } = range
   if (from === to || otherFrom === otherTo) return []
   const words = wordsOf(old, from, to).filter(({ segment }) => !moved.old.has(segment))
@@ -126,7 +126,7 @@ function reworded(
       !known.has(segment) && isEnough(parts.get(segment) ?? 0, letters.get(segment) ?? 0, both)
     return isPart || alike.has(both)
   })
-  const links: UnitLink[] = []
+  const links: SegmentLink[] = []
   for (const both of withoutMovesInside(linked, contested)) add(links, both.segment, both.other)
   return withRows(old, other, range, links)
 }
@@ -179,7 +179,7 @@ function shareOf(segment: Segment, other: Segment): number {
 }
 
 /** Links are added in order. Two links that share a segment are joined. */
-function add(links: UnitLink[], segment: number, other: number): void {
+function add(links: SegmentLink[], segment: number, other: number): void {
   const last = links.at(-1)
   if (last !== undefined && (segment < last.to || other < last.otherTo)) {
     const to = Math.max(last.to, segment + 1)
@@ -191,9 +191,9 @@ function add(links: UnitLink[], segment: number, other: number): void {
 function withRows(
   old: readonly Segment[],
   other: readonly Segment[],
-  { from, to, otherFrom, otherTo }: UnitLink,
-  links: readonly UnitLink[],
-): readonly UnitLink[] {
+  { from, to, otherFrom, otherTo }: SegmentLink,
+  links: readonly SegmentLink[],
+): readonly SegmentLink[] {
   const areRows = (segments: readonly Segment[]) => segments.every(({ form }) => form === 'row')
   const isTable = areRows(old.slice(from, to)) && areRows(other.slice(otherFrom, otherTo))
   if (links.length > 0 || !isTable || to - from !== otherTo - otherFrom) return links
@@ -250,8 +250,8 @@ function pairEqualWords(
   for (const [next, otherNext] of [...equal, [words.length, others.length] as const]) {
     // If the gaps differ in length, compare them only up to the end of the current segment.
     const isWhole = next - at === otherNext - otherAt
-    const end = isWhole ? next : endOfUnit(words, at, next)
-    const otherEnd = isWhole ? otherNext : endOfUnit(others, otherAt, otherNext)
+    const end = isWhole ? next : endOfSegment(words, at, next)
+    const otherEnd = isWhole ? otherNext : endOfSegment(others, otherAt, otherNext)
     for (; end - at === otherEnd - otherAt && at < end; at++, otherAt++) {
       const [one, other] = [words[at] as Word, others[otherAt] as Word]
       const isLabelled = positions.at(-1)?.[0] === at - 1 && words[at - 1]?.segment === one.segment
@@ -268,7 +268,7 @@ function pairEqualWords(
 }
 
 /** Where the segment of the word before ends. */
-function endOfUnit(words: readonly Word[], from: number, to: number): number {
+function endOfSegment(words: readonly Word[], from: number, to: number): number {
   let end = from
   while (end < to && words[end]?.segment === words[from - 1]?.segment) end++
   return end

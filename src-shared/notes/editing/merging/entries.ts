@@ -7,14 +7,14 @@ import { isListed, type Segment, untickedText } from './segments.ts'
 import { countsOf } from './stray-words.ts'
 
 /** Segments [from, to) of the old text became [otherFrom, otherTo) of the new one: as they were, reworded, split or joined. */
-export interface UnitLink {
+export interface SegmentLink {
   readonly from: number
   readonly to: number
   readonly otherFrom: number
   readonly otherTo: number
 }
 
-type Linker = (old: readonly Segment[], other: readonly Segment[]) => readonly UnitLink[]
+type Linker = (old: readonly Segment[], other: readonly Segment[]) => readonly SegmentLink[]
 
 /**
  * Links two versions with `link`, and then keeps each entry's lines within that entry. Matching by text alone would pair a line
@@ -24,7 +24,7 @@ export function linksByEntry(
   old: TextVersion,
   other: TextVersion,
   link: Linker,
-): readonly UnitLink[] {
+): readonly SegmentLink[] {
   const counts = [old, other].map(({ segments }) => countsOf(segments.map(({ text }) => text)))
   const isUnique = ({ text }: Segment) => counts.every((each) => (each.get(text) ?? 0) <= 1)
   const [before, after] = [entriesOf(old, isUnique), entriesOf(other, isUnique)]
@@ -49,29 +49,29 @@ function entriesOf(version: TextVersion, isUnique: (segment: Segment) => boolean
   return { segments, starts }
 }
 
-function reversed({ from, to, otherFrom, otherTo }: UnitLink): UnitLink {
+function reversed({ from, to, otherFrom, otherTo }: SegmentLink): SegmentLink {
   return { from: otherFrom, to: otherTo, otherFrom: from, otherTo: to }
 }
 
 /** Links an entry again, with its own counterpart alone, if some of its links reach into an entry that only `other` has. */
 function confined(
-  links: readonly UnitLink[],
+  links: readonly SegmentLink[],
   one: Entries,
   other: Entries,
   link: Linker,
-): readonly UnitLink[] {
+): readonly SegmentLink[] {
   const isLinked = new Uint8Array(other.segments.length)
   for (const { otherFrom, otherTo } of links) isLinked.fill(1, otherFrom, otherTo)
   const newStarts = other.starts.filter((at) => isLinked[at] === 0)
   if (newStarts.length === 0) return links
-  const found: (readonly UnitLink[])[] = []
+  const found: (readonly SegmentLink[])[] = []
   let [next, nextNew] = [0, 0]
   const consumeBefore = (end: number) => {
     const first = next
     while ((links[next]?.from ?? end) < end) next++
     return links.slice(first, next)
   }
-  const linksOfEntry = (from: number, to: number): readonly UnitLink[] => {
+  const linksOfEntry = (from: number, to: number): readonly SegmentLink[] => {
     const entryLinks = consumeBefore(to)
     const [first, last] = [entryLinks[0], entryLinks.at(-1)]
     if (first?.from !== from || last === undefined || last.to > to) return entryLinks
@@ -79,13 +79,13 @@ function confined(
     while ((newStarts[nextNew] ?? Infinity) < otherFrom) nextNew++
     const otherTo = newStarts[nextNew] ?? Infinity
     const strays = entryLinks.filter((each) => each.otherFrom > otherTo)
-    const areTwins = (each: UnitLink) => isSameLine(each, one.segments, other.segments)
+    const areTwins = (each: SegmentLink) => isSameLine(each, one.segments, other.segments)
     if (strays.length === 0 || !strays.every(areTwins)) return entryLinks
     const again = link(one.segments.slice(from, to), other.segments.slice(otherFrom, otherTo)).map(
       (each) => shifted(each, from, otherFrom),
     )
     // Without twins of the strays here, a new first line was only put above them.
-    const found = again.filter((each) => each.from >= (strays[0] as UnitLink).from)
+    const found = again.filter((each) => each.from >= (strays[0] as SegmentLink).from)
     return 2 * found.length >= strays.length && found.every(areTwins) ? again : entryLinks
   }
   for (const [at, from] of one.starts.entries()) {
@@ -96,7 +96,7 @@ function confined(
 
 /** Whether a link joins two single segments that are equal but for a tick, or for words added at the end. */
 function isSameLine(
-  link: UnitLink,
+  link: SegmentLink,
   segments: readonly Segment[],
   others: readonly Segment[],
 ): boolean {
@@ -107,7 +107,7 @@ function isSameLine(
   return one.startsWith(other) || other.startsWith(one)
 }
 
-function shifted(link: UnitLink, by: number, otherBy: number): UnitLink {
+function shifted(link: SegmentLink, by: number, otherBy: number): SegmentLink {
   const { from, to, otherFrom, otherTo } = link
   return {
     from: from + by,

@@ -34,13 +34,13 @@ export function cutOffNew(point: Point, position: number, isUnderHeading: boolea
   const [committed, ours] = [split(point.committed), split(point.ours)]
   const writers = Number(committed.cut.length > 0) + Number(ours.cut.length > 0)
   if (writers === 0 || (writers === 2 && isUnderHeading)) return null
-  if (shareUnit(committed.cut, ours.kept) || shareUnit(ours.cut, committed.kept)) return null
+  if (shareSegment(committed.cut, ours.kept) || shareSegment(ours.cut, committed.kept)) return null
   point.committed.length = committed.kept.length
   point.ours.length = ours.kept.length
   return { ...newPoint(), committed: committed.cut, ours: ours.cut }
 }
 
-function shareUnit(some: readonly Addition[], others: readonly Addition[]): boolean {
+function shareSegment(some: readonly Addition[], others: readonly Addition[]): boolean {
   const nameOf = ({ line, fragments }: Addition) => line ?? fragments[0]?.text
   const names = new Set(some.map(nameOf))
   return others.some((each) => names.has(nameOf(each)))

@@ -6,9 +6,9 @@ import { difference, sizeOf } from '../../../../src-renderer/notes/session/diffe
 const text = (value: string) => Text.of(value.split('\n'))
 
 test('the difference of two texts leads from one to the other, and splits no surrogate pair', () => {
-  const units = fc.string({ unit: fc.constantFrom('a', 'b', '\n', '😀', '😁', '\r') })
+  const characters = fc.string({ unit: fc.constantFrom('a', 'b', '\n', '😀', '😁', '\r') })
   fc.assert(
-    fc.property(units, units, (from, to) => {
+    fc.property(characters, characters, (from, to) => {
       const changes = difference(text(from), text(to))
       expect(changes.apply(text(from)).toString()).toBe(to)
       changes.iterChanges((fromA, toA, fromB, toB) => {
