@@ -147,15 +147,15 @@ export class Hosting {
       return this.#show('closed')
     }
     this.#show('joining', message('pairing.adding', 'Adding {name}…', params))
-    let isAnsweredByLetIn = false
+    let isHandledByLetIn = false
     const admitted = await asAdding(async () => {
       const can = await member().group.canChange()
-      isAnsweredByLetIn = can.ok
+      isHandledByLetIn = can.ok
       return can.ok ? letIn(inviting(), request, bring) : can
     })
     if (admitted.ok)
       return this.#show('joined', message('pairing.added', '{name} was added.', params))
-    if (!isAnsweredByLetIn) request.reject(admitted.error.message)
+    if (!isHandledByLetIn) request.reject(admitted.error.message)
     this.#show('failed', causeOf(admitted.error))
   }
 

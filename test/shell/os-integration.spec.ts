@@ -152,9 +152,10 @@ test('closing a window with unsaved edits prompts, with options to wait or cance
     shell.run(
       ({ stand }, held) =>
         stand.pages[0]?.evaluate((left) => {
-          const answer = left === 0 ? null : { notes: left, why: 'The disk of this device waits.' }
+          const response =
+            left === 0 ? null : { notes: left, why: 'The disk of this device waits.' }
           const page = globalThis as unknown as { quire: { onLeaving(hand: unknown): void } }
-          page.quire.onLeaving(async () => answer)
+          page.quire.onLeaving(async () => response)
         }, held),
       notes,
     )
@@ -178,10 +179,10 @@ test('a slow window triggers a prompt that lasts until it responds', async () =>
         quire: { onLeaving(hand: unknown): void }
         answer(left: null): void
       }
-      const answer = new Promise((resolve) => {
+      const response = new Promise((resolve) => {
         page.answer = resolve
       })
-      page.quire.onLeaving(() => answer)
+      page.quire.onLeaving(() => response)
     }),
   )
   await shell.run(({ app }) => app.quit())

@@ -34,8 +34,8 @@ export class ElectionPace {
     const { leaderId, campaigns, trips, voters } = info
     const sorted = trips.map(({ ms }) => ms ?? 0).sort((a, b) => a - b)
     // This many votes from others win an election, so slower voters do not matter.
-    const answers = Math.floor(voters / 2)
-    const majorityMs = answers === 0 ? 0 : sorted[answers - 1]
+    const votesNeeded = Math.floor(voters / 2)
+    const majorityMs = votesNeeded === 0 ? 0 : sorted[votesNeeded - 1]
     // No backoff while a majority is unreachable, so that the election is quick when the voters return.
     if (leaderId !== null || majorityMs === undefined) this.#campaignsWon = campaigns
     const leaderMs = trips.find(({ id }) => id === leaderId)?.ms ?? 0

@@ -30,8 +30,8 @@ export const slowMutants: readonly Mutant[] = [
   {
     name: 'one slow voter makes everybody wait',
     file: paceFile,
-    from: 'const majorityMs = answers === 0 ? 0 : sorted[answers - 1]',
-    to: 'const majorityMs = answers === 0 ? 0 : sorted.at(-1)',
+    from: 'const majorityMs = votesNeeded === 0 ? 0 : sorted[votesNeeded - 1]',
+    to: 'const majorityMs = votesNeeded === 0 ? 0 : sorted.at(-1)',
     tests: pace,
   },
   {
