@@ -57,17 +57,17 @@ const dictionaries = 'https://redirector.gvt1.com/edgedl/chrome/dict/'
 const noDictionaries = 'https://dictionaries.invalid/'
 
 /** macOS has its own spell checker. Elsewhere no dictionary is downloaded until the user agrees. */
-export function checkSpelling(platform: string, isAgreed: boolean): void {
+export function checkSpelling(platform: string, isEnabled: boolean): void {
   if (platform === 'darwin') return
   const pages = session.defaultSession
-  pages.setSpellCheckerDictionaryDownloadURL(isAgreed ? dictionaries : noDictionaries)
-  if (isAgreed) {
+  pages.setSpellCheckerDictionaryDownloadURL(isEnabled ? dictionaries : noDictionaries)
+  if (isEnabled) {
     // Chromium loads dictionaries when the list of languages changes, not when checking is enabled.
     const languages = pages.getSpellCheckerLanguages()
     pages.setSpellCheckerLanguages([])
     pages.setSpellCheckerLanguages(languages)
   }
-  pages.setSpellCheckerEnabled(isAgreed)
+  pages.setSpellCheckerEnabled(isEnabled)
 }
 
 /** Clears the windows' storage and cache, and the words that the user added to the spell checker. */

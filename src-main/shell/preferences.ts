@@ -97,10 +97,10 @@ export class Preferences {
           await showQuestion(shortcutUnavailable(), windows.front)
         break
       case 'spelling': {
-        const isAgreed =
+        const isEnabled =
           on && (await showQuestion(dictionariesQuestion(), windows.front)) === 'download'
-        settings.change({ spelling: isAgreed })
-        checkSpelling(platform, isAgreed)
+        settings.change({ spelling: isEnabled })
+        checkSpelling(platform, isEnabled)
       }
     }
     this.#showMenu()

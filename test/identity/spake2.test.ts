@@ -32,9 +32,9 @@ test.each(spake2Vectors)('RFC 9382, appendix B: A is “$a”, B is “$b”', (
   const b = exchange('b', scalar(vector.w), scalar(vector.y), names)
   expect(hex(a.share)).toBe(vector.shareA)
   expect(hex(b.share)).toBe(vector.shareB)
-  for (const agreed of [a.finish(b.share), b.finish(a.share)]) {
-    expect(hex(agreed?.a)).toBe(vector.confirmA)
-    expect(hex(agreed?.b)).toBe(vector.confirmB)
+  for (const finished of [a.finish(b.share), b.finish(a.share)]) {
+    expect(hex(finished?.a)).toBe(vector.confirmA)
+    expect(hex(finished?.b)).toBe(vector.confirmB)
   }
 })
 

@@ -36,7 +36,7 @@ export const resendMs = 2_000
 /** Resending makes a slow link slower, so the timeout grows with the bytes in flight, up to a maximum. */
 export const resendBytesPerMs = 32
 export const resendMsMax = 20_000
-/** Agreed commands leave the outbox with the next keystroke's write. Only a pause this long is worth an fsync of its own. */
+/** Committed commands leave the outbox with the next keystroke's write. Only a pause this long is worth an fsync of its own. */
 export const typingPauseMs = 500
 
 /** The proposer was stopped while the disk was still full. */

@@ -80,7 +80,7 @@ export function mergesLong(
 /** The value of `offlineUpTo` when no pending command was made offline. Seqs start at 1. */
 export const noneOffline = 0
 
-/** The mutable state of one `advance`. `text` is the agreed text at `base`. */
+/** The mutable state of one `advance`. `text` is the committed text at `base`. */
 interface Walk {
   readonly note: Note
   readonly client: DeviceId

@@ -1,5 +1,5 @@
 /**
- * Devices exchange cursor positions in the agreed text at a revision. Pending changes exist on one device only, so the sender
+ * Devices exchange cursor positions in the committed text at a revision. Pending changes exist on one device only, so the sender
  * maps positions back through its own, and the receiver maps them forward through its own.
  */
 import type { NoteCommand } from '../replicated/command.ts'
@@ -13,13 +13,13 @@ export interface Cursor {
   readonly head: number
 }
 
-/** In the agreed text at `rev`. */
+/** In the committed text at `rev`. */
 export interface CommittedCursors {
   readonly rev: number
   readonly cursors: readonly Cursor[]
 }
 
-/** Maps cursors from a window's `version` to the agreed text. Null if that version is no longer known. */
+/** Maps cursors from a window's `version` to the committed text. Null if that version is no longer known. */
 export function toCommitted(
   document: Document,
   version: number,

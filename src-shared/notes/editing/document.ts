@@ -1,5 +1,5 @@
 /**
- * A note as its device edits it: the agreed text plus the pending commands. Pure: every function takes a document and returns
+ * A note as its device edits it: the committed text plus the pending commands. Pure: every function takes a document and returns
  * the next one. opening.ts creates documents, window-steps.ts and metadata-edits.ts add the user's edits, sending.ts selects commands
  * to propose, and advance.ts and rejected-commands.ts handle the group's results.
  *

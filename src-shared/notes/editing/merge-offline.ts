@@ -17,7 +17,7 @@ import { compose } from './text.ts'
 
 /** A remote change that pending commands must be rebased on. */
 export interface RemoteChange {
-  /** The agreed text, and its revision, that both start from. */
+  /** The committed text, and its revision, that both start from. */
   readonly text: string
   readonly base: number
   readonly foreign: Changes

@@ -17,7 +17,7 @@ export interface PendingNote {
   readonly sentCount: number
 }
 
-/** How a pending note's base text came about: the agreed `changes`, applied in order to the earlier base text `from`. */
+/** How a pending note's base text came about: the committed `changes`, applied in order to the earlier base text `from`. */
 export interface BaseChange {
   readonly from: string
   readonly changes: readonly Changes[]

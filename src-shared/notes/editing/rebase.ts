@@ -55,14 +55,14 @@ export interface RebasedFile {
   readonly changes: Changes
   /** The change from the base to the file's text, if the merge kept both sides somewhere. */
   readonly conflicting: Changes | null
-  /** Lead from the agreed text to the file's. Null if they are too long to keep, or if the screen becomes the file's text. */
+  /** Lead from the committed text to the file's. Null if they are too long to keep, or if the screen becomes the file's text. */
   readonly toFile: Changes | null
 }
 
 /**
  * Merges what changed in an imported file since `base` into the screen.
  *
- * @param agreed The note's committed text, unless it is the screen's.
+ * @param committed The note's committed text, unless it is the screen's.
  */
 export function rebasedFile(
   screen: string,

@@ -85,7 +85,7 @@ function giveUp(document: Document, first: NoteCommand, reason: string): Command
   return { document: cleared, rescued: rescuedFrom(document), rejection: reason }
 }
 
-/** From the screen's text to the agreed one. Only for a queue that has changes. */
+/** From the screen's text to the committed one. Only for a queue that has changes. */
 function reverseChanges(pending: PendingNote): Changes {
   const changes = pending.commands.flatMap((c) => (c.kind === 'note.change' ? [c.changes] : []))
   const all = composeAll(changes as [Changes, ...Changes[]])
