@@ -19,7 +19,7 @@ interface Arrival {
 
 /**
  * Tells live typing from edits that were made apart, by whether this device was in contact with its group. Only edits made apart
- * get a receipt when they meet on one line. Members cannot disagree about it, because the receipt is part of the command.
+ * get a conflict record when they meet on one line. Members cannot disagree about it, because the conflict record is part of the command.
  */
 export class GroupContact {
   readonly #clock: Clock

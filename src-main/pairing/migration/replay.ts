@@ -84,7 +84,7 @@ export function replayWhole(
   for (let from = tagsMax; from < tags.length; from += tagsMax) {
     rest.push({ kind: 'note.tags', ...head, add: tags.slice(from, from + tagsMax), remove: [] })
   }
-  // Overwriting a title unseen gives the receipt back.
+  // Overwriting a title unseen gives the conflict record back.
   if (local.lostTitle !== null) rest.push({ kind: 'note.title', ...head, title, before: null })
   const dates: NoteCommand[] = [{ kind: 'note.dates', ...head, at: updatedAt, updatedAt }]
   const creation: NoteCommand = {

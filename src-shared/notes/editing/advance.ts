@@ -23,7 +23,7 @@ import { union } from './union.ts'
 /**
  * The document at the note's newest revision. `received` holds the changes applied since the last call. If they and `note.recent` do
  * not cover all revisions in between, a bounded diff is used. Commands with seqs up to `offlineUpTo` were made offline; only their
- * conflicts with remote changes get a receipt.
+ * conflicts with remote changes get a conflict record.
  */
 export function advance(
   document: Document,
@@ -210,7 +210,7 @@ function becomeEdits(walk: Walk, create: CreateNote, rest: readonly NoteCommand[
   show(walk, mapped.foreign, unknownAuthor)
 }
 
-/** The texts have no common base, so the receipt uses the empty text as the base. */
+/** The texts have no common base, so the conflict record uses the empty text as the base. */
 function unrelated({ body }: CreateNote, note: Note): { readonly receipt?: MergedFrom } {
   if (body === '' || note.body === '') return {}
   const changes: Changes = [[0, ...body.split('\n')]]

@@ -138,7 +138,7 @@ function mergedSpell(
   const receipt =
     (before === null ? extended(edits, over) : null) ??
     (merged.conflicts.length > 0 ? conflictRecordOf(parts.at(-1), over) : null)
-  // An unsent command that became empty will be dropped, so it cannot carry the receipt.
+  // An unsent command that became empty will be dropped, so it cannot carry the conflict record.
   const carrier = [...results.values()].findLast(
     ({ command, result }) => sent.has(command) || !isIdle(result),
   )?.command
@@ -219,7 +219,7 @@ function partsOf(
   return parts
 }
 
-/** A merge result that was edited since keeps its receipt, extended to the new revisions. */
+/** A merge result that was edited since keeps its conflict record, extended to the new revisions. */
 function extended(edits: readonly ChangeNote[], over: RemoteChange['over']): MergedFrom | null {
   const receipt = edits.findLast((each) => each.receipt !== undefined)?.receipt
   return receipt === undefined ? null : { ...receipt, over: [receipt.over[0], over[1]] }
@@ -245,7 +245,7 @@ function between(before: string, after: string): Changes {
   )
 }
 
-/** Drops the changes from a receipt if they are too long; the revisions stay. */
+/** Drops the changes from a conflict record if they are too long; the revisions stay. */
 export function trimConflictRecord(merged: MergedFrom): MergedFrom {
   const { changes } = merged
   return changes === null || weightOf(changes) <= conflictRecordLengthMax

@@ -25,7 +25,7 @@ export function nextSeq(pending: PendingNote, lastSeq: number): number {
   return (pending.commands.at(-1)?.seq ?? lastSeq) + 1
 }
 
-/** Adds a text edit. It is composed into the last command if that is unsent text and the edit has no receipt. */
+/** Adds a text edit. It is composed into the last command if that is unsent text and the edit has no conflict record. */
 export function addChanges(
   pending: PendingNote,
   header: Pick<ChangeNote, 'noteId' | 'client' | 'seq' | 'at'>,

@@ -22,7 +22,7 @@ export interface SinceBase {
 export interface Rebased {
   /** A change of the screen. */
   readonly changes: Changes
-  /** The receipt, if a merge kept both sides somewhere. */
+  /** The conflict record, if a merge kept both sides somewhere. */
   readonly merged?: MergedFrom | undefined
 }
 

@@ -9,7 +9,7 @@ import { emptyCommand } from './empty-command.ts'
 import { addCommand, mapOver, withCommands } from './queue.ts'
 
 export interface Resolving {
-  /** Log index of the receipt. */
+  /** Log index of the conflict record. */
   readonly receipt: number
   readonly as: ReviewChoice
   /** Relative to the text on screen; null: the text is unchanged. */
@@ -34,7 +34,7 @@ export function resolve(
   }
   const error = misfit(changes, text)
   if (error !== null) return fail({ kind: 'refused', reason: error })
-  // A separate command: it is undone if another device resolves the receipt first, and typed text must survive that.
+  // A separate command: it is undone if another device resolves the conflict record first, and typed text must survive that.
   const resolves = { receipt, as }
   const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes, resolves }
   return ok({
@@ -44,13 +44,13 @@ export function resolve(
   })
 }
 
-/** Log index of the receipt whose review the command ends; null: it ends none. */
+/** Log index of the conflict record whose review the command ends; null: it ends none. */
 export function resolvedBy(command: NoteCommand): number | null {
   if (command.kind === 'note.resolve') return command.receipt
   return command.kind === 'note.change' ? (command.resolves?.receipt ?? null) : null
 }
 
-/** Another device resolved the receipt first. Undoes the choice at the head of the queue and keeps later edits. */
+/** Another device resolved the conflict record first. Undoes the choice at the head of the queue and keeps later edits. */
 export function withoutChoice(document: Document, first: ChangeNote): Document {
   const { pending, client } = document
   const back = invert(first.changes, removedBy(pending.baseText, first.changes))

@@ -38,7 +38,7 @@ export type PushError =
 
 /**
  * Applies the steps that a window made at `version`. A retry after a lost response gets `behind`, with the window's own steps in
- * `missed`. `merged` is the receipt for steps that were made on an older text and conflicted with later changes.
+ * `missed`. `merged` is the conflict record for steps that were made on an older text and conflicted with later changes.
  */
 export function push(
   document: Document,

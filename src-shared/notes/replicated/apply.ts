@@ -206,7 +206,7 @@ function counted(note: Note, command: NoteCommand, at: LogPosition, patch: Parti
   return { ...note, ...patch, seqs, index: at.index, chain: chainAfter(note.chain, command, at) }
 }
 
-/** Overwriting a title that the command's author had not seen creates a receipt. */
+/** Overwriting a title that the command's author had not seen creates a conflict record. */
 function retitled(note: Note, command: SetTitle, at: LogPosition): Note {
   const { title, before, client } = command
   const patch = { title, updatedAt: command.at }

@@ -93,7 +93,7 @@ function datesOf({ createdAt, updatedAt }: Dates): readonly unknown[] {
   return (createdAt ?? updatedAt) === undefined ? [] : [createdAt ?? null, updatedAt ?? null]
 }
 
-/** The optional receipt and resolution; usually empty. */
+/** The optional conflict record and resolution; usually empty. */
 function addedTo({ receipt, resolves }: ChangeNote): readonly unknown[] {
   if (receipt === undefined && resolves === undefined) return []
   return [

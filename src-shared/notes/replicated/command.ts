@@ -49,7 +49,7 @@ export interface MergedFrom {
 /** `mine` is the later, merged edit; `theirs` is the edit committed first. `both` and `done` keep the text. */
 export type ReviewChoice = 'mine' | 'theirs' | 'both' | 'done'
 
-/** Ends the review of a receipt, named by the log index of the command that made it. */
+/** Ends the review of a conflict record, named by the log index of the command that made it. */
 export interface Resolution {
   readonly receipt: number
   readonly as: ReviewChoice
@@ -68,11 +68,11 @@ export interface ChangeNote extends CommandHeader {
 export interface SetTitle extends CommandHeader {
   readonly kind: 'note.title'
   readonly title: string | null
-  /** The title that the author saw. If the note has another title by then, that one is saved in a receipt. */
+  /** The title that the author saw. If the note has another title by then, that one is saved in a conflict record. */
   readonly before: string | null
 }
 
-/** Ends a review without a text change. For a title receipt, `theirs` restores the overwritten title. */
+/** Ends a review without a text change. For a title conflict record, `theirs` restores the overwritten title. */
 export interface ResolveConflict extends CommandHeader, Resolution {
   readonly kind: 'note.resolve'
 }

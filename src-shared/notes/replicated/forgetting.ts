@@ -12,7 +12,7 @@ export function textHash(text: string): string {
   return sha256Hex(text)
 }
 
-/** A review needs the text at its receipt's base revision. */
+/** A review needs the text at its conflict record's base revision. */
 export function isNeededByReview(note: Note, before: number): boolean {
   return note.conflicts.some((receipt) => receipt.kind === 'text' && receipt.base < before)
 }

@@ -31,15 +31,15 @@ export const sectionsMax = 100_000
 /** Limits on `note.recent`: the number of changes, and their inserted plus removed text. */
 export const recentChangesMax = 64
 export const recentLengthMax = 65_536
-/** Limits on a note's open receipts: their number, and the total size of their changes. The oldest are dropped. */
+/** Limits on a note's open conflict records: their number, and the total size of their changes. The oldest are dropped. */
 export const conflictRecordsMax = 32
 export const conflictRecordsLengthMax = 262_144
-/** Limit on one receipt's changes. The receipt of a longer edit records only the revisions. */
+/** Limit on one conflict record's changes. The conflict record of a longer edit records only the revisions. */
 export const conflictRecordLengthMax = 65_536
 /** Renames that the state remembers. A device that was offline for more of them keeps the oldest names. */
 export const renamesMax = 500
 /** An entry of the log carries at most this much of a command, in bytes; longer commands travel in parts. */
 export const entryBytesMax = 64 * 1024
-/** A command at its longest, in bytes: 8 MiB of text, the structure of `sectionsMax` sections, and a receipt. */
+/** A command at its longest, in bytes: 8 MiB of text, the structure of `sectionsMax` sections, and a conflict record. */
 export const commandBytesMax = bodyBytesMax + 3 * 1024 * 1024
 export const partsMax = commandBytesMax / entryBytesMax
