@@ -4,8 +4,8 @@ import {
   type EvictedNote,
   type HeldNote,
   isLoaded,
+  loadedFrom,
   rested,
-  wokenFrom,
 } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { touchedAt } from '../../src-shared/notes/replicated/purging.ts'
@@ -172,7 +172,7 @@ export class TextEviction implements TextLoader {
   async #read(note: EvictedNote): Promise<Note | null> {
     const { store, log } = this.#ports
     const stored = await store.read(note.id)
-    let found = stored === null ? null : wokenFrom(note, stored.note)
+    let found = stored === null ? null : loadedFrom(note, stored.note)
     if (found !== null) return found
     await this.#inSnapshot([note], (_note, whole) => {
       found = whole
@@ -196,7 +196,7 @@ export class TextEviction implements TextLoader {
           const note = requested.get(key)
           if (note === undefined || bytes === null) continue
           const copy = noteIn(bytes)
-          const found = copy === null ? null : wokenFrom(note, copy)
+          const found = copy === null ? null : loadedFrom(note, copy)
           if (found !== null) onLoaded(note, found)
         }
       } finally {

@@ -53,7 +53,7 @@ const none: readonly never[] = []
 const noFields = {}
 
 /** The note with the evicted fields of a stored copy; null if the copy is of another version. */
-export function wokenFrom(note: EvictedNote, copy: Evicted & Pick<Note, 'chain'>): Note | null {
+export function loadedFrom(note: EvictedNote, copy: Evicted & Pick<Note, 'chain'>): Note | null {
   const { body, recent, chain } = copy
   const isSame = chain === note.chain && recent.length === note.recent.length
   return isSame ? { ...note, body, recent } : null

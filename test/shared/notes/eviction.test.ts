@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { asLoaded, rested, wokenFrom } from '../../../src-shared/notes/evicted-text.ts'
+import { asLoaded, loadedFrom, rested } from '../../../src-shared/notes/evicted-text.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
@@ -74,7 +74,7 @@ test('recent changes leave memory with the text, and come back only from a copy 
   const { note } = log
   const asleep = rested(note)
   expect(asleep.recent).toEqual({ length: 1 })
-  expect(wokenFrom(asleep, note)).toEqual(note)
-  expect(wokenFrom(asleep, { ...older, recent: note.recent })).toBeNull()
-  expect(wokenFrom(asleep, { ...note, recent: [] })).toBeNull()
+  expect(loadedFrom(asleep, note)).toEqual(note)
+  expect(loadedFrom(asleep, { ...older, recent: note.recent })).toBeNull()
+  expect(loadedFrom(asleep, { ...note, recent: [] })).toBeNull()
 })
