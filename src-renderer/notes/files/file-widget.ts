@@ -191,9 +191,9 @@ export function formatSize(bytes: number): string {
     step += 1
   }
   const digits = size >= 100 ? 0 : 1
-  const figures = size.toLocaleString(currentLocale(), {
+  const formatted = size.toLocaleString(currentLocale(), {
     minimumFractionDigits: digits,
     maximumFractionDigits: digits,
   })
-  return `${figures} ${steps[step]}`
+  return `${formatted} ${steps[step]}`
 }

@@ -40,7 +40,7 @@ export function GraphPage({ around, before }: GraphPageProps) {
   // The page's code is loaded on first use, so it may arrive after the workspace has tried to focus it.
   useEffect(() => workspace.focusIfRequested(), [workspace])
   const notes = model.nodes.length
-  const figures =
+  const summary =
     matches === null
       ? t(
           '{notes, plural, one {# note} other {# notes}}, {links, plural, one {# link} other {# links}}',
@@ -57,7 +57,7 @@ export function GraphPage({ around, before }: GraphPageProps) {
         {before}
         <div className="page-title">
           <h2 dir="auto">{escapeBidi(title)}</h2>
-          <span role="status">{data === null ? t('Loading links…') : figures}</span>
+          <span role="status">{data === null ? t('Loading links…') : summary}</span>
         </div>
         <Segments
           label={t('Show as')}
