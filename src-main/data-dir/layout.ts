@@ -84,13 +84,19 @@ export async function settleLayout(disk: HostDisk): Promise<void> {
 export async function takeOver(disk: HostDisk, name: string, isErasing = false): Promise<string> {
   // There is only one intent file, so an incomplete wipe must be finished first.
   if ((await readSmallFile(disk, intentFile)) !== null) await wipe(disk)
-  const aside = await freeArchiveName(disk, name)
+  const archiveName = await freeArchiveName(disk, name)
   const outgoing = await dirsIn(disk, '', isErasing ? erasedDirs : membershipDirs)
   const incoming = await dirsIn(disk, joiningDir)
-  const intent: Intent = { version: intentVersion, aside, outgoing, incoming, isErasing }
+  const intent: Intent = {
+    version: intentVersion,
+    aside: archiveName,
+    outgoing,
+    incoming,
+    isErasing,
+  }
   await writeIntent(disk, intent)
   await exchange(disk, intent)
-  return archiveDir(aside)
+  return archiveDir(archiveName)
 }
 
 /** A membership that was put back from a backup is moved aside for the second time. */
