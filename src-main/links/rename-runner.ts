@@ -98,10 +98,10 @@ export class RenameRunner {
     const named = written.ok ? await this.#name(changes, write !== undefined) : written
     const updated = named.ok ? await this.#repair(planned.repairs) : named
     if (number === null) return updated
-    const isRefused = !written.ok && written.error !== notSaved
+    const isRejected = !written.ok && written.error !== notSaved
     if (updated.ok) await this.#saved({ number, plan, isSaved: false })
     // What the disk did not take is made at the next start.
-    else if (isRefused || !isStopped(updated)) await this.#onDisk(journal.end(number))
+    else if (isRejected || !isStopped(updated)) await this.#onDisk(journal.end(number))
     return updated
   }
 
