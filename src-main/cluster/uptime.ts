@@ -76,16 +76,16 @@ export class Uptime {
     const now = this.#now()
     const { began, on, lastContact, since } = this.#counted
     // Times in the future were recorded before the clock was set back.
-    const past = (at: number): number => Math.min(at, now)
+    const clamp = (at: number): number => Math.min(at, now)
     const sorted = [...voters].sort()
     const next: UptimeRecord = {
-      began: past(began),
+      began: clamp(began),
       on: [...on.filter((at) => at < now && at > now - hoursRetained), now],
       lastContact: Object.fromEntries(
-        members.map((id) => [id, isHere(id) ? now : past(lastContact[id] ?? now)]),
+        members.map((id) => [id, isHere(id) ? now : clamp(lastContact[id] ?? now)]),
       ),
       voters: sorted,
-      since: sorted.join() === this.#counted.voters.join() ? past(since) : now,
+      since: sorted.join() === this.#counted.voters.join() ? clamp(since) : now,
     }
     if (JSON.stringify(next) === JSON.stringify(this.#counted)) return
     this.#counted = next
