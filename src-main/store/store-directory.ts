@@ -19,7 +19,7 @@ import { type DamagedFile, inParallel, readNote, type Scan } from './scan.ts'
 /** Files that are written at a time. */
 export const writersMax = 4
 /** In UTF-16 units. Longer notes are written one at a time, because encoding them blocks the event loop noticeably. */
-const longLengthMin = 256 * 1024
+const longTextLengthMin = 256 * 1024
 
 /** The directory after its scan: what is in it, and how it is changed durably. */
 export class StoreDirectory {
@@ -141,5 +141,5 @@ export class StoreDirectory {
 }
 
 function isLong(note: Note | null): boolean {
-  return note !== null && note.body.length >= longLengthMin
+  return note !== null && note.body.length >= longTextLengthMin
 }

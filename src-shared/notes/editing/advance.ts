@@ -343,7 +343,7 @@ function arrived(document: Document, walk: Walk): Document {
     note,
     pending,
     text,
-    offlineUpTo: offlineUpToAfter(walk),
+    offlineUpTo: nextOfflineUpTo(walk),
     offlineMerges: pending.commands.length === 0 ? [] : walk.offlineMerges,
     proposedSeq: isMapped ? 0 : document.proposedSeq,
     isSettled: document.isSettled || confirmed > 0,
@@ -351,7 +351,7 @@ function arrived(document: Document, walk: Walk): Document {
 }
 
 /** The seq of the last offline command after renumbering. */
-function offlineUpToAfter({
+function nextOfflineUpTo({
   commands,
   offlineUpTo,
   sentCount,

@@ -26,9 +26,9 @@ export function blocksOf(versions: TextVersions): readonly Block[] {
   ]
   const linksTo = (side: TextVersion, rival: readonly Segment[]) =>
     linksByEntry(versions.base, side, (old, other) => linksBetween(old, other, rival))
-  const [all, allOurs] = [linksTo(versions.committed, ours), linksTo(versions.ours, committed)]
-  const links = withoutMovesBetween(base, all, ours, allOurs)
-  const ourLinks = withoutMovesBetween(base, allOurs, committed, all)
+  const [all, allOurLinks] = [linksTo(versions.committed, ours), linksTo(versions.ours, committed)]
+  const links = withoutMovesBetween(base, all, ours, allOurLinks)
+  const ourLinks = withoutMovesBetween(base, allOurLinks, committed, all)
   const ranges = joined(base.length, [...links, ...ourLinks])
   const became = withMoves(base, committed, ranges, becameIn(ranges, links))
   const ourBecame = withMoves(base, ours, ranges, becameIn(ranges, ourLinks))
