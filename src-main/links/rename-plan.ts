@@ -50,6 +50,7 @@ export interface NameChange {
   readonly from: NotePath
   readonly to: NotePath
   /** The edits; the journal stores this name. */
+  /** The edits to make. The rename journal stores them under this name. */
   readonly wishes: readonly NameEdit[]
   /** The other notes that are known to have the new path. */
   readonly rivals: readonly NoteId[]

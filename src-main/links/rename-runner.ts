@@ -108,12 +108,12 @@ export class RenameRunner {
   /** `keepsDate`: another write has made the change, and has set the time of the note's last edit. */
   async #name(changes: readonly NameChange[], keepsDate = false): Promise<Done> {
     const results = await Promise.all(
-      changes.map(({ id, wishes }) =>
+      changes.map(({ id, wishes: edits }) =>
         this.#ports.write(id, (document, at) => {
           const updatedAt = keepsDate ? draftOfDocument(document)?.updatedAt : undefined
           return withMetadataEdits(
             document,
-            updatedAt === undefined ? wishes : [...wishes, { kind: 'dates', updatedAt }],
+            updatedAt === undefined ? edits : [...edits, { kind: 'dates', updatedAt }],
             at,
           )
         }),
