@@ -76,7 +76,7 @@ export class PeerRecords {
       const incarnation = this.#incarnations.get(id)
       const acknowledged = Math.min(match, commit)
       if (incarnation === undefined || acknowledged <= incarnation.acknowledged) continue
-      // Skip a boot that we have not met yet: its first hello may still be in flight, with a lower index.
+      // Skip a boot that we have not seen yet: its first hello may still be in flight, with a lower index.
       if (boot !== null && boot > incarnation.boot) continue
       this.#incarnations.set(id, { ...incarnation, acknowledged })
       this.#isChanged = true

@@ -99,7 +99,7 @@ export async function takeOver(disk: HostDisk, name: string, isErasing = false):
   return archiveDir(archiveName)
 }
 
-/** A membership that was put back from a backup is moved aside for the second time. */
+/** A membership that was put back from a backup is archived for the second time. */
 async function freeArchiveName(disk: Disk, name: string): Promise<string> {
   for (let number = 1; ; number++) {
     const archiveName = number === 1 ? name : `${name}-${number}`

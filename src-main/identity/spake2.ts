@@ -60,7 +60,7 @@ export function randomScalar(random: Random): bigint {
   return 1n + (bytesToNumberBE(random.bytes(wideBytes)) % (Point.Fn.ORDER - 1n))
 }
 
-/** Starts one side of the exchange. The secret scalar `scalar` must be used only once. */
+/** Starts one side of the exchange. `scalar` is secret and must be used only once. */
 export function exchange(side: Side, word: bigint, scalar: bigint, context: Context): Exchange {
   const [ourBlind, theirBlind] = side === 'a' ? [blindA, blindB] : [blindB, blindA]
   const share = Point.BASE.multiply(scalar).add(ourBlind.multiply(word)).toBytes(false)

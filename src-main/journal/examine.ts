@@ -91,7 +91,7 @@ async function otherDamage(disk: Disk, first: JournalError): Promise<JournalErro
   return found
 }
 
-/** Reports unknown files, and files that earlier starts set aside. */
+/** Reports unknown files, and files that earlier starts quarantined. */
 async function unknownFiles(disk: Disk): Promise<JournalFinding[]> {
   const filesIn = async (dir: string, isKnown: (name: string) => boolean): Promise<string[]> =>
     (await listOrNothing(disk, dir)).flatMap(({ name }) => (isKnown(name) ? [] : `${dir}/${name}`))

@@ -16,7 +16,7 @@ export const markIdleMs = 250
 export const markRidesMax = 100
 /** An aligned run of zeros of this size counts as a lost sector. Real sectors have 512 or 4096 bytes. */
 export const tornSectorBytes = 64
-/** Kept on the disk so that a torn tail can be set aside when nothing else fits. */
+/** Kept on the disk so that a torn tail can be quarantined when nothing else fits. */
 export const reserveBytes = 64 * 1024
 /** A smaller reserve would not free enough space for the writes at startup. */
 export const reserveBytesMin = 4 * 1024

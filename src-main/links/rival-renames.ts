@@ -1,5 +1,5 @@
 /**
- * Two devices that rename one note while they are apart rewrite the same links differently, and the merge then keeps each such
+ * Two devices that rename one note while they are disconnected rewrite the same links differently, and the merge then keeps each such
  * sentence twice. Where the two differ in nothing but the name of a link's note, one of them is enough.
  */
 

@@ -21,7 +21,7 @@ const rowFields = z.object({
   id: deviceIdSchema,
   match: countSchema,
   online: z.boolean(),
-  /** Boot counter of the run that this row describes; null if the leader has not met the member. */
+  /** Boot counter of the run that this row describes; null if the leader has never connected to the member. */
   boot: countSchema.nullable().default(null),
   /** Uptime as the member reported it. Absent if it has not, or if the leader's version does not send it. */
   hours: lenient(hoursSchema),

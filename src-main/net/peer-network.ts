@@ -207,7 +207,7 @@ export class PeerNetwork implements Transport {
     return this.#peers.get(id)?.lastSeen ?? null
   }
 
-  /** Where a member was met or said that it listens, newest first. */
+  /** Where a member was reached or said that it listens, newest first. */
   addressesOf(id: DeviceId): readonly string[] {
     return this.#addresses.of(id)
   }

@@ -6,8 +6,8 @@ import type { LogFile } from './outbox-reader.ts'
  *
  *   0000000007.log            the log; the highest generation is current, older ones await cleanup
  *   0000000007.log.tmp        a generation being written, ignored until it is renamed
- *   0000000007.log.torn       set aside: its last write was incomplete; the newest `tornFilesMax` are kept
- *   0000000007.log.damaged    set aside: acknowledged bytes of it are unreadable; kept until a person removes it
+ *   0000000007.log.torn       quarantined: its last write was incomplete; the newest `tornFilesMax` are kept
+ *   0000000007.log.damaged    quarantined: acknowledged bytes of it are unreadable; kept until a person removes it
  */
 export const tornFilesMax = 4
 
@@ -23,7 +23,7 @@ export interface LogFiles {
   readonly logs: readonly LogFile[]
   /** Half-written generations, and torn files beyond the number that is kept: full names. */
   readonly staleFiles: readonly string[]
-  /** Includes files that were set aside, so that their names are never reused. */
+  /** Includes files that were quarantined, so that their names are never reused. */
   readonly highestGeneration: number
 }
 

@@ -155,7 +155,7 @@ export class OutboxWriter {
     await syncDirOrFail(this.#disk, this.#dir)
   }
 
-  /** Takes replaced files out of the way: sound ones go, others are set aside. */
+  /** Takes replaced files out of the way: sound ones go, others are quarantined. */
   async #tidy(): Promise<void> {
     if (this.#leftovers.length === 0) return
     const held: Leftover[] = []

@@ -212,7 +212,7 @@ export class Joiner {
 
   /**
    * True if this device and the host already list each other as members. Rejoining under a new id would lose this device's vote,
-   * and a group of two could never commit again. A clone that never met the host counts as a different device.
+   * and a group of two could never commit again. A clone that never connected to the host counts as a different device.
    */
   #isMemberOf({ members }: Invitation, hostId: DeviceId): boolean {
     const { selfId, roster, self } = this.#ports.member()

@@ -88,7 +88,7 @@ export class SearchIndex {
     return this.#candidates
   }
 
-  /** The wanted notes behind `after` that meet the conditions, newest first. */
+  /** The notes behind `after` that meet the conditions and that `matches` accepts, newest first. */
   *matches(
     conditions: readonly Condition[],
     after: Age | null,

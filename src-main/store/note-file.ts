@@ -6,7 +6,7 @@ import type { Note } from '../../src-shared/notes/replicated/note.ts'
  *
  *   ID.json             a note
  *   *.json.tmp          half written, ignored
- *   aside/ID-N.json     set aside: unreadable, or of a later version; kept until a person removes it
+ *   aside/ID-N.json     quarantined: unreadable, or of a later version; kept until a person removes it
  */
 export const quarantineDir = 'aside'
 

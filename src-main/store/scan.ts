@@ -9,7 +9,7 @@ export interface DamagedFile {
   readonly file: string
   /** Shown to the user. */
   readonly reason: string
-  /** Where the next write sets it aside. */
+  /** Where the next write quarantines it. */
   readonly quarantinedAs: string
 }
 

@@ -77,7 +77,7 @@ export class StoreDirectory {
     return stored
   }
 
-  /** Call before writing: removes temporary files and sets damaged files aside. */
+  /** Call before writing: removes temporary files and quarantines damaged files. */
   async tidy(): Promise<void> {
     if (!this.#hasDir) {
       await makeDurableDir(this.#disk, this.#dir)

@@ -7,7 +7,7 @@ export interface NoteVersion {
   readonly index: number
   readonly term: number
   readonly deviceId: DeviceId
-  /** Given if the version was brought along from another group, whose devices are no members here. */
+  /** Given if the version was migrated from another group, whose devices are no members here. */
   readonly deviceName?: string
   /** Its author's wall clock. */
   readonly at: string

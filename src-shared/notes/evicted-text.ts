@@ -1,5 +1,5 @@
 /**
- * A text that is unused for long is evicted from memory ("rests") with its recent changes, while the note's metadata stays. The
+ * A text that is unused for long is evicted from memory with its recent changes, while the note's metadata stays. The
  * owner of the state must be able to load both again. Eviction changes neither the replicated state nor its digest.
  */
 import { assert } from '../base/assert.ts'
@@ -48,7 +48,7 @@ export function rested(note: Note): EvictedNote {
   }
 }
 
-/** Shared by all resting notes: most have none of these, and each empty value of its own takes 32 to 56 bytes. */
+/** Shared by all evicted notes: most have none of these, and each empty value of its own takes 32 to 56 bytes. */
 const none: readonly never[] = []
 const noFields = {}
 

@@ -122,7 +122,7 @@ export class GroupApi {
     const member = await this.#ports.member()
     const error = recoveryBlocker(member)
     if (error !== null) return fail(error)
-    // A device that was just started, or has just ensureLoaded, may not have met the others yet.
+    // A device that was just started, or has just resumed from sleep, may not have connected to the others yet.
     if ((await this.recovering()).allowed) {
       await member.conditions.until(() => member.self.leaderId !== null, recoveryWaitMs)
     }

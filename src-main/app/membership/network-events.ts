@@ -132,7 +132,7 @@ async function receiveSnapshot(
   }
 }
 
-/** Takes the leader's uptime figures, which also cover members that this device has not met. */
+/** Takes the leader's uptime figures, which also cover members that this device has never connected to. */
 function receiveUptime(member: Parts, { rows }: StatusTable): void {
   for (const { id, hours, silence } of rows) {
     if (id === member.selfId) continue

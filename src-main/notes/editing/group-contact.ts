@@ -18,8 +18,8 @@ interface Arrival {
 }
 
 /**
- * Tells live typing from edits that were made apart, by whether this device was in contact with its group. Only edits made apart
- * get a conflict record when they meet on one line. Members cannot disagree about it, because the conflict record is part of the command.
+ * Tells live typing from offline edits, by whether this device was in contact with its group. Only offline edits
+ * get a conflict record when they change the same line. Members cannot disagree about it, because the record is part of the command.
  */
 export class GroupContact {
   readonly #clock: Clock
@@ -50,7 +50,7 @@ export class GroupContact {
     this.#refresh()
   }
 
-  /** Ticks are now `ms` apart on purpose, because the group rests. */
+  /** Ticks are now `ms` apart on purpose, because the group is idle. */
   allowGap(ms: number): void {
     this.#refresh()
     this.#gapMs = ms

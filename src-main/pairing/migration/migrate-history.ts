@@ -1,4 +1,4 @@
-/** Brings single notes to another group with their versions. migrate-notes.ts decides which notes are brought. */
+/** Migrates single notes to another group with their versions. migrate-notes.ts decides which notes are brought. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
 import { resolvedBy } from '../../../src-shared/notes/editing/resolving.ts'
@@ -22,7 +22,7 @@ export type MigratedNote = NoteDraft & { readonly id: NoteId }
 
 /**
  * Creates a note that the group lacks; under a new id, if it was deleted there. Resolves when it is durable. False: a version is
- * too large, and nothing was brought.
+ * too large, and nothing was migrated.
  */
 export async function migrateWhole({ from, to }: Sides, draft: MigratedNote): Promise<boolean> {
   const isPurged = to.machine.state.purged.has(draft.id)

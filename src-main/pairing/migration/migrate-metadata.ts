@@ -1,4 +1,4 @@
-/** Brings what is not text to another group: titles, tags and fields, and permanent deletions. */
+/** Migrates what is not text to another group: titles, tags and fields, and permanent deletions. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import {
@@ -10,7 +10,7 @@ import { authorField } from '../../history/storage/authors.ts'
 import type { MigratedNote, Sides } from './migrate-history.ts'
 import type { NewGroup } from './new-group.ts'
 
-/** True if an attempt before a crash already brought the note. Other members may have edited it since. */
+/** True if an attempt before a crash already migrated the note. Other members may have edited it since. */
 export function wasMigrated(to: NewGroup, id: NoteId): boolean {
   const isPending = (to.documents.get(id)?.pending.commands.length ?? 0) > 0
   return isPending || loadedNote(to.machine.state, id)?.seqs[to.selfId] !== undefined

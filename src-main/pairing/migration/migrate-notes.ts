@@ -31,8 +31,8 @@ export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'doc
 }
 
 /**
- * Proposes the old membership's notes to the new group, keeping their ids and versions. The same text is not brought twice. For a
- * note with shared history (a recovered group), only the missing edits are brought; when the device rejoins the same group, only
+ * Proposes the old membership's notes to the new group, keeping their ids and versions. The same text is not migrated twice. For a
+ * note with shared history (a recovered group), only the missing edits are migrated; when the device rejoins the same group, only
  * its unsent edits.
  * Resolves when everything is durable in the new outbox; the old files are then no longer needed.
  */
@@ -108,7 +108,7 @@ function isBlank({ state }: LastState, { id, title, text }: MigratedNote): boole
   return title === null && text === '' && (state.notes.get(id)?.rev ?? 1) === 1
 }
 
-/** Brings a note without a known common version. If the group has its id, the lines of both texts are kept. */
+/** Migrates a note without a known common version. If the group has its id, the lines of both texts are kept. */
 async function migrateAsNew(sides: Sides, draft: MigratedNote): Promise<void> {
   const { id, title, text: body, tags, origin, createdAt: at, trashed } = draft
   const { documents, machine, texts } = sides.to
@@ -193,7 +193,7 @@ export async function migratePending(from: LastState, to: NewGroup): Promise<voi
   await Promise.all([...pendingOf(from)].map((draft) => migrateUnsent(move, draft)))
 }
 
-/** Brings a note's unsent edits from the old membership. */
+/** Migrates a note's unsent edits from the old membership. */
 async function migrateUnsent(move: Move, draft: MigratedNote): Promise<void> {
   const { from, to } = move
   const { id, purged } = draft
@@ -211,7 +211,7 @@ function adopt({ from, to, histories }: Move, left: PendingNote): Promise<boolea
 
 /**
  * For a note with a common ancestor in both groups: merges the edits made since the groups diverged. Returns null if no common
- * revision is known, and 'nothing' if there is nothing to bring. `isOlder`: the group's note descends from ours, or was deleted.
+ * revision is known, and 'nothing' if there is nothing to migrate. `isOlder`: the group's note descends from ours, or was deleted.
  */
 function migrateSince(
   move: Move,

@@ -8,7 +8,7 @@ import { newProgress, type Progress } from '../tracker/progress.ts'
 /** What a change starts from. */
 export interface ChangeBasis {
   readonly membership: Membership
-  /** A new member is first probed at the end of our log: its refusal tells how far back to go. */
+  /** A new member is first probed at the end of our log: its rejection tells how far back to go. */
   readonly lastIndex: number
   readonly limit: InflightsLimit
 }

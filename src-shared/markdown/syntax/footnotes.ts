@@ -22,7 +22,7 @@ function parseReference(context: InlineContext, next: number, from: number): num
   )
 }
 
-/** The position of the bracket that closes the aside, or -1. Asides do not nest. */
+/** The position of the bracket that closes the inline footnote, or -1. Inline footnotes do not nest. */
 function inlineFootnoteEnd(context: InlineContext, start: number): number {
   let depth = 0
   for (let at = start; at < Math.min(context.end, start + inlineFootnoteLengthMax); at++) {

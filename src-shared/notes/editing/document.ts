@@ -7,7 +7,7 @@
  *
  * [D1] Every new `pending` object is written to the outbox. Only commands that `proposals` returns for a durable record
  *      are proposed.
- * [D2] Every applied note is passed to `advance`, a purge to `bury`, and refusals of own commands to `handleResult`.
+ * [D2] Every applied note is passed to `advance`, a purge to `bury`, and rejections of local commands to `handleResult`.
  * [D3] `version` never repeats for a note: each opening starts above every version that a window may remember.
  *
  * The functions guarantee:

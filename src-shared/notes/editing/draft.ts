@@ -1,4 +1,4 @@
-/** A note as its device shows it: what the group committed to, with the commands that are still pending here on top. */
+/** A note as its device shows it: what the group has committed, with the commands that are still pending here on top. */
 import { editedTags, sortedTags } from '../replicated/apply.ts'
 import type { NoteCommand } from '../replicated/command.ts'
 import { type FieldMap, withField } from '../replicated/field-map.ts'

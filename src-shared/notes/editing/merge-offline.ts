@@ -1,4 +1,4 @@
-/** Merges this device's offline edits, as one edit, with remote changes: by words and whole units (see merging/). */
+/** Merges this device's offline edits, as one edit, with remote changes: by words and whole segments (see merging/). */
 import type { ChangeNote, MergedFrom, NoteCommand } from '../replicated/command.ts'
 import { conflictRecordLengthMax } from '../replicated/limits.ts'
 import {

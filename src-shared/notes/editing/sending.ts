@@ -3,7 +3,7 @@ import type { NoteCommand } from '../replicated/command.ts'
 import { type Document, inFlightMax } from './document.ts'
 import type { PendingNote } from './pending.ts'
 
-/** The versions of a note that is brought to a group make a queue longer than this. It is sent in larger batches. */
+/** The versions of a note that is migrated to a group make a queue longer than this. It is sent in larger batches. */
 export const longQueueMin = 256
 export const longQueueInFlightMax = 64
 

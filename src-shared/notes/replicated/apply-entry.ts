@@ -51,7 +51,7 @@ export type Applied =
       readonly noteId: NoteId
       readonly seq: number
     }
-  /** Also `resting`: nothing changed, because a note's text is not in memory. Load it and apply the entry again. */
+  /** Also `evicted`: nothing changed, because a note's text is not in memory. Load it and apply the entry again. */
   | AppliedRename
   /** Nothing changed. Every member skips a `malformed` entry; a `newer` entry must stop this member from applying. */
   | EntryError

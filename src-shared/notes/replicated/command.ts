@@ -72,7 +72,7 @@ export interface SetTitle extends CommandHeader {
   readonly before: string | null
 }
 
-/** Ends a review without a text change. For a title conflict record, `theirs` restores the overwritten title. */
+/** Ends a review without a text change. For a title conflict, `theirs` restores the overwritten title. */
 export interface ResolveConflict extends CommandHeader, Resolution {
   readonly kind: 'note.resolve'
 }

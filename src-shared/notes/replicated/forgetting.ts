@@ -17,7 +17,7 @@ export function isNeededByReview(note: Note, before: number): boolean {
   return note.conflicts.some((receipt) => receipt.kind === 'text' && receipt.base < before)
 }
 
-/** Returns the patch for the note (empty if these revisions are forgotten already), or the reason for a refusal. */
+/** Returns the patch for the note (empty if these revisions are forgotten already), or the reason for a rejection. */
 export function forgetting(note: Note, { before, text }: ForgetHistory): Partial<Note> | string {
   if (before > note.rev) return 'the note has no such version yet'
   if (before <= oldestRetainedRev(note)) return {}

@@ -34,7 +34,7 @@ export const recentLengthMax = 65_536
 /** Limits on a note's open conflict records: their number, and the total size of their changes. The oldest are dropped. */
 export const conflictRecordsMax = 32
 export const conflictRecordsLengthMax = 262_144
-/** Limit on one conflict record's changes. The conflict record of a longer edit records only the revisions. */
+/** Limit on one conflict record's changes. For a longer edit, it holds only the revisions. */
 export const conflictRecordLengthMax = 65_536
 /** Renames that the state remembers. A device that was offline for more of them keeps the oldest names. */
 export const renamesMax = 500

@@ -46,7 +46,7 @@ export interface TextConflictRecord {
   readonly over: readonly [number, number]
 }
 
-/** Records a title that was overwritten by a device that had not seen it. A note keeps only the newest such conflict record. */
+/** Records a title that was overwritten by a device that had not seen it. A note keeps only the newest such record. */
 export interface TitleConflictRecord {
   readonly kind: 'title'
   /** The note's revision at that time; a title does not raise it. */

@@ -95,7 +95,7 @@ export function loadedNote({ notes }: Pick<NotesState, 'notes'>, id: NoteId): No
   return note === undefined ? undefined : asLoaded(note)
 }
 
-/** Swaps a note between its loaded and resting forms. The digest does not change. */
+/** Swaps a note between its loaded and evicted forms. The digest does not change. */
 export function exchangeNote(state: NotesState, note: HeldNote): void {
   const before = state.notes.get(note.id)
   assert(

@@ -1,4 +1,4 @@
-/** Which merges get a conflict record: those of edits that were made apart, and no others. */
+/** Which merges get a conflict record: those of offline edits, and no others. */
 import { expect, test } from 'vitest'
 import { catchingUpMs, liveMs, sleptMs } from '../../../src-main/notes/editing/group-contact.ts'
 import type { ConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
