@@ -17,8 +17,8 @@ const specialLetters = Object.entries({ ...struck, ...joined })
  * match. All white space is equivalent, and so are straight and curly apostrophes.
  */
 export function patternOf(term: string): string {
-  const characters = term.normalize('NFC').match(/ss|ae|oe|\s+|[\s\S]/giu) ?? []
-  return characters.map(patternOfUnit).join('')
+  const units = term.normalize('NFC').match(/ss|ae|oe|\s+|[\s\S]/giu) ?? []
+  return units.map(patternOfUnit).join('')
 }
 
 /**

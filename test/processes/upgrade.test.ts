@@ -310,19 +310,19 @@ test('one device of 64d3656 and two current ones all write, and have equal notes
 })
 
 test('Recover keeps the versions at the end of the log, and gives the whole history to a new device', async () => {
-  const [retained, lost, fresh] = await Promise.all([start('Kept'), start('Lost'), start('Fresh')])
-  await join(retained, lost)
-  await settled(retained, lost)
+  const [survivor, lost, fresh] = await Promise.all([start('Kept'), start('Lost'), start('Fresh')])
+  await join(survivor, lost)
+  await settled(survivor, lost)
   const id = await create(lost, { body: 'one' })
-  await settled(retained, lost)
+  await settled(survivor, lost)
   // Frozen, it keeps its connection open: the leader appends the next edit, and cannot commit it.
   lost.signal('SIGSTOP')
-  await edit(retained, id, (text) => `${text} two`, '?wait=0')
+  await edit(survivor, id, (text) => `${text} two`, '?wait=0')
   await lost.end('SIGKILL')
-  await until('no leader', async () => (await statusOf(retained)).cluster.leaderId === null)
-  await send(retained, 'POST', '/v1/recover', { confirm: 'Kept' })
-  await join(retained, fresh)
-  await settled(retained, fresh)
+  await until('no leader', async () => (await statusOf(survivor)).cluster.leaderId === null)
+  await send(survivor, 'POST', '/v1/recover', { confirm: 'Kept' })
+  await join(survivor, fresh)
+  await settled(survivor, fresh)
   expect(await versionsOf(fresh, id)).toMatchObject([
     { device: 'Lost', body: 'one' },
     { device: 'Kept', body: 'one two' },
