@@ -5,7 +5,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../src-shared/files/file.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
-import { rested } from '../../src-shared/notes/evicted-text.ts'
+import { asEvicted } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import {
   finishReading,
@@ -92,7 +92,7 @@ async function readState(disk: NodeDisk) {
       const note = reading.state.notes.size > notesBefore ? noteIn(record.bytes) : null
       if (note === null) continue
       spans.set(note.id, [from, from + record.bytes.length])
-      if (!pending.has(note.id)) exchangeNote(reading.state, rested(note))
+      if (!pending.has(note.id)) exchangeNote(reading.state, asEvicted(note))
     }
   }
   const state = finishReading(reading)

@@ -1,11 +1,11 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import {
+  asEvicted,
   type EvictedNote,
   type HeldNote,
   isLoaded,
   loadedFrom,
-  rested,
 } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { touchedAt } from '../../src-shared/notes/replicated/purging.ts'
@@ -129,7 +129,7 @@ export class TextEviction implements TextLoader {
       if (length <= this.#limits.loadedLengthMax || this.#stopClock === null) break
       const note = this.#notes.get(id)
       if (note === undefined || !isLoaded(note) || !this.#mayEvict(note)) continue
-      machine.exchange(rested(note))
+      machine.exchange(asEvicted(note))
       this.#mayHaveEvicted = true
       length -= note.body.length
       count++

@@ -34,7 +34,7 @@ export function asLoaded(note: HeldNote): Note {
   return note
 }
 
-export function rested(note: Note): EvictedNote {
+export function asEvicted(note: Note): EvictedNote {
   const { title, preview } = headOf(note)
   const head = { title: copyString(title), preview: copyString(preview) }
   const { body, recent, tags, fields, conflicts } = note

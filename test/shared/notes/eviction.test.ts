@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { asLoaded, loadedFrom, rested } from '../../../src-shared/notes/evicted-text.ts'
+import { asEvicted, asLoaded, loadedFrom } from '../../../src-shared/notes/evicted-text.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
@@ -10,7 +10,7 @@ import { change, create, Log, noteId } from './commands.ts'
 function evicted(): Log {
   const log = new Log()
   log.apply(create({ body: '# Title\nand words' }))
-  exchangeNote(log.state, rested(log.note))
+  exchangeNote(log.state, asEvicted(log.note))
   return log
 }
 
@@ -72,7 +72,7 @@ test('recent changes leave memory with the text, and come back only from a copy 
   const older = log.note
   log.apply(change({ changes: [1, [0, 'b']] }))
   const { note } = log
-  const asleep = rested(note)
+  const asleep = asEvicted(note)
   expect(asleep.recent).toEqual({ length: 1 })
   expect(loadedFrom(asleep, note)).toEqual(note)
   expect(loadedFrom(asleep, { ...older, recent: note.recent })).toBeNull()

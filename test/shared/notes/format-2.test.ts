@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { rested } from '../../../src-shared/notes/evicted-text.ts'
+import { asEvicted } from '../../../src-shared/notes/evicted-text.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import {
   decodeEntry,
@@ -132,7 +132,7 @@ test('a tag rename merges tags, keeps the edit time, and waits for evicted texts
   const log = newLog()
   log.create('1', 1, 'Work', { tags: ['job', 'proj', 'proj/roof'] })
   const loaded = log.note(1)
-  exchangeNote(log.state, rested(loaded))
+  exchangeNote(log.state, asEvicted(loaded))
   const { entry, applied } = log.rename('1', 'proj', 'job', { what: 'tag' })
   expect([applied.kind, log.state.format]).toEqual(['evicted', 1])
   exchangeNote(log.state, loaded)
