@@ -57,15 +57,19 @@ async function renameWhileWriting(programs: Record<string, string>) {
     await away.start()
     await settled()
 
-    const expected = {}
-    for (let n = 0; n < notes; n++) {
-      const repaired = bodyOf(n)
-        .replace('[[Garden', '[[Back yard')
-        .replace('Garden.md', 'Back%20yard.md')
-      const merged = repaired.replace('the [[', 'the muddy [[').replace('#Beds)', '#Beds) twice')
-      expected[`Days/${n}.md`] = n < written ? `${merged}\nSee [[Back yard]].\n` : repaired
+    for (const device of group.devices) {
+      // The late link keeps its text. Today's export writes it with the note's name, while that of 64d3656 knows no links.
+      const late = device.name in programs ? 'Garden' : 'Back yard'
+      const expected = {}
+      for (let n = 0; n < notes; n++) {
+        const repaired = bodyOf(n)
+          .replace('[[Garden', '[[Back yard')
+          .replace('Garden.md', 'Back%20yard.md')
+        const merged = repaired.replace('the [[', 'the muddy [[').replace('#Beds)', '#Beds) twice')
+        expected[`Days/${n}.md`] = n < written ? `${merged}\nSee [[${late}]].\n` : repaired
+      }
+      expect(await exportVault(device)).toMatchObject(expected)
     }
-    for (const device of group.devices) expect(await exportVault(device)).toMatchObject(expected)
     expect((await linksOf(desk, ids.Garden)).backlinks).toHaveLength(notes)
     for (let n = 0; n < written; n++) {
       const { links } = await linksOf(desk, idOf(n))
