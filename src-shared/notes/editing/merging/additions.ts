@@ -1,7 +1,8 @@
 /** Combines the insertions of both sides at one point. What both began alike is shared; everything else stays whole. */
+
+import type { Fragment, TextVersion } from './fragments.ts'
+import { isBreakBefore, sharesLineWith, textOfRange } from './fragments.ts'
 import { type Item, match, type Pair } from './matching.ts'
-import type { Fragment, TextVersion } from './pieces.ts'
-import { isBreakBefore, sharesLineWith, textOfRange } from './pieces.ts'
 import { isListed, keyOf, levelOf, type Segment } from './segments.ts'
 import { begins, isTicked, itemComparisonKey, tokensOf, withoutEnd } from './tokens.ts'
 

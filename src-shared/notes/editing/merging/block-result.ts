@@ -2,10 +2,10 @@
 import { type Addition, additionOf } from './additions.ts'
 import type { Block } from './blocks.ts'
 import { mergeRows } from './columns.ts'
+import type { Range } from './fragments.ts'
+import { type Fragment, type TextVersion, type TextVersions, textOfRange } from './fragments.ts'
 import { mergeWords } from './merge-words.ts'
 import type { MergeConflict, Span } from './merged-text.ts'
-import type { Range } from './pieces.ts'
-import { type Fragment, type TextVersion, type TextVersions, textOfRange } from './pieces.ts'
 import { isHeadOfTable, levelOf, type Segment } from './segments.ts'
 
 /** Consecutive fragments of the result. `conflict` is null if they are not a conflict. */

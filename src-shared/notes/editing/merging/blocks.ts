@@ -1,8 +1,8 @@
 /** Groups the segments of the base text into blocks, and finds each block's counterpart on both sides. */
 import { linksBetween } from './correspondence.ts'
 import { linksByEntry, type SegmentLink } from './entries.ts'
-import type { Range } from './pieces.ts'
-import { spaceBefore, type TextVersion, type TextVersions } from './pieces.ts'
+import type { Range } from './fragments.ts'
+import { spaceBefore, type TextVersion, type TextVersions } from './fragments.ts'
 import type { Segment } from './segments.ts'
 import { isWord, tokensOf } from './tokens.ts'
 

@@ -1,6 +1,6 @@
 /** If one side changes a list's bullets to tasks or numbers, the items that the other side adds get the same bullets. */
 import type { Block } from './blocks.ts'
-import type { TextVersion, TextVersions } from './pieces.ts'
+import type { TextVersion, TextVersions } from './fragments.ts'
 
 export function withBulletsOfList(versions: TextVersions, blocks: readonly Block[]): TextVersions {
   const committed = withBullets(versions, 'committed', blocks)

@@ -3,8 +3,8 @@
  * empty cells where needed. Then the rows are merged as usual.
  */
 import { linksBetween } from './correspondence.ts'
+import type { TextVersions } from './fragments.ts'
 import { mergeWords } from './merge-words.ts'
-import type { TextVersions } from './pieces.ts'
 import { isHeadOfTable, type Segment } from './segments.ts'
 
 /** Wider tables are merged as they are. */

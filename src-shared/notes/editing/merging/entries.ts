@@ -2,7 +2,7 @@
  * Entries: a date, a name or a heading with the lines under it. In diaries, recipes and checklists these lines repeat from entry
  * to entry, so only the first line tells which of several equal lines is meant.
  */
-import { isBreakBefore, type TextVersion } from './pieces.ts'
+import { isBreakBefore, type TextVersion } from './fragments.ts'
 import { isListed, type Segment, untickedText } from './segments.ts'
 import { countsOf } from './stray-words.ts'
 

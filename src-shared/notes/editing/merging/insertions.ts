@@ -3,7 +3,7 @@ import { type Addition, additionOf } from './additions.ts'
 import { isHeading, type Result, versionsIn } from './block-result.ts'
 import type { Block } from './blocks.ts'
 import { inOldLists } from './entries.ts'
-import { sharesLineWith, type TextVersion, type TextVersions } from './pieces.ts'
+import { sharesLineWith, type TextVersion, type TextVersions } from './fragments.ts'
 
 /** The block index of each segment of a side; -1 for a new segment. */
 function blocksBySide(

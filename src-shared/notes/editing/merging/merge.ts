@@ -12,11 +12,10 @@ import {
 import { type Block, blocksOf } from './blocks.ts'
 import { withBulletsOfList } from './bullets.ts'
 import { withSameColumns } from './columns.ts'
+import type { TextVersions } from './fragments.ts'
 import { additionsOf, followersOf, outdatedFields } from './insertions.ts'
-import { retainedBlocks } from './kept.ts'
 import type { MergedText } from './merged-text.ts'
 import { withoutNumbers } from './numbering.ts'
-import type { TextVersions } from './pieces.ts'
 import {
   beginsStructure,
   cutOffNew,
@@ -27,6 +26,7 @@ import {
   stretchAt,
 } from './points.ts'
 import { listsOf, restoredLines, rewordedBy } from './repeated-lines.ts'
+import { retainedBlocks } from './retained-blocks.ts'
 import { segmentsOf } from './segments.ts'
 import { written } from './write-text.ts'
 

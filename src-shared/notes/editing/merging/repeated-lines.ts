@@ -2,7 +2,7 @@
 import { type Lists, lineOf, type Placed } from './additions.ts'
 import { isHeading, isMoved, versionsIn } from './block-result.ts'
 import type { Block } from './blocks.ts'
-import { type TextVersions, textOfRange } from './pieces.ts'
+import { type TextVersions, textOfRange } from './fragments.ts'
 import { isListed } from './segments.ts'
 
 /** Whether an added line is one that its side deleted nearby, and that the other side's edit brings back. */

@@ -1,7 +1,5 @@
 import type { Stretch } from './block-result.ts'
-import type { MergeConflict, MergedText } from './merged-text.ts'
-import { numbering } from './numbering.ts'
-import type { Range } from './pieces.ts'
+import type { Range } from './fragments.ts'
 import {
   type Fragment,
   isBreakBefore,
@@ -10,7 +8,9 @@ import {
   spaceBetween,
   type TextVersion,
   type TextVersions,
-} from './pieces.ts'
+} from './fragments.ts'
+import type { MergeConflict, MergedText } from './merged-text.ts'
+import { numbering } from './numbering.ts'
 import type { Segment } from './segments.ts'
 
 export function written(versions: TextVersions, stretches: readonly Stretch[]): MergedText {

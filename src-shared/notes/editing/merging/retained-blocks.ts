@@ -1,7 +1,7 @@
 /** An edit wins over a deletion. The context that the edit needs (parent item, table, heading) is restored with it. */
 import type { Became, Block } from './blocks.ts'
-import type { TextVersion, TextVersions } from './pieces.ts'
-import { isBreakBefore, textOfRange } from './pieces.ts'
+import type { TextVersion, TextVersions } from './fragments.ts'
+import { isBreakBefore, textOfRange } from './fragments.ts'
 import { isListed, levelOf, type Segment } from './segments.ts'
 import { countsOf } from './stray-words.ts'
 import { comparisonKey, isWord, tokensOf } from './tokens.ts'
