@@ -8,6 +8,7 @@ import { encodeHeader, formatVersion, headerBytes } from '../../src-main/history
 import { createIdentity, identityFile, soloIdentity } from '../../src-main/identity/identity.ts'
 import { fileVault } from '../../src-main/identity/vault.ts'
 import { parseSegmentName } from '../../src-main/journal/segment.ts'
+import { formatVersion as outboxVersion } from '../../src-main/outbox/frame.ts'
 import type { Entry } from '../../src-main/raft/entry.ts'
 import { frozenRecords } from '../../src-main/state/frozen-records.ts'
 import { applyEntry } from '../../src-shared/notes/replicated/apply-entry.ts'
@@ -159,7 +160,7 @@ test('files of a newer version are not damage, and the advice is to update', asy
     return content
   }
   const newerOutbox = (content: Buffer): Buffer => {
-    content.writeUInt32LE(3, 8)
+    content.writeUInt32LE(outboxVersion + 1, 8)
     content.writeUInt32LE(crc32(content.subarray(0, 20)), 20)
     return content
   }
