@@ -106,6 +106,16 @@ test('a kill between any two disk calls leaves the old membership or the new one
   expect(outcome).toBe('new')
 })
 
+test('a membership switch that release 64d3656 began is completed', async () => {
+  const disk = await newDisk()
+  await twoMemberships(disk)
+  const intent =
+    '{"version":1,"aside":"7","outgoing":["wal","outbox"],"incoming":["wal","snap"],"isErasing":false}'
+  await replaceFile(disk, 'switch.json', bytes(intent))
+  await settleLayout(disk)
+  await expectSwitched(disk)
+})
+
 test('a membership switch begun by a newer version is rejected and changes nothing', async () => {
   const disk = await newDisk()
   await twoMemberships(disk)
