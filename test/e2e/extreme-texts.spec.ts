@@ -4,13 +4,7 @@ import { test } from './support/device-fixture.ts'
 
 /** Texts that nobody writes on purpose: they open, they are edited, and they come back as they were. */
 
-test.describe.configure({ timeout: 60_000 })
-
 const text = (page: Page) => page.locator('.cm-content')
-
-/** How long such a text may take until one can write in it, and until what was typed is there; with room for a busy machine. */
-const openMsMax = 15_000
-const typeMsMax = 5_000
 
 const hard: readonly (readonly [string, string])[] = [
   ['a million lines', 'x\n'.repeat(1_000_000)],
@@ -29,25 +23,21 @@ for (const [name, body] of hard) {
   }) => {
     await device.add({ title: 'Hard', body })
     await page.goto(device.open)
-    await expect(text(page)).toBeVisible({ timeout: openMsMax })
-    await text(page).click({ timeout: openMsMax })
+    await expect(text(page)).toBeVisible()
+    await text(page).click()
     await page.keyboard.press('Control+Home')
     await page.keyboard.type('begin ')
-    await expect
-      .poll(async () => (await device.text()).startsWith('begin '), { timeout: typeMsMax })
-      .toBe(true)
+    await expect.poll(async () => (await device.text()).startsWith('begin ')).toBe(true)
     await page.keyboard.press('Control+End')
     await page.keyboard.type(' end')
-    await expect
-      .poll(async () => (await device.text()).endsWith(' end'), { timeout: typeMsMax })
-      .toBe(true)
+    await expect.poll(async () => (await device.text()).endsWith(' end')).toBe(true)
     expect((await device.text()) === `begin ${body} end`).toBe(true)
     // However slow the machine is: at most one step back for each key.
     for (let n = 0; n < 'begin  end'.length && (await device.text()) !== body; n++) {
       await page.keyboard.press('Control+z')
       await page.waitForTimeout(50)
     }
-    await expect.poll(async () => (await device.text()) === body, { timeout: typeMsMax }).toBe(true)
+    await expect.poll(async () => (await device.text()) === body).toBe(true)
   })
 }
 

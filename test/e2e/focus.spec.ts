@@ -39,6 +39,7 @@ test('focus is kept when notes are trashed, restored and purged, and when the tr
   await expect(page.locator('[data-pane="main"]').getByRole('button')).toBeFocused()
 
   await command(page, 'show trash')
+  await expect(page.getByRole('option')).toHaveCount(3)
   await page.getByRole('option', { name: 'one' }).click()
   await press(page, 'Restore')
   await expect(page.getByRole('option')).toHaveCount(2)
@@ -92,11 +93,13 @@ test('focus is kept when a tag, a notebook or a search is removed', async ({ pag
   await sidebar.getByRole('button', { name: /^First/ }).focus()
   await page.keyboard.press('Shift+F10')
   await page.getByRole('menuitem', { name: 'Remove this notebook' }).press('Enter')
+  await expect(page.getByText('Removed the notebook “First”.')).toBeVisible()
   await expect(sidebar.getByRole('button', { name: /^First/ })).toHaveCount(0)
   await expect(sidebar.getByRole('button', { name: /^Second/ })).toBeFocused()
   await sidebar.getByRole('button', { name: /^c/ }).focus()
   await page.keyboard.press('Shift+F10')
   await page.getByRole('menuitem', { name: 'Remove this tag from all notes' }).press('Enter')
+  await expect(page.getByText('Removed the tag “c”.')).toBeVisible()
   await expect(sidebar.getByRole('button', { name: /^c/ })).toHaveCount(0)
   await expect(sidebar.locator(':focus')).toBeVisible()
 
@@ -132,6 +135,7 @@ test('focus is kept when a code or the notice of having joined disappears', asyn
   device,
 }) => {
   await page.goto(device.open)
+  await expect(page.locator('.cm-content')).toBeFocused()
   await press(page, 'Manage devices')
   await press(page, /^Show a code$/)
   await press(page, 'Hide code')
@@ -151,6 +155,7 @@ test('focus moves to the next device when one is removed', async ({ page, device
   await device.addDevice('Desktop')
   await device.addDevice('ThinkPad')
   await page.goto(device.open)
+  await expect(page.locator('.cm-content')).toBeFocused()
   await press(page, 'Manage devices')
   await press(page, /^Remove ThinkPad/)
   await press(page, /^Remove device$/)

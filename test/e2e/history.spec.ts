@@ -260,6 +260,8 @@ test('typed text appears in the history', async ({ page, device }) => {
   await page.locator('.cm-content').click()
   await page.keyboard.type('One line.')
   await expect(page.getByRole('option', { name: 'One line.' })).toBeVisible()
+  // The history is loaded once, and has only what is committed.
+  await expect.poll(device.note).toMatchObject({ pending: 0 })
   await page.keyboard.press('Control+Shift+h')
   await expect(versions(page).getByRole('option')).toHaveCount(1)
   await expect(versions(page)).toContainText('Current version')

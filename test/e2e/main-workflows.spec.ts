@@ -70,6 +70,7 @@ const jobs: Readonly<Record<string, Job>> = {
       { ref: 'a', name: 'Pi', address: address ?? '', state: 'waiting' },
     ]
     await page.goto(device.open)
+    await expect(text(page)).toBeFocused()
     await hands.press(button(page, 'Manage devices'))
     await hands.press(button(page, 'Add…'))
     await page.keyboard.type((await pi.pairing.state()).code ?? '')
@@ -108,12 +109,14 @@ const jobs: Readonly<Record<string, Job>> = {
   '6 remove a machine that is lost': async (page, hands, device) => {
     await device.addDevice('ThinkPad')
     await page.goto(device.open)
+    await expect(text(page)).toBeFocused()
     await hands.press(button(page, 'Manage devices'))
     await hands.press(button(page, /^Remove ThinkPad/))
     await expect(page.getByRole('dialog')).toContainText('ThinkPad')
   },
   '7 add a box without a screen, by its address': async (page, hands, device) => {
     await page.goto(device.open)
+    await expect(text(page)).toBeFocused()
     await hands.press(button(page, 'Manage devices'))
     await hands.into(page.getByLabel(/Enter its address/))
     await page.keyboard.type('192.168.1.20:4711')
@@ -138,6 +141,7 @@ const jobs: Readonly<Record<string, Job>> = {
   '9 find a note again': async (page, hands, device) => {
     await device.addAll(someNotes)
     await page.goto(device.open)
+    await expect(text(page)).toBeVisible()
     await hands.into(page.getByRole('searchbox'))
     await page.keyboard.type('quince')
     const found = page.getByRole('option', { name: /Garden/ })
@@ -148,6 +152,7 @@ const jobs: Readonly<Record<string, Job>> = {
   '10 put notes in order, and throw one away': async (page, hands, device) => {
     await device.addAll(['one', 'two', 'three'].map((body, age) => ({ body, age })))
     await page.goto(device.open)
+    await expect(text(page)).toBeVisible()
     await hands.press(button(page, 'Add a notebook'))
     await page.keyboard.type('Letters')
     await hands.press(page.getByRole('button', { name: 'Create', exact: true }))

@@ -5,6 +5,7 @@ import { test } from './support/device-fixture.ts'
 
 const sidebar = (page: Page) => page.getByRole('navigation', { name: 'Notes' })
 const row = (page: Page, name: string) => page.getByRole('option', { name: new RegExp(name) })
+const pins = (page: Page) => page.getByRole('option').getByLabel('Pinned', { exact: true })
 
 async function choose(page: Page, item: string): Promise<void> {
   await page.getByRole('menu').getByRole('menuitem', { name: item }).click()
@@ -29,6 +30,8 @@ test('a notebook is created empty, accepts dropped notes, is renamed with its ch
   const food = sidebar(page).getByRole('button', { name: /^food/ })
   await row(page, 'Plum cake').dragTo(food)
   await expect.poll(async () => (await device.note(0))?.tags).toEqual(['food'])
+  await expect(page.getByText('Tagged 1 note with “food”.')).toBeVisible()
+  await expect(food).toHaveText('food2')
   await row(page, 'Plum cake').dragTo(food)
   await expect(page.getByText('Already tagged “food”.')).toBeVisible()
   expect((await device.note(0))?.tags).toEqual(['food'])
@@ -40,6 +43,7 @@ test('a notebook is created empty, accepts dropped notes, is renamed with its ch
   await page.getByLabel(/^Name/).fill('House')
   await page.keyboard.press('Enter')
   await expect.poll(async () => (await device.note(1))?.notebook).toBe('House/Baking')
+  await expect(sidebar(page).getByRole('button', { name: /^House/ })).toBeVisible()
   await expect(row(page, 'Bread')).toBeVisible()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect.poll(async () => (await device.note(1))?.notebook).toBe('Kitchen/Baking')
@@ -50,6 +54,8 @@ test('a notebook is created empty, accepts dropped notes, is renamed with its ch
     .click({ button: 'right' })
   await choose(page, 'Remove this notebook')
   await expect.poll(async () => (await device.note(1))?.notebook).toBe('Kitchen')
+  await expect(page.getByText('Removed the notebook “Kitchen/Baking”.')).toBeVisible()
+  await expect(sidebar(page).getByRole('button', { name: /^Baking/ })).toHaveCount(0)
 
   await sidebar(page)
     .getByRole('button', { name: /^Kitchen/ })
@@ -76,21 +82,27 @@ test('several selected notes are tagged, moved, pinned, trashed and restored tog
   await expect
     .poll(async () => (await device.notes()).map(({ tags }) => tags.length))
     .toEqual([1, 0, 1, 0])
+  await expect(page.getByText('Tagged 2 notes with “Plan”.')).toBeVisible()
   await page.keyboard.press('Control+d')
   await expect
     .poll(async () => (await device.notes()).map(({ pinned }) => pinned))
     .toEqual([true, false, true, false])
+  await expect(page.getByText('Pinned to the top.')).toBeVisible()
+  await expect(pins(page)).toHaveCount(2)
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect.poll(async () => (await device.notes()).some(({ pinned }) => pinned)).toBe(false)
+  await expect(pins(page)).toHaveCount(0)
   await row(page, 'one').click({ button: 'right' })
   await choose(page, 'Move to trash')
   await expect
     .poll(async () => (await device.notes()).filter(({ trashed }) => trashed))
     .toHaveLength(2)
+  await expect(page.getByRole('option')).toHaveCount(2)
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect
     .poll(async () => (await device.notes()).filter(({ trashed }) => trashed))
     .toHaveLength(0)
+  await expect(page.getByRole('option')).toHaveCount(4)
 
   await row(page, 'one').click()
   await row(page, 'two').click({ modifiers: ['ControlOrMeta'] })
@@ -122,7 +134,9 @@ test('the menu shows a multiple selection, and the trash restores or deletes all
   await expect
     .poll(async () => (await device.notes()).map(({ trashed }) => trashed))
     .toEqual([false, false, true])
+  await expect(page.getByRole('option')).toHaveCount(1)
   await device.trash((await device.notes())[0].id)
+  await expect(page.getByRole('option')).toHaveCount(2)
   await pick('one', 'three')
   await choose(page, 'Delete permanently…')
   await expect(page.getByRole('heading', { name: 'Permanently delete 2 notes?' })).toBeVisible()

@@ -35,6 +35,7 @@ test('a remote cursor shows its device name, moves with edits, and disappears', 
   await page.keyboard.type('zero ')
   await expect.poll(() => leftOf(page)).toBeGreaterThan(before + 10)
   await expect.poll(device.text).toBe('zero one two three')
+  await expect.poll(desktop.text).toBe('zero one two three')
   await device.changeElsewhere(id, 0, 5, '')
   await expect.poll(() => leftOf(page)).toBeCloseTo(before, 0)
   await expect.poll(desktop.text).toBe('one two three')

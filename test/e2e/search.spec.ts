@@ -3,6 +3,9 @@ import { test } from './support/device-fixture.ts'
 
 /** Looking for notes in the window. */
 
+/** How many results the list loads at a time. */
+const searchHits = 50
+
 const field = (page: Page) => page.getByRole('searchbox', { name: /^Search all notes/ })
 
 test('a search in a notebook names its scope, and one click shows results elsewhere', async ({
@@ -35,6 +38,7 @@ test('Enter right behind the last letter opens the first note that is found', as
   await device.add({ body: 'Bread' })
   await device.add({ body: 'Plum cake', age: 5 })
   await page.goto(device.open)
+  await expect(page.getByRole('option').first()).toBeVisible()
   await field(page).fill('plum')
   await field(page).press('Enter')
   await expect(page.locator('.cm-content')).toHaveText('Plum cake')
@@ -44,15 +48,15 @@ test('Enter right behind the last letter opens the first note that is found', as
 test('all results are counted and reachable by scrolling', async ({ page, device }) => {
   await device.addAll(Array.from({ length: 450 }, (_, at) => ({ body: `Same ${at + 1}`, age: at })))
   await page.goto(device.open)
+  await expect(page.getByRole('option').first()).toBeVisible()
   await field(page).fill('same')
   await expect(page.getByText('450 notes', { exact: true })).toBeVisible()
   await field(page).press('ArrowDown')
-  for (const last of [200, 400, 450]) {
-    // The next ones may be on their way still.
-    await expect(async () => {
-      await page.keyboard.press('End')
-      await expect(page.getByRole('option', { name: `Same ${last}` })).toBeVisible({ timeout: 500 })
-    }).toPass()
+  await expect(page.getByRole('listbox')).toBeFocused()
+  for (let last = searchHits; last <= 450; last += searchHits) {
+    await expect(page.getByRole('option').first()).toHaveAttribute('aria-setsize', `${last}`)
+    await page.keyboard.press('End')
+    await expect(page.getByRole('option', { name: `Same ${last}` })).toBeVisible()
   }
 })
 
@@ -62,6 +66,7 @@ test('results update as notes come and go, and an incomplete operator is ignored
 }) => {
   await device.add({ body: 'Plum cake' })
   await page.goto(device.open)
+  await expect(page.getByRole('option').first()).toBeVisible()
   await field(page).fill('tag:')
   await expect(page.getByRole('option')).toHaveCount(1)
   await field(page).fill('plum')
@@ -82,6 +87,7 @@ test('a phrase is found and marked across hidden marks, also beside OR', async (
   })
   await device.add({ body: 'Shed\nbig, but not red' })
   await page.goto(device.open)
+  await expect(page.getByRole('option').first()).toBeVisible()
   await field(page).fill('"big red barn" OR [status:done]')
   await expect(page.getByRole('option')).toHaveCount(1)
   await expect(page.locator('.note-row mark')).toHaveText('big red barn')

@@ -94,6 +94,7 @@ test('changed, removed and reset shortcuts apply in the window and the editor', 
   await expect(page.locator('.shortcut-name')).toHaveText(['Pin or unpin'])
 
   await page.reload()
+  await expect(text(page)).toHaveAttribute('contenteditable', 'true')
   await text(page).click()
   await press(page, 'Control+a', 'Control+b', 'Control+f', 'Control+d', 'Control+i')
   await expect.poll(device.text).toBe('**Milk**')
@@ -186,6 +187,7 @@ test('a change of language keeps what was typed and returns to Settings, but wai
   expect(await device.text()).toBe('Milk and eggs')
 
   await press(page, 'Escape')
+  await expect(text(page)).toHaveAttribute('contenteditable', 'true')
   device.proxy.cut()
   await text(page).click()
   await page.keyboard.type('!')

@@ -38,6 +38,8 @@ test('Back and Forward work by keys, buttons and the mouse’s side buttons, and
   await page.keyboard.press('Control+Alt+ArrowLeft')
   await expect(text(page)).toHaveText('Birch')
   await page.keyboard.press('Alt+ArrowLeft')
+  await expect(text(page)).toHaveText('Apple')
+  await expect(text(page)).toBeFocused()
   await page.keyboard.type('-')
   await expect.poll(() => device.text(apple)).toBe('A-pple')
   await page.getByRole('button', { name: 'Go forward' }).click()
@@ -233,6 +235,7 @@ test('notebooks and tags collapse by mouse and keys, and a notebook is dragged i
   const notebook = async () => (await device.note(id))?.notebook
   await sidebarRow(page, /^Work/).dragTo(sidebarRow(page, /^Home/))
   await expect.poll(notebook).toBe('Home/Work/Q1')
+  await expect(page.getByText('Renamed “Work” to “Home/Work”.')).toBeVisible()
   await expect(sidebarRow(page, /^Q1/)).toBeVisible()
   await sidebarRow(page, /^Home/).dragTo(sidebarRow(page, /^Q1/))
   await sidebarRow(page, /^Q1/).dragTo(page.getByRole('heading', { name: 'Notebooks' }))

@@ -77,6 +77,8 @@ test('undo reverts local typing and no remote edits', async ({ page, device }) =
   await page.goto(device.open)
   await text(page).click()
   await page.keyboard.press('Control+End')
+  // Keys that are typed far apart would be undone one by one.
+  await page.clock.setFixedTime(Date.now())
   await page.keyboard.type(' mine')
   await expect.poll(device.text).toBe('base mine')
   await device.changeElsewhere(id, 0, 0, 'theirs ')
@@ -200,6 +202,7 @@ test('everything by keyboard: write, find, switch, pin, tag, trash, undo, restor
   await expect(text(page)).toContainText('Rear hub')
   await expect(text(page)).toBeFocused()
   await page.keyboard.press('Control+Shift+F')
+  await expect(page.getByRole('searchbox')).toBeFocused()
   await page.keyboard.type('quince')
   await expect(page.getByRole('option', { name: /Garden/ })).toBeVisible()
   await page.keyboard.press('Enter')
@@ -239,12 +242,10 @@ test('F6 cycles through the panes', async ({ page, device }) => {
   await text(page).click()
   const pane = () =>
     page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-pane]')?.dataset.pane)
-  const seen: (string | undefined)[] = []
-  for (let at = 0; at < 3; at += 1) {
+  for (const next of ['sidebar', 'list', 'main']) {
     await page.keyboard.press('F6')
-    seen.push(await pane())
+    await expect.poll(pane).toBe(next)
   }
-  expect(seen).toEqual(['sidebar', 'list', 'main'])
   await page.keyboard.press('F6')
   await expect(page.getByRole('button', { name: /^All notes/ })).toBeFocused()
   await page.keyboard.press('F6')
