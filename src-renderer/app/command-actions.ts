@@ -71,8 +71,11 @@ export function createActions(parts: WindowParts): Actions {
     'files.list': () => notes.openDialog.set('files'),
     'find.all': () => {
       show('all')()
-      // The field may have been hidden until now.
-      requestAnimationFrame(() => searchField.current?.select())
+      // At once, or the next letters would go into the note. A field that was hidden until now takes the focus a frame later.
+      searchField.current?.select()
+      requestAnimationFrame(() => {
+        if (document.activeElement !== searchField.current) searchField.current?.select()
+      })
     },
     'note.saved': openDialog('saved'),
     'note.history': openDialog('history'),

@@ -96,3 +96,22 @@ test('a phrase is found and marked across hidden marks, also beside OR', async (
   await expect(marks.last()).toBeInViewport()
   await expect.poll(async () => (await marks.allInnerTexts()).join('')).toBe('big red barn')
 })
+
+test('the search key moves the focus before the next frame, and a search typed offline runs on reconnect', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'Plum cake' })
+  await page.goto(device.open)
+  await page.locator('.cm-content').click()
+  await expect(page.locator('.cm-content')).toBeFocused()
+  device.proxy.cut()
+  // Fast letters arrive within the frame, so hold back all frames.
+  await page.evaluate('window.frame = requestAnimationFrame; requestAnimationFrame = () => 0; 0')
+  await page.keyboard.press('ControlOrMeta+Shift+f')
+  await page.evaluate('requestAnimationFrame = frame; 0')
+  await page.keyboard.type('plum')
+  await expect(field(page)).toHaveValue('plum')
+  device.proxy.reconnect()
+  await expect(page.locator('.note-row mark')).toHaveText('Plum')
+})

@@ -1,7 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type SearchResult, searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery } from '../../../src-shared/notes/query.ts'
-import { unlessLost, type WindowBridge } from '../../bridge.ts'
+import { unlessLost, type WindowBridge, whenConnected } from '../../bridge.ts'
 import { tryToStore } from '../../ui/storage.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import type { Filter } from './browse.ts'
@@ -119,6 +119,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     if (pending === null && resultQuery !== query.trim()) restartSearch()
     await pending
   }
+  whenConnected(bridge, answer)
   // Ignores changes to the open note: its row would vanish while the user edits the matching words.
   bridge.subscribe('notes', ({ changed, gone }) => {
     const { current, query } = store.get()

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { LostConnection, type WindowBridge } from '../../../../src-renderer/bridge.ts'
 import { createBrowseStore, searchHits } from '../../../../src-renderer/notes/list/browse-store.ts'
+import { createStore } from '../../../../src-renderer/ui/store.ts'
 import type { Calls } from '../../../../src-shared/ipc/calls.ts'
 
 type Params = Calls['notes/search']['params']
@@ -39,7 +40,8 @@ function browsing() {
   }
   const subscribe = (_name: string, changed: typeof device.changed) =>
     Object.assign(device, { changed })
-  const browse = createBrowseStore({ call, subscribe } as unknown as WindowBridge)
+  const connection = createStore({ kind: 'open' })
+  const browse = createBrowseStore({ call, subscribe, connection } as unknown as WindowBridge)
   return { requests, browse, device, found: () => browse.get().found }
 }
 
