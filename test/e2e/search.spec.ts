@@ -108,7 +108,7 @@ test('the search key moves the focus before the next frame, and a search typed o
   device.proxy.cut()
   // Fast letters arrive within the frame, so hold back all frames.
   await page.evaluate('window.frame = requestAnimationFrame; requestAnimationFrame = () => 0; 0')
-  await page.keyboard.press('ControlOrMeta+Shift+f')
+  await page.keyboard.press('ControlOrMeta+Shift+F')
   await page.evaluate('requestAnimationFrame = frame; 0')
   await page.keyboard.type('plum')
   await expect(field(page)).toHaveValue('plum')
