@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { exportVault, importVault, linksOf, listNotes } from '../shared/links/vault.ts'
 import { here, startGroup, until } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { releaseOrSkip, releases } from '../support/releases.ts'
 
 const [notes, written] = [250, 50]
 const bodyOf = (n: number) =>
@@ -82,7 +82,10 @@ async function renameWhileWriting(programs: Record<string, string>) {
 
 test('every link is right and no word is lost', () => renameWhileWriting({}))
 
-test('the same holds when the other devices run release 64d3656', async (context) => {
-  const old = await releaseOrSkip(context, '64d3656')
-  await renameWhileWriting({ Online: old, Away: old })
-})
+test.for(releases.slice(1))(
+  'the same holds when the other devices run release %s',
+  async (release, context) => {
+    const old = await releaseOrSkip(context, release)
+    await renameWhileWriting({ Online: old, Away: old })
+  },
+)

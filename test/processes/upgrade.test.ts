@@ -272,42 +272,50 @@ test('a device that joins brings every version with its time and device name, al
   ])
 })
 
-test('one device of 64d3656 and two current ones all write, and have equal notes before and after the update', async (context) => {
-  const program = await releaseOrSkip(context, '64d3656')
-  const [old, one, two] = await Promise.all([start('Old', { program }), start('One'), start('Two')])
-  await create(old, { body: 'Before the group' })
-  const { code, address } = await send(old, 'POST', '/v1/pairing')
-  const result = await one.call('POST', '/v1/devices', { code, address })
-  expect(result.body.detail).toContain('version history of its notes won’t be included')
-  await join(one, old)
-  await join(old, two)
-  await settled(old, one, two)
-  const log = await create(one, { body: 'Log\n' })
-  const lines = ['Log']
-  const writeOnAll = async (round: string) => {
-    for (const device of devices) {
-      await settled(old, one, two)
-      lines.push(`${device.name} ${round}`)
-      await edit(device, log, (text) => `${text}${lines.at(-1)}\n`)
-      const id = await create(device, { body: `${device.name} ${round}`, tags: [round] })
-      await send(device, 'PATCH', `/v1/notes/${id}`, { pinned: true, notebook: device.name })
-      const doomed = await create(device, { body: 'doomed' })
-      await send(device, 'DELETE', `/v1/notes/${doomed}?purge=true`)
-    }
+test.for(releases.slice(1))(
+  'one device of %s and two current ones all write, and have equal notes before and after the update',
+  async (release, context) => {
+    const program = await releaseOrSkip(context, release)
+    const [old, one, two] = await Promise.all([
+      start('Old', { program }),
+      start('One'),
+      start('Two'),
+    ])
+    await create(old, { body: 'Before the group' })
+    const { code, address } = await send(old, 'POST', '/v1/pairing')
+    const result = await one.call('POST', '/v1/devices', { code, address })
+    const warning = 'version history of its notes won’t be included'
+    expect(result.body.detail.includes(warning)).toBe(release === '64d3656')
+    await join(one, old)
+    await join(old, two)
     await settled(old, one, two)
-    const notes = await observe(old)
-    for (const device of [one, two]) expect(await observe(device)).toEqual(notes)
-    expect(byTitle(notes, 'Log').text).toBe(`${lines.join('\n')}\n`)
-    expect(notes.map(({ title }) => title).sort()).toEqual([...lines, 'Before the group'].sort())
-    for (const device of devices) expect((await statusOf(device)).trouble).toBeNull()
-    return notes
-  }
-  const mixed = await writeOnAll('mixed')
-  await old.end('SIGTERM')
-  await old.use().start()
-  await until('the same notes', async () => isDeepStrictEqual(await observe(old), mixed))
-  await writeOnAll('updated')
-})
+    const log = await create(one, { body: 'Log\n' })
+    const lines = ['Log']
+    const writeOnAll = async (round: string) => {
+      for (const device of devices) {
+        await settled(old, one, two)
+        lines.push(`${device.name} ${round}`)
+        await edit(device, log, (text) => `${text}${lines.at(-1)}\n`)
+        const id = await create(device, { body: `${device.name} ${round}`, tags: [round] })
+        await send(device, 'PATCH', `/v1/notes/${id}`, { pinned: true, notebook: device.name })
+        const doomed = await create(device, { body: 'doomed' })
+        await send(device, 'DELETE', `/v1/notes/${doomed}?purge=true`)
+      }
+      await settled(old, one, two)
+      const notes = await observe(old)
+      for (const device of [one, two]) expect(await observe(device)).toEqual(notes)
+      expect(byTitle(notes, 'Log').text).toBe(`${lines.join('\n')}\n`)
+      expect(notes.map(({ title }) => title).sort()).toEqual([...lines, 'Before the group'].sort())
+      for (const device of devices) expect((await statusOf(device)).trouble).toBeNull()
+      return notes
+    }
+    const mixed = await writeOnAll('mixed')
+    await old.end('SIGTERM')
+    await old.use().start()
+    await until('the same notes', async () => isDeepStrictEqual(await observe(old), mixed))
+    await writeOnAll('updated')
+  },
+)
 
 test('Recover keeps the versions at the end of the log, and gives the whole history to a new device', async () => {
   const [survivor, lost, fresh] = await Promise.all([start('Kept'), start('Lost'), start('Fresh')])

@@ -12,7 +12,7 @@ const root = resolve(import.meta.dirname, '../..')
 const cache = join(tmpdir(), `quire-releases-${process.getuid?.() ?? 'user'}`)
 
 /** Oldest first. */
-export const releases = ['7101224', '64d3656'] as const
+export const releases = ['7101224', '64d3656', '1b9a311'] as const
 
 /** Why a release cannot be built here (a shallow clone, a source archive), or null if it can. */
 export function unavailableReason(commit: string): string | null {

@@ -2,6 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
+import type { StoredFolders } from './folders.ts'
 import type { Observed } from './observe.ts'
 
 export interface StoredDevice {
@@ -11,7 +12,10 @@ export interface StoredDevice {
 }
 
 /** `Solo` is a group of one. `Laptop` and `Desktop` are a group, and each has edits that the other lacks. */
-export type Fixture = Readonly<Record<'Solo' | 'Laptop' | 'Desktop', StoredDevice>>
+export type Fixture = Readonly<Record<'Solo' | 'Laptop' | 'Desktop', StoredDevice>> & {
+  /** Absent for a release without a mirror and backups. */
+  readonly folders?: StoredFolders
+}
 
 export const fixturesDir = join(import.meta.dirname, 'fixtures')
 
@@ -23,7 +27,7 @@ export function readFixture(release: string): Fixture {
   return JSON.parse(String(gunzipSync(readFileSync(join(fixturesDir, `${release}.json.gz`)))))
 }
 
-export function unpack({ files }: StoredDevice, dir: string): string {
+export function unpack({ files }: Pick<StoredDevice, 'files'>, dir: string): string {
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(dir, path)), { recursive: true, mode: 0o700 })
     writeFileSync(join(dir, path), content, { encoding: 'base64', mode: 0o600 })

@@ -8,6 +8,8 @@ import { ZipFile } from 'yazl'
 import { HeadlessDevice, until } from '../support/headless-device.ts'
 import { releaseProgram } from '../support/releases.ts'
 import { type Fixture, fixturesDir, type StoredDevice } from './fixture.ts'
+import { filesWithPaths, readFolder, rootMark } from './folders.ts'
+import { writeFolders } from './make-folders.ts'
 import { create, edit, get, join, observe, send, settled } from './observe.ts'
 
 const [commit] = process.argv.slice(2)
@@ -92,11 +94,14 @@ async function store(device: HeadlessDevice, signal: NodeJS.Signals): Promise<St
   for (const name of readdirSync(device.dataDir, { recursive: true, encoding: 'utf8' })) {
     const path = joinPath(device.dataDir, name)
     if (/^(logs|lock|old|api\.json|wal.reserve)/.test(name) || !statSync(path).isFile()) continue
-    const bytes = readFileSync(path)
+    const key = name.replaceAll(sep, '/')
+    const bytes = filesWithPaths.includes(key)
+      ? Buffer.from(readFileSync(path, 'utf8').replaceAll(folder, rootMark))
+      : readFileSync(path)
     if (bytes.includes(folder) || bytes.includes(`"${hostname()}"`)) {
       throw new Error(`${name} names this machine`)
     }
-    files[name.replaceAll(sep, '/')] = bytes.toString('base64')
+    files[key] = bytes.toString('base64')
   }
   return { files, notes }
 }
@@ -163,8 +168,17 @@ async function pair() {
   return { Laptop, Desktop: await store(desktop, 'SIGKILL') }
 }
 
+async function mirrorAndBackup(): Promise<Pick<Fixture, 'folders'>> {
+  const keeper = await start('Keeper')
+  const written = await writeFolders(keeper, folder)
+  if (written === null) return {}
+  const device = await store(keeper, 'SIGTERM')
+  const [mirror, disk] = [readFolder(written.mirror), readFolder(written.disk)]
+  return { folders: { ...written, device, mirror, disk } }
+}
+
 try {
-  const fixture: Fixture = { Solo: await solo(), ...(await pair()) }
+  const fixture: Fixture = { Solo: await solo(), ...(await pair()), ...(await mirrorAndBackup()) }
   writeFileSync(
     joinPath(fixturesDir, `${commit}.json.gz`),
     gzipSync(JSON.stringify(fixture), { level: 9 }),

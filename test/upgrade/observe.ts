@@ -105,3 +105,11 @@ export async function observe(device: HeadlessDevice): Promise<Observed[]> {
   }
   return Promise.all(ids.sort().map((id) => observeNote(device, id)))
 }
+
+/** Every attachment, also those in the trash, sorted by path. */
+export async function observeAttachments(device: HeadlessDevice) {
+  const { files } = await get(device, '/v1/files')
+  return files
+    .map(({ path, hash, trashed }) => ({ path, hash, trashed }))
+    .sort((a, b) => a.path.localeCompare(b.path))
+}
