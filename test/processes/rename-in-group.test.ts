@@ -59,7 +59,7 @@ async function renameWhileWriting(programs: Record<string, string>) {
 
     for (const device of group.devices) {
       // The late link keeps its text. Today's export writes it with the note's name, while that of 64d3656 knows no links.
-      const late = device.name in programs ? 'Garden' : 'Back yard'
+      const late = programs[device.name]?.includes('64d3656') ? 'Garden' : 'Back yard'
       const expected = {}
       for (let n = 0; n < notes; n++) {
         const repaired = bodyOf(n)
