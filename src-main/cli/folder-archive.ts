@@ -1,6 +1,6 @@
 /** Folders travel to and from the local API as archives. Loaded on demand, because of its libraries. */
 import { createReadStream, createWriteStream, type Stats } from 'node:fs'
-import { access, constants, mkdir, readdir, stat, utimes } from 'node:fs/promises'
+import { access, constants, lstat, mkdir, readdir, stat, utimes } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { pack } from 'tar-stream'
@@ -60,11 +60,14 @@ export async function packFolder(folder: string): Promise<ImportSource> {
 async function listInto(listing: Listing, root: string, prefix: string): Promise<void> {
   const entries = await readdir(join(root, prefix), { withFileTypes: true })
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    const path = prefix + entry.name + (entry.isDirectory() ? '/' : '')
-    if (isLeftOut(path) && !vaultMark.test(path)) continue
+    let path = prefix + entry.name
     try {
-      if (entry.isDirectory()) await listInto(listing, root, path)
-      else if (entry.isFile()) {
+      // Windows lists every reparse point as a link, the placeholders of OneDrive and Dropbox too.
+      const type = entry.isSymbolicLink() ? await lstat(join(root, path)) : entry
+      if (type.isDirectory()) path += '/'
+      if (isLeftOut(path) && !vaultMark.test(path)) continue
+      if (type.isDirectory()) await listInto(listing, root, path)
+      else if (type.isFile()) {
         await access(join(root, path), constants.R_OK)
         listing.files.push({ path, stats: await stat(join(root, path)) })
       } else listing.refused.push({ path, reason: 'It’s a link or a special file.' })

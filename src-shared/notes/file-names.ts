@@ -23,16 +23,25 @@ const foldersOfPrograms = new Set([
   '__macosx',
 ])
 
+/** Recycle bins, snapshots and metadata of operating systems, file systems and NAS shares. */
+const systemFolders =
+  /^(?:#recycle|#snapshot|@eadir|@tmp|@sharebin|@recycle|@recently-snapshot|@__thumb|\.@__thumb|\$recycle\.bin|system volume information|lost\+found|found\.\d{3}|network trash folder|\.recycle|\.snapshots?|\.zfs|\.trashes|\.trash-\d+|\.appledouble|\.spotlight-v100|\.fseventsd|\.temporaryitems|\.documentrevisions-v100|\.dropbox\.cache)$/i
+
+/** Whether a folder of this name belongs to the system, and so holds none of the user's notes. */
+export function isSystemFolder(name: string): boolean {
+  return systemFolders.test(name)
+}
+
+function isSkippedFolder(name: string): boolean {
+  return foldersOfPrograms.has(name.toLowerCase()) || isSystemFolder(name)
+}
+
 /** Other folders and notes whose names start with a dot belong to the user and are imported. */
 export function isLeftOut(path: string): boolean {
   const names = path.split('/')
   const name = names.pop() ?? ''
   const isHidden = name.startsWith('.') && !isNoteFile(name)
-  return (
-    names.some((folder) => foldersOfPrograms.has(folder.toLowerCase())) ||
-    ofSystems.test(name) ||
-    isHidden
-  )
+  return names.some(isSkippedFolder) || ofSystems.test(name) || isHidden
 }
 
 /** The notebook named by a file's folder; null at the top level. */
@@ -46,7 +55,7 @@ const deviceName = /^(con|conin\$|conout\$|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹�
 
 /** Alters a name that Windows reserves for a device (with any extension), or that an import would skip as a program's folder. */
 export function avoidReservedName(name: string): string {
-  if (foldersOfPrograms.has(name.toLowerCase())) return `${name}_`
+  if (isSkippedFolder(name)) return `${name}_`
   return deviceName.test(name) ? `${name.replace('.', '_')}_` : name
 }
 
