@@ -3,21 +3,28 @@ import { folded } from '../../src-shared/base/fold.ts'
 import type { DeviceId, NoteId } from '../../src-shared/base/ids.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
 import type { FileResult } from '../../src-shared/files/command.ts'
-import { addressOf, type FileRecord, fileKey, type NamedFile } from '../../src-shared/files/file.ts'
+import {
+  addressOf,
+  type FileRecord,
+  fileKey,
+  type NamedFile,
+  validatePath,
+} from '../../src-shared/files/file.ts'
 import { FileNames, type LinkHome } from '../../src-shared/files/links.ts'
-import { causeOf, TextError } from '../../src-shared/i18n/fields.ts'
+import { causeOf, type Text, TextError } from '../../src-shared/i18n/fields.ts'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import { isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import { nameOf } from '../../src-shared/notes/file-path.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
 import type { Peers } from '../net/peer-requests.ts'
-import type { ApiError, Result } from '../requests/errors.ts'
+import { type ApiError, failWith, notNow, type Result } from '../requests/errors.ts'
 import { addError, notCommitted } from './errors.ts'
 import type { FilesOut } from './exported-files.ts'
 import { Fetcher, type FetcherPorts } from './fetcher.ts'
 import { Holders } from './holders.ts'
-import { Naming, type NamingPorts } from './naming.ts'
+import { Naming } from './naming.ts'
+import type { NamingPorts } from './naming-ports.ts'
 import { NoteLinks } from './note-links.ts'
 import { Purges, type PurgesPorts } from './purges.ts'
 import type { ByteSource, Content } from './storage/contents.ts'
@@ -43,6 +50,7 @@ export class Attachments {
   #here: ReadonlySet<string> | null = null
   #names: FileNames | null = null
   #ticks = 0
+  #replacing: Promise<unknown> = Promise.resolve()
   #stopScanning: () => void = () => undefined
 
   constructor(ports: AttachmentsPorts) {
@@ -61,7 +69,7 @@ export class Attachments {
     this.#purges = new Purges(ports, {
       naming: this.naming,
       here,
-      records: () => this.records(),
+      records: () => [...this.#named(), ...this.naming.replacements.records],
       removed: () => this.#fetcher.scheduleScan(), // it may have got a name meanwhile
     })
   }
@@ -112,7 +120,7 @@ export class Attachments {
 
   /** Some device is known to lack the bytes of a file. */
   get isReplicating(): boolean {
-    return this.#holders.isAnyLacking
+    return this.#holders.isAnyLacking || this.naming.replacements.hasPending
   }
 
   /** It is not known of some device which files it has. */
@@ -138,6 +146,7 @@ export class Attachments {
     if (result.kind !== 'applied' || result.changed.length === 0) return
     for (const { state, hash } of result.changed) if (state === 'purged') this.#purges.add(hash)
     this.#purges.rescue(result.changed)
+    this.naming.replacements.tick()
     this.#renamed(result.index)
   }
 
@@ -168,8 +177,16 @@ export class Attachments {
     this.#ports.changed()
   }
 
-  /** All files that this device shows: the group's, and its own whose names are still pending. */
+  /** All files that this device shows: the group's, and its own whose names or new contents are still pending. */
   *records(): Iterable<FileRecord> {
+    const { replacements } = this.naming
+    for (const record of this.#named()) {
+      if (!replacements.hasPending || replacements.latestAt(fileKey(record)) === null) yield record
+    }
+    yield* replacements.latest
+  }
+
+  *#named(): Iterable<FileRecord> {
     for (const record of this.#ports.state().files.values()) {
       if (record.state !== 'purged') yield record
     }
@@ -183,7 +200,8 @@ export class Attachments {
 
   at(address: string): FileRecord | null {
     const isIt = (record: FileRecord) => fileKey(record) === folded(address)
-    return this.committedAt(address) ?? this.naming.records.find(isIt) ?? null
+    const replaced = this.naming.replacements.latestAt(folded(address))
+    return replaced ?? this.committedAt(address) ?? this.naming.records.find(isIt) ?? null
   }
 
   committedAt(address: string): FileRecord | null {
@@ -237,10 +255,63 @@ export class Attachments {
 
   /** Stores a file under the given path, or under a similar path if that one is taken. Resolves when bytes and name are durable here. */
   async put(named: Pick<NamedFile, 'source' | 'path'>, bytes: ByteSource): Result<NamedFile> {
-    const content = await this.store(named.path, bytes)
+    return this.#storeAnd(named.path, bytes, (content) =>
+      this.naming.name({ ...named, ...content }),
+    )
+  }
+
+  /**
+   * Gives the file at this address new content, or adds it. Resolves when that is durable here. `baseHash` is the content that the
+   * writer started from, by default the one shown now; any other content that the name has by then is kept beside it.
+   */
+  async replace(
+    address: string,
+    bytes: ByteSource,
+    { baseHash = this.at(address)?.hash }: { readonly baseHash?: string } = {},
+  ): Result<{ readonly hash: string; readonly state: 'committed' | 'saved' }> {
+    const known = this.at(address) ?? this.#ports.state().files.get(folded(address))
+    const { source, path } = known ?? { source: '', path: address }
+    const problem = validatePath(path)
+    if (problem !== null) return failWith('malformed', `This file name can’t be used: ${problem}.`)
+    return this.#storeAnd(path, bytes, async (content) => {
+      const { hash } = content
+      const file = { source, path, ...content }
+      // One at a time, so that each sees the one before it.
+      const saved = this.#replacing.then(() => {
+        const shown = this.at(address)
+        // After a crash the writer may know a name that this device has yet to apply again.
+        const isAhead = known === undefined && baseHash !== undefined
+        if (shown === null && !isAhead) return this.naming.assignAll([file])
+        if (shown?.hash === hash && shown.state === 'active') return
+        return this.naming.replacements.add(file, baseHash ?? hash)
+      })
+      this.#replacing = saved.catch(() => undefined)
+      await saved
+      return { hash, state: this.isCommitted(address) ? 'committed' : 'saved' } as const
+    })
+  }
+
+  /** The last new content of this file that the group has not committed, and why. */
+  pendingReplacement(address: string): { readonly hash: string; readonly reason: Text } | null {
+    const { replacements } = this.naming
+    const record = replacements.latestAt(folded(address))
+    return record && { hash: record.hash, reason: replacements.reasonFor(record) }
+  }
+
+  /** Whether the group has the file as this device shows it. */
+  isCommitted(address: string): boolean {
+    return this.at(address) === this.committedAt(address)
+  }
+
+  async #storeAnd<T>(
+    path: string,
+    bytes: ByteSource,
+    name: (content: Content) => Promise<T>,
+  ): Result<T> {
+    const content = await this.store(path, bytes)
     if (!content.ok) return content
     try {
-      const file = await this.naming.name({ ...named, ...content.value })
+      const file = await name(content.value)
       // Once this device moves to another group, a new name may stay behind.
       const error = this.#ports.writeBlocker()
       return error === null ? ok(file) : fail(error)
@@ -284,6 +355,8 @@ export class Attachments {
   }
 
   async mark(record: FileRecord, as: FileRecord['state']): Result<null> {
+    const waiting = this.pendingReplacement(addressOf(record))
+    if (waiting !== null) return fail(notNow(waiting.reason))
     const mark = () => this.naming.mark(record, as)
     const isMarked = await (as === 'purged' ? this.#purges.byUser(record, mark) : mark())
     return isMarked ? ok(null) : fail(notCommitted)

@@ -80,3 +80,19 @@ function addErrorMessage(name: string, error: AddFileError): Message {
       )
   }
 }
+
+export function waitsForGroup(path: string): Message {
+  return message(
+    'attachment.replacement-waits',
+    'The new content of “{path}” is saved on this device. It syncs once enough devices are online.',
+    { path },
+  )
+}
+
+export function waitsForUpdate(path: string, devices: readonly string[]): Message {
+  return message(
+    'attachment.replacement-needs-update',
+    'The new content of “{path}” is saved on this device. To sync it, update Quire on {devices}.',
+    { path, devices: listOf(devices) },
+  )
+}

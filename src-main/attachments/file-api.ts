@@ -178,19 +178,20 @@ export class FileApi {
     return null
   }
 
-  /** Stores under this name, or under a similar one if different content already has it. */
-  async put(address: string, bytes: ByteSource, wait: Wait): Result<PutFile> {
+  /** Stores under this name. If different content has it, replaces that content or takes a similar name. */
+  async put(address: string, bytes: ByteSource, wait: Wait, isReplacing = false): Result<PutFile> {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
     const problem = validatePath(address)
     if (problem !== null) return failWith('malformed', `This file name can’t be used: ${problem}.`)
     const { attachments, conditions } = member
-    const before = attachments.committedAt(address)
+    const before = isReplacing ? attachments.at(address) : attachments.committedAt(address)
     if (before === null && portablePath(address) !== address) {
       const message = `Some systems reserve or refuse this name. Use “${portablePath(address)}”, for example.`
       return failWith('malformed', message)
     }
+    if (isReplacing) return replaceFile(member, address, bytes, wait)
     const named = { source: before?.source ?? '', path: before?.path ?? address }
     const added = await attachments.put(named, bytes)
     if (!added.ok) return added
@@ -229,6 +230,23 @@ export class FileApi {
     const written = nameOf(added.value.path)
     return ok({ link: linkTo(written), name: written, type: added.value.type })
   }
+}
+
+async function replaceFile(
+  { attachments, conditions }: FileParts,
+  address: string,
+  bytes: ByteSource,
+  wait: Wait,
+): Result<PutFile> {
+  const before = attachments.committedAt(address)
+  const replaced = await attachments.replace(address, bytes)
+  if (!replaced.ok) return replaced
+  const isSame = replaced.value.state === 'committed' && before === attachments.at(address)
+  const isCommitted = await conditions.until(() => attachments.isCommitted(address), wait.ms)
+  const record = attachments.at(address)
+  if (record === null) return fail(noSuchFile) // another device has deleted it already
+  const state = isSame ? 'unchanged' : isCommitted ? 'applied' : 'saved'
+  return ok({ info: attachments.info(record), state })
 }
 
 async function openRecord(

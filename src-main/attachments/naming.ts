@@ -1,13 +1,8 @@
-import type { Clock } from '../../src-shared/base/clock.ts'
-import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
-import type { DeviceId } from '../../src-shared/base/ids.ts'
-import type { Outcome } from '../../src-shared/base/outcome.ts'
 import { marked, numbered } from '../../src-shared/files/choosing.ts'
 import type { AddFiles, FileCommand } from '../../src-shared/files/command.ts'
 import { addressOf, type FileRecord, fileKey, type NamedFile } from '../../src-shared/files/file.ts'
+import { hasRecordOf } from '../../src-shared/files/replacing.ts'
 import { decodeEntry, encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
-import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
-import type { Disk } from '../disk/disk.ts'
 import {
   makeDurableDir,
   readSmallFile,
@@ -16,26 +11,8 @@ import {
   syncFound,
 } from '../disk/durable.ts'
 import { namesDir } from '../notes/stored-list.ts'
-import type { Log } from '../replica/ports.ts'
-
-export interface NamingPorts {
-  /** The membership's directory, because names belong to one group. */
-  readonly disk: Disk
-  readonly clock: Clock
-  readonly selfId: DeviceId
-  readonly log: Log
-  readonly conditions: ConditionWaiter
-  state(): Pick<NotesState, 'files' | 'members'>
-  /** The log index up to which a restart applies entries without contact to another device. */
-  savedCommit(): number
-  /** Whether a proposal from this device could be committed now. */
-  isLed(): boolean
-  /** The directory may belong to another membership by now. */
-  isClosed(): boolean
-  propose(entry: Uint8Array): Outcome<void, unknown>
-  /** Called when `records` has changed, other than by an applied command. */
-  changed(): void
-}
+import type { NamingPorts } from './naming-ports.ts'
+import { Replacements } from './replacements.ts'
 
 /** Retry interval for an uncommitted name. Retrying is safe because the command is idempotent. */
 export const proposeAgainMs = 2_000
@@ -61,6 +38,7 @@ interface Pending {
  * [E16] A name used in a text never changes: it is either committed first, or contains part of the content's hash.
  */
 export class Naming {
+  readonly replacements: Replacements
   readonly #ports: NamingPorts
   readonly #pending = new Map<string, Pending>()
   /** Commands that are over, while the files that lost their name get another. */
@@ -71,13 +49,17 @@ export class Naming {
 
   constructor(ports: NamingPorts) {
     this.#ports = ports
+    const isUnnamed = (key: string) => this.records.some((file) => fileKey(file) === key)
+    this.replacements = new Replacements({ ...ports, retryMs: proposeAgainMs, isUnnamed })
   }
 
   /** Loads the commands that an earlier run left uncommitted. */
   async open(): Promise<void> {
     const { disk, log } = this.#ports
     await syncFound(disk, namesDir)
-    for (const name of await disk.names(namesDir)) {
+    const names = await disk.names(namesDir)
+    await this.replacements.open(names)
+    for (const name of names) {
       if (!/^\d+$/.test(name)) continue
       this.#next = Math.max(this.#next, Number(name) + 1)
       const file = `${namesDir}/${name}`
@@ -90,7 +72,7 @@ export class Naming {
   }
 
   get hasPending(): boolean {
-    return this.#pending.size > 0
+    return this.#pending.size > 0 || this.replacements.hasPending
   }
 
   /** Files that have no name in the group yet. */
@@ -114,7 +96,8 @@ export class Naming {
   /** The name's status: assigned to this content, free, assigned to it but trashed, or taken by different content. */
   statusOf(file: NamedFile): 'has' | 'free' | 'trashed' | 'taken' {
     const key = fileKey(file)
-    const waiting = this.pending.find((each) => fileKey(each) === key)
+    const waiting =
+      this.replacements.latestAt(key) ?? this.pending.find((each) => fileKey(each) === key)
     if (waiting !== undefined) return waiting.hash === file.hash ? 'has' : 'taken'
     const record = this.#recordOf(file)
     if (record === undefined) return 'free'
@@ -124,6 +107,7 @@ export class Naming {
 
   /** Assigns the requested name or a similar one. The returned name is safe to write into a text. */
   async name(requested: NamedFile): Promise<NamedFile> {
+    if (this.replacements.latestAt(fileKey(requested))?.hash === requested.hash) return requested
     for (let tries = 0; this.#ports.isLed() && tries < namesTried; tries++) {
       const file = this.#free(requested, (name) => name)
       if (this.#recordOf(file)?.hash === file.hash) return file
@@ -172,6 +156,7 @@ export class Naming {
 
   /** Call once per tick. */
   tick(): void {
+    this.replacements.tick()
     const now = this.#ports.clock.now()
     for (const [file, index] of this.#spent) {
       if (index > this.#ports.savedCommit()) continue
@@ -247,9 +232,11 @@ export class Naming {
     if (!this.#pending.delete(pending.file)) return
     this.#settling.add(pending)
     const { log } = this.#ports
+    const { files } = this.#ports.state()
     const lost = pending.command.files.filter((file) => {
       const record = this.#recordOf(file)
-      return record !== undefined && record.hash !== file.hash
+      if (record === undefined || record.hash === file.hash) return false
+      return !hasRecordOf(files, { ...pending.command, file }) // otherwise it was replaced since
     })
     try {
       for (const file of lost) {

@@ -125,7 +125,7 @@ export class BackupApi {
 /** All in one turn, so that the state and the pending edits belong together. */
 function sourceOf(member: BackupParts): BackupSource {
   const { machine, documents, attachments, history, identity, replica } = member
-  const pendingFiles = attachments.naming.pending
+  const pendingFiles = [...attachments.naming.pending, ...attachments.naming.replacements.copies]
   const named = [...machine.state.files.values()].filter(({ state }) => state !== 'purged')
   const isTrashed = new Map(
     Array.from(machine.state.notes.values(), (note) => [note.id, note.trashed]),

@@ -28,6 +28,8 @@ export interface GroupView {
   readonly isWaiting?: boolean
   /** Some device lacks the bytes of a picture or another file. */
   readonly isFileReplicating?: boolean
+  /** Why the new content of an attachment cannot sync until the user acts. */
+  readonly fileBlocker?: Text | null
   /** It is not known of some device which files it has. */
   readonly isFileInDoubt?: boolean
   readonly failure: Text | null
@@ -49,7 +51,7 @@ export function sentence(group: GroupView): Text {
   return sentences(
     safetySentence(group),
     group.isFileReplicating
-      ? message('status.files-syncing', 'Attachments are still syncing.')
+      ? (group.fileBlocker ?? message('status.files-syncing', 'Attachments are still syncing.'))
       : null,
     offline.length === 0
       ? null

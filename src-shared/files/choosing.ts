@@ -40,6 +40,12 @@ export function marked(name: string, hash: string): string {
   return `${stem}-${hash.slice(0, hashDigits)}${ending}`
 }
 
+/** `name (label).ext`, shortened so that a number still fits. */
+export function labeled(name: string, label: string): string {
+  const { stem, ending } = parted(name)
+  return `${withinBytes(stem, chosenBytesMax - utf8Length(ending))} (${label})${ending}`
+}
+
 function parted(name: string): { readonly stem: string; readonly ending: string } {
   const [ending = ''] = /\.[^. ]{1,16}$/u.exec(name) ?? []
   return { stem: name.slice(0, name.length - ending.length), ending }

@@ -1,7 +1,7 @@
 /** Encodes file commands and snapshot records as JSON arrays. Part of the replicated format. */
 import { type DeviceId, isDeviceId } from '../base/ids.ts'
 import { isCount, isWallTime } from '../base/json.ts'
-import { type FileCommand, filesPerCommandMax } from './command.ts'
+import { type FileCommand, filesPerCommandMax, type ReplaceFile } from './command.ts'
 import { type FileRecord, type NamedFile, validateFile } from './file.ts'
 
 export function fileCommandToTuple(command: FileCommand): readonly [string, ...unknown[]] {
@@ -27,6 +27,28 @@ export function fileCommandFrom(kind: unknown, fields: readonly unknown[]): File
   return isCount(base) && isStoredState(as)
     ? { kind: 'files.mark', client, at, source, path, base, as: stateFrom(as) }
     : null
+}
+
+export function replaceToTuple({
+  client,
+  at,
+  file,
+  base,
+  former,
+}: ReplaceFile): readonly unknown[] {
+  return ['replace', client, at, namedToTuple(file), base, former.path, storedStates[former.state]]
+}
+
+/** Null if malformed. */
+export function replaceFrom(value: unknown): ReplaceFile | null {
+  if (!Array.isArray(value) || value.length !== 7) return null
+  const [kind, client, at, named, base, path, state] = value as readonly unknown[]
+  const file = namedFrom(named)
+  if (kind !== 'replace' || !isClient(client) || !isWallTime(at) || file === null) return null
+  if (!isCount(base) || typeof path !== 'string') return null
+  if (state !== 'kept' && state !== 'trashed') return null
+  const former = { path, state: state === 'kept' ? 'active' : state } as const
+  return { kind: 'files.replace', client, at, file, base, former }
 }
 
 /** Used both for the state digest and for snapshots. */

@@ -21,6 +21,19 @@ export interface MarkFile {
   readonly as: FileRecord['state']
 }
 
+/** Gives a name new content, and its former content another name. Compare-and-set on the record's `changedAt`. Only in format 3. */
+export interface ReplaceFile {
+  readonly kind: 'files.replace'
+  readonly client: DeviceId
+  readonly at: string
+  readonly file: NamedFile
+  /** 0: the name has no record. */
+  readonly base: number
+  /** Where the former content goes: a path in the same source that has no record. */
+  readonly former: { readonly path: string; readonly state: 'active' | 'trashed' }
+}
+
+/** The commands of format 1. */
 export type FileCommand = AddFiles | MarkFile
 
 export type FileResult =

@@ -63,6 +63,11 @@ export interface Status
   readonly upgrade?: string
   /** Notes that stayed although this device deleted them permanently, until the user dismisses them. Absent: none. */
   readonly keptNotes?: readonly KeptNote[]
+  /** Attachments whose new content is only on this device, and why. Absent: none. */
+  readonly replacements?: readonly (Translatable<'reason'> & {
+    readonly path: string
+    readonly reason: string
+  })[]
   readonly sentence: string
   readonly steady: DisplayStatus
   readonly version: string

@@ -92,3 +92,16 @@ test('purging an image does not purge another image that now has its name', asyn
   const naming = alone(new LyingDisk(), new Map([[fileKey(soup), theirs as FileRecord]]))
   expect(await naming.mark(soup, 'purged')).toBe(false)
 })
+
+test('a content that was replaced right after its addition gets no second name', async () => {
+  const files = new Map<string, FileRecord>()
+  const naming = alone(new LyingDisk(), files)
+  await naming.assignAll([soup])
+  const [added] = naming.records
+  const former = { ...added, path: 'soup (replaced).png', state: 'trashed', changedAt: 8 } as const
+  files.set(fileKey(former), former)
+  files.set(fileKey(soup), { ...added, hash: 'b'.repeat(64), client: '2', changedAt: 8 })
+  naming.tick()
+  await new Promise(setImmediate)
+  expect(naming.pending).toEqual([])
+})

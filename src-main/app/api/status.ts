@@ -1,4 +1,5 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { addressOf } from '../../../src-shared/files/file.ts'
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { msg } from '../../../src-shared/i18n/translate.ts'
 import type {
@@ -36,6 +37,11 @@ export interface StatusInput {
 /** The group's status for a window. Unknown numbers are null, never estimated. */
 export function statusOf(input: StatusInput): Status {
   const { member, name, version, caution, loss } = input
+  const { replacements } = member.attachments.naming
+  const waiting = replacements.latest.map((file) => ({
+    path: addressOf(file),
+    reason: replacements.reasonFor(file),
+  }))
   const basic = member.replica.basicStatus()
   const { commands, oldest } = member.proposer.sizes
   const failure = failureText(member.self.failure)
@@ -58,6 +64,9 @@ export function statusOf(input: StatusInput): Status {
     ...textField('caution', caution),
     ...textField('loss', loss),
     ...(input.upgrade ? textField('upgrade', upgradeMessage(input.upgrade)) : {}),
+    ...(waiting.length > 0 && {
+      replacements: waiting.map(({ path, reason }) => ({ path, ...textField('reason', reason) })),
+    }),
     keptNotes: member.keptNotes.all,
     ...textField('sentence', sentence(groupView(input, commands))),
     steady: displayStatusOf(input),
@@ -102,6 +111,7 @@ export function groupView({ member, isUnreachable }: GroupInput, pending: number
     })),
     leaderId: member.self.leaderId,
     isFileReplicating: member.attachments.isReplicating,
+    fileBlocker: member.attachments.naming.replacements.blocker,
     isFileInDoubt: member.attachments.isInDoubt,
     pending,
     failure: failureText(member.self.failure),

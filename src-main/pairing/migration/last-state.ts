@@ -1,6 +1,7 @@
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { ClusterId, DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
+import type { Replacement } from '../../../src-shared/files/replacing.ts'
 import { openDocument } from '../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
@@ -45,6 +46,8 @@ export interface LastState {
   readonly pending: ReadonlyMap<NoteId, PendingNote>
   /** Files that had no name in the group yet. */
   readonly pendingFiles: readonly NamedFile[]
+  /** New contents that the group had not committed. */
+  readonly replacements: readonly Replacement[]
   /** The last index known to be committed. */
   readonly committedIndex: number
   /** The end of the old log; all zeros if the log is lost. */
@@ -79,6 +82,7 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
     state,
     pending: pendingOn(state, member),
     pendingFiles: attachments.naming.pending,
+    replacements: attachments.naming.replacements.pending,
     committedIndex,
     logEnd,
     isWhole,

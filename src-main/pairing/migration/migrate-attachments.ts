@@ -15,7 +15,8 @@ import type { NewGroup } from './new-group.ts'
 export type Relink = (text: string, origin: Origin | null) => string
 
 type FilesTo = Pick<NewGroup, 'identity' | 'machine' | 'attachments'>
-type FilesFrom = Pick<LastState, 'clusterId' | 'state' | 'pendingFiles'>
+type FilesFrom = Pick<LastState, 'clusterId' | 'state' | 'pendingFiles'> &
+  Partial<Pick<LastState, 'replacements'>>
 
 /** Both groups have the same log up to `index`; `notes` were written here after it. */
 interface Since {
@@ -39,6 +40,12 @@ export async function migrateFiles(from: FilesFrom, to: FilesTo, since: Since): 
     }
   }
   await naming.assignAll(free)
+  await naming.replacements.adopt(
+    (from.replacements ?? []).map((each) => {
+      const { path } = renamed.get(addressOf(each.file)) ?? each.file
+      return { ...each, file: { ...each.file, path } }
+    }),
+  )
   if (renamed.size === 0) return (text) => text
   const names = new FileNames(from.state.files.values())
   return (text, origin) =>

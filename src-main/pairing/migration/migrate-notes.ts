@@ -189,6 +189,7 @@ function isContainedInGroup({ from, to }: Sides, id: NoteId, shared: number): bo
 export async function migratePending(from: LastState, to: NewGroup): Promise<void> {
   await to.texts.loadAll()
   await to.attachments.naming.assignAll(from.pendingFiles)
+  await to.attachments.naming.replacements.adopt(from.replacements)
   const move = { from, to, histories: new Map() }
   await Promise.all([...pendingOf(from)].map((draft) => migrateUnsent(move, draft)))
 }

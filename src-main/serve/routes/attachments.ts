@@ -30,11 +30,12 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
 
   app.put('/v1/files/*', async (c) => {
     const [wait, address] = [waitOf(c), addressOf(c)]
+    const isReplacing = flagOf(c, 'replace') === true
     if (Number(c.req.header('content-length')) > fileBytesMax) {
       throw new ProblemError('too-large', `The file is larger than ${fileBytesMax / 2 ** 30} GiB.`)
     }
     const bytes = c.env.incoming.iterator({ destroyOnReturn: false })
-    const { info, state } = unwrap(await files.put(address, bytes, wait))
+    const { info, state } = unwrap(await files.put(address, bytes, wait, isReplacing))
     if (state === 'saved') return json({ ...fileToJson(info), state }, 202)
     return json(fileToJson(info), state === 'applied' ? 201 : 200)
   })

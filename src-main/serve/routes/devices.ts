@@ -159,6 +159,7 @@ export function statusOf(status: Status) {
     ...(status.upgrade === undefined ? {} : { upgrade: status.upgrade }),
     notice: keptNotesMessage(status.keptNotes ?? [])?.text ?? null,
     keptNotes: status.keptNotes ?? [],
+    ...(status.replacements === undefined ? {} : { replacements: status.replacements }),
     diagnostics,
   }
 }

@@ -4,7 +4,7 @@ import { joined } from '../../base/bytes.ts'
 import type { DeviceId, NoteId } from '../../base/ids.ts'
 import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { applyToFiles } from '../../files/apply.ts'
-import type { FileCommand, FileResult } from '../../files/command.ts'
+import type { FileCommand, FileResult, ReplaceFile } from '../../files/command.ts'
 import type { DeviceCommand, DeviceResult } from '../../members/command.ts'
 import type { MemberContext } from '../../members/context.ts'
 import {
@@ -29,7 +29,7 @@ import {
 import { isFileCommand, isNoteCommand } from './command-tuple.ts'
 import type { Series } from './note.ts'
 import { redirected, unseenRenames } from './renaming.ts'
-import { type NotesState, putFile, putMembers, putSeries, switchToFormat2 } from './state.ts'
+import { type NotesState, putFile, putMembers, putSeries, switchToFormat } from './state.ts'
 
 export type Applied =
   /** A new leader's entry without data (paper §8). */
@@ -41,7 +41,11 @@ export type Applied =
       readonly byRename?: true
     } & AppliedNote)
   | { readonly kind: 'device'; readonly command: DeviceCommand; readonly result: DeviceResult }
-  | { readonly kind: 'files'; readonly command: FileCommand; readonly result: FileResult }
+  | {
+      readonly kind: 'files'
+      readonly command: FileCommand | ReplaceFile
+      readonly result: FileResult
+    }
   /** A part was stored or ignored; no command is complete yet. */
   | { readonly kind: 'part'; readonly client: DeviceId }
   /** The last part arrived but an earlier one is missing. The device proposes the command again. */
@@ -67,7 +71,8 @@ export function applyEntry(
   const decoded = decodeEntry(data)
   if (!decoded.ok) return decoded.error
   const applied = applyDecoded(state, decoded.value, at, assembled)
-  if (decoded.value.seen !== undefined && applied.kind !== 'evicted') switchToFormat2(state)
+  if (decoded.value.seen !== undefined && applied.kind !== 'evicted') switchToFormat(state, 2)
+  if (decoded.value.kind === 'replace') switchToFormat(state, 3)
   return applied
 }
 
@@ -79,6 +84,7 @@ function applyDecoded(
 ): Applied {
   if (decoded.kind === 'rename') return applyRename(state, decoded.command, decoded.seen, at)
   if (decoded.kind === 'part') return applyPart(state, decoded, at, assembled)
+  if (decoded.kind === 'replace') return applyFiles(state, decoded.command, at.index)
   const { command, seen } = decoded
   if (isNoteCommand(command)) {
     return needsEvictedText(state, command) ?? applyCommand(state, command, at, seen)
@@ -89,7 +95,7 @@ function applyDecoded(
   return { kind: 'device', command, result }
 }
 
-function applyFiles(state: NotesState, command: FileCommand, index: number): Applied {
+function applyFiles(state: NotesState, command: FileCommand | ReplaceFile, index: number): Applied {
   const result: FileResult = isTombstoned(state.members, command.client)
     ? { kind: 'removed' }
     : applyToFiles(state.files, command, index)

@@ -6,7 +6,7 @@
  * plain UTF-8: escaping would make 8 MiB of text into twice as much.
  *
  * An entry of format 2 has six bytes after the version: the log index that its author had seen, big-endian. Then comes the same as
- * in format 1, or a rename.
+ * in format 1, or a rename. An entry of format 3 is the version and the tuple of a file's replacement.
  *
  * [C1] An entry carries at most `entryBytesMax` of a command.
  * [C2] What one version writes, the same version reads back equal; a newer version is told apart from damage.
@@ -16,6 +16,8 @@ import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../../base/ids
 import { isCount, readJson, writeJson } from '../../base/json.ts'
 import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../base/utf8.ts'
+import { replaceFrom, replaceToTuple } from '../../files/codec.ts'
+import type { ReplaceFile } from '../../files/command.ts'
 import type { NoteCommand } from './command.ts'
 import { type Command, commandFromTuple, commandToTuple, isNoteCommand } from './command-tuple.ts'
 import { commandBytesMax, entryBytesMax, partsMax } from './limits.ts'
@@ -24,7 +26,7 @@ import { sha256Hex } from './sha256.ts'
 import { insertedBy, insertedLength, type Section } from './splice.ts'
 
 /** The newest format that this app reads. Every member announces its own in the log (see "Formats" in ../README.md). */
-export const commandVersion = 2
+export const commandVersion = 3
 
 /** A slice of a long command. Parts of one series are slices of the same bytes, whoever proposed them and however often. */
 export interface CommandPart {
@@ -39,11 +41,14 @@ export interface CommandPart {
   readonly bytes: Uint8Array
 }
 
-/** `seen` is absent in format 1. */
+/** Only format 2 has `seen`. */
 export type Decoded =
   | { readonly kind: 'command'; readonly command: Command; readonly seen?: number }
   | { readonly kind: 'part'; readonly part: CommandPart; readonly seen?: number }
   | { readonly kind: 'rename'; readonly command: RenameNames; readonly seen: number }
+  | { readonly kind: 'replace'; readonly command: ReplaceFile; readonly seen?: never }
+
+type InFormat1 = Extract<Decoded, { readonly kind: 'command' | 'part' }>
 
 export type EntryError =
   | { readonly kind: 'malformed'; readonly reason: string }
@@ -77,11 +82,19 @@ export function encodeRename(command: RenameNames, seen: number): Uint8Array {
   return inFormat2(framed([writeJson([renameMark, id, client, at, what, from, to])]), seen)
 }
 
+export function encodeReplace(command: ReplaceFile): Uint8Array {
+  return joined([Uint8Array.of(3), writeJson(replaceToTuple(command))])
+}
+
 export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
   const version = bytes[0] ?? 0
   if (version === 0) return malformed('no version')
   if (version > commandVersion) return fail({ kind: 'newer', version })
   if (version === 1) return decodeFormat1(bytes.subarray(1))
+  if (version === 3) {
+    const command = replaceFrom(readJson(bytes.subarray(1)))
+    return command === null ? malformed('not a replacement') : ok({ kind: 'replace', command })
+  }
   if (bytes.length <= 1 + seenBytes) return malformed('no index')
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   const seen = view.getUint16(1) * 2 ** 32 + view.getUint32(3)
@@ -94,7 +107,7 @@ export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
   return command === null ? decoded : ok({ kind: 'rename', command, seen })
 }
 
-function decodeFormat1(bytes: Uint8Array): Outcome<Decoded, EntryError> {
+function decodeFormat1(bytes: Uint8Array): Outcome<InFormat1, EntryError> {
   if (bytes[0] === partMark) return decodePart(bytes.subarray(1))
   const command = commandFromTuple(readJson(bytes))
   return command === null ? malformed('not a command') : ok({ kind: 'command', command })
@@ -156,7 +169,7 @@ function inParts(command: NoteCommand, long: Uint8Array): [Uint8Array, ...Uint8A
 
 const seriesPattern = /^[0-9a-f]{32}$/
 
-function decodePart(bytes: Uint8Array): Outcome<Decoded, EntryError> {
+function decodePart(bytes: Uint8Array): Outcome<InFormat1, EntryError> {
   const end = bytes.indexOf(newline)
   const header = end < 0 ? undefined : readJson(bytes.subarray(0, end))
   if (!Array.isArray(header) || header.length !== 6) return malformed('no header of a part')

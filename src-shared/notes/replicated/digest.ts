@@ -103,7 +103,9 @@ export function memberFingerprint(member: MemberEntry): string {
 }
 
 /** In the digest only once the group has switched, so that format 1 keeps its hashes. */
-export const format2Fingerprint = JSON.stringify(['format', 2])
+export function formatFingerprint(format: number): string {
+  return JSON.stringify(['format', format])
+}
 
 export function renameFingerprint(rename: Rename): string {
   return JSON.stringify(['rename', ...renameToTuple(rename)])

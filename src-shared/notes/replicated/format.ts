@@ -12,3 +12,8 @@ export function usesFormat2(state: Pick<NotesState, 'members' | 'format'>): bool
   if (state.format >= 2) return true
   return !isSoleMember(state) && currentMembers(state.members).every(({ reads = 1 }) => reads >= 2)
 }
+
+/** The members that have not announced that they read this format. A replacement waits for them, even once the group has switched. */
+export function membersBehind({ members }: Pick<NotesState, 'members'>, format: number) {
+  return currentMembers(members).filter(({ reads = 1 }) => reads < format)
+}

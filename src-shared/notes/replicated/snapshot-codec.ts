@@ -32,11 +32,11 @@ import {
   putPurged,
   putRenames,
   putSeries,
-  switchToFormat2,
+  switchToFormat,
 } from './state.ts'
 
-/** The newest version that this app reads. Only the head of a group in format 2 has version 2: it also holds the renames. */
-export const snapshotVersion = 2
+/** The newest version that this app reads. The head has the group's format as its version, and from 2 on holds the renames. Other records have version 1. */
+export const snapshotVersion = 3
 
 export interface KeyedRecord {
   /** "head", "members", "purged", "note/ID", "series/CLIENT" or "files/NUMBER". */
@@ -182,10 +182,10 @@ export function readRecord(
   const { header, raw } = partsOf(bytes)
   const kind = kinds[(bytes[1] as number) - 1]
   if (!isFields(header) || kind === undefined) return malformed('no header')
-  if (kind === 'head' && version === 2) {
+  if (kind === 'head' && (version === 2 || version === 3)) {
     const renames = listOf(header.renames, renameFromTuple)
     if (renames === null) return malformed('the renames')
-    switchToFormat2(reading.state)
+    switchToFormat(reading.state, version)
     putRenames(reading.state, renames)
   }
   const key = addRecord(reading, kind, header, raw)

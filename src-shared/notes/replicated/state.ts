@@ -8,7 +8,7 @@ import {
   addToDigest,
   type Digest,
   fileFingerprint,
-  format2Fingerprint,
+  formatFingerprint,
   hashOf,
   memberFingerprint,
   newDigest,
@@ -22,6 +22,8 @@ import {
 import type { Note, Purged, Series } from './note.ts'
 import type { Rename } from './renaming.ts'
 
+export type Format = 1 | 2 | 3
+
 /**
  * The replicated state. The maps are mutated in place but their values are immutable, so a shallow copy (`freeze`) is a
  * consistent snapshot.
@@ -34,7 +36,7 @@ export interface NotesState {
   /** Keyed by `fileKey`. */
   readonly files: Map<string, FileRecord>
   /** The newest format of any entry so far. A device must read it to be a member. */
-  format: 1 | 2
+  format: Format
   /** Oldest first; none in format 1. */
   renames: readonly Rename[]
   readonly digest: Digest
@@ -48,7 +50,7 @@ export type FrozenNotesState = {
   readonly series: readonly Series[]
   readonly members: MemberTable
   readonly files: readonly FileRecord[]
-  readonly format: 1 | 2
+  readonly format: Format
   readonly renames: readonly Rename[]
   readonly digest: Digest
 }
@@ -151,9 +153,12 @@ export function putMembers(state: NotesState, members: MemberTable): void {
   state.members = members
 }
 
-export function switchToFormat2(state: NotesState): void {
-  if (state.format === 1) addToDigest(state.digest, format2Fingerprint)
-  state.format = 2
+/** A group never goes back to an older format. */
+export function switchToFormat(state: NotesState, format: Format): void {
+  if (format <= state.format) return
+  if (state.format > 1) subtractFromDigest(state.digest, formatFingerprint(state.format))
+  addToDigest(state.digest, formatFingerprint(format))
+  state.format = format
 }
 
 export function putRenames(state: NotesState, renames: readonly Rename[]): void {
@@ -176,7 +181,7 @@ export function* recount(frozen: FrozenNotesState): Generator<undefined, boolean
   for (const purged of frozen.purged) addToDigest(digest, purgedFingerprint(purged))
   for (const series of frozen.series) addToDigest(digest, seriesFingerprint(series))
   for (const member of frozen.members.values()) addToDigest(digest, memberFingerprint(member))
-  if (frozen.format === 2) addToDigest(digest, format2Fingerprint)
+  if (frozen.format > 1) addToDigest(digest, formatFingerprint(frozen.format))
   for (const rename of frozen.renames) addToDigest(digest, renameFingerprint(rename))
   for (const file of frozen.files) {
     addToDigest(digest, fileFingerprint(file))

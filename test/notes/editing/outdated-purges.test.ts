@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { KeptNotes, keptNotesMax } from '../../../src-main/notes/editing/kept-notes.ts'
 import { ProposalGate } from '../../../src-main/notes/editing/proposal-gate.ts'
-import { switchToFormat2 } from '../../../src-shared/notes/replicated/state.ts'
+import { switchToFormat } from '../../../src-shared/notes/replicated/state.ts'
 import { Desk, deskWithNote, turns } from '../../app/support/desk.ts'
 import { errorOf, value } from '../../app/support/devices.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
@@ -20,7 +20,7 @@ async function behind() {
 
 test('a purge in flight when the note changes is rejected, and the caller is notified', async () => {
   const { desk, log, id } = await behind()
-  switchToFormat2(desk.machine.state)
+  switchToFormat(desk.machine.state, 2)
   const purging = desk.writes.editMetadata(id, { kind: 'purge' }, { ms: 1_000 })
   await turns()
   await desk.commit(log)

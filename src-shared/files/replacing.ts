@@ -1,0 +1,58 @@
+/** Turns the wish to replace a file into a command for the table as it is now. Not part of the replicated format. */
+import type { DeviceId } from '../base/ids.ts'
+import type { FileTable } from './apply.ts'
+import { labeled, numbered } from './choosing.ts'
+import type { ReplaceFile } from './command.ts'
+import { fileKey, type NamedFile, validatePath } from './file.ts'
+
+export interface Replacement {
+  /** With `at` and the hash it identifies the replacement. */
+  readonly client: DeviceId
+  readonly at: string
+  readonly file: NamedFile
+  /** The content that the writer started from. */
+  readonly baseHash: string
+}
+
+/** True if the name has this content, or had it through this replacement. */
+export function isCarriedOut(table: FileTable, { client, at, file }: Replacement): boolean {
+  const present = table.get(fileKey(file))
+  if (present?.hash === file.hash && present.state === 'active') return true
+  return hasRecordOf(table, { client, at, file })
+}
+
+/** Whether the table has the content that this command brought, under any name: a displaced record keeps its `client` and `at`. */
+export function hasRecordOf(
+  table: FileTable,
+  { client, at, file }: Omit<Replacement, 'baseHash'>,
+): boolean {
+  for (const record of table.values()) {
+    if (record.at === at && record.client === client && record.hash === file.hash) return true
+  }
+  return false
+}
+
+/** Content that the writer has not seen stays out of the trash, so that emptying it does not lose a concurrent replacement. */
+export function replaceCommand(table: FileTable, replacement: Replacement): ReplaceFile {
+  const { client, at, file, baseHash } = replacement
+  const present = table.get(fileKey(file))
+  const isConflict = present?.state === 'active' && present.hash !== baseHash
+  const label = `${isConflict ? 'conflict' : 'replaced'} ${at.slice(0, 10)}`
+  const path = pathBeside(file, label, (key) => table.has(key))
+  const former = { path, state: isConflict ? 'active' : 'trashed' } as const
+  return { kind: 'files.replace', client, at, file, base: present?.changedAt ?? 0, former }
+}
+
+/** A free path for another content of this file: in its folder, unless that makes the path too long. */
+export function pathBeside(
+  { source, path }: NamedFile,
+  label: string,
+  isTaken: (key: string) => boolean,
+): string {
+  const at = path.lastIndexOf('/') + 1
+  const name = labeled(path.slice(at), label)
+  const within = (folder: string): string =>
+    folder + numbered(name, (tried) => isTaken(fileKey({ source, path: folder + tried })))
+  const beside = within(path.slice(0, at))
+  return validatePath(beside) === null ? beside : within('')
+}
