@@ -33,8 +33,8 @@ export function exportFiles(
   const names = new FileNames(files)
   for (const { path, note } of notes) {
     for (const { link, path: written, file } of filesIn(note, names)) {
-      if (hasOriginalPaths(path, note, file) || (isImported(file) && names.isUniqueName(link)))
-        continue
+      const isFound = names.isUniqueName(link) || isWikiPathTo(file.path, link)
+      if (hasOriginalPaths(path, note, file) || (isImported(file) && isFound)) continue
       const location = joinedPath(folderOf(path), written.normalize())
       if (location !== null) locations.put(location, file)
     }
@@ -62,6 +62,11 @@ function isImported({ source }: FileRecord): boolean {
 export function hasOriginalPaths(path: string, note: ExportedNote, file: FileRecord): boolean {
   const source = sourceOf(note.origin?.imported.source ?? '')
   return originPath(note) === path && file.source === source && isImported(file)
+}
+
+/** Whether the link is a wiki link with this whole path. Such a link works from every folder. */
+export function isWikiPathTo(path: string, link: string): boolean {
+  return link.normalize() === `[[${path.normalize()}]]`
 }
 
 type Linking = Pick<ExportedNote, 'body' | 'origin' | 'fileLinks'>

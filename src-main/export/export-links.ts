@@ -1,4 +1,3 @@
-import { posix } from 'node:path'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { FileRecord } from '../../src-shared/files/file.ts'
 import {
@@ -15,9 +14,16 @@ import { encodeDestination, fragmentStart } from '../../src-shared/markdown/dest
 import { applyEdits, type Edit } from '../../src-shared/markdown/edits.ts'
 import type { MarkdownLink } from '../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../src-shared/markdown/parse.ts'
-import { fileNameOf, joinedPath } from '../../src-shared/markdown/paths.ts'
+import {
+  exactPath,
+  fileNameOf,
+  isDotted,
+  joinedPath,
+  pathFrom,
+} from '../../src-shared/markdown/paths.ts'
+import { folderOf } from '../../src-shared/notes/file-path.ts'
 import { homeOfNote } from '../notes/note-home.ts'
-import { type ExportedFile, hasOriginalPaths } from './export-files.ts'
+import { type ExportedFile, hasOriginalPaths, isWikiPathTo } from './export-files.ts'
 import { ExportNames } from './export-names.ts'
 import type { ExportedNote, ExportPath } from './export-paths.ts'
 
@@ -101,9 +107,14 @@ export class ExportLinks {
   #toName(link: MarkdownLink, exported: ExportPath<ExportedNote>): string | null {
     const path = this.#names.missedPath(link, exported)
     if (path === null) return null
-    if (link.kind === 'wiki') return /[[\]#]/.test(path) ? null : path.replace(/\.md$/, '')
+    const relative = relativePath(exported.path, path)
+    if (link.kind === 'wiki') {
+      const name = isDotted(link.path) ? exactPath(relative) : path
+      return /[[\]#]/.test(name) ? null : name.replace(/\.md$/, '')
+    }
     const fragment = link.destination.slice(fragmentStart(`${link.destination}#`))
-    return encodeDestination(relativePath(exported.path, path), link.isAngled) + fragment
+    const target = link.path.startsWith('./') ? exactPath(relative) : relative
+    return encodeDestination(target, link.isAngled) + fragment
   }
 
   /** Relative to the note at `from`. Null if the address names no note of this export. */
@@ -143,6 +154,7 @@ export class ExportLinks {
       const isAsBefore = found.path === file.path && hasOriginalPaths(path, note, file)
       const written = joinedPath(home.folder, match.path)?.normalize()
       if (isAsBefore || found.path.normalize() === written) return null
+      if (isWikiPathTo(found.path, fileLinkOf(link))) return null
     }
     const target = relativePath(path, this.#filePaths.get(file) ?? '')
     if (link.kind !== 'wiki') return quotable(target) + match.rest
@@ -153,7 +165,7 @@ export class ExportLinks {
 }
 
 function relativePath(from: string, to: string): string {
-  return posix.relative(posix.dirname(`/${from}`), `/${to}`)
+  return pathFrom(folderOf(from), to)
 }
 
 /** A target that may also stand in an HTML attribute. */

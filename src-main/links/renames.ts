@@ -65,12 +65,16 @@ export class Renames {
     })
   }
 
-  /** For moves, and for names that are not checked: where a path is taken, both notes keep it. */
+  /**
+   * Moves and renames all these notes as one change, with one request for each. Names are not checked: where a path is taken,
+   * both notes keep it.
+   */
   change(requests: readonly NameRequest[], options: RenameOptions = {}): Promise<Result> {
     return this.#runner.inTurn(async () => {
       await this.#ports.index.read()
       const last = this.#latest
-      const isReversal = last !== null && movesOf(requests) === movesOf(last.reverse)
+      const isReversal =
+        last !== null && requests.every(isMove) && movesOf(requests) === movesOf(last.reverse)
       if (!isReversal || options.preferred !== undefined) return this.#run(requests, options)
       return this.#run(last.reverse, { ...options, preferred: last.preferred })
     })
@@ -90,14 +94,18 @@ export class Renames {
     const updated = await this.#runner.run(plan, options.write, options.moved)
     if (!updated.ok) return updated
     const preferred = undoing(plan.repairs)
-    const isMove = reverse.every(({ notebook }) => notebook !== undefined)
-    this.#latest = isMove ? { reverse, preferred } : null
+    this.#latest = reverse.every(isMove) ? { reverse, preferred } : null
     const back = options.undo ?? this.change.bind(this)
     const token = this.#ports.newToken()
     this.#undos.set(token, () => back(reverse, { preferred }))
     for (const old of [...this.#undos.keys()].slice(0, -undosMax)) this.#undos.delete(old)
     return ok({ updated: updated.value, undo: token })
   }
+}
+
+/** Whether the request changes the notebook and nothing else. */
+function isMove({ notebook, naming, text }: NameRequest): boolean {
+  return notebook !== undefined && naming === undefined && text === undefined
 }
 
 function movesOf(requests: readonly NameRequest[]): string {

@@ -6,15 +6,22 @@ import type { NoteId } from '../base/ids.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
-import { fileNameOf } from '../markdown/paths.ts'
+import { exactPath, fileNameOf, joinedPath } from '../markdown/paths.ts'
 import type { Span } from '../markdown/span.ts'
 import { tagsOf } from '../markdown/tags.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
 import { folded } from '../notes/scope.ts'
-import { destinationSource, labelSource, pathLink, reaches, spelled } from './link-spelling.ts'
+import {
+  destinationSource,
+  isPlainPath,
+  labelSource,
+  pathLink,
+  reaches,
+  spelled,
+} from './link-spelling.ts'
 import type { LinkBase, LinkName, NameTable } from './name-table.ts'
 import { linkNameOf } from './note-links.ts'
-import type { NoteNames } from './note-names.ts'
+import { type NoteNames, pathOf } from './note-names.ts'
 
 /** The parts of a link that a repair may change, as source text. A tag's path is its name. */
 export type Written = readonly [form: LinkName['form'] | 'tag', path: string, label: string | null]
@@ -138,15 +145,28 @@ function rewrite(
   const old = meant === null ? found?.note : before.names.get(meant)
   const note = old === undefined ? undefined : after.names.get(old.id)
   if (old === undefined || note === undefined) return null
-  const isRenamed = old.name !== note.name && found?.by !== 'alias'
   const now = after.names.resolve(after.from, name)
   const isRight = now?.note.id === note.id && (now.by !== 'former' || found?.by === 'former')
-  if (isRight && !isRenamed) return null
+  // A link by a title or a former name may have the new name already.
+  const isAhead = found?.by !== 'name' && now?.by === 'name'
+  const isRenamed = old.name !== note.name && found?.by !== 'alias' && !isAhead
+  const isIndirect = now?.by === 'former' || now?.by === 'alias'
+  const plainness = plainnessOf(before, name, old)
+  const isPlain = (path: string) => plainnessOf(after, { ...name, name: path }, note) >= plainness
+  if (isRight && !isRenamed && (isIndirect || isPlain(name.name))) return null
   const quoted = (source: string) => escapeForQuote(source, link.quote)
   const follows = isRenamed && written[2] === quoted(labelSource(name.form, old.name))
   const label = follows ? quoted(labelSource(name.form, note.name)) : written[2]
-  const path = respelled(site, { old, note, view: after, quoted })
+  const path = respelled(site, { old, note, view: after, quoted, isPlain })
   return { after: [name.form, path, label], target: note.id }
+}
+
+/** How well the link works as a plain path: 2 on every disk, 1 where spelling is forgiven, 0 not at all. */
+function plainnessOf({ names, from }: LinkView, link: LinkName, note: NoteNames): number {
+  if (!isPlainPath(names, from, link, note)) return 0
+  if (!reaches(names, from, { ...link, name: exactPath(link.name) }, note)) return 0
+  const path = joinedPath(from.folder, link.name)?.normalize()
+  return ['', note.ending].some((end) => path === (pathOf(note) + end).normalize()) ? 2 : 1
 }
 
 interface Respelling {
@@ -154,12 +174,14 @@ interface Respelling {
   readonly note: NoteNames
   readonly view: LinkView
   quoted(source: string): string
+  /** Whether the path works in other editors as well as the link did. */
+  isPlain(path: string): boolean
 }
 
-/** The link's path with only its name changed, or else the note's path from the root. */
+/** The link's path with only its name changed, or else the note's whole path. */
 function respelled(
   { link, name, written }: LinkSite,
-  { old, note, view, quoted }: Respelling,
+  { old, note, view, quoted, isPlain }: Respelling,
 ): string {
   const { form } = name
   const source = (path: string) =>
@@ -168,13 +190,14 @@ function respelled(
   const ending = isBare ? '' : splitNoteEnding(name.name).ending
   const file = spelled(form, note.name) + ending
   const folderOf = (path: string) => path.slice(0, path.length - fileNameOf(path).length)
-  const isRight = (path: string) => reaches(view.names, view.from, { form, name: path }, note)
+  const isRight = (path: string) =>
+    reaches(view.names, view.from, { form, name: path }, note) && isPlain(path)
   // A slash in the old name was no folder.
   const hasFolder = !old.name.includes('/')
   if (file !== ending && isRight((hasFolder ? folderOf(name.name) : '') + file)) {
     return (hasFolder ? folderOf(written[1]) : '') + source(file)
   }
-  return source(pathLink(view.names, view.from, note, { form, ending }))
+  return source(pathLink(view.names, view.from, note, { like: name, ending }))
 }
 
 function sitesOf(text: string): readonly LinkSite[] {

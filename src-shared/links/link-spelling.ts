@@ -1,6 +1,7 @@
 /** How to write a link so that it reaches a given note. */
 import { noteLink } from '../ipc/note-link.ts'
 import { encodeDestination } from '../markdown/destination.ts'
+import { exactPath, isDotted, pathFrom } from '../markdown/paths.ts'
 import type { LinkBase, LinkName, NameTable } from './name-table.ts'
 import { type NoteNames, pathOf, wikiSpelling } from './note-names.ts'
 
@@ -15,27 +16,50 @@ export function spelled(form: LinkName['form'], path: string): string {
   return form === 'wiki' ? path.split('/').map(wikiSpelling).join('/') : path
 }
 
-/** The note's path from the root, in the first spelling that reaches it. `ending`: "" if the link is to have none. */
+/** Whether the link finds the note without a search for its name. Most other editors follow no other link. */
+export function isPlainPath(names: NameTable, from: LinkBase, link: LinkName, note: NoteNames) {
+  const { form, name } = link
+  if (form === 'wiki' && name !== exactPath(name)) return false
+  return names.resolve(from, { form, name: exactPath(name) })?.note.id === note.id
+}
+
+/**
+ * The note's path in the first spelling that reaches it, and in the manner of the link `like`: a Markdown link is relative and a
+ * wiki link starts at the root, unless `/`, `./` or `../` says otherwise. `ending`: "" if the link is to have none.
+ */
 export function pathLink(
   names: NameTable,
   from: LinkBase,
   note: NoteNames,
-  { form, ending }: { readonly form: LinkName['form']; readonly ending: string },
+  { like, ending }: { readonly like: LinkName; readonly ending: string },
 ): string {
-  const path = spelled(form, pathOf(note))
+  const { form } = like
+  const path = pathOf(note)
   const number = names.at(note, note.ending).findIndex(({ id }) => id === note.id) + 1
-  const spellings = [path, `${path} (${number})`]
-    .flatMap((each) => [each + ending, each + note.ending])
-    .flatMap((each) => [each, `/${each}`])
+  const spellingsOf = (start: string) =>
+    [spelled(form, start), `${spelled(form, start)} (${number})`].flatMap((each) => [
+      each + ending,
+      each + note.ending,
+    ])
+  const isRooted = like.name.startsWith('/')
+  const isBare = form === 'markdown' && !like.name.startsWith('./')
+  const relative =
+    isDotted(like.name) || (form === 'markdown' && !isRooted)
+      ? spellingsOf(pathFrom(from.folder, path))
+          .flatMap((each) => (isBare ? [each, exactPath(each)] : exactPath(each)))
+          .filter((name) => isPlainPath(names, from, { form, name }, note))
+      : []
+  const rooted = spellingsOf(path).flatMap((each) => (isRooted ? `/${each}` : [each, `/${each}`]))
   const isRight = (name: string) => name !== '' && reaches(names, from, { form, name }, note)
-  return spellings.find(isRight) ?? noteLink(note.id)
+  return [...relative, ...rooted].find(isRight) ?? noteLink(note.id)
 }
 
 /** The shortest target for a new wiki link. */
 export function wikiLinkTo(names: NameTable, from: LinkBase, note: NoteNames): string {
   const name = wikiSpelling(note.name)
-  const isEnough = name !== '' && reaches(names, from, { form: 'wiki', name }, note)
-  return isEnough ? name : pathLink(names, from, note, { form: 'wiki', ending: '' })
+  const like = { form: 'wiki', name } as const
+  const isEnough = name !== '' && reaches(names, from, like, note)
+  return isEnough ? name : pathLink(names, from, note, { like: { ...like, name: '' }, ending: '' })
 }
 
 /** A Markdown link's path as source text. */

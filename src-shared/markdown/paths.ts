@@ -42,6 +42,24 @@ export function joinedPath(folder: string, path: string): string | null {
   return names.length === 0 ? null : names.join('/')
 }
 
+/** The way from `folder` to `path`, both from the root. The inverse of `joinedPath`. */
+export function pathFrom(folder: string, path: string): string {
+  const [from, to] = [folder === '' ? [] : folder.split('/'), path.split('/')]
+  let shared = 0
+  while (shared < to.length - 1 && from[shared] === to[shared]) shared++
+  return '../'.repeat(from.length - shared) + to.slice(shared).join('/')
+}
+
+/** Whether the path begins with `./` or `../`. */
+export function isDotted(path: string): boolean {
+  return /^\.\.?\//.test(path)
+}
+
+/** The path in the form that names one place only: with `/`, `./` or `../` at its start. */
+export function exactPath(path: string): string {
+  return isDotted(path) || path.startsWith('/') ? path : `./${path}`
+}
+
 /**
  * How well a path fits a link that is written in `folder`: lower is better, null is not at all. Among equals the shortest path wins.
  * The caller folds the case of all paths.

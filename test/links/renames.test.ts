@@ -1,9 +1,9 @@
 /** Renames as a window makes them: undo, first lines, crashes, and devices that are apart. */
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { handlers } from '../../src-main/app/device/window-handlers.ts'
-import { undosMax } from '../../src-main/links/renames.ts'
+import { Renames, undosMax } from '../../src-main/links/renames.ts'
 import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import { formerNamesMax } from '../../src-shared/links/note-names.ts'
 import { DeskWindow } from '../app/support/desk-window.ts'
@@ -20,6 +20,15 @@ const text = (device, id) => device.links.text(id)
 const reached = async (device, id) =>
   value(await device.links.of(id)).links.map(({ noteId }) => noteId)
 const isCommitted = async (device) => (await device.status()).outbox.pending === 0
+
+/** Only the mirror sends whole batches of requests. */
+async function renamesOf(device): Promise<Renames> {
+  const spy = vi.spyOn(Renames.prototype, 'undo')
+  await device.links.undo('unknown')
+  const [renames] = spy.mock.contexts
+  spy.mockRestore()
+  return renames as Renames
+}
 
 test('one undo restores the name and every link as it was written, and keeps later typing', async () => {
   const device = await house.start('Laptop')
@@ -53,9 +62,55 @@ test('a move of a whole notebook keeps relative links inside it, and moving back
   const before = await texts()
   const moves = [plan, log].map((id) => ({ id, notebook: 'Old/Job' }))
   value(await device.notes.editAll(moves))
-  expect(await texts()).toEqual(['[l](./Log.md)', '[h](Home.md)', '[p](Old/Job/Plan.md) [[Log]]'])
+  expect(await texts()).toEqual([
+    '[l](./Log.md)',
+    '[h](../../Home.md)',
+    '[p](./Old/Job/Plan.md) [[Log]]',
+  ])
   value(await device.notes.editAll(moves.map(({ id }) => ({ id, notebook: 'Work' }))))
   expect(await texts()).toEqual(before)
+})
+
+test('notes that are moved and renamed in one change keep the links between them', async () => {
+  const device = await house.start('Laptop')
+  const a = await create(device, { title: 'a', body: '[b](./b.md) [c](c.md)', notebook: 'Trip' })
+  const b = await create(device, { title: 'b', body: '[a](a.md) [[a]]', notebook: 'Trip' })
+  const c = await create(device, { title: 'c', notebook: 'Trip' })
+  const home = await create(device, { title: 'Home', body: '[1](Trip/a.md) [2](Japan/b.md)' })
+  const naming = { title: 'Food', isRenamed: true }
+  const moves = [a, b].map((id) => ({ id, notebook: 'Japan' }))
+  const renames = await renamesOf(device)
+  const { updated } = value(await renames.change([...moves, { id: c, notebook: 'Misc', naming }]))
+  expect(updated.toSorted()).toEqual([a, home].sort())
+  expect(await Promise.all([a, b, home].map((id) => text(device, id)))).toEqual([
+    '[b](./b.md) [Food](../Misc/Food.md)',
+    '[a](a.md) [[a]]',
+    '[1](Japan/a.md) [2](Japan/b.md)',
+  ])
+})
+
+test.each([
+  ['a rename after a move', [{ notebook: 'Other' }, { name: 'Trip' }], 'Other/Trip.md'],
+  [
+    'a move back with a new name',
+    [{ notebook: 'Other' }, { notebook: null, name: 'Trip' }],
+    'Trip.md',
+  ],
+  [
+    'a move back after a new name',
+    [{ notebook: 'Other', name: 'Trip' }, { notebook: null }],
+    'Trip.md',
+  ],
+])('%s is not taken for an undo', async (_title, steps, path) => {
+  const device = await house.start('Laptop')
+  const id = await create(device, { title: 'Plan' })
+  const renames = await renamesOf(device)
+  for (const { notebook, name } of steps) {
+    value(
+      await renames.change([{ id, notebook, naming: name && { title: name, isRenamed: true } }]),
+    )
+  }
+  expect(value(await device.links.of(id)).path).toBe(path)
 })
 
 test('a changed first line renames the note only when the cursor leaves it', async () => {
@@ -225,7 +280,7 @@ test('renaming a notebook repairs links into it, and renaming it back restores t
   const home = await create(device, { title: 'Home', body, notebook: 'Diary' })
   const rename = (from, to) => device.notes.renameAll({ what: 'notebook', from, to }, wait)
   expect(value(await rename('Work', 'Job'))).toEqual({ notes: [plan], index: expect.any(Number) })
-  expect(await text(device, home)).toBe('[[Job/2026/Plan]] [p](Job/2026/Plan.md) [[Plan]]')
+  expect(await text(device, home)).toBe('[[Job/2026/Plan]] [p](../Job/2026/Plan.md) [[Plan]]')
   const late = await create(device, { title: 'Late', body: '[[Work/2026/Plan]]' })
   expect(await reached(device, late)).toEqual([plan])
   value(await rename('Job', 'Work'))

@@ -166,7 +166,7 @@ test('moving a note repairs links to it and from it, also where its name is take
   expect(moved.status).toBe(200)
   expect(await exportVault(device)).toEqual({
     'Home.md': '[[Old/Plan (2)]] [[Old/Plan]] [[Log]]\n',
-    'Old/Plan (2).md': '[l](Work/Log.md)\n',
+    'Old/Plan (2).md': '[l](../Work/Log.md)\n',
     'Work/Log.md': '[[Old/Plan (2)]]\n',
     'Old/Plan.md': 'old\n',
   })
