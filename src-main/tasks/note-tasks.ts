@@ -2,7 +2,7 @@
 import { isDate } from '../../src-shared/daily/local-time.ts'
 import type { ListedTask } from '../../src-shared/ipc/daily-calls.ts'
 import type { Edit } from '../../src-shared/markdown/edits.ts'
-import { parseOnce } from '../../src-shared/markdown/parse.ts'
+import { type Parse, parseOnce } from '../../src-shared/markdown/parse.ts'
 import { plainTextOf } from '../../src-shared/markdown/plain-text.ts'
 import { headingsOf, type Task, tasksOf } from '../../src-shared/markdown/structure.ts'
 import { sha256Hex } from '../../src-shared/notes/replicated/sha256.ts'
@@ -40,7 +40,7 @@ export function tickEdits(text: string, key: string, isDone: boolean): readonly 
 
 /**
  * A task is known by its words, so its key survives edits around it. Tasks with the same words are told apart by their order,
- * their number, their heading and the task before them. If any of these changes, so does the key: a tick then fails, which is
+ * their number, their heading, their parents and the task before them. If any of these changes, so does the key: a tick then fails, which is
  * better than ticking the wrong line.
  */
 function keyedTasks(text: string): readonly (Task & { readonly key: string })[] {
@@ -57,8 +57,20 @@ function keyedTasks(text: string): readonly (Task & { readonly key: string })[] 
     if (total === 1) return { ...task, key: keyOf([task.text]) }
     while ((headings[above]?.from ?? text.length) < task.from) above++
     const context = [headings[above - 1]?.text, tasks[at - 1]?.text]
-    return { ...task, key: keyOf([task.text, index, total, ...context]) }
+    const parents = parentsOf(text, parse(text).resolveInner(task.from, 1))
+    return { ...task, key: keyOf([task.text, index, total, ...context, ...parents]) }
   })
+}
+
+/** The first lines of the items that a task stands under, without their bullets and boxes. */
+function parentsOf(text: string, task: ReturnType<ReturnType<Parse>['resolveInner']>): string[] {
+  const lines: string[] = []
+  for (let node = task.parent; node !== null; node = node.parent) {
+    if (node.name !== 'ListItem') continue
+    const start = text.slice(node.from, Math.min(node.to, node.from + taskTextLengthMax))
+    lines.push(/^\s*\S+[ \t]*(?:\[.\])?(.*)/.exec(start)?.[1]?.trim() ?? '')
+  }
+  return lines.slice(1)
 }
 
 function keyOf(parts: readonly unknown[]): string {

@@ -56,3 +56,9 @@ test('of tasks with the same words the right one is ticked, or none', () => {
   expect(tick(monday + friday, 0, friday)).toBeNull()
   expect(tick(monday + friday, 0, friday + monday)).toBeNull()
 })
+
+test('equal tasks are told apart by their parents', () => {
+  const [ann, bob] = ['- Ann\n  - [ ] pay\n', '- Bob\n  - [ ] pay\n']
+  expect(tick(ann + bob, 0, `Trip\n\n${ann}${bob}`)).toContain('- Ann\n  - [x] pay')
+  expect(tick(ann + bob, 0, bob + ann)).toBeNull()
+})

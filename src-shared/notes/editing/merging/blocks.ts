@@ -156,7 +156,9 @@ function withMoves(
     const key = base.slice(from, to).map(wordsIn)
     const positions = newOnes.get(key[0] ?? '') ?? []
     while (isUsed[positions[0] ?? -1] === 1) positions.shift()
-    const position = positions[0]
+    const isUnderSame = (each: number) =>
+      isUsed[each] === 0 && side[each]?.parents === base[from]?.parents
+    const position = positions.find(isUnderSame) ?? positions[0]
     const isThere = (each: string, index: number) =>
       isUsed[(position ?? 0) + index] === 0 && each === words[(position ?? 0) + index]
     if (position === undefined || !key.every(isThere)) return null

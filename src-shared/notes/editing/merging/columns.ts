@@ -6,6 +6,7 @@ import { linksBetween } from './correspondence.ts'
 import type { TextVersions } from './fragments.ts'
 import { mergeWords } from './merge-words.ts'
 import { isHeadOfTable, type Segment } from './segments.ts'
+import { countsOf } from './stray-words.ts'
 
 /** Wider tables are merged as they are. */
 export const columnsMax = 200
@@ -117,13 +118,42 @@ function isSame(one: Table, other: Table): boolean {
   )
 }
 
-/** A new name at the position of a missing base column counts as a rename. */
+/** The base column of each column that has at least half of its cells. An equal header counts for more than one cell. */
+function columnsByCells(base: Table, table: Table): ReadonlyMap<number, number> {
+  const columnsOf = ({ cells }: Table) =>
+    (cells[0] ?? []).slice(0, columnsMax).map((name, at) => ({
+      name: trimmed(name),
+      counts: countsOf(cells.slice(2).map((row) => trimmed(row[at] ?? ''))),
+    }))
+  const columns = columnsOf(table)
+  const rowCount = Math.min(base.rows.length, table.rows.length) - 2
+  const pairs = columnsOf(base).flatMap((old, column) =>
+    columns.flatMap(({ name, counts }, at) => {
+      let shared = 0
+      for (const [cell, count] of counts)
+        if (cell !== '') shared += Math.min(count, old.counts.get(cell) ?? 0)
+      if (name === old.name) return { column, at, score: shared + 1.5 }
+      return shared > 0 && 2 * shared >= rowCount ? { column, at, score: shared } : []
+    }),
+  )
+  const [found, used] = [new Map<number, number>(), new Set<number>()]
+  for (const { column, at } of pairs.sort((a, b) => b.score - a.score)) {
+    if (found.has(at) || used.has(column)) continue
+    found.set(at, column)
+    used.add(column)
+  }
+  return found
+}
+
+/** A column is known by its cells and its header. Otherwise a new name at the position of a missing base column counts as a rename. */
 function versionOf(base: Table, table: Table): Version {
   const [names, newNames] = [base, table].map(({ cells }) => (cells[0] ?? []).map(trimmed))
   const left = new Map((names ?? []).map((name, column) => [column, name]))
   const columns: Column[] = []
+  const byCells = columnsByCells(base, table)
+  for (const column of byCells.values()) left.delete(column)
   for (const [at, name] of (newNames ?? []).entries()) {
-    const same = [...left].find(([, each]) => each === name)?.[0]
+    const same = byCells.get(at) ?? [...left].find(([, each]) => each === name)?.[0]
     if (same !== undefined) left.delete(same)
     const count = newNames?.slice(0, at).filter((each) => each === name).length
     columns.push(same ?? `${name} ${count}`)

@@ -16,7 +16,8 @@ export function linksBetween(
   const items = (segments: readonly Segment[]) =>
     segments.map((segment) => {
       const isRepeated = counts.some((each) => (each.get(untickedText(segment)) ?? 0) > 1)
-      return itemFor(names, segment.text, segment.text.length * (isRepeated ? repeatedWeight : 1))
+      const name = isRepeated ? segment.text + (segment.parents ?? '') : segment.text
+      return itemFor(names, name, segment.text.length * (isRepeated ? repeatedWeight : 1))
     })
   const links: (readonly SegmentLink[])[] = []
   let [at, otherAt] = [0, 0]

@@ -25,6 +25,7 @@ import {
   rivalTo,
   stretchAt,
 } from './points.ts'
+import { withProperties } from './properties.ts'
 import { listsOf, restoredLines, rewordedBy } from './repeated-lines.ts'
 import { retainedBlocks } from './retained-blocks.ts'
 import { segmentsOf } from './segments.ts'
@@ -38,6 +39,12 @@ import { written } from './write-text.ts'
  * other side.
  */
 export function merge(base: string, committed: string, ours: string): MergedText {
+  if (committed === base || committed === ours) return { text: ours, conflicts: [] }
+  if (ours === base) return { text: committed, conflicts: [] }
+  return withProperties([base, committed, ours], mergeBody)
+}
+
+function mergeBody(base: string, committed: string, ours: string): MergedText {
   if (committed === base || committed === ours) return { text: ours, conflicts: [] }
   if (ours === base) return { text: committed, conflicts: [] }
   const version = (text: string) => ({ text, segments: withoutNumbers(segmentsOf(text)) })

@@ -15,7 +15,12 @@ export interface Segment {
   readonly indent: number
   /** Index of the parent segment, such as the item above a sub-item or the header of a table; -1: none. */
   readonly head: number
+  /** The lines of a list item's parents, without their ticks. They tell equal items apart. */
+  readonly parents?: string
 }
+
+/** In UTF-16 units. The nearest parents count. */
+const parentsLengthMax = 400
 
 interface Line {
   readonly from: number
@@ -46,6 +51,12 @@ export function segmentsOf(text: string): readonly Segment[] {
       const head = headAbove(segments, line)
       if (form === 'sentence' && head < 0) {
         for (const segment of sentencesOf(line)) segments.push(segment)
+      } else if (form !== 'sentence' && head >= 0) {
+        const parent = segments[head] as Segment
+        const parents = `${parent.parents ?? ''}\n${untickedText(parent).trim()}`.slice(
+          -parentsLengthMax,
+        )
+        segments.push({ ...segmentOf(line, form, head), parents })
       } else add(form === 'sentence' ? 'line' : form, head)
     }
   })

@@ -19,7 +19,11 @@ const patterns: readonly (readonly [Kind, string])[] = [
   // A lone carriage return counts as a space.
   ['space', '(?:[^\\S\\r\\n]|\\r(?!\\n))+'],
   ['box', '\\[[ xX]\\](?!\\()'],
-  ['address', '[a-z][a-z0-9+.-]*://[^\\s<>()\\[\\]"]*[^\\s<>()\\[\\]".,;:!?\']'],
+  // The target of a link is one unit too.
+  [
+    'address',
+    '(?<=\\[\\[)[^\\[\\]|#\\r\\n]{1,300}(?=[|#]|\\]\\])|(?<=\\]\\()[^\\s()]{1,2000}(?=[ )])|[a-z][a-z0-9+.-]*://[^\\s<>()\\[\\]"]*[^\\s<>()\\[\\]".,;:!?\']',
+  ],
   [
     'picture',
     '(?:\\p{RI}{2}|[0-9#*]\\ufe0f?\\u20e3|\\p{ExtPict}[\\ufe0f\\p{EMod}]*(?:\\u200d\\p{ExtPict}[\\ufe0f\\p{EMod}]*)*)',

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest'
+import { merge } from '../../../../src-shared/notes/editing/merging/merge.ts'
+
+const matter = (keys: string) => `---\n${keys}\n---\nText\n`
+const [ann, bob] = ['- Ann\n  - [ ] pay\n', '- Bob\n  - [ ] pay\n']
+const paid = (block: string) => block.replace('[ ]', '[x]')
+const prices = '| Item | Qty | Price |\n|-|-|-|\n| Pear | 2 | 30 |\n'
+
+test.each([
+  [
+    'a new key and a new list item',
+    ...['a:\n  - x', 'a:\n  - x\nb: 1', 'a:\n  - x\n  - y', 'a:\n  - x\n  - y\nb: 1'].map(matter),
+  ],
+  [
+    'a list that changes its style',
+    ...['a: [x, y]', 'a:\n  - y', 'a: [x, y, z]', 'a:\n  - y\n  - z'].map(matter),
+  ],
+  ['a renamed key', ...['a: 1', 'b: 1', 'a: 2', 'b: 2'].map(matter)],
+  [
+    'a mapping',
+    ...['a:\n  x: 1', 'a:\n  x: 2', 'a:\n  x: 1\n  y: 1', 'a:\n  x: 2\n  y: 1'].map(matter),
+  ],
+  [
+    'new front matter stays first',
+    'Text\n',
+    matter('a: 1'),
+    'Top\nText\n',
+    '---\na: 1\n---\nTop\nText\n',
+  ],
+  ['a tick stays under its parent', ann + bob, bob + ann, paid(ann) + bob, bob + paid(ann)],
+  ['a tick moves with its parent', ann + bob, bob + ann, ann + paid(bob), paid(bob) + ann],
+  [
+    'a renamed column beside a deleted one',
+    prices,
+    '| Item | Cost |\n|-|-|\n| Pear | 30 |\n',
+    `${prices}| Fig | 9 | 40 |\n`,
+    `${prices.replace('Price', 'Cost')}| Fig | 9 | 40 |\n`,
+  ],
+])('%s', (_, base, one, other, text) => {
+  expect(merge(base, one, other).text).toBe(text)
+  expect(merge(base, other, one).text).toBe(text)
+})
+
+test('the later scalar wins whole, and the other is in the conflict', () => {
+  const [base, there, here] = ['a: Ann Lee', 'a: Eve Lee', 'a: Ann Fox'].map(matter)
+  const { text, conflicts } = merge(base, there, here)
+  expect(text).toBe(here)
+  expect(conflicts.map(({ committed }) => there.slice(committed.from, committed.to))).toEqual([
+    'a: Eve Lee',
+  ])
+})
+
+test('two changes of one link target are not combined', () => {
+  const { text } = merge('See [[Old big plan]]', 'See [[New big plan]]', 'See [[Old big map]]')
+  expect(text).toBe('See [[New big plan]]\nSee [[Old big map]]')
+})
