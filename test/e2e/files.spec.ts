@@ -247,3 +247,34 @@ async function shoot(name: string): Promise<void> {
   }
   await here.setViewportSize({ width: 1440, height: 900 })
 }
+
+test('a replaced picture changes in open windows, also in an embedded note and in HTML', async () => {
+  const replace = (width: number) => {
+    const { origin, hash } = new URL(laptop.open)
+    return fetch(`${origin}/v1/files/chart.svg?replace=true`, {
+      method: 'PUT',
+      headers: { authorization: `Bearer ${hash.replace('#token=', '')}` },
+      body: `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="40"><rect width="100%" height="100%" fill="teal"/></svg>`,
+    })
+  }
+  await replace(100)
+  await callApi(laptop, 'POST', '/v1/notes', {
+    title: 'Inner',
+    body: 'A chart\n\n![](chart.svg)\n',
+  })
+  const body = 'Charts\n\n![](chart.svg)\n\n![[Inner]]\n\n<div><img src="chart.svg"></div>\n\nEnd\n'
+  await callApi(laptop, 'POST', '/v1/notes', { body })
+  const widthsIn = (page: Page) => () =>
+    text(page)
+      .locator('img[alt="chart.svg"]')
+      .evaluateAll((all: HTMLImageElement[]) => all.map((each) => each.naturalWidth))
+  for (const page of [here, there]) {
+    await page
+      .getByRole('option', { name: /Charts/ })
+      .first()
+      .click()
+    await expect.poll(widthsIn(page)).toEqual([100, 100, 100])
+  }
+  await replace(300)
+  for (const page of [here, there]) await expect.poll(widthsIn(page)).toEqual([300, 300, 300])
+})

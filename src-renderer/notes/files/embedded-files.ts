@@ -148,14 +148,40 @@ export function widgetFor(
   return new FileWidget(found, lookUp(state, found.link, note), ports)
 }
 
-/** For a picture inside other content, which is drawn once: waits for the lookup. `note`: whose content it is. */
+/** For a picture inside other content, which is drawn once: waits for the lookup, then follows the file by itself. `note`: whose content it is. */
 export async function fileWidget(
   { state }: EditorView,
   picture: Pick<FoundLink, 'link' | 'alt' | 'width'>,
   note = noteOf(state),
-): Promise<WidgetType | null> {
+): Promise<Pick<WidgetType, 'toDOM'> | null> {
   const isKnown = () =>
     isExternalAddress(picture.link) || lookUp(state, picture.link, note) !== undefined
   await new Promise<void>((resolve) => whenKnown(state, isKnown, resolve))
-  return widgetFor(state, { ...picture, from: 0, to: 0, isEmbedded: true }, note)
+  const current = () => widgetFor(state, { ...picture, from: 0, to: 0, isEmbedded: true }, note)
+  const widget = current()
+  if (!(widget instanceof FileWidget)) return widget
+  return { toDOM: (view) => drawFollowing(view, widget, current) }
+}
+
+/** Draws the file anew when it changes. Its container does not say when it is discarded, so the element is held weakly. */
+function drawFollowing(
+  view: EditorView,
+  first: WidgetType,
+  current: () => WidgetType | null,
+): HTMLElement {
+  let widget = first
+  const drawn = widget.toDOM(view)
+  let shown = new WeakRef(drawn)
+  const stop = view.state.facet(filePorts)?.store.subscribe(() => {
+    const element = shown.deref()
+    if (element === undefined) return stop?.()
+    const next = current()
+    if (next === null || next.eq(widget)) return
+    widget = next
+    const redrawn = next.toDOM(view)
+    element.replaceWith(redrawn)
+    shown = new WeakRef(redrawn)
+    view.requestMeasure()
+  })
+  return drawn
 }
