@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { fileOf } from '../../src-main/attachments/storage/content-file.ts'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
 import { type FileRecord, fileKey } from '../../src-shared/files/file.ts'
 import type { Incarnation } from './agenda.ts'
 import type { Member } from './member.ts'
@@ -35,8 +36,9 @@ export class AddedFiles {
     this.#holders.set(hash, (this.#holders.get(hash) ?? new Set()).add(member))
   }
 
-  report(hash: string, member: number, path: string): void {
-    this.#given.push({ key: fileKey({ source: '', path }), hash, member })
+  /** `path` is null for a replacement, whose content may have moved on to another name. */
+  report(hash: string, member: number, path: string | null): void {
+    if (path !== null) this.#given.push({ key: fileKey({ source: '', path }), hash, member })
     this.held(hash, member)
     this.#reported.set(hash, (this.#reported.get(hash) ?? new Set()).add(member))
   }
@@ -68,7 +70,7 @@ export class AddedFiles {
   }
 }
 
-/** Somebody adds a picture to a note. */
+/** Somebody adds a picture to a note, or replaces one. */
 export function addFileAt(world: World, member: Member): void {
   const { process, incarnation } = member
   if (
@@ -78,17 +80,23 @@ export function addFileAt(world: World, member: Member): void {
   )
     return
   const { dice } = world
-  const bytes = picture(dice.below(picturesMax))
+  const number = dice.below(picturesMax)
+  const bytes = picture(number)
   const name = dice.pick(names)
   const hash = createHash('sha256').update(bytes).digest('hex')
   const request = Symbol(name)
   world.added.waiting.set(request, incarnation)
-  process.attachments
-    .put({ source: '', path: name }, [bytes])
+  const { attachments } = process
+  const replace = async () => {
+    const replaced = await attachments.replace(name, [bytes])
+    return replaced.ok ? ok({ path: null }) : replaced
+  }
+  const adding = number % 4 === 1 ? replace() : attachments.put({ source: '', path: name }, [bytes])
+  adding
     .then((added) => {
       if (!incarnation.isAlive || !added.ok) return
       world.added.report(hash, member.id, added.value.path)
-      world.log(`${member.id} has added ${added.value.path}`)
+      world.log(`${member.id} has added ${added.value.path ?? `new content of ${name}`}`)
     })
     .catch((error: unknown) => {
       if (!(error instanceof DiskFailed))

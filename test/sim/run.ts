@@ -151,7 +151,7 @@ function isQuiet(world: World): boolean {
     if (standing === 'refused' && world.profile.kind === 'anything') return true
     if (process?.isOpen !== true || process.machine.index !== commit) return false
     const isSettled =
-      process.proposer.sizes.commands === 0 && process.attachments.naming.pending.length === 0
+      process.proposer.sizes.commands === 0 && !process.attachments.naming.hasPending
     return process.leader === BigInt(leader.id) && isSettled
   })
 }
