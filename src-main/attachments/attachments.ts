@@ -146,6 +146,8 @@ export class Attachments {
     if (result.kind !== 'applied' || result.changed.length === 0) return
     for (const { state, hash } of result.changed) if (state === 'purged') this.#purges.add(hash)
     this.#purges.rescue(result.changed)
+    for (const file of result.changed)
+      if (file.state === 'trashed') this.naming.broughtTrash.trashed(file)
     this.naming.replacements.tick()
     this.#renamed(result.index)
   }

@@ -27,3 +27,10 @@ export interface NamingPorts {
   /** Called when `records` has changed, other than by an applied command. */
   changed(): void
 }
+
+/** For commands that follow the addition of a name. */
+export interface QueuePorts extends NamingPorts {
+  readonly retryMs: number
+  /** Whether the addition of this name is still pending. */
+  isUnnamed(key: string): boolean
+}

@@ -11,6 +11,7 @@ import {
   syncFound,
 } from '../disk/durable.ts'
 import { namesDir } from '../notes/stored-list.ts'
+import { BroughtTrash } from './brought-trash.ts'
 import type { NamingPorts } from './naming-ports.ts'
 import { Replacements } from './replacements.ts'
 
@@ -39,6 +40,7 @@ interface Pending {
  */
 export class Naming {
   readonly replacements: Replacements
+  readonly broughtTrash: BroughtTrash
   readonly #ports: NamingPorts
   readonly #pending = new Map<string, Pending>()
   /** Commands that are over, while the files that lost their name get another. */
@@ -50,7 +52,9 @@ export class Naming {
   constructor(ports: NamingPorts) {
     this.#ports = ports
     const isUnnamed = (key: string) => this.records.some((file) => fileKey(file) === key)
-    this.replacements = new Replacements({ ...ports, retryMs: proposeAgainMs, isUnnamed })
+    const queuePorts = { ...ports, retryMs: proposeAgainMs, isUnnamed }
+    this.replacements = new Replacements(queuePorts)
+    this.broughtTrash = new BroughtTrash(queuePorts)
   }
 
   /** Loads the commands that an earlier run left uncommitted. */
@@ -59,6 +63,7 @@ export class Naming {
     await syncFound(disk, namesDir)
     const names = await disk.names(namesDir)
     await this.replacements.open(names)
+    await this.broughtTrash.open()
     for (const name of names) {
       if (!/^\d+$/.test(name)) continue
       this.#next = Math.max(this.#next, Number(name) + 1)
@@ -157,6 +162,7 @@ export class Naming {
   /** Call once per tick. */
   tick(): void {
     this.replacements.tick()
+    this.broughtTrash.tick()
     const now = this.#ports.clock.now()
     for (const [file, index] of this.#spent) {
       if (index > this.#ports.savedCommit()) continue

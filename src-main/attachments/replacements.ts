@@ -11,14 +11,8 @@ import { membersBehind } from '../../src-shared/notes/replicated/format.ts'
 import { makeDurableDir, readSmallFile, removeForGood, replaceFile } from '../disk/durable.ts'
 import { namesDir } from '../notes/stored-list.ts'
 import { waitsForGroup, waitsForUpdate } from './errors.ts'
-import type { NamingPorts } from './naming-ports.ts'
+import type { QueuePorts } from './naming-ports.ts'
 import { decodeReplacement, encodeReplacement } from './stored-replacement.ts'
-
-export interface ReplacementsPorts extends NamingPorts {
-  readonly retryMs: number
-  /** Whether the addition of this name is still pending. */
-  isUnnamed(key: string): boolean
-}
 
 interface Pending {
   readonly storedAs: string
@@ -36,7 +30,7 @@ interface Pending {
  * [P5] The replacements of one name are committed one at a time, in the order in which they were saved, and each once.
  */
 export class Replacements {
-  readonly #ports: ReplacementsPorts
+  readonly #ports: QueuePorts
   /** By `fileKey`, oldest first. No queue is empty. */
   readonly #queues = new Map<string, Pending[]>()
   /** Files of applied replacements, each with its log index. They stay until a restart would apply the command too. */
@@ -45,7 +39,7 @@ export class Replacements {
   #lastMs = 0
   #reported = ''
 
-  constructor(ports: ReplacementsPorts) {
+  constructor(ports: QueuePorts) {
     this.#ports = ports
   }
 

@@ -152,3 +152,10 @@ test('waiting contents come along into another group, and sync once its last dev
   await host.use().start()
   await soon(() => filesOf(host)).toEqual([former('1'), '2: plan.txt'])
 })
+
+test('former contents stay in the Trash when their device joins a group', async () => {
+  const [host, joiner] = await Promise.all([start('Host'), start('Joiner')])
+  for (const content of ['1', '2', '3']) await replace(joiner, content)
+  await join(host, joiner)
+  await soon(() => filesOf(host)).toEqual([former('1'), former('2'), '3: plan.txt'])
+})

@@ -32,7 +32,8 @@ export async function migrateFiles(from: FilesFrom, to: FilesTo, since: Since): 
   const { naming } = to.attachments
   const renamed = new Map<string, NamedFile>()
   const free: NamedFile[] = []
-  for (const file of filesOf(from, to, since)) {
+  const files = filesOf(from, to, since)
+  for (const file of files) {
     const status = naming.statusOf(file)
     if (status === 'free') free.push(file)
     if (status === 'taken' || status === 'trashed') {
@@ -40,6 +41,14 @@ export async function migrateFiles(from: FilesFrom, to: FilesTo, since: Since): 
     }
   }
   await naming.assignAll(free)
+  // Such as the former contents of replaced files. A name that is about to be replaced comes back anyway.
+  const replaced = new Set(from.replacements?.map(({ file }) => fileKey(file)))
+  const wasTrashed = (file: NamedFile) =>
+    from.state.files.get(fileKey(file))?.state === 'trashed' && !replaced.has(fileKey(file))
+  const brought = files.filter(
+    (file) => wasTrashed(file) && from.clusterId !== to.identity.clusterId,
+  )
+  await naming.broughtTrash.add(brought.map((file) => renamed.get(addressOf(file)) ?? file))
   await naming.replacements.adopt(
     (from.replacements ?? []).map((each) => {
       const { path } = renamed.get(addressOf(each.file)) ?? each.file
