@@ -105,6 +105,10 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-shared/daily': { modules: ['src-shared/markdown', 'src-shared/notes'], packages: [] },
+  'src-shared/daily/place-values.ts': {
+    modules: ['src-shared/markdown', 'src-shared/html'],
+    packages: ['@lezer/common', 'yaml'],
+  },
   'src-shared/members': { modules: base, packages: [] },
   'src-shared/html': { modules: [], packages: ['turndown'] },
   'src-shared/ipc': {

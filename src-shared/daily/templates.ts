@@ -3,6 +3,7 @@ import type { Edit } from '../markdown/edits.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import { folded } from '../notes/scope.ts'
 import { formatLocalTime, type LocalTime } from './local-time.ts'
+import { placeValues, slot, type Value } from './place-values.ts'
 
 interface Filed {
   readonly notebook: string | null
@@ -26,11 +27,14 @@ const placeholders = /\{\{[ \t]{0,8}(date|time|title)(?::([^{}\r\n]{1,100}?))?[ 
 
 /** Replaces `{{date}}`, `{{time}}`, `{{title}}`, and formats such as `{{date:D MMMM}}`. Other braces stay. */
 export function fillTemplate(template: string, values: TemplateValues): string {
-  return template.replace(placeholders, (_whole, name: string, format?: string) => {
-    if (name.toLowerCase() === 'title') return values.title
+  const used: Value[] = []
+  const slotted = template.replace(placeholders, (_whole, name: string, format?: string) => {
+    const isWords = name.toLowerCase() === 'title'
     const usual = name.toLowerCase() === 'date' ? 'YYYY-MM-DD' : 'HH:mm'
-    return formatLocalTime(values, format?.trim() || usual)
+    const text = isWords ? values.title : formatLocalTime(values, format?.trim() || usual)
+    return slot(used.push({ text: text.replace(/[\r\n]+/g, ' '), isWords }) - 1)
   })
+  return used.length === 0 ? template : placeValues(slotted, used)
 }
 
 export interface Insertion {

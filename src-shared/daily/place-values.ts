@@ -1,0 +1,91 @@
+/** Writes values into a text so that each stays that value, and its surroundings stay what they were. */
+import type { SyntaxNode } from '@lezer/common'
+import { isScalar, parseDocument, visit } from 'yaml'
+import { escapeMarkdown, linkDestination } from '../html/escape.ts'
+import { frontMatterOf, structureSignsMax } from '../markdown/front-matter.ts'
+import { parseMarkdown } from '../markdown/parse.ts'
+
+export interface Value {
+  readonly text: string
+  /** False for a date or time: its format is the template's own, and may be meant as a number or as markup. */
+  readonly isWords: boolean
+}
+
+/** Stands for a value while the text is parsed. YAML and Markdown both read it as a word. */
+export const slot = (index: number): string => `q\ufdd2${index}\ufdd2q`
+const slots = /q\ufdd2(\d+)\ufdd2q/g
+
+export function placeValues(text: string, values: readonly Value[]): string {
+  const end = frontMatterOf(text)?.end ?? 0
+  // Field by field, so that one that is not valid YAML does not hide the others.
+  const fields = text.slice(0, end).split(/(?<=[\r\n])(?=[^\s\]}-]|---)/)
+  const properties = fields.map((field) => inField(field, values)).join('')
+  const tree = parseMarkdown(text)
+  const body = text.slice(end).replace(slots, (whole, index: string, offset: number) => {
+    const value = values[Number(index)]
+    const at = end + offset
+    return value === undefined ? whole : inMarkdown(value, tree.resolve(at, 1), text, at)
+  })
+  return properties + body
+}
+
+function inField(field: string, values: readonly Value[]): string {
+  const fill = (text: string): string =>
+    text.replace(slots, (whole, index: string) => values[Number(index)]?.text ?? whole)
+  if (field.search(slots) < 0 || field.split(/[[{]/).length > structureSignsMax) return fill(field)
+  let [written, done] = ['', 0]
+  const source = field.replace(/\r(?!\n)/g, '\n')
+  visit(parseDocument(source, { schema: 'failsafe', logLevel: 'silent' }), {
+    Scalar: (_key, { value, range, type }, path) => {
+      const used = [...String(value).matchAll(slots)].map(([, index]) => values[Number(index)])
+      if (!range || used.length === 0 || type?.startsWith('BLOCK')) return
+      let [from, to] = range
+      let text = fill(String(value))
+      const isWords = used.some((each) => each?.isWords)
+      const isInFlow = path.some((node) => 'flow' in node && node.flow === true)
+      // An unquoted `[[link]]` is a list in a list to YAML, but a link to its writer.
+      const isLink = source.endsWith('[[', from) && source.startsWith(']]', to)
+      if (type === 'PLAIN' && isPlain(text, isWords && !isLink, isInFlow)) return
+      if (type === 'PLAIN' && isLink) [from, to, text] = [from - 2, to + 2, `[[${text}]]`]
+      const quoted =
+        type === 'QUOTE_SINGLE' ? `'${text.replaceAll("'", "''")}'` : JSON.stringify(text)
+      written += fill(field.slice(done, from)) + quoted
+      done = to
+    },
+  })
+  return written + fill(field.slice(done))
+}
+
+/** Whether YAML reads the text, without quotes, as itself. */
+function isPlain(text: string, mustBeString: boolean, isInFlow: boolean): boolean {
+  if (/^[[{?:-]/.test(text) || (isInFlow && /[,[\]{}]/.test(text))) return false
+  const { contents, errors } = parseDocument(text, { logLevel: 'silent' })
+  if (errors.length > 0 || !isScalar(contents)) return false
+  return (mustBeString ? contents.value : String(contents.value)) === text
+}
+
+const literal = /Code|Math|Comment|HTMLBlock|^Wiki|^Hashtag/
+
+function inMarkdown(value: Value, node: SyntaxNode, text: string, at: number): string {
+  const names: string[] = []
+  for (let up: SyntaxNode | null = node; up !== null; up = up.parent) names.push(up.name)
+  const isIn = (pattern: RegExp): boolean => names.some((name) => pattern.test(name))
+  let written = value.text
+  if (isIn(/^(?:URL|Autolink)$/)) written = linkDestination(written)
+  else if (isIn(/^HTMLTag$/)) written = written.replace(/["'<>&]/g, (c) => `&#${c.charCodeAt(0)};`)
+  else if (value.isWords && !isIn(literal)) {
+    const before = text.slice(text.lastIndexOf('\n', at) + 1, at)
+    const startsBlock = /^[\s>]*(?:(?:[-*+]|\d+[.)]) +)?$/.test(before)
+    written = startsBlock ? escapeMarkdown(written) : escapeMarkdown(`x ${written}`).slice(2)
+    if (isIn(/^LinkTitle$/)) written = escaping(written, `"'()`)
+    else if (isIn(/^(?:Link|Image)$/)) written = escaping(written, '[]')
+  }
+  return isIn(/^Table$/) ? escaping(written, '|') : written
+}
+
+/** Puts a backslash before each of the signs that has none. */
+function escaping(text: string, signs: string): string {
+  return text.replace(/\\?./gs, (found) =>
+    found.length === 1 && signs.includes(found) ? `\\${found}` : found,
+  )
+}
