@@ -7,7 +7,7 @@ import { NoteSession } from './session.ts'
 import type { SessionPorts, UnsentEdits } from './session-ports.ts'
 import { isDeleted } from './session-ports.ts'
 
-/** How many sessions stay cached, with their undo history and selection, when the user switches notes. */
+/** How many sessions that no tab uses stay cached, with their undo history and selection, when the user switches notes. */
 export const cachedSessionsMax = 12
 
 export interface Sessions {
@@ -67,9 +67,8 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
     if (before !== undefined && before !== session && isInUse(before)) uncached.add(before)
     cached.delete(id)
     cached.set(id, session)
-    for (const [oldId, old] of cached) {
-      if (cached.size <= cachedSessionsMax) break
-      if (old.isAttached || isInUse(old)) continue
+    const idle = [...cached].filter(([, old]) => !old.isAttached && !isInUse(old))
+    for (const [oldId] of idle.slice(0, -cachedSessionsMax)) {
       cached.delete(oldId)
       close(oldId)
     }
@@ -115,7 +114,10 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
       return session
     },
     retain: (used) => {
+      // A session that a tab has just left is the most recently used.
+      const left = retained.filter((session) => !used.includes(session))
       retained = used
+      for (const [id, session] of [...cached]) if (left.includes(session)) cache(id, session)
       dropUnused()
     },
     draft: (created) => {

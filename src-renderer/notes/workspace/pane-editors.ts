@@ -3,6 +3,7 @@ import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { createStore, type Readable, type Store } from '../../ui/store.ts'
 import type { NoteSession } from '../session/session.ts'
+import { isDeleted } from '../session/session-ports.ts'
 import type { Sessions } from '../session/sessions.ts'
 import { activeTab, allTabs, isSamePage, type Page, type Tabs } from './tabs.ts'
 
@@ -38,6 +39,8 @@ export function createPaneEditors(
 ): PaneEditors {
   const slots = new Map<number, Slot>()
   const drafts = new Map<number, NoteSession>()
+  /** By tab. A session holds the undo history, so it lasts as long as its tab shows its note. */
+  const owned = new Map<number, NoteSession>()
   const session = createStore<NoteSession | null>(null)
   const editor = createStore<EditorView | null>(null)
   let active = 0
@@ -85,21 +88,42 @@ export function createPaneEditors(
       if (!state.panes.some((pane) => pane.key === key)) slots.delete(key)
     }
     const visible = state.panes.map((pane) => ({ slot: slotOf(pane.key), ...activeTab(pane) }))
-    const changed = visible.filter(({ slot, page }) => !isShowing(slot, page))
+    for (const [key, own] of owned) {
+      const page = allTabs(state).find((tab) => tab.key === key)?.page
+      if (page?.kind !== 'note' || page.id !== own.id) owned.delete(key)
+    }
+    const changed = visible.filter(
+      ({ slot, page, key }) =>
+        !isShowing(slot, page) || (owned.has(key) && owned.get(key) !== slot.session.get()),
+    )
     const unchanged = visible.filter((each) => !changed.includes(each))
     const used = new Set(unchanged.map(({ slot }) => slot.session.get()))
-    for (const { slot, page } of changed) {
-      const next = sessionFor(page, used)
+    for (const { slot, page, key } of changed) {
+      const own = owned.get(key)
+      const isUsable = own !== undefined && !used.has(own) && !isDeleted(own.status.get())
+      const elsewhere = state.panes
+        .filter(({ active }) => active !== key)
+        .flatMap(({ tabs }) => tabs.map((tab) => owned.get(tab.key) ?? null))
+      const next = isUsable ? own : sessionFor(page, new Set([...used, ...elsewhere]))
       used.add(next)
       slot.waiting = []
       slot.session.set(next)
     }
-    for (const { slot, page } of visible) slot.page = page
+    for (const { slot, page, key } of visible) {
+      slot.page = page
+      const shown = slot.session.get()
+      if (shown !== null) owned.set(key, shown)
+    }
+    // A draft may become a note after its tab was left.
+    for (const { key, page } of allTabs(state)) {
+      const draft = [...drafts.values()].find(({ id }) => page.kind === 'note' && id === page.id)
+      if (draft !== undefined && !owned.has(key)) owned.set(key, draft)
+    }
     const pages = allTabs(state).map(({ page }) => page)
     for (const draft of drafts.keys()) {
       if (!pages.some((page) => isSamePage(page, { kind: 'draft', draft }))) drafts.delete(draft)
     }
-    sessions.retain([...used, ...drafts.values()].filter((each) => each !== null))
+    sessions.retain([...owned.values(), ...drafts.values()])
     active = state.active
     session.set(slotOf(active).session.get())
     editor.set(slotOf(active).editor.get())
