@@ -128,6 +128,7 @@ export function replaceByMarkdown(
   replace(node, holder)
 }
 
+const marksInCode: Readonly<Record<string, string>> = { SUP: '^', SUB: '_' }
 const lineElements = /^(DIV|P|LI|TR|H[1-6]|PRE)$/
 
 /** The text with its line breaks, as code is shown. */
@@ -149,7 +150,12 @@ export function textWithLines(element: HtmlElement): string {
         breakLine()
         visit(node)
         breakLine()
-      } else visit(node)
+      } else {
+        // Code has no raised digits and no cells, and 2⁸ is not 28.
+        lines[lines.length - 1] += marksInCode[node.nodeName] ?? ''
+        if (node.nodeName === 'TD' && lines.at(-1) !== '') lines[lines.length - 1] += '\t'
+        visit(node)
+      }
     }
   }
   visit(element)

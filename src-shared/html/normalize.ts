@@ -2,7 +2,6 @@
 import {
   closest,
   type HtmlElement,
-  hasClass,
   inlineStyle,
   moveChildren,
   remove,
@@ -15,28 +14,17 @@ import {
   unwrap,
 } from './dom.ts'
 import { fencedCode } from './escape.ts'
+import { convertFormulas } from './formulas.ts'
+import { inlineClassRules, keepApart } from './spacing.ts'
 
 export const markerAttribute = 'data-quire-marker'
 /** On a list item: `true` or `false`. Makes it a task. */
 export const checkedAttribute = 'data-checked'
 
-const blocks = 'p,div,ul,ol,table,pre,blockquote,h1,h2,h3,h4,h5,h6'
+/** On a table: it is wanted as cells for another table, so it has no head and is never layout. */
+export const cellsAttribute = 'data-quire-cells'
 
-function convertMath(root: HtmlElement): void {
-  for (const annotation of selectAll(root, 'annotation')) {
-    if (annotation.getAttribute('encoding') !== 'application/x-tex') continue
-    let whole = closest(annotation, /^math$/i) ?? annotation
-    let isBlock = whole.getAttribute('display') === 'block'
-    for (let up = whole.parentNode; up?.nodeType === 1; up = up.parentNode) {
-      if (!/\b(katex|mwe-math)/.test(up.getAttribute('class') ?? '')) break
-      whole = up
-      isBlock ||= hasClass(up, 'katex-display')
-    }
-    const tex = (annotation.textContent ?? '').trim()
-    if (isBlock) replaceByMarkdown(whole, `$$\n${tex}\n$$`, 'block')
-    else replaceByMarkdown(whole, `$${tex}$`)
-  }
-}
+const blocks = 'p,div,ul,ol,table,pre,blockquote,h1,h2,h3,h4,h5,h6'
 
 function languageOf(element: HtmlElement): string {
   const around = [element.querySelector('code'), element, element.parentNode]
@@ -77,6 +65,7 @@ export function rowsOf(table: HtmlElement): HtmlElement[] {
 /** A table that holds tables, or has one column and no head, only arranges the page. */
 function unwrapLayoutTables(root: HtmlElement): void {
   for (const table of selectAll(root, 'table')) {
+    if (table.hasAttribute(cellsAttribute)) continue
     const rows = rowsOf(table)
     const isColumn = rows.every((row) => row.children.length <= 1) && !table.querySelector('th')
     const isLayout = table.getAttribute('role') === 'presentation' || table.querySelector('table')
@@ -111,8 +100,18 @@ function convertWordLists(root: HtmlElement): void {
   }
 }
 
+/** A head is bold by itself. */
+function isInHead(cell: HtmlElement): boolean {
+  const table = closest(cell, /^TABLE$/)
+  const isFirst = cell.parentNode?.previousElementSibling === null
+  return (
+    isFirst && table?.hasAttribute(cellsAttribute) === false && rowsOf(table)[0] === cell.parentNode
+  )
+}
+
 function convertStyles(root: HtmlElement): void {
-  for (const element of selectAll(root, 'span,font,b,strong')) {
+  for (const element of selectAll(root, 'span,font,b,strong,td')) {
+    if (element.nodeName === 'TD' && isInHead(element)) continue
     const weight = styleOf(element, 'font-weight')
     const isBoldElement = element.nodeName === 'B' || element.nodeName === 'STRONG'
     if (isBoldElement && /^(normal|[1-4]00)/.test(weight)) {
@@ -183,6 +182,11 @@ function startsLine(element: HtmlElement): boolean {
   return /^(SPAN|FONT|LABEL)$/.test(parent.nodeName) ? startsLine(parent) : true
 }
 
+function numberIn(element: HtmlElement, attribute: string): number | null {
+  const number = Number.parseInt(element.getAttribute(attribute) ?? '', 10)
+  return Number.isNaN(number) ? null : number
+}
+
 function normalizeLists(root: HtmlElement): void {
   for (const list of selectAll(root, 'ul,ol')) {
     // Many editors write a nested list beside its item instead of inside it.
@@ -190,10 +194,13 @@ function normalizeLists(root: HtmlElement): void {
     if (item?.nodeName === 'LI') item.appendChild(list)
   }
   for (const list of selectAll(root, 'ul,ol')) {
-    let number = Math.max(0, Number.parseInt(list.getAttribute('start') ?? '1', 10) || 0)
-    for (const item of Array.from(list.children)) {
-      if (item.nodeName !== 'LI') continue
-      if (list.nodeName === 'OL') item.setAttribute(markerAttribute, `${number++}.`)
+    const items = Array.from(list.children).filter((item) => item.nodeName === 'LI')
+    const step = list.hasAttribute('reversed') ? -1 : 1
+    let number = numberIn(list, 'start') ?? (step < 0 ? items.length : 1)
+    for (const item of items) {
+      number = Math.max(0, numberIn(item, 'value') ?? number)
+      if (list.nodeName === 'OL') item.setAttribute(markerAttribute, `${number}.`)
+      number += step
       const checked = item.getAttribute('aria-checked')
       if (checked === null) continue
       item.setAttribute(checkedAttribute, checked)
@@ -205,12 +212,14 @@ function normalizeLists(root: HtmlElement): void {
 }
 
 export function normalize(root: HtmlElement): void {
-  convertMath(root)
+  convertFormulas(root)
+  inlineClassRules(root)
   const invisible = 'head,title,script,style,template,noscript,svg,select,colgroup,xml'
   for (const element of selectAll(root, invisible)) remove(element)
   unwrapLayoutTables(root)
   convertCode(root)
   convertWordLists(root)
+  keepApart(root)
   convertStyles(root)
   mergeEmphasis(root)
   convertCheckboxes(root)

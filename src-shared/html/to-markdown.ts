@@ -15,7 +15,13 @@ import {
   linkLabel,
   markdownTable,
 } from './escape.ts'
-import { checkedAttribute, markerAttribute, normalize, rowsOf } from './normalize.ts'
+import {
+  cellsAttribute,
+  checkedAttribute,
+  markerAttribute,
+  normalize,
+  rowsOf,
+} from './normalize.ts'
 
 /** The most columns or rows that one cell may span. */
 export const spanMax = 100
@@ -102,7 +108,7 @@ function table(_: string, element: HtmlElement): string {
       left += width
     }
   })
-  const caption = escapeMarkdown(oneLine(element.querySelector('caption')?.textContent ?? ''))
+  const caption = oneLine(cellTexts.get(element.querySelector('caption') ?? element) ?? '')
   const filled = grid.filter((row) => row.length > 0)
   return `\n\n${caption}${caption && '\n\n'}${filled.length > 0 ? markdownTable(filled, alignments) : ''}\n\n`
 }
@@ -128,7 +134,7 @@ const rules: Readonly<Record<string, Replacement>> = {
   a: link,
   img: image,
   'iframe video audio embed': embedded,
-  'td th': cell,
+  'td th caption': cell,
   table,
 }
 
@@ -214,9 +220,25 @@ export function elementToMarkdown(root: HtmlElement): string {
 export function htmlToText(html: string): string {
   const flat = html
     .replace(/<(script|style)\b[\s\S]*?(<\/\1>|$)/gi, '')
-    .replace(/<\/?(p|div|br|li|tr|h[1-6])\b[^<>]*>/gi, '\n')
+    .replace(/<\/?(p|div|br|li|t[rdh]|d[dt]|h[1-6])\b[^<>]*>/gi, '\n')
     .replace(/<[^<>]*>/g, '')
   return (parseHtml(flat).textContent ?? '').replace(/\n\s+/g, '\n').trim()
+}
+
+/** The cells as Markdown, if the HTML is one table of several cells and nothing else, as a spreadsheet's is. */
+export function htmlToCells(html: string): readonly (readonly string[])[] | null {
+  try {
+    const root = parseHtml(html)
+    const [only, ...others] = selectAll(root, 'table')
+    if (only === undefined || others.length > 0 || selectAll(only, 'td,th').length < 2) return null
+    only.setAttribute(cellsAttribute, '')
+    const lines = elementToMarkdown(root).split('\n')
+    if (!lines.every((line) => line.startsWith('| '))) return null
+    return lines.filter((_, at) => at !== 1).map((line) => line.slice(2, -2).split(' | '))
+  } catch (error) {
+    if (error instanceof RangeError) return null
+    throw error
+  }
 }
 
 export function htmlToMarkdown(html: string): string {

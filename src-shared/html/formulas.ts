@@ -1,0 +1,70 @@
+/** Finds formulas. KaTeX, MathJax and Wikipedia write each twice, as MathML and for the eye; it is kept once. */
+import { type HtmlElement, hasClass, remove, replace, replaceByMarkdown, selectAll } from './dom.ts'
+import { texOf } from './mathml.ts'
+
+const wrappers = /\b(?:katex|mwe-math|MathJax|MJX_Assistive)|^MJX-/
+
+function write(formula: HtmlElement, source: string): void {
+  let whole = formula
+  let isBlock = formula.getAttribute('display') === 'block'
+  for (let up = whole.parentNode; up?.nodeType === 1; up = up.parentNode) {
+    if (!wrappers.test(`${up.nodeName} ${up.getAttribute('class')}`)) break
+    if (up.querySelectorAll('math').length > 1) break
+    whole = up
+    isBlock ||= hasClass(up, 'katex-display')
+  }
+  // A copy of a formula alone may lack the element around its two forms.
+  const twin = whole.nextElementSibling
+  if (twin && hasClass(twin, 'katex-html')) remove(twin)
+  const tex = source.trim()
+  if (tex === '') remove(whole)
+  else if (isBlock && !isInCell(whole)) replaceByMarkdown(whole, `$$\n${tex}\n$$`, 'block')
+  else replaceByMarkdown(whole, `$${tex.replace(/\s*\n\s*/g, ' ')}$`)
+}
+
+function isInCell({ parentNode }: HtmlElement): boolean {
+  return parentNode !== null && (/^T[DH]$/.test(parentNode.nodeName) || isInCell(parentNode))
+}
+
+/** Without its MathML, KaTeX stacks scripts and fractions by position alone, the lowest first. */
+function convertStacks(root: HtmlElement): void {
+  for (const stack of selectAll(root, '.msupsub,.mfrac,.sqrt').reverse()) {
+    const levels = Array.from(stack.querySelector('.vlist')?.children ?? [])
+    const [low, high] = levels.filter((level) => /[^\s\u200b]/.test(level.textContent ?? ''))
+    if (low === undefined) continue
+    const holder = stack.ownerDocument.createElement('span')
+    const add = (level: HtmlElement, name: string, before = '', after = ''): void => {
+      const part = stack.ownerDocument.createElement(name)
+      for (const node of [before, level, after])
+        part.appendChild(typeof node === 'string' ? stack.ownerDocument.createTextNode(node) : node)
+      holder.appendChild(part)
+    }
+    if (hasClass(stack, 'sqrt')) add(low, 'span', '√(', ')')
+    else if (hasClass(stack, 'mfrac')) {
+      if (high) add(high, 'span', '(', ')/')
+      add(low, 'span', '(', ')')
+    } else {
+      add(low, high || hasClass(stack.children[0] ?? stack, 'vlist-t2') ? 'sub' : 'sup')
+      if (high) add(high, 'sup')
+    }
+    replace(stack, holder)
+  }
+  for (const part of selectAll(root, '.katex-html span')) {
+    for (const name of ['style', 'data-style']) part.removeAttribute(name)
+  }
+}
+
+export function convertFormulas(root: HtmlElement): void {
+  for (const math of selectAll(root, 'math')) {
+    const own = selectAll(math, 'annotation').find(
+      (each) => each.getAttribute('encoding') === 'application/x-tex',
+    )
+    write(math, own?.textContent?.trim() || texOf(math))
+  }
+  // Wikipedia hides its MathML, so a copy has only the picture, with the TeX as its description.
+  for (const picture of selectAll(root, 'img')) {
+    const tex = picture.getAttribute('alt')
+    if (tex && /\bmwe-math-fallback/.test(picture.getAttribute('class') ?? '')) write(picture, tex)
+  }
+  convertStacks(root)
+}

@@ -1,0 +1,69 @@
+import fc from 'fast-check'
+import katex from 'katex'
+import { expect, test } from 'vitest'
+import { htmlToCells, htmlToMarkdown } from '../../../src-shared/html/to-markdown.ts'
+
+const copied = (tex: string) =>
+  katex.renderToString(tex).replace(/<annotation.*<\/annotation>/s, '')
+
+test.each([
+  'x^2',
+  '10^{-3}',
+  '1\\frac{1}{2}',
+  'a_i^2+\\sqrt[3]{27}',
+  '\\sum _{i=1}^ni',
+  '\\hat{x}\\text{ if }\\mathbb{R}',
+  '(\\begin{matrix}1 & 2 \\\\ 3 & 4\\end{matrix})',
+])('the formula %s comes back from its MathML', (tex) => {
+  expect(htmlToMarkdown(copied(tex))).toBe(`$${tex}$`)
+})
+
+test.each([
+  ['<div style="white-space:pre-wrap">Room 12\n3 nights</div>', 'Room 12\n3 nights'],
+  [
+    '<p style="white-space:pre-line"><b>1\n2</b> <i style="white-space:normal">3\n4</i></p>',
+    '**1**\n**2** *3 4*',
+  ],
+  ['<style>.a{white-space:pre-wrap}</style><div class=a>1\n\n2</div>', '1\n\n2'],
+  ['<div style="display:flex"><span>12</span><a href="/a">3</a></div>', '12 [3](/a)'],
+  ['<span style="display:block">12</span><span>3</span>', '12\n3'],
+  ['<span>1</span><span>2</span><code style="padding:2px">a</code>, b', '12 `a`, b'],
+  ['<ol><li value=7>a<li>b</ol>', '7. a\n8. b'],
+  ['<pre>2<sup>8</sup></pre>', '```\n2^8\n```'],
+  ['<table><caption>m<sup>2</sup></caption><tr><th>a</table>', 'm<sup>2</sup>\n\n| a |\n| --- |'],
+  ['<math display=block><msup><mn>2</mn><mn>10</mn></msup></math>', '$$\n2^{10}\n$$'],
+  [katex.renderToString('x^2+\\frac{1}{3}', { output: 'html' }), 'x<sup>2</sup>\\+(1)/(3)'],
+])('converts %j', (html, markdown) => {
+  expect(htmlToMarkdown(html)).toBe(markdown)
+})
+
+test('a column of a spreadsheet keeps its formatting and its empty cells', () => {
+  const rows = ['<td class=xl65>11', '<td>', '<td style="font-style:italic">a | b<br>c', '<td>-2']
+  const html = `<style><!--td{color:black}.xl65{font-weight:700;}--></style><table><tr>${rows.join('<tr>')}</table>`
+  expect(htmlToCells(html)).toEqual([['**11**'], [''], ['*a \\| b*<br>*c*'], ['-2']])
+  expect(htmlToCells(`<p>Words</p>${html}`)).toBeNull()
+})
+
+test('numbers that a browser shows apart stay apart, however they are nested', () => {
+  const layouts: readonly ((a: string, b: string) => string)[] = [
+    (a, b) => `<span style="white-space:pre-wrap">${a}\n${b}</span>`,
+    (a, b) => `<span style="display:block">${a}</span>${b}`,
+    (a, b) => `${a}<span style="display:block">${b}</span>`,
+    (a, b) => `<span style="display:inline-flex;gap:4px"><span>${a}</span><b>${b}</b></span>`,
+    (a, b) => `<span style="margin:0 4px 0 0">${a}</span>${b}`,
+    (a, b) => `<div>${a}</div>${b}`,
+    (a, b) => `${a}<br>${b}`,
+  ]
+  const { page } = fc.letrec<{ page: string }>((tie) => ({
+    page: fc.oneof(
+      { maxDepth: 3 },
+      fc.constantFrom('12', '3', '4.5'),
+      fc.tuple(fc.constantFrom(...layouts), tie('page'), tie('page')).map(([of, a, b]) => of(a, b)),
+    ),
+  }))
+  const numbers = (text: string) => text.match(/[\d.]+/g)
+  const holds = (html: string): void => {
+    expect(numbers(htmlToMarkdown(html))).toEqual(numbers(html.replace(/<[^>]*>/g, ' ')))
+  }
+  fc.assert(fc.property(page, holds), { seed: 1, numRuns: 300 })
+})
