@@ -12,6 +12,7 @@ import { withoutInlineStyles } from '../preview/sanitize.ts'
 import { activeCell } from '../tables/find-table.ts'
 import { tableCommand } from '../tables/table-commands.ts'
 import { fillCells } from '../tables/table-edits.ts'
+import { addressAt } from '../tables/table-model.ts'
 import { markdownType } from './copy.ts'
 import {
   addressIn,
@@ -20,6 +21,7 @@ import {
   type InlinePicture,
   isWorthConverting,
   markdownCellsIn,
+  numbersIn,
   withoutInlinePictures,
 } from './pasted-text.ts'
 
@@ -63,10 +65,8 @@ class Pasting {
     const isSource = data.types.includes(markdownType) || isFromTextEditor(data, text)
     const html = isSource ? '' : data.getData('text/html')
     const cells = isSource ? null : cellsIn(text)
-    if (activeCell(state) !== null) {
-      const values = cells ?? markdownCellsIn(text)
-      if (values !== null) return tableCommand(fillCells(values))(view)
-    }
+    const hasTable = /<t[dh][\s>]/i.test(html) && isWorthConverting(html)
+    if (!hasTable && this.#fill(main, plainCellsIn(text, isSource))) return true
     if (isWorthConverting(html) && addressIn(text) === null) void this.#convert(html, text)
     else if (cells === null || cells.length < 2) return false
     else this.#insert(main, markdownTable(cells.map((row) => row.map(escapeCellText))))
@@ -77,16 +77,25 @@ class Pasting {
     const position = { range: this.#view.state.selection.main }
     this.#waiting.add(position)
     // If the device is unreachable the converter cannot load, and the words are pasted without their formatting.
-    const markdown = await loadConverter().then(
-      ({ htmlToMarkdown }) => htmlToMarkdown(withoutInlineStyles(html)),
-      () => '',
-    )
+    const converter = await loadConverter().catch(() => null)
     if (!this.#waiting.delete(position) || this.#view.state.readOnly) return
-    const values = activeCell(this.#view.state) === null ? null : markdownCellsIn(markdown)
-    if (values !== null) return void tableCommand(fillCells(values))(this.#view)
+    const inert = withoutInlineStyles(html)
+    if (activeCell(this.#view.state) !== null) {
+      const values = converter?.htmlToCells(inert) ?? plainCellsIn(text, false)
+      if (this.#fill(position.range, values)) return
+    }
+    const markdown = converter?.htmlToMarkdown(inert) ?? ''
+    if (this.#fill(position.range, markdownCellsIn(markdown))) return
     const isInline = !markdown.includes('\n') && !text.includes('\n')
     const [lead, tail] = [/^ /, / $/].map((edge) => (isInline && edge.test(text) ? ' ' : ''))
     this.#insert(position.range, markdown === '' ? text : lead + markdown + tail)
+  }
+
+  /** Writes cells from the first selected one on. False if there are none, or the range is not in the cursor's table. */
+  #fill({ from }: SelectionRange, values: Cells | null): boolean {
+    const table = activeCell(this.#view.state)?.table
+    if (values === null || table === undefined || from < table.from || from > table.to) return false
+    return tableCommand(() => fillCells(values)(table, addressAt(table, from)))(this.#view)
   }
 
   #insert(range: SelectionRange, markdown: string): void {
@@ -111,6 +120,14 @@ class Pasting {
       if (file !== null) this.#ports.attach([file], at)
     }
   }
+}
+
+type Cells = readonly (readonly string[])[]
+
+/** `isSource`: the text is Markdown, and not from a spreadsheet. */
+function plainCellsIn(text: string, isSource: boolean): Cells | null {
+  const cells = isSource ? null : (cellsIn(text) ?? numbersIn(text))
+  return cells?.map((row) => row.map(escapeCellText)) ?? markdownCellsIn(text)
 }
 
 function escapeCellText(text: string): string {

@@ -29,6 +29,14 @@ export function cellsIn(text: string): readonly (readonly string[])[] | null {
   return rows.every(([first = '']) => /^\s*(?:[-*+•◦▪]|\d+[.)])?$/.test(first)) ? null : rows
 }
 
+/** Several lines that each hold a number or nothing: a spreadsheet's column, even without its HTML. */
+export function numbersIn(text: string): readonly (readonly string[])[] | null {
+  const lines = text.replace(/\n$/, '').split('\n')
+  const isNumber = (line: string) => /\d/.test(line) && /^[\d\p{Sc}\p{Zs}.,:/%()+−-]+$/u.test(line)
+  const isColumn = lines.filter(isNumber).length > 1 && lines.every((l) => l === '' || isNumber(l))
+  return isColumn ? lines.map((line) => [line]) : null
+}
+
 /** A cell with a line break, a tab or a quotation mark stands in quotation marks. */
 function quotedRows(text: string): string[][] {
   const rows: string[][] = [[]]
