@@ -2,11 +2,12 @@
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
-import { fillTemplate, insertTemplate } from '../../../src-shared/daily/templates.ts'
+import { fillTemplate } from '../../../src-shared/daily/templates.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { errorMessage } from '../../bridge.ts'
 import type { Notes } from '../notes.ts'
+import { templateInsertion } from './template-insertion.ts'
 
 /** The offset is cut down to the length of the text. */
 const atEnd = { offset: Number.MAX_SAFE_INTEGER }
@@ -34,16 +35,7 @@ export function applyTemplate(notes: Notes, template: NoteId): Promise<void> {
     const { byId } = notes.store.get()
     const text = await filled(notes, template, byId.get(session?.id ?? '')?.title ?? '')
     if (session === null) return
-    session.change((state) => {
-      const { edits, cursor } = insertTemplate(state.doc.toString(), state.selection.main.to, text)
-      const selection = { anchor: cursor }
-      return state.update({
-        changes: edits,
-        selection,
-        scrollIntoView: true,
-        userEvent: 'input.paste',
-      })
-    })
+    session.change((state) => templateInsertion(state, text))
     notes.focusText()
     const add = byId.get(template)?.tags ?? []
     if (add.length === 0) return

@@ -1,7 +1,13 @@
-import { defaultKeymap, moveLineDown, moveLineUp } from '@codemirror/commands'
+import {
+  defaultKeymap,
+  moveLineDown,
+  moveLineUp,
+  toggleBlockComment,
+  toggleComment,
+} from '@codemirror/commands'
 import { markdownKeymap } from '@codemirror/lang-markdown'
 import { highlightSelectionMatches, searchKeymap } from '@codemirror/search'
-import { Compartment, EditorState, type Extension } from '@codemirror/state'
+import { Compartment, EditorState, type Extension, type StateCommand } from '@codemirror/state'
 import {
   drawSelection,
   dropCursor,
@@ -87,6 +93,16 @@ const specialCharacters =
 /** CodeMirror's default bindings for these keys are dropped in favour of the app's commands. */
 const claimed = new Set(['Mod-i', 'Shift-Mod-k', 'Mod-d', 'Mod-Shift-l', 'Mod-Alt-g'])
 
+/** CodeMirror gives these edits no user event, by which the table guard knows the user's edits. */
+function commenting(command: StateCommand): StateCommand {
+  return ({ state, dispatch }) =>
+    command({
+      state,
+      dispatch: ({ changes, selection }) =>
+        dispatch(state.update({ changes, selection, userEvent: 'comment' })),
+    })
+}
+
 const editorKeys = [
   { key: 'Mod-z', run: undoWithGroups, preventDefault: true },
   { key: 'Mod-Shift-z', run: redoWithGroups, preventDefault: true },
@@ -94,7 +110,12 @@ const editorKeys = [
   { key: 'Alt-ArrowUp', run: asOneUndoStep(moveLineUp) },
   { key: 'Alt-ArrowDown', run: asOneUndoStep(moveLineDown) },
   { key: 'Mod-Enter', run: asOneUndoStep(toggleTask) },
-  ...[...defaultKeymap, ...searchKeymap].filter(({ key }) => !claimed.has(key ?? '')),
+  ...[...defaultKeymap, ...searchKeymap]
+    .filter(({ key }) => !claimed.has(key ?? ''))
+    .map((binding) => {
+      const comment = [toggleComment, toggleBlockComment].find((each) => each === binding.run)
+      return comment === undefined ? binding : { ...binding, run: commenting(comment) }
+    }),
 ]
 
 export function setWritable(view: EditorView, isWritable: boolean): void {

@@ -6,6 +6,8 @@ import type { SyntaxNode } from '@lezer/common'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { listKeys, nest, onParsedText, unnest } from './list-keys.ts'
 import { closestNode } from './syntax-nodes.ts'
+import { tableAt } from './tables/find-table.ts'
+import { rowIndexAt, rowOf } from './tables/table-model.ts'
 
 /**
  * Wraps the selected text in the mark, line by line, or removes the marks if the whole selection is inside marked text. With an
@@ -68,8 +70,9 @@ function leaving(state: EditorState, at: number, mark: string) {
 
 const lead = /^[\s>]*(?:#{1,6}\s+|(?:[-*+]|\d{1,9}[.)])\s+(?:\[[^[\]]\]\s+)?)?/
 
-/** The spans to mark: one per line, without list, quote or heading prefixes and without outer spaces. */
-function wordsIn({ doc }: EditorState, range: Span): readonly Span[] {
+/** The spans to mark: one per line or cell, without list, quote or heading prefixes and without outer spaces. */
+function wordsIn(state: EditorState, range: Span): readonly Span[] {
+  const { doc } = state
   const spans: Span[] = []
   for (let at = range.from; at <= range.to; ) {
     const line = doc.lineAt(at)
@@ -77,10 +80,25 @@ function wordsIn({ doc }: EditorState, range: Span): readonly Span[] {
     const start = Math.max(at, Math.min(words, range.to))
     const text = doc.sliceString(start, Math.min(line.to, range.to))
     const from = start + text.length - text.trimStart().length
-    if (text.trim() !== '') spans.push({ from, to: from + text.trim().length })
+    const cells = cellsIn(state, line.from, range)
+    if (cells !== null) spans.push(...cells)
+    else if (text.trim() !== '') spans.push({ from, to: from + text.trim().length })
     at = line.to + 1
   }
   return spans
+}
+
+/** The selected words of each cell on the line of a position. Null outside a table. */
+function cellsIn(state: EditorState, at: number, range: Span): readonly Span[] | null {
+  const table = tableAt(state, at)
+  if (table === null) return null
+  const row = rowIndexAt(table, at)
+  return (row === null ? [] : rowOf(table, row).cells).flatMap(({ start, end }) => {
+    const to = Math.min(end, range.to)
+    const words = state.sliceDoc(Math.min(to, Math.max(start, range.from)), to).trimStart()
+    const from = to - words.length
+    return words === '' ? [] : [{ from, to: from + words.trimEnd().length }]
+  })
 }
 
 /** Several lines of a paragraph may share one pair of marks. */
@@ -160,6 +178,9 @@ export const makeLink: StateCommand = ({ state, dispatch }) => {
   if (state.readOnly) return false
   const changed = state.changeByRange((range) => {
     const words = state.sliceDoc(range.from, range.to)
+    // A link cannot span cells.
+    const isInTable = [range.from, range.to].some((at) => tableAt(state, at) !== null)
+    if (isInTable && /\n|(?<!\\)\|/.test(words)) return { range }
     const isAddress = /^(https?:\/\/|mailto:)\S+$/.test(words)
     const insert = isAddress ? `[](${words})` : `[${words}]()`
     const at = range.from + (isAddress ? 1 : insert.length - 1)

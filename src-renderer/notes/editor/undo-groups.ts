@@ -73,10 +73,10 @@ export function recordUndoGroup(state: EditorState, { before, after }: UndoGroup
 /** Wraps a command so that its changes form one undo group. */
 export function asOneUndoStep(command: StateCommand): StateCommand {
   return ({ state, dispatch }) => {
-    const regroup = ({ changes, newSelection: selection, newDoc }: Transaction): void =>
-      dispatch(
-        state.update({ changes, selection, scrollIntoView: true, ...grouped(state.doc, newDoc) }),
-      )
+    const regroup = ({ changes, newSelection: selection, newDoc }: Transaction): void => {
+      const group = changes.empty ? {} : grouped(state.doc, newDoc)
+      dispatch(state.update({ changes, selection, scrollIntoView: true, ...group }))
+    }
     return command({ state, dispatch: regroup })
   }
 }

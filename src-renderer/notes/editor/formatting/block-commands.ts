@@ -2,6 +2,7 @@
 import type { EditorState, Line, StateCommand } from '@codemirror/state'
 import { fitted } from '../clipboard/pasted-text.ts'
 import { tableAt } from '../tables/find-table.ts'
+import { endOf } from '../tables/table-model.ts'
 import { around } from './context.ts'
 
 export type LineKind = 'h1' | 'h2' | 'h3' | 'bullet' | 'numbered' | 'task' | 'quote'
@@ -24,10 +25,13 @@ function kindOf(mark: string): LineKind | null {
   return mark === '' ? null : /\d/.test(mark) ? 'numbered' : 'bullet'
 }
 
-/** A selection that ends at the start of a line does not include that line. */
-function selectedLines({ doc, selection: { main } }: EditorState): readonly Line[] {
-  const first = doc.lineAt(main.from).number
-  const last = doc.lineAt(Math.max(main.from, main.to - 1)).number
+/** A selection that ends at the start of a line does not include that line. A table counts whole. */
+function selectedLines(state: EditorState): readonly Line[] {
+  const { doc, selection } = state
+  const { from, to } = selection.main
+  const end = Math.max(from, to - 1)
+  const first = doc.lineAt(tableAt(state, from)?.from ?? from).number
+  const last = doc.lineAt(tableAt(state, end)?.to ?? end).number
   return Array.from({ length: last - first + 1 }, (_, index) => doc.line(first + index))
 }
 
@@ -75,7 +79,7 @@ export function insertBlock(template: string): StateCommand {
     if (state.readOnly) return false
     const { to } = state.selection.main
     const table = tableAt(state, to)
-    const from = table === null ? to : state.doc.line(table.firstLine + table.rowCount).to
+    const from = table === null ? to : endOf(table)
     const [before = '', ...rest] = fitted(template, around(state, from, from)).split('‸')
     const anchor = from + before.length
     const head = rest.length > 1 ? anchor + (rest[0]?.length ?? 0) : anchor
@@ -85,7 +89,7 @@ export function insertBlock(template: string): StateCommand {
       state.update({
         changes,
         selection: { anchor, head },
-        userEvent: 'input.complete',
+        userEvent: 'input.complete.block',
         scrollIntoView: true,
       }),
     )

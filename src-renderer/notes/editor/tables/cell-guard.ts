@@ -26,7 +26,10 @@ import {
 export const cellGuard: Extension = Prec.low(
   EditorState.transactionFilter.of((transaction) => {
     if (!transaction.docChanged) return withCursorInCell(transaction)
-    const isByHand = ['input', 'delete', 'move.drop'].some((e) => transaction.isUserEvent(e))
+    const isAny = (...events: string[]) => events.some((event) => transaction.isUserEvent(event))
+    const isByHand =
+      isAny('input', 'delete', 'move.drop', 'move.character') &&
+      !isAny('input.format', 'input.paste.block', 'input.complete.block')
     return isByHand ? (withinCells(transaction) ?? transaction) : transaction
   }),
 )

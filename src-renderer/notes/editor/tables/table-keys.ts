@@ -171,6 +171,7 @@ function toEdge(edge: 'start' | 'end'): Pick<KeyBinding, 'run' | 'shift'> {
 export const tableKeys: readonly KeyBinding[] = [
   { key: 'Tab', run: nextCell, shift: previousCell },
   { key: 'Enter', run: enter, shift: inGrid(lineBreak) },
+  { key: 'Mod-Enter', run: tableCommand(addRowBelow) },
   { key: 'ArrowDown', run: moveVertically(1) },
   { key: 'ArrowUp', run: moveVertically(-1) },
   { key: 'Home', ...toEdge('start') },

@@ -73,6 +73,11 @@ export function delimiterRow(table: Table): Row {
   return readRow(table, table.firstLine + 1)
 }
 
+/** The end of the last line, before the CR of a CR LF. */
+export function endOf(table: Table): number {
+  return readRow(table, table.firstLine + table.rowCount).to
+}
+
 /** The row at a position; null on the delimiter row. */
 export function rowIndexAt(table: Table, at: number): number | null {
   const line = table.doc.lineAt(at).number - table.firstLine
