@@ -58,7 +58,9 @@ function withWholeLineEnds(transaction: Transaction) {
     const takesReturn = from < to && splitsLineEnd(doc, to)
     if (takesLineFeed) shifts.push({ at: fromB - 1, by: -1 })
     const isBare = inserted.lines > 1 && endsInPairs(doc, from)
-    const insert = isBare ? pairedLines(inserted, fromB, shifts) : inserted
+    // Copying a line inserts between its CR and LF, and brings a CR of its own.
+    const isCopy = from === to && splitsLineEnd(doc, from) && `${inserted}`.endsWith('\r')
+    const insert = isBare && !isCopy ? pairedLines(inserted, fromB, shifts) : inserted
     if (takesReturn) shifts.push({ at: toB, by: 1 })
     repaired.push({ from: takesLineFeed ? from - 1 : from, to: takesReturn ? to - 1 : to, insert })
   }, true)
