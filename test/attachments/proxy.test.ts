@@ -10,7 +10,7 @@ import { buffer } from 'node:stream/consumers'
 import tls from 'node:tls'
 import { expect, onTestFinished, test } from 'vitest'
 import { scopeOf } from '../../src-main/attachments/web/address-scope.ts'
-import { parseProxyList } from '../../src-main/attachments/web/proxy.ts'
+import { parseProxyList, systemTrust } from '../../src-main/attachments/web/proxy.ts'
 import { webPicture } from '../../src-main/attachments/web/web-image.ts'
 import { testIf } from '../support/skipping.ts'
 
@@ -101,3 +101,14 @@ testIf(spawnSync('openssl', ['version']).status === 0, 'it needs openssl')(
     expect(requests).toEqual(Array(2).fill(`CONNECT 127.0.0.1:${port}`))
   },
 )
+
+test('Node’s own roots are used when the system’s cannot be read', () => {
+  const { getCACertificates, createSecureContext } = tls
+  onTestFinished(() => void Object.assign(tls, { getCACertificates, createSecureContext }))
+  tls.createSecureContext = (options) => options
+  tls.getCACertificates = (store) => {
+    if (store === 'system') throw new Error('X509 to PEM conversion')
+    return ['a root of Node']
+  }
+  expect(systemTrust()).toEqual({ secureContext: { ca: ['a root of Node'] } })
+})

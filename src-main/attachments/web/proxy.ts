@@ -33,9 +33,19 @@ export function systemTrust(): { readonly secureContext?: tls.SecureContext } {
   const { getCACertificates: read } = tls as { getCACertificates?: CertificateReader }
   if (read === undefined) return {}
   const secureContext =
-    contexts.get(read) ?? tls.createSecureContext({ ca: [...read('default'), ...read('system')] })
+    contexts.get(read) ??
+    tls.createSecureContext({ ca: [...read('default'), ...systemRoots(read)] })
   contexts.set(read, secureContext)
   return { secureContext }
+}
+
+/** On Windows, reading the store can throw (nodejs/node#61636). Node's own roots still serve most sites. */
+function systemRoots(read: CertificateReader): string[] {
+  try {
+    return read('system')
+  } catch {
+    return []
+  }
 }
 
 /** `timeout`: how long the other side may be silent, in ms. */
