@@ -1,5 +1,6 @@
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron'
 import { t } from '../../src-shared/i18n/translate.ts'
+import { pastePlainItem } from './menu.ts'
 import { outsideAddress } from './navigation.ts'
 
 export interface ContextActions {
@@ -69,7 +70,7 @@ function editing({ isEditable, selectionText, editFlags }: Params): Items {
     { role: 'cut', label: t('Cut'), enabled: editFlags.canCut },
     ...copy,
     { role: 'paste', label: t('Paste'), enabled: editFlags.canPaste },
-    { role: 'pasteAndMatchStyle', label: t('Paste as plain text'), enabled: editFlags.canPaste },
+    { ...pastePlainItem(), enabled: editFlags.canPaste },
     { type: 'separator' },
     { role: 'selectAll', label: t('Select all') },
   ]

@@ -38,7 +38,7 @@ export function menuTemplate(platform: string, state: MenuState, actions: MenuAc
   const isMac = platform === 'darwin'
   const items = appItems(isMac, state.options, actions)
   const itemsOf = (isIncluded: (command: Command) => boolean): Item[] =>
-    commands.filter(isIncluded).map((command) => item(command, isMac, state.shortcuts, actions))
+    commands.filter(isIncluded).map((command) => item(command, platform, state.shortcuts, actions))
   const isInAppMenu = ({ id }: Command): boolean => isMac && id === settingsCommand
   const titles: readonly (readonly [CommandEntry['menu'], string])[] = [
     ['file', tIn('menu', 'File')],
@@ -61,13 +61,16 @@ export function menuTemplate(platform: string, state: MenuState, actions: MenuAc
 
 function item(
   command: Command,
-  isMac: boolean,
+  platform: string,
   changed: ChangedShortcuts,
   actions: MenuActions,
 ): Item {
   const accelerator = Object.hasOwn(changed, command.id) ? changed[command.id] : command.accelerator
+  const isMac = platform === 'darwin'
+  // On Windows Ctrl+Alt is also AltGr. Only the page sees whether the key typed a character.
+  const mayType = platform === 'win32' && /Ctrl\+Alt\+(?:Shift\+)?.$/.test(accelerator ?? '')
   const isRegistered =
-    command.keys === 'everywhere' || (isMac && fieldCommands.includes(command.id))
+    (command.keys === 'everywhere' && !mayType) || (isMac && fieldCommands.includes(command.id))
   // Shortcuts that mean something else while typing must reach the page. Windows and Linux can show a shortcut without
   // registering it; macOS registers every shortcut that it shows.
   return {
@@ -77,6 +80,12 @@ function item(
     registerAccelerator: isRegistered,
     click: () => actions.run(command.id),
   }
+}
+
+/** The role's own keys on macOS are ⌥⇧⌘V. */
+export function pastePlainItem(): Item {
+  const label = t('Paste as plain text')
+  return { role: 'pasteAndMatchStyle', label, accelerator: 'CmdOrCtrl+Shift+V' }
 }
 
 type AppItems = Partial<Record<CommandEntry['menu'], readonly Item[]>>
@@ -108,7 +117,7 @@ function appItems(isMac: boolean, options: DesktopOptions, actions: MenuActions)
       { role: 'cut', label: t('Cut') },
       { role: 'copy', label: t('Copy') },
       { role: 'paste', label: t('Paste') },
-      { role: 'pasteAndMatchStyle', label: t('Paste as plain text') },
+      pastePlainItem(),
       { role: 'selectAll', label: t('Select all') },
       ...toggle('spelling', t('Check spelling')),
     ],

@@ -1,6 +1,7 @@
 import { EditorView, runScopeHandlers } from '@codemirror/view'
 import { type CommandId, isCommandId } from '../../src-shared/ipc/commands.ts'
 import { activeCell } from '../notes/editor/tables/find-table.ts'
+import { pressedShortcuts } from '../settings/pressed-shortcuts.ts'
 import { type Shortcut, shortcutTable } from '../settings/shortcut-table.ts'
 import { changedShortcuts, currentKeys, type ShortcutChanges } from '../ui/changed-shortcuts.ts'
 import { acceleratorOf, formatShortcut, isApple, matches, pressOf } from '../ui/keys.ts'
@@ -33,9 +34,9 @@ export function listenForKeys(
   const isChanged = (shortcut: Shortcut): boolean => currentKeys(shortcut) !== shortcut.keys
 
   const runCommand = (event: KeyboardEvent): void => {
-    const pressed = acceleratorOf(event)
-    if (pressed === null || event.isComposing) return
-    const shortcut = table.find((each) => !isOfEditor(each) && currentKeys(each) === pressed)
+    if (event.isComposing) return
+    const pressed = pressedShortcuts(table, changedShortcuts.get(), event, isApple())
+    const shortcut = pressed.find((each) => !isOfEditor(each))
     if (shortcut === undefined || !isCommandId(shortcut.id)) return
     if (shortcut.scope === 'not-typing' && !isChanged(shortcut) && isTyping(event.target)) return
     if (shortcut.scope === 'if-possible' && !canRun(shortcut.id)) return

@@ -71,6 +71,11 @@ function fixedRows(isApple: boolean): readonly Row[] {
   ]
 }
 
+/** On macOS, Option with a letter types a character, unless Control is held too. */
+function withoutTyping(keys: string | null, isApple: boolean): string | null {
+  return isApple && /^Alt\+(?:Shift\+)?.$/.test(keys ?? '') ? `Ctrl+${keys}` : keys
+}
+
 /** Some defaults differ in a browser, which reserves keys for itself. */
 export function shortcutTable(shell: 'desktop' | 'browser', isApple: boolean): readonly Shortcut[] {
   const ofCommands = commands.map(
@@ -78,7 +83,7 @@ export function shortcutTable(shell: 'desktop' | 'browser', isApple: boolean): r
       id,
       label: t(label),
       group: menu,
-      keys: shell === 'browser' ? (inBrowser ?? accelerator) : accelerator,
+      keys: shell === 'browser' ? (withoutTyping(inBrowser, isApple) ?? accelerator) : accelerator,
       scope: keys,
     }),
   )

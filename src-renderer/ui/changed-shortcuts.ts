@@ -23,7 +23,9 @@ export function currentKeys(
   { id, keys }: DefaultShortcut,
   changes = changedShortcuts.get(),
 ): string | null {
-  return Object.hasOwn(changes, id) ? (changes[id] ?? null) : keys
+  if (Object.hasOwn(changes, id)) return changes[id] ?? null
+  // A default that came with an update yields to a command that the user had given those keys.
+  return Object.values(changes).includes(keys) ? null : keys
 }
 
 /** The current keys as a menu or a tooltip shows them. */

@@ -56,6 +56,27 @@ function keyOf({ key, code, shiftKey }: Pressed): string | null {
   return /^Key[A-Z]$/.test(code) ? code.slice(-1) : (punctuation[code] ?? null)
 }
 
+/**
+ * What else a press may mean on a layout that has a punctuation mark behind Shift or AltGr: the mark that it types, or the mark
+ * that a US keyboard has at that place.
+ */
+export function punctuationAliases(event: Pressed, apple = isApple()): readonly string[] {
+  const { key, code, shiftKey } = event
+  const [isMain, isOther] = apple ? [event.metaKey, event.ctrlKey] : [event.ctrlKey, event.metaKey]
+  if (!isMain || isOther || event.altKey || key === punctuation[code]) return []
+  const isAltGr = event.getModifierState?.('AltGraph') === true
+  // With Command held, macOS reports the character without Shift.
+  const mark = shiftKey || isAltGr ? (apple ? undefined : key) : punctuation[code]
+  const isPunctuation = mark !== undefined && Object.values(punctuation).includes(mark)
+  return isPunctuation && !/^[a-z]$/i.test(key) ? [`CmdOrCtrl+${mark}`] : []
+}
+
+/** Whether Ctrl+Alt acted as AltGr, as it does on Windows. The plain letters of other scripts do not count. */
+export function isTypedWithAltGr({ key, ctrlKey, altKey }: Pressed, apple = isApple()): boolean {
+  const isTyped = key === 'Dead' || /^(?![a-z\d])[\p{Script=Latin}\p{S}\p{P}]$/iu.test(key)
+  return !apple && ctrlKey && altKey && isTyped
+}
+
 export function matches(accelerator: string, event: Pressed, apple = isApple()): boolean {
   return acceleratorOf(event, apple) === accelerator
 }

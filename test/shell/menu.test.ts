@@ -130,3 +130,14 @@ test('macOS has its app menu and closes a window from File, the others quit from
     expect(roles(platform)).toEqual(expect.arrayContaining(['zoomIn', 'zoomOut', 'resetZoom']))
   }
 })
+
+test('on macOS “Paste as plain text” has the documented keys', () => {
+  const item = items('darwin').all.find(({ role }) => role === 'pasteAndMatchStyle')
+  expect(item?.accelerator).toBe('CmdOrCtrl+Shift+V')
+})
+
+test('on Windows the menu leaves keys that AltGr may type to the page', () => {
+  const { all } = items('win32', { 'note.pin': 'CmdOrCtrl+Alt+Shift+E' })
+  const isRegistered = (id: string) => all.find((item) => item.id === id)?.registerAccelerator
+  expect(['note.print', 'note.pin', 'go.back'].map(isRegistered)).toEqual([false, false, true])
+})

@@ -3,6 +3,7 @@ import {
   acceptCompletion,
   autocompletion,
   type Completion,
+  completionKeymap,
   completionStatus,
 } from '@codemirror/autocomplete'
 import { type Extension, Prec } from '@codemirror/state'
@@ -32,12 +33,15 @@ function iconOf({ icon: Icon }: IconCompletion): Node | null {
 
 export const completion: Extension = [
   autocompletion({
+    defaultKeymap: false,
     icons: false,
     activateOnTypingDelay: 30,
     interactionDelay: 0,
     maxRenderedOptions: 50,
     addToOptions: [{ render: iconOf, position: 20 }],
   }),
+  // CodeMirror's Option keys for macOS are left out: an Italian keyboard types ` with Option.
+  Prec.highest(keymap.of(completionKeymap.filter(({ mac }) => !mac?.startsWith('Alt-')))),
   // Whatever scrolls must be able to take the focus.
   EditorView.updateListener.of(({ view, state }) => {
     if (completionStatus(state) === null) return

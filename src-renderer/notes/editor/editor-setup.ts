@@ -90,8 +90,8 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
 const specialCharacters =
   /(?![\t\r]|\u200c|\u200d|[\u{e0020}-\u{e007f}])[\p{Cc}\p{Cf}\u2028\u2029]/gu
 
-/** CodeMirror's default bindings for these keys are dropped in favour of the app's commands. */
-const claimed = new Set(['Mod-i', 'Shift-Mod-k', 'Mod-d', 'Mod-Shift-l', 'Mod-Alt-g'])
+/** CodeMirror's default bindings for these keys are dropped in favour of the app's commands, and of AltGr, which types `\`. */
+const claimed = new Set(['Mod-i', 'Shift-Mod-k', 'Mod-d', 'Mod-Shift-l', 'Mod-Alt-g', 'Mod-Alt-\\'])
 
 /** CodeMirror gives these edits no user event, by which the table guard knows the user's edits. */
 function commenting(command: StateCommand): StateCommand {
