@@ -9,7 +9,6 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { Device } from '../app/device/open-device.ts'
 import { addFromTerminal } from '../serve/inbox.ts'
 import type { ServeOptions } from '../serve/options.ts'
-import { appExecutable } from './app-executable.ts'
 import { deviceOptions, parseStartRequest, textToAdd } from './arguments.ts'
 import { DesktopApp } from './desktop.ts'
 import { SettingsFile } from './desktop-settings.ts'
@@ -17,6 +16,7 @@ import { applyLanguage } from './language.ts'
 import { registerScheme } from './pages.ts'
 import { preparePlatform } from './platform-setup.ts'
 import { failureQuestion } from './problem.ts'
+import { startAgain } from './relaunch.ts'
 import { askChoice, openWithRetry } from './starting.ts'
 
 const args = process.argv.slice(process.defaultApp ? 2 : 1)
@@ -84,11 +84,6 @@ async function stop(error: unknown, { notes, isStarting }: Stopped): Promise<voi
   const choice = await askChoice(failureQuestion(error, isStarting), { notes, details })
   if (choice === 'again') startAgain(process.argv.slice(1))
   app.exit(1)
-}
-
-/** The new process starts after this one has exited. */
-function startAgain(args: string[]): void {
-  app.relaunch({ args, execPath: appExecutable() })
 }
 
 function run(options: ServeOptions, settings: SettingsFile): void {
