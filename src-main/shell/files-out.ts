@@ -1,11 +1,12 @@
 /** Writes attachments and exports to files outside the app. */
 
+import { randomUUID } from 'node:crypto'
 import { createWriteStream, rmSync } from 'node:fs'
 import { chmod, mkdtemp, rename, rm } from 'node:fs/promises'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { app, dialog, type SaveDialogOptions, shell } from 'electron'
+import { app, shell, type WebContents } from 'electron'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { mayBeOpened } from '../../src-shared/files/media.ts'
@@ -15,24 +16,30 @@ import type { CallError } from '../../src-shared/ipc/call.ts'
 import { outsideFileSchema } from '../../src-shared/ipc/schemas.ts'
 import type { FileApi, OpenedFile } from '../attachments/file-api.ts'
 import { retryWhileBusy } from '../host/busy-retry.ts'
+import { askWhereToSave, type Proposal } from './file-dialogs.ts'
 
 export type Saved = Outcome<string | null, CallError>
 
-export async function saveFile(files: FileApi, request: unknown): Promise<Saved> {
+export async function saveFile(
+  sender: WebContents,
+  files: FileApi,
+  request: unknown,
+): Promise<Saved> {
   const { hash, name } = outsideFileSchema.parse(request)
   const opened = await files.content(hash)
   if (opened === null) return notHere()
   const defaultPath = join(app.getPath('downloads'), portableFileName(name))
-  return saveAs({ defaultPath }, bytesOf(opened))
+  return saveAs(sender, { defaultPath }, bytesOf(opened))
 }
 
 /** Asks where to save, and only then reads the bytes. Returns the file name, or null if the user cancels. */
 export async function saveAs(
-  options: SaveDialogOptions,
+  sender: WebContents,
+  proposal: Proposal,
   bytes: AsyncIterable<Uint8Array>,
 ): Promise<Saved> {
-  const { canceled, filePath } = await dialog.showSaveDialog(options)
-  return canceled || filePath === '' ? ok(null) : writeWhole(filePath, bytes)
+  const path = await askWhereToSave(sender, proposal)
+  return path === null ? ok(null) : writeWhole(path, bytes)
 }
 
 /** Temporary folders of the copies opened in this run; removed on quit. */
@@ -69,7 +76,8 @@ export async function openFile(
 
 /** Writes through a temporary file, so `path` is never partly written. Returns the file name. */
 async function writeWhole(path: string, bytes: AsyncIterable<Uint8Array>): Promise<Saved> {
-  const part = `${path}.part`
+  // Not `NAME.part`: that may be a file of the user's, or a browser's download.
+  const part = join(dirname(path), `quire-${randomUUID()}.part`)
   try {
     await pipeline(Readable.from(bytes), createWriteStream(part))
     await retryWhileBusy(() => rename(part, path))

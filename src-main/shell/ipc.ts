@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { app, dialog, type IpcMainInvokeEvent, ipcMain, type WebContents } from 'electron'
+import { app, type IpcMainInvokeEvent, ipcMain, type WebContents } from 'electron'
 import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
 import { fail } from '../../src-shared/base/outcome.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
@@ -11,6 +11,7 @@ import type { Device } from '../app/device/open-device.ts'
 import { handlers } from '../app/device/window-handlers.ts'
 import { callChannel, channels, eventChannel, isEventName } from './channels.ts'
 import { coloursSchema, parseLanguage, parseShortcuts } from './desktop-settings.ts'
+import { askForFolder } from './file-dialogs.ts'
 import { openFile, type Saved, saveAs, saveFile } from './files-out.ts'
 import { parseUnconfirmed } from './flushing.ts'
 import { isAppFrame } from './navigation.ts'
@@ -42,17 +43,12 @@ export function serveIpc(device: Device, actions: ShellActions): void {
     if (!isCallName(name)) throw new Error('no such call')
     return callHandlers[name](request, windowName(event.sender.id))
   })
-  guarded(channels.export, (_event, ids) => exportTo(device, ids))
-  guarded(channels.saveFile, (_event, file) => saveFile(device.files, file))
+  guarded(channels.export, (event, ids) => exportTo(event.sender, device, ids))
+  guarded(channels.saveFile, (event, file) => saveFile(event.sender, device.files, file))
   guarded(channels.readFile, (_event, hash) => readFile(device.files, hash))
-  guarded(channels.saveHtml, (_event, title, html) => saveHtml(title, html))
+  guarded(channels.saveHtml, (event, title, html) => saveHtml(event.sender, title, html))
   guarded(channels.savePdf, (event, title) => savePdf(event.sender, title))
-  guarded(channels.chooseFolder, async () => {
-    const { filePaths } = await dialog.showOpenDialog({
-      properties: ['openDirectory', 'createDirectory'],
-    })
-    return filePaths[0] ?? null
-  })
+  guarded(channels.chooseFolder, (event) => askForFolder(event.sender))
   guarded(channels.openFile, (_event, file) => openFile(device.files, file))
   guarded(channels.openLink, (_event, text) => openOutside(text))
   guarded(channels.openNote, async (_event, note) => {
@@ -104,7 +100,7 @@ export function sendEvent(contents: WebContents, event: DeviceEvent): void {
   contents.send(eventChannel(event.name), event.event)
 }
 
-async function exportTo(device: Device, ids: unknown): Promise<Saved> {
+async function exportTo(sender: WebContents, device: Device, ids: unknown): Promise<Saved> {
   const chosen = ids === null ? null : chosenNotesSchema.safeParse({ ids })
   if (chosen?.success === false) {
     return fail({ kind: 'malformed', message: describeIssues(chosen.error) })
@@ -112,5 +108,5 @@ async function exportTo(device: Device, ids: unknown): Promise<Saved> {
   const day = new Date().toISOString().slice(0, 10)
   const defaultPath = join(app.getPath('documents'), `Quire ${day}.zip`)
   const filters = [{ name: t('Zip archive'), extensions: ['zip'] }]
-  return saveAs({ defaultPath, filters }, device.transfer.exportZip(chosen?.data.ids))
+  return saveAs(sender, { defaultPath, filters }, device.transfer.exportZip(chosen?.data.ids))
 }

@@ -12,24 +12,28 @@ import { type Saved, saveAs } from './files-out.ts'
 const letterCountries = ['US', 'CA', 'MX', 'PH', 'CL', 'CO']
 
 async function save(
+  sender: WebContents,
   title: unknown,
   ending: string,
   make: () => Promise<Uint8Array>,
 ): Promise<Saved> {
   if (typeof title !== 'string')
     return fail({ kind: 'malformed', message: 'title: expected a string' })
+  // Started before the dialog opens: by the time that it closes, the page may show something else.
+  const made = make()
+  const settled = made.catch(() => undefined) // a failure is reported when the bytes are read
   async function* bytes(): AsyncIterable<Uint8Array> {
-    yield await make()
+    yield await made
   }
   const defaultPath = join(app.getPath('documents'), portableFileName(`${title}.${ending}`))
   const filters = [{ name: ending.toUpperCase(), extensions: [ending] }]
-  return saveAs({ defaultPath, filters }, bytes())
+  return saveAs(sender, { defaultPath, filters }, bytes()).finally(() => settled)
 }
 
-export async function saveHtml(title: unknown, html: unknown): Promise<Saved> {
+export async function saveHtml(sender: WebContents, title: unknown, html: unknown): Promise<Saved> {
   if (typeof html !== 'string')
     return fail({ kind: 'malformed', message: 'html: expected a string' })
-  return save(title, 'html', async () => Buffer.from(html))
+  return save(sender, title, 'html', async () => Buffer.from(html))
 }
 
 /** The window's print style sheet shows the note alone. */
@@ -37,11 +41,12 @@ export function savePdf(contents: WebContents, title: unknown): Promise<Saved> {
   const pageSize = letterCountries.includes(app.getLocaleCountryCode()) ? 'Letter' : 'A4'
   const options = {
     pageSize,
-    printBackground: true,
+    // It would fill the sheet with the window's own color. The note keeps its backgrounds through `print-color-adjust`.
+    printBackground: false,
     generateTaggedPDF: true,
     generateDocumentOutline: true,
   } as const
-  return save(title, 'pdf', () => contents.printToPDF(options))
+  return save(contents, title, 'pdf', () => contents.printToPDF(options))
 }
 
 /** The page may show a file but not fetch it, and needs its bytes to put a picture into an HTML file. */

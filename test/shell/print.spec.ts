@@ -1,5 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { execFileSync, spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
+import { SettingsFile } from '../../src-main/shell/desktop-settings.ts'
 import { Machine } from './shell.ts'
 
 test.describe.configure({ timeout: 400_000 })
@@ -45,4 +48,49 @@ test('the desktop app saves a note as PDF, and as HTML with its picture', async 
     /<title>Papers<\/title>.*<img [^>]*src="data:image\/svg\+xml;base64,/s,
   )
   expect(await shell.quit()).toBe(0)
+})
+
+test('in dark mode, two PDFs that are asked for at once each hold their note on white paper', async () => {
+  test.info().skip(spawnSync('pdftoppm', ['-v']).status !== 0, 'pdftoppm is not installed')
+  const dark = new Machine()
+  try {
+    mkdirSync(dark.profile, { recursive: true })
+    new SettingsFile(dark.profile).change({ colours: 'dark' })
+    const shell = dark.start()
+    await shell.opened()
+    await shell.run(async ({ stand, BrowserWindow }) => {
+      const [page] = stand.pages
+      const run = (id) => BrowserWindow.getAllWindows()[0].webContents.send('desktop/command', id)
+      await page.emulateMedia({ colorScheme: 'dark' })
+      stand.fileChosen = new Promise((resolve) => stand.once('chosen', resolve))
+      for (const title of ['Buy milk', 'Private diary']) {
+        await page.locator('.cm-content').click()
+        await page.keyboard.type(`${title}\n\n==Marked words== and more`)
+        await page.locator('[data-pane="list"]').getByText(title).first().waitFor()
+        run('note.pdf')
+        run('note.new')
+        await page.locator('.cm-content', { hasText: title }).waitFor({ state: 'hidden' })
+      }
+      stand.emit('chosen')
+    })
+    for (const title of ['Buy milk', 'Private diary']) {
+      const pdf = join(dark.home, 'config/documents', `${title}.pdf`)
+      await expect.poll(() => existsSync(pdf), { timeout: 120_000 }).toBe(true)
+      expect(String(execFileSync('pdftotext', [pdf, '-']))).toContain(title)
+      const sheet = execFileSync('pdftoppm', ['-scale-to-x', '400', '-scale-to-y', '600', pdf])
+      const pixels =
+        sheet
+          .subarray(-400 * 600 * 3)
+          .toString('hex')
+          .match(/.{6}/g) ?? []
+      expect(pixels.filter((pixel) => pixel === 'ffffff').length / pixels.length).toBeGreaterThan(
+        0.9,
+      )
+      // The highlight keeps its yellow.
+      const colors = [...new Set(pixels)].map((pixel) => Buffer.from(pixel, 'hex'))
+      expect(colors.some(([red, , blue]) => red - blue > 40)).toBe(true)
+    }
+  } finally {
+    await dark.close()
+  }
 })

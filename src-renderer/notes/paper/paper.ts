@@ -74,7 +74,16 @@ async function mount(page: HTMLElement): Promise<HTMLElement> {
   return paper
 }
 
-export async function putOnPaper(
+let lastJob: Promise<unknown> = Promise.resolve()
+
+/** A window has one sheet, so each request waits until the one before it is done. */
+export function putOnPaper(...request: Parameters<typeof runJob>): Promise<void> {
+  const job = lastJob.then(() => runJob(...request))
+  lastJob = job.catch(() => undefined) // its caller gets the error
+  return job
+}
+
+async function runJob(
   note: NoteText,
   title: string,
   format: PaperFormat,

@@ -6,7 +6,7 @@ import { EventEmitter } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { extname } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { MenuItemConstructorOptions, MessageBoxOptions } from 'electron'
+import type { MenuItemConstructorOptions, MessageBoxOptions, SaveDialogOptions } from 'electron'
 import { app, needsReady } from './lifecycle.ts'
 import { type MenuLike, stand } from './stand.ts'
 import { BrowserWindow, ipcHandlers, permissions, schemes } from './window.ts'
@@ -124,14 +124,32 @@ function showMessageBox(...given: readonly unknown[]): Promise<{ response: numbe
   })
 }
 
+/** Returns the proposed path. */
+async function showFileDialog(given: readonly unknown[]): Promise<string> {
+  needsReady('dialog')
+  const { defaultPath = app.getPath('documents'), properties = [] } = given.at(
+    -1,
+  ) as SaveDialogOptions
+  const [parent] = given.length > 1 ? (given as readonly [BrowserWindow]) : []
+  if (parent?.isMinimized() || parent?.isVisible() === false)
+    throw new Error('nobody sees the dialog')
+  stand.fileDialogs.push({ parent: parent?.webContents.id ?? null, properties })
+  await stand.fileChosen
+  return defaultPath
+}
+
 export const dialog = {
   showMessageBox,
   /** The person takes what is proposed. */
-  showSaveDialog: async ({ defaultPath }: { readonly defaultPath: string }) => {
-    needsReady('dialog')
-    stand.record(`saved as ${defaultPath}`)
-    return { canceled: false, filePath: defaultPath }
+  showSaveDialog: async (...given: readonly unknown[]) => {
+    const filePath = await showFileDialog(given)
+    stand.record(`saved as ${filePath}`)
+    return { canceled: false, filePath }
   },
+  showOpenDialog: async (...given: readonly unknown[]) => ({
+    canceled: false,
+    filePaths: [await showFileDialog(given)],
+  }),
   showErrorBox: (message: string, detail: string) =>
     void stand.messageBoxes.push({ message, detail }),
 }

@@ -55,6 +55,10 @@ class Stand extends EventEmitter {
   /** Another app has the keys that we ask for. */
   areKeysTaken = false
   isDark = false
+  /** All file dialogs that were shown. `parent` is the id of their window's contents. */
+  readonly fileDialogs: { parent: number | null; properties: readonly string[] }[] = []
+  /** A file dialog stays open until this resolves. */
+  fileChosen: Promise<unknown> = Promise.resolve()
   /** The application's, the tray's and the last one that popped up. */
   readonly menus: { app: MenuLike | null; tray: MenuLike | null; popup: MenuLike | null } = {
     app: null,

@@ -33,7 +33,10 @@ let browser: BrowserContext | null = null
 export async function startBrowser(): Promise<void> {
   browser = await chromium.launchPersistentContext(app.getPath('userData'), {
     executablePath: findChromium(),
-    args: ['--no-sandbox'],
+    args: [
+      '--no-sandbox',
+      ...process.argv.filter((arg) => arg.startsWith('--remote-debugging-port')),
+    ],
     ignoreHTTPSErrors: true,
     // Signals are the app's.
     handleSIGINT: false,
@@ -65,14 +68,16 @@ let lastId = 0
 class WebContents extends EventEmitter {
   readonly id = ++lastId
   readonly #preload: string
+  readonly #background: string
   page: Page | null = null
   isGone = false
   #address = ''
   #isLoading = false
 
-  constructor(preload: string) {
+  constructor({ webPreferences, backgroundColor = '#ffffff' }: BrowserWindowConstructorOptions) {
     super()
-    this.#preload = preload
+    this.#preload = webPreferences?.preload ?? ''
+    this.#background = backgroundColor
   }
 
   isDestroyed = (): boolean => this.isGone
@@ -130,6 +135,7 @@ class WebContents extends EventEmitter {
     })
     await page.addInitScript(sandboxed(readFileSync(this.#preload, 'utf8')))
     await this.#permit(page)
+    await this.#paintBackground(page)
     page.on('pageerror', (error) => stand.record(`page error: ${error.message}`))
     page.on('crash', () => {
       stand.record('page died')
@@ -141,6 +147,13 @@ class WebContents extends EventEmitter {
     if (at === -1) stand.pages.push(page)
     else stand.pages[at] = page
     await before?.close()
+  }
+
+  /** Electron makes the window's color the page's base background, which Blink also prints. It lasts as long as the session. */
+  async #paintBackground(page: Page): Promise<void> {
+    const [r, g, b] = Buffer.from(this.#background.slice(1), 'hex')
+    const cdp = await page.context().newCDPSession(page)
+    await cdp.send('Emulation.setDefaultBackgroundColorOverride', { color: { r, g, b, a: 1 } })
   }
 
   /** Chromium asks the person; Electron asks the app's handlers. */
@@ -186,6 +199,8 @@ function sandboxed(preload: string): string {
 
 export class BrowserWindow extends EventEmitter {
   static getAllWindows = (): BrowserWindow[] => [...windows] as BrowserWindow[]
+  static fromWebContents = (contents: WebContents): BrowserWindow | null =>
+    BrowserWindow.getAllWindows().find((window) => window.webContents === contents) ?? null
   static getFocusedWindow = (): BrowserWindow | null => BrowserWindow.getAllWindows().at(-1) ?? null
   readonly webContents: WebContents
   readonly shown = { visible: false, minimised: false, maximised: false, full: false, onTop: false }
@@ -194,7 +209,7 @@ export class BrowserWindow extends EventEmitter {
   constructor(options: BrowserWindowConstructorOptions) {
     super()
     needsReady('BrowserWindow')
-    this.webContents = new WebContents(options.webPreferences?.preload ?? '')
+    this.webContents = new WebContents(options)
     const { x = 10, y = 10, width = 800, height = 600 } = options
     this.#bounds = { x, y, width, height }
     this.shown.visible = options.show !== false
