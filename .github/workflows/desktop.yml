@@ -22,7 +22,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        # Each system builds for its own processor. `app` is the packaged executable.
+        include:
+          - { os: ubuntu-latest, app: release/linux-unpacked/quire }
+          - { os: macos-latest, app: release/mac-arm64/Quire.app/Contents/MacOS/Quire }
+          - { os: macos-15-intel, app: release/mac/Quire.app/Contents/MacOS/Quire }
+          - { os: windows-latest, app: release/win-unpacked/Quire.exe }
     defaults:
       run:
         shell: bash
@@ -57,9 +62,13 @@ jobs:
       - name: Check the signature
         if: runner.os == 'macOS'
         run: codesign --verify --deep --strict release/mac*/Quire.app
+      - name: Start the packaged app
+        run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} npx vitest run test/shell/packaged.test.ts
+        env:
+          QUIRE_PACKAGED_APP: ${{ matrix.app }}
       - uses: actions/upload-artifact@v4
         with:
-          name: quire-${{ runner.os }}
+          name: quire-${{ runner.os }}-${{ runner.arch }}
           if-no-files-found: error
           path: |
             release/*.AppImage
