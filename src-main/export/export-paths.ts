@@ -76,14 +76,18 @@ export const titleBytesMax = 200
  * Each note's export path, sorted by path. An imported note keeps its original path unless it was moved or renamed;
  * only names that some system rejects are changed. Other notes go into their notebook's folder, named after their original file
  * or their title. On a collision the note that had the path first wins and the other gets a number: `name (2).md`. Paths
- * are compared case-insensitively, as on most machines.
+ * are compared case-insensitively, as on most machines. No note is given one of the `taken` paths.
  */
-export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath<N>[] {
+export function exportPaths<N extends NamedNote>(
+  notes: Iterable<N>,
+  taken: Iterable<string> = [],
+): ExportPath<N>[] {
   const sorted = Array.from(notes, (note) => ({ note, since: sinceOf(note) }))
     .sort((a, b) => compareCodeUnits(a.since, b.since) || compareCodeUnits(a.note.id, b.note.id))
     .map(({ note }) => note)
   const folders = new Set(sorted.flatMap((note) => foldersOf(preferredPath(note)).map(folded)))
   const used = new UsedPaths()
+  for (const path of taken) used.add(path)
   const paths: ExportPath<N>[] = []
   const late: { preferred: string; note: N }[] = []
   for (const note of sorted) {
@@ -103,7 +107,7 @@ function originalPath(note: NamedNote): string | null {
   return path !== null && notebookOfPath(path) === note.notebook ? path : null
 }
 
-function preferredPath(note: NamedNote): string {
+export function preferredPath(note: NamedNote): string {
   const path = originPath(note)
   const importedName = path?.slice(path.lastIndexOf('/') + 1)
   const isTitled = importedName === undefined || note.names?.[renamedField] === true

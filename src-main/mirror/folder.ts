@@ -2,9 +2,9 @@
 import { createReadStream, lstatSync, renameSync, type Stats, unlinkSync } from 'node:fs'
 import { lstat, mkdir, open, readdir, readFile, rm, rmdir, stat, writeFile } from 'node:fs/promises'
 import { dirname, join, posix } from 'node:path'
-import { TextError } from '../../src-shared/i18n/fields.ts'
+import { type Text, TextError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
-import { isLeftOut, manifestName } from '../../src-shared/notes/file-names.ts'
+import { isLeftOut, isSystemFolder, manifestName } from '../../src-shared/notes/file-names.ts'
 import { hashOf } from '../attachments/storage/content-file.ts'
 import { retryWhileBusy } from '../host/busy-retry.ts'
 import { sha256 } from './records.ts'
@@ -13,12 +13,19 @@ import { sha256 } from './records.ts'
 const mirrorMetaDir = '.quire-mirror'
 const ownerPrefix = 'device-'
 /** What editors and downloads leave for a moment. */
-const temporaryName = /(?:~|\.(?:tmp|swp|swx|bak|part|crdownload))$|^(?:~\$|\.?#)|^4913$/i
+const temporaryName = /(?:~|\.(?:tmp|swp|swx|bak|part|crdownload))$|^~\$|^#.*#$|^4913$/i
 
 /** Its message is for the user. */
 export class MirrorError extends TextError {
   override readonly name = 'MirrorError'
 }
+
+export function noAccess(code: string): Text {
+  return message('mirror.no-access', 'The file can’t be accessed ({code}).', { code })
+}
+
+/** Told of what a listing passes over, other than hidden, temporary and system files. `isError`: it may hold notes. */
+export type OnLeftOut = (path: string, reason: Text, isError: boolean) => void
 
 export interface FoundFile {
   readonly stamp: string
@@ -76,16 +83,26 @@ export class MirrorFolder {
   }
 
   /** The paths of the ordinary files. Links are not followed. */
-  async *paths(dir = ''): AsyncGenerator<string> {
+  async *paths(onLeftOut: OnLeftOut, dir = ''): AsyncGenerator<string> {
     const entries = await readdir(join(this.root, dir), { withFileTypes: true }).catch(
-      nullIfMissing,
+      (error: NodeJS.ErrnoException) => {
+        if (dir === '' || !isDenied(error)) return nullIfMissing(error)
+        onLeftOut(dir, noAccess(error.code ?? ''), true)
+        return null
+      },
     )
     for (const entry of entries ?? []) {
-      const path = posix.join(dir, entry.name)
-      if (entry.name.startsWith('.') || entry.name.startsWith('quire-backups-')) continue
-      const isIgnored = isLeftOut(path) || path === manifestName || temporaryName.test(entry.name)
-      if (entry.isDirectory()) yield* this.paths(path)
-      else if (entry.isFile() && !isIgnored) yield path
+      const { name } = entry
+      const path = posix.join(dir, name)
+      if (name.startsWith('.') || name.startsWith('quire-backups-') || isSystemFolder(name))
+        continue
+      // Windows lists a cloud placeholder as a link.
+      const type = entry.isSymbolicLink() ? await lstatOrNull(join(this.root, path)) : entry
+      if (type?.isDirectory()) yield* this.paths(onLeftOut, path)
+      else if (isLeftOut(path) || path === manifestName || temporaryName.test(name)) continue
+      else if (type?.isFile()) yield path
+      else if (type !== null)
+        onLeftOut(path, message('mirror.not-file', 'It is a link or a special file.'), false)
     }
   }
 
@@ -120,7 +137,8 @@ export class MirrorFolder {
     const handle = await retryWhileBusy(() => open(file, 'w'))
     try {
       await writeFile(handle, bytes)
-      await handle.utimes(modifiedAt, modifiedAt)
+      // Only a file's owner may set its time, and on some mounts that is another user.
+      await handle.utimes(modifiedAt, modifiedAt).catch(() => undefined)
       await handle.sync()
     } catch (error) {
       await handle.close()
@@ -184,6 +202,10 @@ export class MirrorFolder {
   #stagedFile(path: string, hash: string): string {
     return join(this.#metaDir, `${sha256(`${path}\n${hash}`)}.tmp`)
   }
+}
+
+export function isDenied({ code }: NodeJS.ErrnoException): boolean {
+  return code === 'EACCES' || code === 'EPERM'
 }
 
 function stampOf({ size, mtimeMs }: Stats): string {

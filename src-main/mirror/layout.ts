@@ -9,9 +9,10 @@ import { nameKey } from '../../src-shared/markdown/paths.ts'
 import { copyString } from '../../src-shared/notes/evicted-text.ts'
 import { exportFiles } from '../export/export-files.ts'
 import { type ChangedLink, ExportLinks } from '../export/export-links.ts'
-import { type ExportedNote, exportPaths } from '../export/export-paths.ts'
+import type { ExportedNote } from '../export/export-paths.ts'
 import { outlineOf } from '../export/note-outlines.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
+import { mirrorPaths, type OwnedPath } from './note-paths.ts'
 
 /** Whatever may be the target of a link. It may match too much, and spares a second parse. */
 const linkTargets = /\[\[[^\]\n]+|\][(:][^\n]{1,300}?(?=\)|$)/gm
@@ -23,6 +24,10 @@ export class Layout {
   readonly #linking = new Set<NoteId>()
   /** Each note's `linkTargets`, folded. */
   readonly #targets = new Map<NoteId, string>()
+  /** Notes that their first line names. */
+  readonly #untitled = new Set<NoteId>()
+  readonly #owned: () => readonly OwnedPath[]
+  #byOrigin: ReadonlyMap<string, NoteId> = new Map()
   readonly #stale: Set<NoteId>
   #isPlanned = false
   #links = new ExportLinks([], [])
@@ -32,7 +37,8 @@ export class Layout {
   /** Notes whose file may be out of date. */
   readonly dirty = new Set<NoteId>()
 
-  constructor(notes: MirroredNotes) {
+  constructor(notes: MirroredNotes, owned: () => readonly OwnedPath[]) {
+    this.#owned = owned
     this.#notes = notes
     this.#stale = new Set(notes.ids())
   }
@@ -41,6 +47,7 @@ export class Layout {
     this.#stale.add(id)
   }
 
+  /** The attachments have changed, or the paths that notes own. */
   filesChanged(): void {
     this.#isPlanned = false
   }
@@ -59,6 +66,11 @@ export class Layout {
     return this.#noteIds.get(path)
   }
 
+  /** The note without a file that was imported from this path. */
+  noteFrom(path: string): NoteId | undefined {
+    return this.#byOrigin.get(path)
+  }
+
   has(path: string): boolean {
     return this.#noteIds.has(path) || this.files.has(path)
   }
@@ -71,10 +83,12 @@ export class Layout {
     const before = this.#outlines.get(id)
     this.#linking.delete(id)
     this.#targets.delete(id)
+    this.#untitled.delete(id)
     if (note === null) {
       if (this.#outlines.delete(id)) this.#isPlanned = false
       return
     }
+    if (note.title === null && note.origin === null) this.#untitled.add(id)
     const outline = { ...outlineOf(note, true), rev: 0, updatedAt: '', tags: [] }
     if (note.body.toLowerCase().includes(noteScheme)) this.#linking.add(id)
     const targets = note.body.match(linkTargets)?.map(decodePercents).join('\n')
@@ -87,7 +101,14 @@ export class Layout {
 
   #plan(): void {
     this.#isPlanned = true
-    const notes = exportPaths(this.#outlines.values())
+    const owned = this.#owned()
+    const notes = mirrorPaths(this.#outlines.values(), owned, (id) => this.#untitled.has(id))
+    const owners = new Set(owned.map(({ noteId }) => noteId))
+    this.#byOrigin = new Map(
+      notes.flatMap(({ note: { id, origin } }) =>
+        origin === null || owners.has(id) ? [] : [[origin.path, id] as const],
+      ),
+    )
     const placed = exportFiles(notes, this.#notes.files().records)
     const [pathsBefore, filesBefore] = [this.notePaths, this.files]
     this.#links = new ExportLinks(notes, placed)

@@ -14,7 +14,8 @@ import { failWith, type Result } from '../requests/errors.ts'
 import { MirrorError, MirrorFolder } from './folder.ts'
 import { Mirror, messageOf } from './mirror.ts'
 import type { MirroredNotes, MirrorParts } from './mirrored-notes.ts'
-import { forgetRecords, mirrorVersion } from './records.ts'
+import { forgetRecords, mirrorVersion, Records } from './records.ts'
+import { saveStopped } from './stopped.ts'
 
 const settingsFile = `${mirrorDir}/settings.json`
 const settingsSchema = z.object({
@@ -120,6 +121,9 @@ export class MirrorApi {
     this.#failed = null
     // First, so that the records of one folder are never taken for those of another.
     await removeForGood(disk, settingsFile)
+    const records = new Records(disk)
+    await records.load(async () => true)
+    await saveStopped(disk, records.contents)
     await forgetRecords(disk)
     if (settings !== null) {
       await makeDurableDir(disk, mirrorDir)
@@ -144,6 +148,15 @@ export class MirrorApi {
 
   async #notes(): Promise<MirroredNotes> {
     const { mirroredNotes } = await import('./mirrored-notes.ts')
-    return mirroredNotes(await this.#ports.parts(), this.#ports.clock)
+    const parts = await this.#ports.parts()
+    // Erasing the device removes the settings. Its files must not come back as new notes.
+    if ((await readSmallFile(this.#ports.disk, settingsFile)) === null) {
+      const mirror = this.#mirror
+      this.#turn = this.#turn
+        .then(() => (this.#mirror === mirror ? this.#choose(null) : undefined))
+        .catch(() => undefined)
+      throw new MirrorError(message('mirror.off', 'Mirroring is off.'))
+    }
+    return mirroredNotes(parts, this.#ports.clock)
   }
 }

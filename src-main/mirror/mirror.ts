@@ -6,11 +6,14 @@ import { message } from '../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../src-shared/ipc/backup-calls.ts'
 import type { Disk } from '../disk/disk.ts'
 import { MirrorError, type MirrorFolder } from './folder.ts'
+import { isGitBusy } from './git.ts'
 import { Incoming } from './incoming.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import { writeChanges } from './outgoing.ts'
+import { PastFiles } from './past-files.ts'
 import { Records } from './records.ts'
 import { Session } from './session.ts'
+import { loadStopped } from './stopped.ts'
 
 /** From an edit to its file, and between two checks of a file that is changing. */
 export const settleMs = 500
@@ -19,7 +22,12 @@ export const scanMs = 1_500
 const scanMsMax = 15_000
 const scanShare = 50
 const retryMs = 3_000
-export const skippedListedMax = 20
+export const skippedListedMax = 1_000
+
+const gitBusy = message(
+  'mirror.git-busy',
+  'Git has a detached HEAD, or a rebase or bisect under way. The mirror continues when Git is back on a branch.',
+)
 
 export interface MirrorPorts {
   readonly folder: MirrorFolder
@@ -34,9 +42,14 @@ export interface MirrorPorts {
 export class Mirror {
   readonly #ports: MirrorPorts
   readonly #stopping = new AbortController()
+  readonly #past: PastFiles
   readonly #running: Promise<void>
   #open: { readonly session: Session; readonly incoming: Incoming } | null = null
   #error: Text | null = null
+  /** Replaced attachments that the group does not have yet. */
+  #pending: readonly (readonly [string, { readonly reason: Text }])[] = []
+  /** As last reported. */
+  #reported = ''
   #isBehind = true
   #hasNews = false
   #scanAt = 0
@@ -44,16 +57,21 @@ export class Mirror {
 
   constructor(ports: MirrorPorts) {
     this.#ports = ports
+    this.#past = new PastFiles(ports.clock)
     this.#running = this.#run()
   }
 
   get status(): MirrorStatus {
-    const skipped = [...(this.#open?.session.skipped ?? [])].slice(0, skippedListedMax)
+    const leftOut = [...(this.#open?.incoming.leftOut ?? [])]
+    const failed = [...(this.#open?.session.skipped ?? []), ...this.#pending]
+    const isComplete = failed.length === 0 && !leftOut.some(([, { isError }]) => isError)
     return {
       folder: this.#ports.folder.root,
-      isUpToDate: !this.#isBehind && this.#error === null,
+      isUpToDate: isComplete && !this.#isBehind && !this.#hasNews && this.#error === null,
       ...textField('error', this.#error),
-      skipped: skipped.map(([path, { reason }]) => ({ path, ...textField('reason', reason) })),
+      skipped: [...failed, ...leftOut]
+        .slice(0, skippedListedMax)
+        .map(([path, { reason }]) => ({ path, ...textField('reason', reason) })),
     }
   }
 
@@ -63,6 +81,8 @@ export class Mirror {
     if (ids === null) layout?.filesChanged()
     else for (const id of ids) layout?.noteChanged(id)
     this.#hasNews = true
+    // A window may be sent the status in between, so the next round reports even an equal one.
+    this.#reported = ''
     this.#wake()
   }
 
@@ -80,7 +100,7 @@ export class Mirror {
   async #run(): Promise<void> {
     const { clock, changed } = this.#ports
     const { signal } = this.#stopping
-    for (let reported = ''; !signal.aborted; ) {
+    while (!signal.aborted) {
       let waitMs = retryMs
       try {
         waitMs = await this.#round()
@@ -92,8 +112,8 @@ export class Mirror {
         this.#error = messageOf(error, this.#ports.folder.root)
       }
       const status = JSON.stringify(this.status)
-      if (status !== reported) changed()
-      reported = status
+      if (status !== this.#reported) changed()
+      this.#reported = status
       const began = clock.now()
       const isDue = () =>
         clock.now() - began >=
@@ -116,9 +136,13 @@ export class Mirror {
   /** Returns how long to wait for the next one. */
   async #round(): Promise<number> {
     const { folder, fileSystem, clock } = this.#ports
+    this.#isBehind ||= this.#hasNews
     this.#hasNews = false
     await folder.ensureAvailable(fileSystem)
+    if (await isGitBusy(folder.root)) throw new MirrorError(gitBusy)
+    const isFirst = this.#open === null
     const { session, incoming } = this.#open ?? (await this.#begin())
+    session.past.expire()
     const pause = () => session.pause()
     await session.layout.update(pause)
     if (clock.now() >= this.#scanAt) {
@@ -129,8 +153,23 @@ export class Mirror {
       this.#scanAt = clock.now() + (incoming.hasDoubts ? settleMs : idleMs)
       await session.layout.update(pause)
     }
+    if (isFirst && incoming.hasDoubts) {
+      // The files that are there may be these very notes, under other names.
+      this.#isBehind = true
+      return settleMs
+    }
     const hasMore = await writeChanges(session, (path) => incoming.isInDoubt(path))
-    this.#isBehind = hasMore || incoming.hasDoubts
+    const { layout, records, notes } = session
+    const files = [...layout.files]
+    this.#pending = files.flatMap(([path, file]) => {
+      const reason = notes.pendingReason(file)
+      return reason === null ? [] : [[path, { reason }] as const]
+    })
+    this.#isBehind =
+      hasMore ||
+      incoming.hasDoubts ||
+      layout.dirty.size > 0 ||
+      files.some(([path, { hash }]) => records.contents.get(path)?.hash !== hash)
     return hasMore ? 0 : Math.max(0, this.#scanAt - clock.now())
   }
 
@@ -147,8 +186,8 @@ export class Mirror {
     })
     await folder.clearStaged()
     const notes = await this.#ports.notes()
-    const session = new Session({ folder, records, notes, clock, signal })
-    this.#open = { session, incoming: new Incoming(session, clock) }
+    const session = new Session({ folder, records, notes, past: this.#past, clock, signal })
+    this.#open = { session, incoming: new Incoming(session, clock, await loadStopped(disk)) }
     this.#scanAt = 0
     return this.#open
   }

@@ -3,7 +3,8 @@ import { posix } from 'node:path'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
-import { causeOf } from '../../src-shared/i18n/fields.ts'
+import { addressOf, type FileRecord } from '../../src-shared/files/file.ts'
+import { causeOf, type Text } from '../../src-shared/i18n/fields.ts'
 import { toStoredFields } from '../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../src-shared/notes/file-names.ts'
 import { textHash } from '../../src-shared/notes/replicated/forgetting.ts'
@@ -20,6 +21,7 @@ import type { NotesView } from '../notes/reading/notes-view.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { MirrorError } from './folder.ts'
+import type { Move } from './moves.ts'
 
 /** The import source of the notes and attachments that were added in the folder. */
 const source = 'Mirror'
@@ -28,7 +30,7 @@ const saved = { ms: 0 }
 /** What the mirror needs of the current membership. */
 export interface MirrorParts {
   readonly source: NoteSource
-  readonly attachments: Pick<Attachments, 'out' | 'put'>
+  readonly attachments: Pick<Attachments, 'out' | 'put' | 'replace' | 'pendingReplacement'>
   readonly view: Pick<NotesView, 'summary'>
   readonly links: Pick<Links, 'renames' | 'watchCreation'>
   writes(): Writes
@@ -45,6 +47,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     ids: member.source.ids,
     /** With pending edits; null if the note is in the trash or purged. */
     read: (id: NoteId): Promise<ExportedNote | null> => capture(member.source, id)(),
+    exists: (id: NoteId): boolean => view.summary(id) !== null,
     files: (): FilesOut => attachments.out,
     /** Throws if the bytes are not text. */
     decode(bytes: Uint8Array): MarkdownText {
@@ -80,14 +83,30 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
       accepted(await writes.mergeText(id, { base, body: text }, saved))
       return true
     },
-    async move(id: NoteId, from: string, to: string): Promise<void> {
-      if (view.summary(id)?.trashed !== false) return
-      const notebook = notebookOfPath(to)
-      const [before, name] = [posix.parse(from).name, posix.parse(to).name]
-      if (notebook !== notebookOfPath(from)) accepted(await renames.change([{ id, notebook }]))
-      if (name !== before)
-        accepted(await renames.change([{ id, naming: { title: name, isRenamed: true } }]))
+    /** One change, so that links among the moved notes stay as they are. */
+    async move(moves: readonly (Move & { readonly id: NoteId })[]): Promise<void> {
+      const requests = moves.flatMap(({ id, from, to }) => {
+        const [notebook, title] = [notebookOfPath(to), posix.parse(to).name]
+        const request = {
+          ...(notebook === notebookOfPath(from) ? {} : { notebook }),
+          ...(title === posix.parse(from).name ? {} : { naming: { title, isRenamed: true } }),
+        }
+        const isChange = Object.keys(request).length > 0 && view.summary(id)?.trashed === false
+        return isChange ? [{ id, ...request }] : []
+      })
+      if (requests.length > 0) accepted(await renames.change(requests))
     },
+    /** `baseHash`: the content that the other program started from. */
+    async replaceFile(
+      file: FileRecord,
+      baseHash: string,
+      bytes: AsyncIterable<Uint8Array>,
+    ): Promise<void> {
+      accepted(await attachments.replace(addressOf(file), bytes, { baseHash }))
+    },
+    /** Why the group does not have the attachment's new content yet, or null. */
+    pendingReason: (file: FileRecord): Text | null =>
+      attachments.pendingReplacement(addressOf(file))?.reason ?? null,
     async addFile(path: string, bytes: AsyncIterable<Uint8Array>): Promise<void> {
       accepted(await attachments.put({ source, path }, bytes))
     },

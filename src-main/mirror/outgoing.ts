@@ -83,6 +83,7 @@ async function replace(
   }
   if (!isPlaced && (await folder.find(path)) === null)
     throw new MirrorError(message('mirror.name-taken', 'A folder or a link already has this name.'))
+  if (isPlaced && before !== null) session.past.add(path, before)
   return isPlaced
 }
 
@@ -90,7 +91,7 @@ async function remove(session: Session, path: string): Promise<void> {
   const { folder, records } = session
   const stamp = records.contents.get(path)?.stamp ?? ''
   if ((await isAsRecorded(session, path)) && (await folder.remove(path, stamp)))
-    await records.remove(path)
+    await session.forget(path)
 }
 
 /** Compares the bytes too: on some file systems a change keeps size and time. A file that differs is left to the next scan. */

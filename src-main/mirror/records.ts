@@ -3,6 +3,8 @@ import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { isNoteId } from '../../src-shared/base/ids.ts'
 import { parseJson, writeJson } from '../../src-shared/base/json.ts'
+import { copyString } from '../../src-shared/notes/evicted-text.ts'
+import { derivedTitle } from '../../src-shared/notes/title.ts'
 import { mirrorDir } from '../data-dir/layout.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
@@ -51,6 +53,8 @@ export function sha256(content: string | Uint8Array): string {
 export class Records {
   readonly #disk: Disk
   readonly contents = new Map<string, Content>()
+  /** The title that the text of each note's file gives. */
+  readonly titles = new Map<string, string>()
 
   constructor(disk: Disk) {
     this.#disk = disk
@@ -91,9 +95,11 @@ export class Records {
     await removeIfThere(this.#disk, fileOf(path))
     await syncDirOrFail(this.#disk, mirrorDir)
     this.contents.delete(path)
+    this.titles.delete(path)
   }
 
-  #remember(path: string, { hash, stamp, noteId }: Content): void {
+  #remember(path: string, { hash, stamp, noteId, base }: Entry): void {
+    if (base !== null) this.titles.set(path, copyString(derivedTitle(base.text)))
     this.contents.set(path, { hash, stamp, noteId })
   }
 }

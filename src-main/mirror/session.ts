@@ -1,11 +1,12 @@
 /** One folder while it is available: what both directions of the mirror share. */
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { causeOf, type Text } from '../../src-shared/i18n/fields.ts'
-import { message } from '../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../disk/disk.ts'
-import { MirrorError, type MirrorFolder } from './folder.ts'
+import { MirrorError, type MirrorFolder, noAccess } from './folder.ts'
 import { Layout } from './layout.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
+import type { OwnedPath } from './note-paths.ts'
+import type { PastFiles } from './past-files.ts'
 import type { Records } from './records.ts'
 
 /** How long a file that could not be read or written is left alone, unless it changes. */
@@ -33,6 +34,7 @@ interface SessionPorts {
   readonly folder: MirrorFolder
   readonly records: Records
   readonly notes: MirroredNotes
+  readonly past: PastFiles
   readonly clock: Clock
   readonly signal: AbortSignal
 }
@@ -42,16 +44,18 @@ export class Session {
   readonly records: Records
   readonly notes: MirroredNotes
   readonly layout: Layout
+  readonly past: PastFiles
   readonly skipped = new Map<string, Skipped>()
   readonly #clock: Clock
   readonly #signal: AbortSignal
   #pausedAt = 0
 
-  constructor({ folder, records, notes, clock, signal }: SessionPorts) {
+  constructor({ folder, records, notes, past, clock, signal }: SessionPorts) {
     this.folder = folder
     this.records = records
     this.notes = notes
-    this.layout = new Layout(notes)
+    this.layout = new Layout(notes, () => this.#ownedPaths())
+    this.past = past
     this.#clock = clock
     this.#signal = signal
   }
@@ -76,10 +80,7 @@ export class Session {
       if (error instanceof DiskFailed || !(error instanceof MirrorError || fileErrors.has(code)))
         throw error
       const until = this.#clock.now() + skipMs
-      const reason =
-        error instanceof MirrorError
-          ? causeOf(error)
-          : message('mirror.no-access', 'The file can’t be accessed ({code}).', { code })
+      const reason = error instanceof MirrorError ? causeOf(error) : noAccess(code)
       this.skipped.set(path, {
         reason,
         waitsFor: (now) => now === stamp && this.#clock.now() < until,
@@ -91,8 +92,20 @@ export class Session {
   /** The file is gone, so it is written again if it still belongs there. */
   async forget(path: string): Promise<void> {
     await this.pause()
+    const entry = await this.records.entry(path)
+    if (entry !== null) this.past.add(path, entry)
     await this.records.remove(path)
     const id = this.layout.noteAt(path)
     if (id !== undefined) this.layout.dirty.add(id)
+  }
+
+  #ownedPaths(): readonly OwnedPath[] {
+    const { contents, titles } = this.records
+    const owned: OwnedPath[] = []
+    for (const [path, { noteId }] of contents)
+      if (noteId !== null) owned.push({ path, noteId, title: titles.get(path) ?? null })
+    for (const [path, noteId] of this.past.owners())
+      if (!contents.has(path)) owned.push({ path, noteId, title: null })
+    return owned
   }
 }

@@ -67,5 +67,6 @@ export function MirrorSettings({ bridge, status }: MirrorSettingsProps) {
 function summaryOf(status: MirrorStatus | null): string {
   if (status === null) return t('Mirroring is off')
   if (status.error !== null) return t('The mirror is paused')
+  if (!status.isUpToDate && status.skipped.length > 0) return t('The mirror skipped some files')
   return status.isUpToDate ? t('The mirror is up to date') : t('Updating the mirror…')
 }

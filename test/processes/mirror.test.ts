@@ -122,7 +122,7 @@ test('the status reports a missing disk; when it returns both sides merge, and a
   await soon(async () => [read('Meeting.md'), (await noteOf(plan)).body]).toEqual([merged, merged])
   expect((await send('GET', `/v1/notes/${plan}/receipts`)).receipts).toHaveLength(1)
   await soon(() => noteOf(old)).toMatchObject({ body: 'Old, but needed\n', trashed: false })
-  await soon(status).toMatchObject({ error: null, isUpToDate: true, skipped: [] })
+  await soon(status).toMatchObject({ error: null, isUpToDate: true, skipped: [{ path: 'link' }] })
 })
 
 test('a device killed while it writes leaves whole files, and loses nothing of either side', async () => {
