@@ -73,7 +73,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/files': { modules: [...base, 'src-shared/markdown'], packages: [] },
   'src-shared/markdown': {
     modules: base,
-    packages: ['@lezer/*'],
+    packages: ['@lezer/*', 'entities'],
   },
   'src-shared/notes': {
     modules: [...base, 'src-shared/members', 'src-shared/files', 'src-shared/markdown'],

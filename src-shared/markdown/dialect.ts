@@ -1,4 +1,5 @@
-import { Autolink, type MarkdownExtension, Strikethrough } from '@lezer/markdown'
+import { type MarkdownExtension, Strikethrough } from '@lezer/markdown'
+import { addresses } from './syntax/addresses.ts'
 import { blockIds } from './syntax/block-ids.ts'
 import { callouts } from './syntax/callouts.ts'
 import { comments } from './syntax/comments.ts'
@@ -16,7 +17,7 @@ import { wikiLinks } from './syntax/wiki-links.ts'
 export const dialect: MarkdownExtension = [
   tables,
   Strikethrough,
-  Autolink,
+  addresses,
   frontMatter,
   tasks,
   callouts,

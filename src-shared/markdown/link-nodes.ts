@@ -34,7 +34,7 @@ export function lazyDefinitions(tree: Tree, read: Read): Definitions {
 }
 
 function labelKey(label: string): string {
-  return label.trim().replace(/\s+/g, ' ').toLowerCase()
+  return label.trim().replace(/\s+/g, ' ').toLowerCase().toUpperCase()
 }
 
 function slice(read: Read, from: number, to: number): Slice {

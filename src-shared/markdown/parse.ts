@@ -98,10 +98,11 @@ function parseInChunks(context: InlineContext): number {
 }
 
 /**
- * Where a node can begin. Mail addresses and impossibly long host names stay text. Spaces count only before a line break: Lezer
+ * Where a node can begin. Impossibly long host names stay text. Spaces count only before a line break: Lezer
  * would read the rest of a run from each of its spaces, and the padding of a table is full of long runs.
  */
-const nodeStart = /[\\&`<*_~=[\]!#$%^]|(?<! ) {2,}\n|(?:www\.|https?:\/\/)(?![\w.-]{256})/g
+const nodeStart =
+  /[\\&`<*_~=[\]!#$%^]|(?<! ) {2,}\n|(?:www\.|https?:\/\/)(?![\w.-]{256})|\b(?:mailto:|xmpp:|[\w.+-]{1,100}@)/g
 const longHost = /(?:www\.|https?:\/\/)[\w.-]{256}/y
 
 /** Otherwise every inline parser is tried at every character. */

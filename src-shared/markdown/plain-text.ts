@@ -3,6 +3,7 @@ import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common'
 import { applyEdits, type Edit } from './edits.ts'
 import { decodeEntities, entityPattern } from './entities.ts'
 import { htmlTagsIn } from './html.ts'
+import { htmlElement } from './html-elements.ts'
 import { type Definitions, lazyDefinitions, linkAt } from './link-nodes.ts'
 import { type Parse, parseMarkdown } from './parse.ts'
 import type { Read } from './span.ts'
@@ -46,10 +47,15 @@ function markupIn(top: SyntaxNode, read: Read, definitions: Definitions | undefi
   }
   const context = { read, definitions, replace }
   top.cursor().iterate((node) => {
-    const rule = rules.get(node.name)
+    const rule = rules.get(node.name) ?? (isMark(node) ? hide : undefined)
     return rule === undefined || rule(node, context) === true
   })
   return edits.sort((a, b) => a.from - b.from)
+}
+
+/** The marks of a callout's header go with it. */
+function isMark({ name }: SyntaxNodeRef): boolean {
+  return name.endsWith('Mark') && name !== 'CalloutMark'
 }
 
 const hide: Rule = ({ from, to }, { replace }) => void replace(from, to)
@@ -81,18 +87,13 @@ const wikiLink: Rule = ({ node }, { replace }) => {
   return false
 }
 
-/** Other names in angle brackets, as in `List<String>`, are words. */
-const inlineTags =
-  /^(?:|a|abbr|audio|b|big|cite|code|del|em|embed|font|i|iframe|img|ins|kbd|mark|object|picture|q|rp|rt|ruby|s|samp|small|source|span|strike|strong|sub|sup|time|tt|u|var|video|wbr)$/
-const separatingTags =
-  /^(?:article|aside|blockquote|body|br|caption|center|col|colgroup|dd|details|div|dl|dt|figcaption|figure|footer|h[1-6]|head|header|hr|html|li|main|nav|ol|p|pre|section|summary|table|tbody|td|tfoot|th|thead|tr|ul)$/
 const entities = new RegExp(entityPattern, 'g')
 
 const html: Rule = ({ from, to }, { read, replace }) => {
   const source = read(from, to)
   for (const tag of htmlTagsIn(source, from)) {
-    if (inlineTags.test(tag.name)) replace(tag.from, tag.to)
-    else if (separatingTags.test(tag.name)) replace(tag.from, tag.to, ' ')
+    const element = htmlElement(tag.name)
+    if (tag.name === '' || element) replace(tag.from, tag.to, element?.separates ? ' ' : '')
   }
   for (const { 0: entity, index } of source.matchAll(entities)) {
     replace(from + index, from + index + entity.length, decodeEntities(entity))
@@ -107,7 +108,8 @@ const rulesByNames: Readonly<Record<string, Rule>> = {
   'FrontMatter LinkReference HorizontalRule BlockId WikiEmbed FootnoteReference FootnoteLabel':
     hide,
   'Comment PercentComment PercentCommentBlock': hide,
-  'EmphasisMark StrikethroughMark HighlightMark CodeMark CodeInfo MathMark FootnoteMark': hide,
+  CodeInfo: hide,
+  'LinkMark HashtagMark': () => true,
   'HeaderMark QuoteMark ListMark TaskMarker': hideWithSpace,
   'Link Image': markdownLink,
   WikiLink: wikiLink,

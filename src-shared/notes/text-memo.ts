@@ -9,7 +9,7 @@ import { patternOf } from './letter-patterns.ts'
 const letters = /[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu
 const letter = String.raw`[^\s!-/:-@[-\x60{-~]`
 const sign = String.raw`[*_~=\x60$[\]!%^\\|<>]`
-const letterEntity = /&(?!(?:amp|lt|gt|quot|nbsp);)#?\w{1,8};/
+const letterEntity = /&(?!(?:amp|lt|gt|quot|nbsp);)#?\w{1,31};/
 /** Matches wherever hidden markup may join two letters, as in `un**usual**`, `[[a|note]]s` and `[link](b)ed`. */
 const joiningMarks = new RegExp(
   [

@@ -10,6 +10,8 @@ const inlineFootnoteLengthMax = 2_048
 const indent = 4
 
 function parseReference(context: InlineContext, next: number, from: number): number {
+  // In `It worked![^1]` the exclamation mark begins no picture.
+  if (next === 33 && matchAt(context, reference, from + 1) !== null) return from + 1
   const source = next === 91 ? matchAt(context, reference, from)?.[0] : undefined
   if (source === undefined) return -1
   const to = from + source.length
