@@ -12,7 +12,7 @@ export interface Anchor {
 }
 
 /** Ignores case and punctuation, unless there is nothing else. */
-function headingKey(text: string): string {
+export function headingKey(text: string): string {
   return folded(text).replace(/[^\p{L}\p{N}\p{M}]+/gu, '') || text.trim()
 }
 

@@ -10,7 +10,7 @@ import '../files/files.css'
 import './preview/blocks.css'
 import './preview/callouts.css'
 import './preview/lines.css'
-import './preview/spans.css'
+import '../render/markdown.css'
 import './other-cursors.css'
 
 interface NoteEditorProps {

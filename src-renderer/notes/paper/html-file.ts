@@ -1,6 +1,6 @@
 import tokens from '../../styles/tokens.css?inline'
 import { element } from '../editor/preview/widgets.ts'
-import rendered from '../render/rendered.css?inline'
+import markdown from '../render/markdown.css?inline'
 import page from './page.css?inline'
 
 const policy = "default-src 'none'; img-src data:; style-src 'unsafe-inline'"
@@ -23,7 +23,7 @@ export function htmlFile(title: string, content: HTMLElement): string {
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
     element('title', '', title).outerHTML,
-    `<style>${tokens}${rendered}${page}${body}</style>`,
+    `<style>${tokens}${markdown}${page}${body}</style>`,
     '</head>',
     `<body>${element('main', '', content).outerHTML}</body>`,
     '</html>',

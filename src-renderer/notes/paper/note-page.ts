@@ -71,7 +71,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     }
     const rendered = renderMarkdown(text, { embed, isDocument: true })
     await rendered.ready
-    if (above.length > 0) unlinkFootnotes(rendered.element)
+    if (above.length > 0) unlinkAnchors(rendered.element)
     return rendered.element
   }
 
@@ -83,10 +83,10 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
   return { element: page, missing }
 }
 
-/** The numbers of an embedded note's footnotes are also those of the page's own. */
-function unlinkFootnotes(root: HTMLElement): void {
-  for (const each of root.querySelectorAll('[id^="footnote-"]')) each.removeAttribute('id')
-  for (const each of root.querySelectorAll('.rendered-footnote a')) each.removeAttribute('href')
+/** The ids of an embedded note's footnotes and headings are also those of the page's own. */
+function unlinkAnchors(root: HTMLElement): void {
+  for (const each of root.querySelectorAll('[id]')) each.removeAttribute('id')
+  for (const each of root.querySelectorAll('a[href^="#"]')) each.removeAttribute('href')
 }
 
 /** Empty properties are left out. */

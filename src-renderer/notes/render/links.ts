@@ -1,7 +1,7 @@
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { safeLink } from '../editor/links.ts'
-import { element } from '../editor/preview/widgets.ts'
 import { foundLink } from '../files/file-links.ts'
+import { element } from './element.ts'
 import { labelOf } from './link-label.ts'
 import type { Embed, Rendering } from './rendering.ts'
 

@@ -1,12 +1,14 @@
 /** Markdown as DOM, for embeds, previews, the clipboard, paper and files. A note's text only ever becomes text nodes. */
-import type { SyntaxNode } from '@lezer/common'
 import { lazyDefinitions } from '../../../src-shared/markdown/link-nodes.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
-import { element } from '../editor/preview/widgets.ts'
-import { renderBlocks } from './blocks.ts'
-import { renderInlines } from './inlines.ts'
+import { byNodeName } from '../editor/preview/construct.ts'
+import { constructs } from '../editor/preview/constructs.ts'
+import { footnoteList } from '../editor/preview/footnotes.ts'
+import { renderBlocks } from './content.ts'
+import { element } from './element.ts'
+import { linkWithinPage } from './page-links.ts'
 import type { Rendering, RenderPorts } from './rendering.ts'
-import './rendered.css'
 
 export interface Rendered {
   /** A `div` of the class `rendered`. */
@@ -15,46 +17,32 @@ export interface Rendered {
   readonly ready: Promise<void>
 }
 
+const byName = byNodeName(constructs)
+
 /** Front matter and comments are left out. */
-export function renderMarkdown(text: string, ports: RenderPorts = {}): Rendered {
+export function renderMarkdown(source: string, ports: RenderPorts = {}): Rendered {
+  const text = source.replace(/\r\n?/g, '\n')
   const tree = parseMarkdown(text)
   const read = (from: number, to: number): string => text.slice(from, to)
-  const footnoteDefinitions = new Map<string, SyntaxNode>()
-  for (const node of tree.topNode.getChildren('FootnoteDefinition').toReversed()) {
-    const label = node.getChild('FootnoteLabel')
-    if (label !== null) footnoteDefinitions.set(read(label.from, label.to).toLowerCase(), node)
-  }
-  const definitions = lazyDefinitions(tree, read)
+  const links = new Map<HTMLElement, MarkdownLink>()
   const rendering: Rendering = {
-    ports,
+    ports: { link: (anchor, link) => links.set(anchor, link), ...ports },
     read,
-    definitions,
-    footnoteDefinitions,
+    tree,
+    definitions: lazyDefinitions(tree, read),
     pending: [],
-    footnotes: [],
+    html: (node) => {
+      for (const construct of byName.get(node.name) ?? []) {
+        const made = construct.html?.(rendering, node)
+        if (made !== undefined) return made
+      }
+      return undefined
+    },
   }
-  const root = element('div', 'rendered', renderBlocks(rendering, tree.topNode))
-  if (rendering.footnotes.length + footnoteDefinitions.size > 0)
-    root.append(renderFootnotes(rendering))
+  const blocks = renderBlocks(rendering, tree.topNode)
+  const root = element('div', 'rendered', blocks, footnoteList(rendering))
+  if (ports.isDocument === true && links.size > 0) linkWithinPage(root, links)
   return { element: root, ready: settled(rendering.pending) }
-}
-
-/** In the order of their first use, then those that nothing refers to. */
-function renderFootnotes(rendering: Rendering): HTMLElement {
-  const { footnotes, footnoteDefinitions, ports } = rendering
-  const used = new Set(footnotes)
-  for (const node of [...footnoteDefinitions.values()].toReversed()) {
-    if (!used.has(node)) footnotes.push(node)
-  }
-  const list = element('ol', 'rendered-footnotes')
-  // A footnote's text may add further footnotes to the list.
-  for (const [index, node] of footnotes.entries()) {
-    const isInline = node.name === 'InlineFootnote'
-    const content = isInline ? [renderInlines(rendering, node)] : renderBlocks(rendering, node)
-    const item = list.appendChild(element('li', '', content))
-    if (ports.isDocument === true) item.id = `footnote-${index + 1}`
-  }
-  return list
 }
 
 /** A part may add further parts while it fills in. */

@@ -1,4 +1,4 @@
-import type { SyntaxNode } from '@lezer/common'
+import type { SyntaxNode, Tree } from '@lezer/common'
 import type { Definitions, MarkdownLink } from '../../../src-shared/markdown/links.ts'
 
 /** A picture, file or note that the text embeds. */
@@ -34,10 +34,17 @@ export interface Rendering {
   read(from: number, to: number): string
   /** The parts that fill in later. */
   readonly pending: Promise<unknown>[]
-  /** The definitions of footnotes, by label in lower case. */
-  readonly footnoteDefinitions: ReadonlyMap<string, SyntaxNode>
-  /** The footnotes met so far, in order: their definitions, or inline footnotes. */
-  readonly footnotes: SyntaxNode[]
+  readonly tree: Tree
+  /** The node as its construct writes it. */
+  html(node: SyntaxNode): ReturnType<Html>
+}
+
+/** Null leaves the node out. Undefined passes it on; a node that no construct takes shows its source. */
+export type Html = (rendering: Rendering, node: SyntaxNode) => Node | string | null | undefined
+
+/** The source between a node's first and last child. */
+export function between(rendering: Rendering, node: SyntaxNode): string {
+  return rendering.read(node.firstChild?.to ?? node.from, node.lastChild?.from ?? node.to)
 }
 
 export function childrenOf(node: SyntaxNode): readonly SyntaxNode[] {

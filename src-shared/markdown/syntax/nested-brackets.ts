@@ -2,7 +2,7 @@ import { InlineContext, type MarkdownConfig } from '@lezer/markdown'
 import { disableDelimiter } from './internals.ts'
 import { matchAt } from './matching.ts'
 
-const restOfLabel = /\]{1,4}(?![([])(?:[^[\]]|\[[^[\]]{0,200}\](?![([])){0,500}\]\(/y
+const restOfLabel = /\]{1,4}(?![([])(?:[^[\]]|\[[^[\]]{0,200}\](?![([])){0,500}\](?:\(|\[[^[\]])/y
 
 /**
  * Keeps `[Report [final]](report.pdf)` a link. Lezer takes the inner pair of brackets for a reference link, and links cannot

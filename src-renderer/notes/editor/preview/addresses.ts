@@ -1,4 +1,7 @@
 import type { SyntaxNode } from '@lezer/common'
+import { renderAddress } from '../../render/links.ts'
+import type { Rendering } from '../../render/rendering.ts'
+import { sourceOf } from '../../render/rendering.ts'
 import type { Construct } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 
@@ -19,8 +22,9 @@ export function completeAddress(address: string): string | null {
 
 /** Addresses that stand by themselves, with or without `<>`. */
 export const addresses: Construct = {
-  nodes: ['URL'],
+  nodes: ['URL', 'Autolink'],
   inline: (url, draw) => {
+    if (url.name !== 'URL') return
     if (!isBare(url) || completeAddress(draw.text(url.from, url.to)) === null) return
     const { from, to } = url.parent?.name === 'Autolink' ? url.parent : url
     if (draw.isRevealed(from, to)) return draw.mark(url.from, url.to, 'md-link is-bare')
@@ -29,8 +33,16 @@ export const addresses: Construct = {
     draw.hide(url.to, to)
   },
   follow: (url, { state }) => {
-    const address = isBare(url) ? completeAddress(state.sliceDoc(url.from, url.to)) : null
+    const address =
+      url.name === 'URL' && isBare(url) ? completeAddress(state.sliceDoc(url.from, url.to)) : null
     if (address !== null) state.facet(linkPorts).openAddress(address)
     return address !== null
   },
+  html: addressHtml,
+}
+
+function addressHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
+  const text = sourceOf(rendering, node.getChild('URL') ?? node)
+  if (node.matchContext(['Link'])) return text
+  return renderAddress(rendering, (completeAddress(text) ?? text).replaceAll('\\', '%5C'), [text])
 }

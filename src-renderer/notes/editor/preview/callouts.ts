@@ -3,6 +3,9 @@ import { type EditorState, MapMode, StateEffect, StateField } from '@codemirror/
 import { Decoration, type EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { renderBlocks, renderInlines } from '../../render/content.ts'
+import type { Rendering } from '../../render/rendering.ts'
+import { sourceOf } from '../../render/rendering.ts'
 import { closestNode } from '../syntax-nodes.ts'
 import { type CalloutKind, calloutIcon, calloutStyle } from './callout-types.ts'
 import type { Construct, InlineDraw } from './construct.ts'
@@ -32,7 +35,7 @@ export const calloutFolds = StateField.define<ReadonlyMap<number, boolean>>({
 })
 
 function headerOf(quote: SyntaxNode): SyntaxNode | null {
-  const header = quote.firstChild?.nextSibling
+  const header = quote.name === 'Blockquote' ? quote.firstChild?.nextSibling : null
   return header?.name === 'CalloutHeader' ? header : null
 }
 
@@ -45,7 +48,7 @@ function startsFolded(state: EditorState, header: SyntaxNode): boolean {
 const folded = Decoration.replace({})
 
 export const callouts: Construct = {
-  nodes: ['Blockquote'],
+  nodes: ['Blockquote', 'CalloutHeader'],
   block: (quote, draw) => {
     const header = headerOf(quote)
     if (header === null || header.to >= quote.to || !startsFolded(draw.state, header)) return true
@@ -61,6 +64,7 @@ export const callouts: Construct = {
     drawBox(quote, style.kind, draw)
     drawHeader(quote, header, style, draw)
   },
+  html: (rendering, node) => (node.name === 'CalloutHeader' ? null : calloutHtml(rendering, node)),
 }
 
 /** The style sheet has a box for a callout and one for a callout within it. Deeper ones are only tinted. */
@@ -148,4 +152,26 @@ function fold(view: EditorView, at: number, isFolded: boolean): void {
     effects: [setFolded.of({ at: header.from, isFolded }), redraw.of(null)],
     ...(isFolded && isInside ? { selection: { anchor: header.to } } : {}),
   })
+}
+
+function calloutHtml(rendering: Rendering, node: SyntaxNode): Node | undefined {
+  const header = node.getChild('CalloutHeader')
+  if (header === null) return undefined
+  const { kind, title } = calloutStyle(sourceOf(rendering, header.getChild('CalloutType')))
+  const written = header.getChild('CalloutTitle')
+  const content = element(
+    'strong',
+    '',
+    written === null ? title : renderInlines(rendering, written),
+  )
+  const { isDocument = false, isImmediate = false } = rendering.ports
+  const head = isImmediate ? [content] : [calloutIcon(kind), content]
+  const fold = isDocument || isImmediate ? '' : sourceOf(rendering, header.getChild('CalloutFold'))
+  const [tag, titleTag] =
+    fold === '' ? (['blockquote', 'p'] as const) : (['details', 'summary'] as const)
+  const caption = element(titleTag, 'rendered-callout-title', head)
+  const box = element(tag, 'rendered-callout', caption, renderBlocks(rendering, node))
+  if (!isImmediate) box.style.setProperty('--callout', `var(--callout-${kind})`)
+  if (fold === '+') box.setAttribute('open', '')
+  return box
 }

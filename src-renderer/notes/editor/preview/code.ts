@@ -1,9 +1,11 @@
 import { syntaxTree } from '@codemirror/language'
-import type { EditorState } from '@codemirror/state'
 import { type EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { Rendering } from '../../render/rendering.ts'
+import { sourceOf } from '../../render/rendering.ts'
 import { closestNode } from '../syntax-nodes.ts'
+import { codeOf } from './code-text.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { icon } from './icons.ts'
 import { ems } from './line-layout.ts'
@@ -23,6 +25,7 @@ export const code: Construct = {
       if (!isRevealed) draw.hide(from, to)
     }
   },
+  html: codeHtml,
 }
 
 /** Monospace lines in a box. */
@@ -42,16 +45,10 @@ export function drawCodeBox(node: SyntaxNode, draw: InlineDraw): void {
   })
 }
 
-/** The code without its fences and without the marks of enclosing quotes. */
-export function codeOf(state: EditorState, node: SyntaxNode): string {
-  const text =
-    node.name === 'LongCode'
-      ? state.sliceDoc(node.from, node.to).replace(/^.*\r?\n|\r?\n {0,3}(?:`{3,}|~{3,})\s*$/g, '')
-      : node
-          .getChildren('CodeText')
-          .map(({ from, to }) => state.sliceDoc(from, to))
-          .join('')
-  return text.replace(/\r$/gm, '')
+export function codeHtml(rendering: Rendering, node: SyntaxNode): HTMLElement {
+  const [language = ''] = sourceOf(rendering, node.getChild('CodeInfo')).trim().split(/\s/)
+  const text = codeOf(rendering.read, node)
+  return element('pre', '', element('code', language && `language-${language}`, text))
 }
 
 /** How long the button shows that it has copied. */
@@ -68,7 +65,9 @@ class CopyButton extends WidgetType {
       const node = closestNode(syntaxTree(view.state).resolve(view.posAtDOM(button), -1), ...nodes)
       if (node === null) return
       try {
-        await navigator.clipboard.writeText(codeOf(view.state, node))
+        await navigator.clipboard.writeText(
+          codeOf((from, to) => view.state.sliceDoc(from, to), node),
+        )
         show('check', t('Copied'))
       } catch {
         show('cross', t('Couldn’t copy'))

@@ -1,4 +1,6 @@
 import { Decoration } from '@codemirror/view'
+import { element } from '../../render/element.ts'
+import { sourceOf } from '../../render/rendering.ts'
 import type { Construct } from './construct.ts'
 import { hideEnclosingMarks } from './emphasis.ts'
 
@@ -11,9 +13,11 @@ export const comments: Construct = {
   block: ({ name, from, to, parent }, draw) => {
     if (draw.mode !== 'reading') return
     // An HTML comment's block runs to the end of its last line, which may hold text.
-    const end = name === 'CommentBlock' ? draw.text(from, to).indexOf('-->') : -1
-    if (end >= 0 && draw.text(from + end + 3, to).trim() !== '') {
-      return draw.add(hiddenText, from, from + end + 3)
+    if (name === 'CommentBlock' && wordsBeside(draw.text(from, to)) !== '') {
+      for (const { 0: comment, index } of draw.text(from, to).matchAll(htmlComment)) {
+        draw.add(hiddenText, from + index, from + index + comment.length)
+      }
+      return
     }
     const { doc } = draw.state
     if (parent?.type.isTop) draw.add(hiddenLines, doc.lineAt(from).from, doc.lineAt(to).to)
@@ -36,4 +40,14 @@ export const comments: Construct = {
     }
     return true
   },
+  html: (rendering, node) => {
+    const words = node.name === 'CommentBlock' ? wordsBeside(sourceOf(rendering, node)) : ''
+    return words === '' ? null : element('p', '', words)
+  },
+}
+
+const htmlComment = /<!--(?:-?>|[\s\S]*?(?:-->|$))/g
+
+function wordsBeside(commentBlock: string): string {
+  return commentBlock.replace(htmlComment, '').trim()
 }

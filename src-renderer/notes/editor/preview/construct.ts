@@ -2,10 +2,11 @@ import { type EditorState, Facet, type Line } from '@codemirror/state'
 import type { Decoration, EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import type { Read } from '../../../../src-shared/markdown/span.ts'
+import type { Html } from '../../render/rendering.ts'
 import type { LineLayout } from './line-layout.ts'
 import type { EditorMode } from './mode.ts'
 
-/** How one kind of Markdown is drawn. Several constructs may name the same node. */
+/** How one kind of Markdown is drawn in the editor and written as HTML. Several constructs may name the same node. */
 export interface Construct {
   /** Names of syntax nodes. */
   readonly nodes: readonly string[]
@@ -16,6 +17,8 @@ export interface Construct {
    * only, and not in source mode. Decorations must stay within the node's top-level block. Returning false skips its children.
    */
   block?(node: SyntaxNode, draw: BlockDraw): unknown
+  /** The node as HTML, for embeds, paper, files and the clipboard. The first construct that does not return undefined decides. */
+  readonly html?: Html
   /** Acts on a click on text that was drawn with `clickable`, or on Alt-Enter. False: there is nothing to follow here. */
   follow?(node: SyntaxNode, view: EditorView, event: MouseEvent | KeyboardEvent): boolean
 }
@@ -56,11 +59,13 @@ export interface BlockDraw extends Draw {
 
 /** The constructs of an editor, by node name. */
 export const construct = Facet.define<Construct, ReadonlyMap<string, readonly Construct[]>>({
-  combine: (all) => {
-    const byNode = new Map<string, Construct[]>()
-    for (const each of all) {
-      for (const name of each.nodes) byNode.set(name, [...(byNode.get(name) ?? []), each])
-    }
-    return byNode
-  },
+  combine: byNodeName,
 })
+
+export function byNodeName(all: readonly Construct[]): ReadonlyMap<string, readonly Construct[]> {
+  const byNode = new Map<string, Construct[]>()
+  for (const each of all) {
+    for (const name of each.nodes) byNode.set(name, [...(byNode.get(name) ?? []), each])
+  }
+  return byNode
+}

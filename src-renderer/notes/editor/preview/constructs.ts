@@ -14,18 +14,11 @@ import { inlineHtml } from './inline-html.ts'
 import { links } from './links.ts'
 import { lists } from './lists.ts'
 import { maths } from './maths.ts'
+import { frontMatter, paragraphs } from './paragraphs.ts'
 import { quotes, rules } from './quotes.ts'
+import { tables } from './tables.ts'
 import { blockIds, tags } from './tags.ts'
 import { tasks } from './tasks.ts'
-
-/** Tables and properties have their own folders. This is how they look where those show the source. */
-const plainBlocks: Construct = {
-  nodes: ['Table', 'FrontMatter'],
-  inline: ({ name, from, to }, draw) => {
-    if (name === 'FrontMatter') draw.lines(from, to, 'md-line-front')
-    else if (draw.mode === 'source') draw.lines(from, to, 'md-source-line')
-  },
-}
 
 /** A new construct is one file and one row. */
 export const constructs: readonly Construct[] = [
@@ -33,6 +26,7 @@ export const constructs: readonly Construct[] = [
   emphasis,
   highlights,
   escapes,
+  diagrams,
   code,
   lists,
   tasks,
@@ -44,10 +38,11 @@ export const constructs: readonly Construct[] = [
   tags,
   blockIds,
   maths,
-  diagrams,
   footnotes,
   comments,
   inlineHtml,
   htmlBlocks,
-  plainBlocks,
+  tables,
+  frontMatter,
+  paragraphs,
 ]

@@ -1,4 +1,8 @@
 import type { SyntaxNode } from '@lezer/common'
+import { renderInlines } from '../../render/content.ts'
+import { element } from '../../render/element.ts'
+import type { Rendering } from '../../render/rendering.ts'
+import { between } from '../../render/rendering.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 
 /** Hides the first and the last child, unless the cursor touches the node. */
@@ -22,4 +26,20 @@ export const emphasis: Construct = {
     draw.mark(node.from, node.to, classes[node.name] ?? '')
     hideEnclosingMarks(node, draw)
   },
+  html: (rendering, node) => {
+    const tag = tags[node.name]
+    return tag ? element(tag, '', renderInlines(rendering, node)) : inlineCodeHtml(rendering, node)
+  },
+}
+
+const tags: Readonly<Record<string, 'em' | 'strong' | 'del'>> = {
+  Emphasis: 'em',
+  StrongEmphasis: 'strong',
+  Strikethrough: 'del',
+}
+
+function inlineCodeHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
+  const code = between(rendering, node).replace(/\n[ \t>]*/g, ' ')
+  const bare = /^ .*\S.* $/.test(code) ? code.slice(1, -1) : code
+  return element('code', '', node.matchContext(['TableCell']) ? bare.replaceAll('\\|', '|') : bare)
 }

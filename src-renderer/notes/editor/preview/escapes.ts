@@ -1,4 +1,6 @@
 import { decodeEntities } from '../../../../src-shared/markdown/entities.ts'
+import { element } from '../../render/element.ts'
+import { sourceOf } from '../../render/rendering.ts'
 import type { Construct } from './construct.ts'
 import { TextWidget } from './widgets.ts'
 
@@ -15,5 +17,10 @@ export const escapes: Construct = {
     if (character !== source && !/\p{C}/u.test(character)) {
       draw.replace(from, to, new TextWidget({ text: character, className: 'md-entity' }))
     }
+  },
+  html: (rendering, node) => {
+    if (node.name === 'HardBreak') return element('br')
+    const source = sourceOf(rendering, node)
+    return node.name === 'Escape' ? source.slice(1) : decodeEntities(source)
   },
 }

@@ -1,9 +1,18 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState } from '@codemirror/state'
 import { EditorView, hoverTooltip } from '@codemirror/view'
-import type { SyntaxNode, Tree } from '@lezer/common'
+import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import {
+  footnoteKey,
+  footnoteLabel,
+  footnoteNodes,
+  footnotesIn,
+} from '../../../../src-shared/markdown/footnote-numbers.ts'
 import { plainTextOf } from '../../../../src-shared/markdown/plain-text.ts'
+import type { Read } from '../../../../src-shared/markdown/span.ts'
+import { renderBlocks, renderInlines } from '../../render/content.ts'
+import type { Rendering } from '../../render/rendering.ts'
 import { closestNode } from '../syntax-nodes.ts'
 import type { Construct } from './construct.ts'
 import { element, PropsWidget } from './widgets.ts'
@@ -11,46 +20,22 @@ import { element, PropsWidget } from './widgets.ts'
 /** In a longer note a footnote shows its label: numbering reads the whole tree at every key. UTF-16 units. */
 export const numberedLengthMax = 131_072
 
-interface Footnotes {
-  /** In the order of first use. The key is the label, or the position of an inline footnote. */
-  readonly uses: Map<string | number, { readonly number: number; readonly at: number }>
-  readonly definitions: Map<string, SyntaxNode>
-}
-
-const known = new WeakMap<Tree, Footnotes>()
-
-function labelOf(state: EditorState, node: SyntaxNode): string {
-  const label = node.getChild('FootnoteLabel')
-  return label === null ? '' : state.sliceDoc(label.from, label.to)
+function readerOf(state: EditorState): Read {
+  return (from, to) => state.sliceDoc(from, to)
 }
 
 function keyOf(state: EditorState, node: SyntaxNode): string | number {
-  return node.name === 'InlineFootnote' ? node.from : labelOf(state, node).toLowerCase()
+  return footnoteKey(node, readerOf(state))
 }
 
-function footnotesOf(state: EditorState): Footnotes {
-  const tree = syntaxTree(state)
-  const found: Footnotes = known.get(tree) ?? { uses: new Map(), definitions: new Map() }
-  if (known.has(tree)) return found
-  known.set(tree, found)
-  const { uses, definitions } = found
-  tree.iterate({
-    enter: (cursor) => {
-      if (!footnotes.nodes.includes(cursor.name)) return !cursor.name.endsWith('Code')
-      const key = keyOf(state, cursor.node)
-      if (cursor.name === 'FootnoteDefinition') {
-        if (!definitions.has(String(key))) definitions.set(String(key), cursor.node)
-      } else if (!uses.has(key)) uses.set(key, { number: uses.size + 1, at: cursor.to })
-      return true
-    },
-  })
-  return found
+function footnotesOf(state: EditorState) {
+  return footnotesIn(syntaxTree(state), readerOf(state))
 }
 
 export function numberOf(state: EditorState, node: SyntaxNode): string {
   const isCounted = state.doc.length <= numberedLengthMax
   const use = isCounted ? footnotesOf(state).uses.get(keyOf(state, node)) : undefined
-  return use === undefined ? labelOf(state, node) || '*' : String(use.number)
+  return use === undefined ? footnoteLabel(node, readerOf(state)) || '*' : String(use.number)
 }
 
 /** The end of `[^1]:`. */
@@ -59,12 +44,16 @@ function labelEnd(definition: SyntaxNode): number {
 }
 
 export const footnotes: Construct = {
-  nodes: ['FootnoteReference', 'InlineFootnote', 'FootnoteDefinition'],
+  nodes: footnoteNodes,
   inline: (node, draw) => {
     const isDefinition = node.name === 'FootnoteDefinition'
     const to = isDefinition ? labelEnd(node) : node.to
     if (isDefinition) draw.lines(node.from, node.to, 'md-footnote-text')
     if (draw.isRevealed(node.from, to) || draw.state.doc.lineAt(node.from).to < to) return true
+    // Without a definition it is text, as `[^a-z]` is.
+    const isCounted =
+      node.name === 'FootnoteReference' && draw.state.doc.length <= numberedLengthMax
+    if (isCounted && !footnotesOf(draw.state).uses.has(keyOf(draw.state, node))) return true
     const [number, isTabStop] = [numberOf(draw.state, node), draw.mode === 'reading']
     draw.replace(node.from, to, new Numeral({ number, isDefinition, isTabStop }))
     return isDefinition
@@ -85,6 +74,14 @@ export const footnotes: Construct = {
       userEvent: 'select',
     })
     return true
+  },
+  html: (rendering, node) => {
+    if (node.name === 'FootnoteDefinition') return null
+    const number = numberIn(rendering, node)
+    if (number === undefined) return undefined
+    const anchor = element('a', '', String(number))
+    if (rendering.ports.isDocument === true) anchor.href = `#footnote-${number}`
+    return element('sup', 'rendered-footnote', anchor)
   },
 }
 
@@ -131,3 +128,27 @@ export const footnoteHover = hoverTooltip(
   },
   { hoverTime: 200, hideOnChange: true },
 )
+
+function numberIn({ tree, read }: Rendering, node: SyntaxNode): number | undefined {
+  return footnotesIn(tree, read).uses.get(footnoteKey(node, read))?.number
+}
+
+/** The texts of the footnotes by number, then those that nothing refers to, under their labels. */
+export function footnoteList(rendering: Rendering): readonly HTMLElement[] {
+  const { texts } = footnotesIn(rendering.tree, rendering.read)
+  const numbered = texts.map((node) => ({ node, number: numberIn(rendering, node) }))
+  numbered.sort((a, b) => (a.number ?? texts.length + 1) - (b.number ?? texts.length + 1))
+  const items = numbered.map(({ node, number }, index) => {
+    const isInline = node.name === 'InlineFootnote'
+    const item = element(
+      'li',
+      '',
+      isInline ? renderInlines(rendering, node) : renderBlocks(rendering, node),
+    )
+    item.setAttribute('data-label', String(number ?? footnoteLabel(node, rendering.read)))
+    const isFirst = number !== undefined && number !== numbered[index - 1]?.number
+    if (isFirst && rendering.ports.isDocument === true) item.id = `footnote-${number}`
+    return item
+  })
+  return items.length === 0 ? [] : [element('ol', 'rendered-footnotes', items)]
+}

@@ -1,6 +1,10 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorView } from '@codemirror/view'
+import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { renderInlines } from '../../render/content.ts'
+import type { Rendering } from '../../render/rendering.ts'
+import { between } from '../../render/rendering.ts'
 import type { Construct } from './construct.ts'
 import { hideEnclosingMarks } from './emphasis.ts'
 import { editorButton, element, PropsWidget } from './widgets.ts'
@@ -35,6 +39,7 @@ export const highlights: Construct = {
       if (!draw.state.readOnly) draw.widget(node.to, new Swatch({ color: name }))
     } else if (color !== undefined) draw.hide(start, start + emojiLength)
   },
+  html: highlightHtml,
 }
 
 /** A dot behind the highlight that opens the choice of colours. */
@@ -71,4 +76,14 @@ function recolor(view: EditorView, end: number, insert: string): void {
   const isColored = colorOf(view.state.sliceDoc(from, from + emojiLength)) !== undefined
   const to = isColored ? from + emojiLength : from
   view.dispatch({ changes: { from, to, insert }, userEvent: 'input.format' })
+}
+
+function highlightHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
+  const color = colorOf(between(rendering, node))
+  const from = (node.firstChild?.to ?? node.from) + (color?.emoji.length ?? 0)
+  return element(
+    'mark',
+    color && `md-highlight-${color.name}`,
+    renderInlines(rendering, node, from),
+  )
 }

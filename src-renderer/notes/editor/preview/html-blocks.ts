@@ -1,8 +1,10 @@
 import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import type { Read } from '../../../../src-shared/markdown/span.ts'
 import { fileWidget } from '../../files/embedded-files.ts'
 import { picturesIn } from '../../files/file-links.ts'
-import type { BlockDraw, Construct, InlineDraw } from './construct.ts'
+import { renderHtmlBlock } from '../../render/html.ts'
+import type { Construct } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 import { drawFile } from './media.ts'
 import { RenderedWidget, type Renderer } from './rendered-widget.ts'
@@ -10,7 +12,7 @@ import { sanitizeHtml } from './sanitize.ts'
 import { element } from './widgets.ts'
 
 const html: Renderer = {
-  className: 'md-html md-block',
+  className: 'md-html md-block rendered',
   usualHeight: 30,
   render: async (box, source, view) => {
     const content = await sanitizeHtml(source)
@@ -40,13 +42,13 @@ async function showPicture(picture: HTMLImageElement, view: EditorView): Promise
 }
 
 /** Without the marks of enclosing quotes. */
-function sourceOf(node: SyntaxNode, draw: InlineDraw | BlockDraw): string {
+function htmlOf(node: SyntaxNode, read: Read): string {
   let [source, at] = ['', node.from]
   for (const mark of node.getChildren('QuoteMark')) {
-    source += draw.text(at, mark.from)
+    source += read(at, mark.from)
     at = mark.to
   }
-  return source + draw.text(at, node.to)
+  return source + read(at, node.to)
 }
 
 /** Such a block is drawn like Markdown's pictures, which can be resized. */
@@ -57,14 +59,15 @@ function isOnlyPictures(source: string): boolean {
 export const htmlBlocks: Construct = {
   nodes: ['HTMLBlock'],
   block: (node, draw) => {
-    const source = sourceOf(node, draw)
+    const source = htmlOf(node, draw.text)
     if (isOnlyPictures(source) || draw.isRevealed(node.from, node.to)) return
     draw.replace(node, new RenderedWidget({ renderer: html, source, cursorOffset: 0 }))
   },
   inline: (node, draw) => {
     const source = draw.text(node.from, node.to)
-    if (draw.mode !== 'source' && isOnlyPictures(sourceOf(node, draw))) {
+    if (draw.mode !== 'source' && isOnlyPictures(htmlOf(node, draw.text))) {
       for (const found of picturesIn(source, node.from)) drawFile(found, draw)
     } else if (draw.isRevealed(node.from, node.to)) draw.lines(node.from, node.to, 'md-source-line')
   },
+  html: (rendering, node) => renderHtmlBlock(rendering, htmlOf(node, rendering.read)),
 }

@@ -1,18 +1,15 @@
 /** HTML tags within a paragraph. Their text stays editable: a pair of known tags becomes a mark, and no HTML is parsed. */
+
 import { Decoration, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import { htmlTagsIn } from '../../../../src-shared/markdown/html.ts'
+import { htmlElement } from '../../../../src-shared/markdown/html-elements.ts'
 import { attributeOf, picturesIn } from '../../files/file-links.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 import { drawFile } from './media.ts'
 import { safeStyle } from './sanitize.ts'
 import { element } from './widgets.ts'
-
-const paired = new Set(
-  'a abbr b big cite code del em font i ins kbd mark q s samp small span strike strong sub sup u var'.split(
-    ' ',
-  ),
-)
 
 /** How many siblings are searched for the closing tag. */
 const siblingsMax = 64
@@ -33,11 +30,15 @@ export const inlineHtml: Construct = {
   nodes: ['HTMLTag'],
   inline: (node, draw) => {
     const tag = draw.text(node.from, node.to)
-    const name = /^<([a-z]+)[\s/>]/i.exec(tag)?.[1]?.toLowerCase() ?? ''
+    const name = /^<([a-z][a-z\d]*)[\s/>]/i.exec(tag)?.[1]?.toLowerCase() ?? ''
     if (name === 'img') for (const found of picturesIn(tag, node.from)) drawFile(found, draw)
-    else if (paired.has(name)) drawPair(node, name, tag, draw)
-    else if (name === 'br' && !draw.isRevealed(node.from, node.to)) {
-      draw.replace(node.from, node.to, lineBreak)
+    else if (name === 'br') {
+      if (!draw.isRevealed(node.from, node.to)) draw.replace(node.from, node.to, lineBreak)
+    } else {
+      if (htmlElement(name)?.isAllowed) drawPair(node, name, tag, draw)
+      // The reading view also leaves out tags that have no partner, as paper does.
+      const isMarkup = draw.mode === 'reading' && htmlElement(htmlTagsIn(tag, 0)[0]?.name ?? '')
+      if (isMarkup) draw.hide(node.from, node.to)
     }
   },
   follow: ({ from, to }, { state }) => {
@@ -71,7 +72,7 @@ function drawPair(open: SyntaxNode, name: string, tag: string, draw: InlineDraw)
   const attributes = { ...(style === '' ? {} : { style }), ...(title === null ? {} : { title }) }
   const tagName = name === 'a' ? 'span' : name
   draw.add(Decoration.mark({ tagName, class: 'md-element', attributes }), open.to, close.from)
-  if (isRevealed) return
+  if (isRevealed || draw.mode === 'reading') return
   draw.hide(open.from, open.to)
   draw.hide(close.from, close.to)
 }

@@ -1,9 +1,17 @@
 import type { EditorState } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import { unescapeMarkdown } from '../../../../src-shared/markdown/destination.ts'
 import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import { linkAt } from '../../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { fileOf, followToFile, hasFileEnding } from '../../files/embedded-files.ts'
+import { renderInlines } from '../../render/content.ts'
+import { element } from '../../render/element.ts'
+import { labelOf } from '../../render/link-label.ts'
+import { embedOf, renderEmbed, renderLink } from '../../render/links.ts'
+import type { Rendering } from '../../render/rendering.ts'
+import { sourceOf } from '../../render/rendering.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 import { asNoteLink, linkOf } from './link-targets.ts'
@@ -15,6 +23,11 @@ export const links: Construct = {
   nodes: ['WikiLink', 'WikiEmbed', 'Link', 'Image'],
   inline: (node, draw) => {
     const link = linkOf(draw.state, node)
+    if (link === null && draw.mode === 'reading' && isEmptyLink(node)) {
+      const label = markdownLabel(node)
+      draw.hide(node.from, label.from)
+      draw.hide(label.to, node.to)
+    }
     if (link === null) return true
     if (link.isEmbed && (drawMedia(link, draw) || drawNoteEmbed(link, draw))) return false
     const isFile = drawAttachment(link, draw)
@@ -28,6 +41,7 @@ export const links: Construct = {
     if (!link.isLoose || fileOf(view.state, link)) followLink(view, link, event)
     return true
   },
+  html: linkHtml,
 }
 
 /** Opens an address, an attachment or a note. Only a missing note is created. */
@@ -97,4 +111,35 @@ function wikiLabel(node: SyntaxNode): Label {
 function markdownLabel(node: SyntaxNode): Label {
   const [open, close] = node.getChildren('LinkMark')
   return { from: open?.to ?? 0, to: close?.from ?? 0, isAlias: true }
+}
+
+function linkHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
+  const found = linkAt(node, rendering.read, rendering.definitions)
+  if (found === null || (found.isLoose && !found.isEmbed)) return unlinked(rendering, node)
+  if (found.isEmbed) return renderEmbed(rendering, embedOf(found))
+  const [open, close] = node.getChildren('LinkMark')
+  const hasWords = open !== undefined && close !== undefined && close.from > open.to
+  const label = hasWords ? renderInlines(rendering, node, open.to, close.from) : labelOf(found)
+  return renderLink(rendering, found, [label])
+}
+
+/** Brackets that link to nothing are text. */
+function unlinked(rendering: Rendering, node: SyntaxNode): Node | string {
+  const [open, close] = node.getChildren('LinkMark')
+  if (open === undefined || close === undefined) return sourceOf(rendering, node)
+  const content = renderInlines(rendering, node, open.to, close.from)
+  if (isEmptyLink(node)) return element('a', '', content)
+  return element(
+    'span',
+    '',
+    sourceOf(rendering, open),
+    content,
+    unescapeMarkdown(rendering.read(close.from, node.to)),
+  )
+}
+
+/** `[words]()` leads nowhere, and shows its words. */
+function isEmptyLink(node: SyntaxNode): boolean {
+  const parenthesis = node.getChildren('LinkMark')[2]
+  return parenthesis !== undefined && parenthesis.nextSibling?.name !== 'URL'
 }

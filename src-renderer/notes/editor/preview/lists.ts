@@ -1,3 +1,8 @@
+import type { SyntaxNode } from '@lezer/common'
+import { renderBlocks } from '../../render/content.ts'
+import { element } from '../../render/element.ts'
+import type { Rendering } from '../../render/rendering.ts'
+import { sourceOf } from '../../render/rendering.ts'
 import type { Construct } from './construct.ts'
 
 /** In ems. */
@@ -6,8 +11,9 @@ const digitWidth = 0.55
 
 /** The mark stays in the text and the style sheet draws the bullet over it, so there is no widget beside the cursor. */
 export const lists: Construct = {
-  nodes: ['ListItem'],
+  nodes: ['ListItem', 'BulletList', 'OrderedList'],
   inline: (item, draw) => {
+    if (item.name !== 'ListItem') return
     const mark = item.getChild('ListMark')
     // A lone `*` or `-` may become emphasis or a rule.
     if (mark === null || !/[ \t]/.test(draw.text(mark.to, mark.to + 1))) return
@@ -33,4 +39,20 @@ export const lists: Construct = {
       draw.mark(mark.from, mark.to, depth % 2 === 0 ? 'md-bullet md-bullet-open' : 'md-bullet')
     }
   },
+  html: (rendering, node) => (node.name === 'ListItem' ? undefined : listHtml(rendering, node)),
+}
+
+function listHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
+  const items = node.getChildren('ListItem')
+  const made = element(node.name === 'OrderedList' ? 'ol' : 'ul')
+  const start = Number.parseInt(sourceOf(rendering, items[0]?.getChild('ListMark') ?? null), 10)
+  if (made instanceof HTMLOListElement && start !== 1) made.start = start
+  for (const item of items) {
+    const [first, ...rest] = renderBlocks(rendering, item)
+    // Word processors put a gap around a paragraph in an item.
+    const lead = first instanceof HTMLParagraphElement ? [...first.childNodes] : [first ?? '']
+    const className = first instanceof HTMLParagraphElement ? first.className : ''
+    made.appendChild(element('li', className, [...lead, ...rest])).dir = 'auto'
+  }
+  return made
 }

@@ -1,5 +1,7 @@
 import type { SyntaxNode } from '@lezer/common'
 import type { Read } from '../../../../src-shared/markdown/span.ts'
+import { element } from '../../render/element.ts'
+import type { Rendering } from '../../render/rendering.ts'
 import { drawCodeBox } from './code.ts'
 import type { BlockDraw, Construct } from './construct.ts'
 import { renderMaths } from './render-maths.ts'
@@ -56,4 +58,19 @@ export const maths: Construct = {
     if (isRevealed) draw.widget(to, formula)
     else draw.replace(from, to, formula)
   },
+  html: (rendering, node) => {
+    if (node.name === 'Paragraph' || node.name === 'Task') return undefined
+    const formula = renderFormula(rendering, node)
+    return node.name === 'MathBlock' ? element('p', '', formula) : formula
+  },
+}
+
+function renderFormula(rendering: Rendering, node: SyntaxNode): HTMLElement {
+  const isDisplay = node.name !== 'InlineMath'
+  const tex = texOf(node, rendering.read)
+  const source = isDisplay ? `$$${tex}$$` : `$${tex}$`
+  const formula = element('span', isDisplay ? 'rendered-formula' : '', source)
+  if (rendering.ports.isImmediate !== true)
+    rendering.pending.push(renderMaths(formula, tex, isDisplay))
+  return formula
 }

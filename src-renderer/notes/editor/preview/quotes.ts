@@ -1,3 +1,5 @@
+import { renderBlocks } from '../../render/content.ts'
+import { element } from '../../render/element.ts'
 import type { Construct } from './construct.ts'
 
 /** In ems. */
@@ -21,6 +23,10 @@ export const quotes: Construct = {
       layout.indent += quoteWidth
     })
   },
+  html: (rendering, node) =>
+    node.name === 'QuoteMark' || node.getChild('CalloutHeader') !== null
+      ? undefined
+      : element('blockquote', '', renderBlocks(rendering, node)),
 }
 
 export const rules: Construct = {
@@ -30,4 +36,5 @@ export const rules: Construct = {
     draw.lines(from, to, 'md-rule')
     draw.hide(from, to)
   },
+  html: () => element('hr'),
 }

@@ -1,10 +1,5 @@
 /** The subset of HTML that a note may show: text structure and colours, and nothing that runs, loads, or leaves its box. */
-
-const tags = [
-  'a abbr b bdi bdo big blockquote br caption center cite code col colgroup dd del details dfn div dl dt em figcaption figure font',
-  'h1 h2 h3 h4 h5 h6 hr i img ins kbd li mark ol p pre q rp rt ruby s samp small span strike strong sub summary sup table tbody td',
-  'tfoot th thead time tr tt u ul var wbr',
-].flatMap((names) => names.split(' '))
+import { allowedElements, htmlElement } from '../../../../src-shared/markdown/html-elements.ts'
 
 const attributes =
   'align alt color colspan dir height href lang open reversed rowspan src start title width data-style'.split(
@@ -31,6 +26,18 @@ export function safeStyle(style: string): string {
     .join('; ')
 }
 
+/** Elements of programs, forms and drawings, which the sanitizer removes. In a block they are markup, unless written like a name. */
+const machinery =
+  /^(?:script|style|template|noscript|svg|math|form|input|button|select|option|textarea|label|link|meta|base|title)$/
+
+/** `<Name>` is a word, which the sanitizer would drop. */
+function withWordsEscaped(html: string): string {
+  return html.replace(/<\/?([a-z][\w-]*)[^<>]*>/gi, (tag, name: string) => {
+    const isMarkup = htmlElement(name.toLowerCase()) !== undefined || machinery.test(name)
+    return isMarkup || tag.includes('=') ? tag : `&lt;${tag.slice(1)}`
+  })
+}
+
 let library: typeof import('dompurify').default | null = null
 
 /** Addresses move to `data-src` and `data-href`, so that nothing loads or navigates unless the caller decides so. */
@@ -42,8 +49,8 @@ export async function sanitizeHtml(html: string): Promise<DocumentFragment> {
     fragment.append(html) // the device is unreachable: shown as text
     return fragment
   }
-  const clean = library.sanitize(withoutInlineStyles(html), {
-    ALLOWED_TAGS: tags,
+  const clean = library.sanitize(withoutInlineStyles(withWordsEscaped(html)), {
+    ALLOWED_TAGS: [...allowedElements],
     ALLOWED_ATTR: attributes,
     ADD_URI_SAFE_ATTR: ['data-style'],
     ALLOW_DATA_ATTR: false,

@@ -1,4 +1,8 @@
+import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { element } from '../../render/element.ts'
+import type { Rendering } from '../../render/rendering.ts'
+import { sourceOf } from '../../render/rendering.ts'
 import type { Construct } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 
@@ -13,6 +17,7 @@ export const tags: Construct = {
     view.state.facet(linkPorts).searchTag(view.state.sliceDoc(from + 1, to), view)
     return true
   },
+  html: tagHtml,
 }
 
 export const blockIds: Construct = {
@@ -26,4 +31,12 @@ export const blockIds: Construct = {
     view.state.facet(linkPorts).copyBlockLink(view.state.sliceDoc(from + 1, to), view)
     return true
   },
+  html: () => null,
+}
+
+function tagHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
+  const text = sourceOf(rendering, node)
+  const pill = element('span', 'md-tag', text)
+  rendering.ports.tag?.(pill, text.slice(1))
+  return pill
 }

@@ -1,20 +1,9 @@
 /** What the widgets of several constructs share, and the rendered Markdown with them. */
 import { EditorView, WidgetType } from '@codemirror/view'
+import { element } from '../../render/element.ts'
 import { type IconName, icon } from './icons.ts'
 
-type Child = Node | string
-
-/** Children may come in arrays, which can be too long to spread. */
-export function element<Tag extends keyof HTMLElementTagNameMap>(
-  tag: Tag,
-  className = '',
-  ...children: readonly (Child | readonly Child[])[]
-): HTMLElementTagNameMap[Tag] {
-  const made = document.createElement(tag)
-  if (className !== '') made.className = className
-  for (const child of children.flat()) made.append(child)
-  return made
-}
+export { element }
 
 /** Sets the tooltip, and the name for screen readers. */
 export function setLabel(control: HTMLElement, label: string): void {

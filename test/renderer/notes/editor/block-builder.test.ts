@@ -95,7 +95,7 @@ test('drawing only the changed blocks equals drawing everything', () => {
 
 test('a footnote is numbered in a note of up to `numberedLengthMax` characters, and shows its label in a longer one', () => {
   const drawnIn = (length: number) => {
-    const doc = '[^rye]\n\n'.padEnd(length, `${'word '.repeat(200)}\n\n`)
+    const doc = '[^rye]\n\n[^rye]: Rye.\n\n'.padEnd(length, `${'word '.repeat(200)}\n\n`)
     const state = parsed(EditorState.create({ doc, extensions }))
     const reference = ensureSyntaxTree(state, length)?.topNode.firstChild?.firstChild
     return reference && numberOf(state, reference)

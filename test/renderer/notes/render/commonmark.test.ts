@@ -1,0 +1,80 @@
+/** Compares words, blocks, emphasis, code, links, pictures and web addresses; not the kind of a line break, nor tight and loose lists. */
+import { expect, test } from 'vitest'
+import { safeLink } from '../../../../src-renderer/notes/editor/links.ts'
+import { renderMarkdown } from '../../../../src-renderer/notes/render/render-markdown.ts'
+import { examples } from '../../../support/commonmark-examples.ts'
+import { provideDom } from './dom.ts'
+
+provideDom()
+
+/** The examples that come out differently, by reason. */
+const differences: Readonly<Record<string, readonly number[]>> = {
+  'Two rules at the top are empty front matter.': [98],
+  'What is no known element is shown, since `<Name>` is usually a word.': [
+    180, 201, 491, 524, 536, 613, 614, 615, 617, 623, 627, 628, 629,
+  ],
+  'A link without words shows its target.': [484],
+  'Double brackets are a wiki link.': [548, 559, 590],
+  'Bare addresses are links, as on GitHub.': [602, 608, 611, 612],
+  'The parser works a block at a time, so it pairs brackets without knowing which labels are defined.':
+    [523, 569, 571],
+}
+
+function outline(node: Node): string {
+  if (node.nodeType === 3) return (node.nodeValue ?? '').replace(/[ \t\n]+/g, ' ')
+  if (node.nodeType !== 1) return ''
+  const element = node as HTMLElement
+  const name = element.localName
+  const content = Array.from(node.childNodes, outline).join('')
+  if (name === 'pre') return `\n<pre>${JSON.stringify(node.textContent?.replace(/\n$/, ''))}\n`
+  if (name === 'br') return ' '
+  if (name === 'p') return `\n${content}\n`
+  // HTML's parser repeats an unclosed link, empty, in what follows.
+  if (name === 'a' && content.trim() !== '') {
+    const address = safeLink(element.getAttribute('href') ?? '')?.href ?? ''
+    return `<a ${decodeURI(address)}>${content}</a>`
+  }
+  if (/^(?:em|strong|code|del|img)$/.test(name)) return `<${name}>${content}</${name}>`
+  if (!/^(?:h[1-6r]|[ou]l|li|blockquote)$/.test(name)) return content
+  return `\n<${name}${element.getAttribute('start') ?? ''}>\n${content}\n</${name}>\n`
+}
+
+function outlineOf(html: string): string {
+  const box = document.createElement('div')
+  box.innerHTML = html
+  return outline(box)
+    .replace(/ *\n[ \n]*/g, '\n')
+    .replace(/ +(?=[^"\n]*$)/gm, ' ')
+    .trim()
+}
+
+/** Blocks of HTML go in as written: the sanitizer needs a browser, and is tested there. */
+function htmlOf(markdown: string): string {
+  const embed = () => document.createElement('img')
+  const { element } = renderMarkdown(markdown, { isImmediate: true, embed })
+  for (const code of Array.from(element.querySelectorAll('pre > code'))) {
+    if (code.textContent !== '\n') code.append('\n')
+  }
+  return element.innerHTML.replace(
+    /<pre class="rendered-html">([^<]*)<\/pre>/g,
+    (_, html: string) =>
+      `${html.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&')}\n`,
+  )
+}
+
+test('the examples of CommonMark come out as specified, except the listed differences', () => {
+  const listed = new Set(Object.values(differences).flat())
+  const surprises = examples.flatMap(({ number, markdown, html }) => {
+    const [actual, expected] = [outlineOf(htmlOf(markdown)), outlineOf(html)]
+    return (actual === expected) === listed.has(number)
+      ? JSON.stringify([number, markdown, actual, expected])
+      : []
+  })
+  expect(examples).toHaveLength(652)
+  expect(surprises.join('\n')).toBe('')
+})
+
+test.each(['\r\n', '\r'])('every example is the same with the line end %j', (end) => {
+  for (const { markdown } of examples)
+    expect(htmlOf(markdown.replaceAll('\n', end))).toBe(htmlOf(markdown))
+})

@@ -1,0 +1,25 @@
+/** A DOM without a browser: the one that Turndown brings, with the few newer methods that the renderer uses. */
+import { createRequire } from 'node:module'
+import { afterAll, beforeAll, vi } from 'vitest'
+
+const domino = createRequire(import.meta.resolve('turndown'))('@mixmark-io/domino') as {
+  createDocument(): Document
+  impl: Record<string, { prototype: object }>
+}
+
+function append(this: Node, ...children: (Node | string)[]): void {
+  for (const child of children) {
+    this.appendChild(typeof child === 'string' ? document.createTextNode(child) : child)
+  }
+}
+
+export function provideDom(): void {
+  beforeAll(() => {
+    vi.stubGlobal('document', domino.createDocument())
+    for (const name of ['Node', 'HTMLOListElement', 'HTMLParagraphElement'])
+      vi.stubGlobal(name, domino.impl[name])
+    for (const name of ['Element', 'DocumentFragment'])
+      Object.assign(domino.impl[name]!.prototype, { append })
+  })
+  afterAll(() => void vi.unstubAllGlobals())
+}
