@@ -32,6 +32,8 @@ async function wordsOf(text: string): Promise<{ reading: string; saved: string }
   const extensions = [editorExtensions({ nonce: '', openLink: () => undefined }), tables]
   const view = new EditorView({ doc: text, extensions, parent: document.body })
   ensureSyntaxTree(view.state, text.length, 60_000)
+  // The editor takes its remembered mode in a microtask.
+  await Promise.resolve()
   view.dispatch({ effects: [setMode.of('reading'), redraw.of(null)] })
   // The editor draws all of its lines for a printer.
   const printing = view as unknown as { viewState: { printing: boolean }; measure(): void }

@@ -15,6 +15,8 @@ export function codeOf(read: Read, node: SyntaxNode): string {
   const parts = node.getChildren('CodeText').map(({ from, to }) => read(from, to))
   const lines = parts.join('').replace(/\r$/gm, '').split('\n')
   const isFenced = node.name === 'FencedCode'
+  // An unclosed fence holds the end of the note's last line.
+  if (isFenced && node.lastChild?.name === 'CodeText' && lines.at(-1) === '') lines.pop()
   const lead = lineBefore(read, node.from)
   const sources = (lead + read(node.from, node.to)).split(/\r?\n|\r$/).slice(isFenced ? 1 : 0)
   const column = isFenced ? widthOf(lead) : contentColumn(read, node.parent) + tabWidth

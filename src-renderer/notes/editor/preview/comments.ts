@@ -27,9 +27,7 @@ export const comments: Construct = {
     const { name, from, to } = node
     if (draw.mode === 'reading') {
       if (blocks.includes(name)) return false
-      draw.eachLine(from, to, (_, line) =>
-        draw.hide(Math.max(from, line.from), Math.min(to, line.to)),
-      )
+      draw.hide(from, to)
       return false
     }
     draw.mark(from, to, name === 'LinkReference' ? 'md-definition' : 'md-comment')

@@ -35,7 +35,7 @@ export interface InlineDraw extends Draw {
   mark(from: number, to: number, classes: string): void
   /** Marks text that a click follows. `title` is its tooltip. */
   clickable(from: number, to: number, classes: string, title?: string): void
-  /** Hides text within one line. The cursor skips it. */
+  /** Hides text within one line, or in the reading view on each of its lines. The cursor skips it. */
   hide(from: number, to: number): void
   /** Like `hide`, with a widget in its place. */
   replace(from: number, to: number, widget: WidgetType): void

@@ -12,7 +12,8 @@ export const escapes: Construct = {
     const source = draw.text(from, to)
     if (source.startsWith('\\')) return draw.hide(from, from + 1)
     if (name !== 'Entity') return
-    const character = decodeEntities(source)
+    const decoded = decodeEntities(source)
+    const character = draw.mode === 'reading' ? decoded.replace(/[\t\n]/, ' ') : decoded
     // Controls and marks of direction stay visible as their source.
     if (character !== source && !/\p{C}/u.test(character)) {
       draw.replace(from, to, new TextWidget({ text: character, className: 'md-entity' }))

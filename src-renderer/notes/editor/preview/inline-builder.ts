@@ -70,7 +70,10 @@ class Drawing implements InlineDraw {
   }
 
   hide(from: number, to: number): void {
-    this.#replace(from, to, hidden)
+    if (this.mode !== 'reading') return this.#replace(from, to, hidden)
+    this.eachLine(from, to, (_, line) =>
+      this.#replace(Math.max(from, line.from), Math.min(to, line.to), hidden),
+    )
   }
 
   replace(from: number, to: number, widget: WidgetType): void {

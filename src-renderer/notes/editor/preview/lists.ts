@@ -15,8 +15,9 @@ export const lists: Construct = {
   inline: (item, draw) => {
     if (item.name !== 'ListItem') return
     const mark = item.getChild('ListMark')
+    if (mark === null) return
     // A lone `*` or `-` may become emphasis or a rule.
-    if (mark === null || !/[ \t]/.test(draw.text(mark.to, mark.to + 1))) return
+    if (draw.mode !== 'reading' && !/[ \t]/.test(draw.text(mark.to, mark.to + 1))) return
     const isBullet = item.parent?.name === 'BulletList'
     // The last number is the widest, and all items of a list align.
     const last = isBullet ? mark : (item.parent?.lastChild?.firstChild ?? mark)
