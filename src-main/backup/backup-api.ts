@@ -1,3 +1,4 @@
+import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { NamedFile } from '../../src-shared/files/file.ts'
@@ -27,10 +28,12 @@ import type { Writes } from '../notes/writes/writes.ts'
 import { migrateFiles } from '../pairing/migration/migrate-attachments.ts'
 import type { Replica } from '../replica/replica.ts'
 import { type ApiError, notNow, type Result } from '../requests/errors.ts'
+import type { Wait } from '../requests/wait.ts'
 import type { StateMachine } from '../state/machine.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
 import { BackupError, explained } from './errors.ts'
 import { type OpenedBackup, withBackup } from './read.ts'
+import { restoredId } from './restored-id.ts'
 import type { BackupSource } from './write.ts'
 
 /** What backups need of the current membership. */
@@ -38,7 +41,7 @@ export interface BackupParts {
   readonly identity: Pick<Identity, 'clusterId'>
   readonly machine: Pick<StateMachine, 'state' | 'index' | 'freeze'>
   readonly replica: Pick<Replica, 'logEnd'>
-  readonly documents: Pick<Documents, 'withPending'>
+  readonly documents: Pick<Documents, 'withPending' | 'isGiven'>
   readonly view: Pick<NotesView, 'summary'>
   readonly history: Pick<History, 'frames'>
   readonly attachments: Pick<Attachments, 'naming' | 'read' | 'stream' | 'store' | 'named'>
@@ -51,10 +54,12 @@ const saved = { ms: 0 }
 /** The API for backups, and for restoring notes from one into the running group. */
 export class BackupApi {
   readonly #parts: () => Promise<BackupParts>
+  readonly #clock: Clock
   readonly backups: Backups
 
   constructor(parts: () => Promise<BackupParts>, ports: Omit<BackupsPorts, 'source'>) {
     this.#parts = parts
+    this.#clock = ports.clock
     const source = async () => sourceOf(await parts())
     this.backups = new Backups({ ...ports, source })
   }
@@ -83,8 +88,12 @@ export class BackupApi {
     )
   }
 
-  /** Each note gets a new version, so nothing that was written since is lost. */
-  restore(path: string, ids: readonly NoteId[]): Result<readonly RestoredNote[]> {
+  /** Each note gets a new version, so nothing that was written since is lost. `wait` is for all notes together. */
+  restore(
+    path: string,
+    ids: readonly NoteId[],
+    wait: Wait = saved,
+  ): Result<readonly RestoredNote[]> {
     const restoring = withBackup(path, async (backup) => {
       const known = new Set(notesIn(backup).map(({ id }) => id))
       const unknown = ids.find((id) => !known.has(id))
@@ -93,18 +102,31 @@ export class BackupApi {
           message('backup.no-note', 'This backup has no note {id}.', { id: unknown }),
         )
       const pending = new Map(backup.pending.map((each) => [each.noteId, each]))
-      const { links, view } = await this.#parts()
-      const missing = new Set(ids.filter((id) => view.summary(id) === null))
+      const { links, view, documents } = await this.#parts()
+      const isPurged = (id: NoteId) => view.summary(id) === null && documents.isGiven(id)
+      const missing = new Set(ids.filter((id) => view.summary(restoredId(id, isPurged)) === null))
       const created = links.watchCreation()
       const restored: RestoredNote[] = []
       for (const from of new Set(ids)) {
         const draft = draftOf(await backup.note(from), pending.get(from) ?? null) as NoteDraft
-        restored.push({ from, id: await this.#restoreNote(backup, from, draft) })
+        const id = await this.#restoreNote(backup, restoredId(from, isPurged), draft)
+        restored.push({ from, id })
       }
       created(restored.filter(({ from }) => missing.has(from)).map(({ id }) => id))
+      await this.#applied(restored, wait)
       return restored
     })
     return outcomeOf(path, restoring)
+  }
+
+  /** An empty edit changes nothing, and waits for the note's pending ones. */
+  async #applied(restored: readonly RestoredNote[], wait: Wait): Promise<void> {
+    const writes = (await this.#parts()).writes()
+    const end = this.#clock.now() + wait.ms
+    for (const { id } of restored) {
+      const ms = end - this.#clock.now()
+      if (ms > 0) await writes.edit(id, {}, { ms })
+    }
   }
 
   async #restoreNote(backup: OpenedBackup, id: NoteId, draft: NoteDraft): Promise<NoteId> {

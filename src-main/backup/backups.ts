@@ -264,7 +264,8 @@ export class Backups {
   #infoOf({ path, manifest, createdAt }: FoundBackup): BackupInfo {
     const { device = '', notes = 0, trashed = 0, files = [], missingFiles = 0 } = manifest ?? {}
     const verified = manifest !== null && !this.#settings.failed.includes(path)
-    return { path, createdAt, device, notes, trashed, files: files.length, missingFiles, verified }
+    const counts = { notes, trashed, files: files.length, missingFiles }
+    return { path, createdAt, device, clusterId: manifest?.clusterId ?? '', ...counts, verified }
   }
 
   /** The status shows the change even if the data directory cannot store it. */

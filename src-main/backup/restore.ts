@@ -7,6 +7,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { fileKey } from '../../src-shared/files/file.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
+import { candidates } from '../../src-shared/ipc/backup-candidates.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { textOf } from '../../src-shared/notes/editing/queue.ts'
 import { putFile, putSeries } from '../../src-shared/notes/replicated/state.ts'
@@ -54,7 +55,20 @@ export async function restoreInto(
   }
   try {
     if (path.endsWith(partialSuffix)) throw new BackupError(incompleteBackup(path))
-    await restoreDirectory(disk, (await backupsIn(path))[0]?.path ?? path, ports)
+    const found = await backupsIn(path)
+    const choices = candidates(
+      found.map((each) => ({ ...each, clusterId: each.manifest?.clusterId ?? '' })),
+      null,
+    )
+    if (choices.length > 1) {
+      const lines = choices.map(
+        ({ manifest, createdAt, path }) =>
+          `${JSON.stringify(manifest?.device ?? '')}, ${createdAt}, notes: ${manifest?.notes ?? '?'}: ${path}`,
+      )
+      const advice = 'This folder has backups of several groups. Name one by its path:'
+      return fail([`Nothing was restored. ${advice}`, ...lines].join('\n'))
+    }
+    await restoreDirectory(disk, choices[0]?.path ?? path, ports)
     return ok(null)
   } catch (error) {
     return fail(`Nothing was restored. ${explained(error, path).message}`)

@@ -12,6 +12,8 @@ export interface BackupInfo {
   readonly createdAt: string
   /** The name of the device that made it. */
   readonly device: string
+  /** The group that it was made in; empty if the backup is unreadable. */
+  readonly clusterId: string
   /** How many notes are outside the trash, and how many in it. */
   readonly notes: number
   readonly trashed: number

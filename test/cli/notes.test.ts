@@ -261,6 +261,13 @@ test('a folder is imported, exported, backed up and restored, with progress on a
   const fresh = on(join(files, 'fresh'), { cwd: files })
   expect(await fresh.json('restore', 'usb')).toMatchObject({ notes: 1 })
   expect((await fresh.json('show', 'Rome')).body).toBe(vault['Ünï/Rome.md'])
+
+  await fresh.run(['append', 'Rome', 'by someone else'])
+  await fresh.json('backup', 'usb')
+  await json('restore', 'usb', '--all')
+  expect((await json('show', 'Rome')).body).toBe(vault['Ünï/Rome.md'])
+  const unclear = await on(join(files, 'third'), { cwd: files }).run(['restore', 'usb'])
+  expect(unclear).toMatchObject({ code: 1, stderr: expect.stringContaining('several groups') })
 })
 
 test('a stopped member accepts edits offline, and syncs them at its next start', async () => {

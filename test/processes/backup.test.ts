@@ -161,6 +161,24 @@ test('single notes come back as a new version, or under a new id with their file
   expect((await laptop.bytes('/v1/files/pond.png')).equals(picture)).toBe(true)
 })
 
+test('a restore answers once it is applied, and repeating it changes nothing', async () => {
+  const restore = async () => {
+    const request = { path: backup.path, ids: [ids.garden, ids.plan] }
+    const { restored } = await send(laptop, 'POST', '/v1/backups/restore?wait=60000', request)
+    const notes = await Promise.all(restored.map(({ id }) => noteOn(laptop, id)))
+    return notes.map(({ id, rev, body }) => ({ id, rev, body }))
+  }
+  await laptop.call('PUT', `/v1/notes/${ids.plan}?wait=60000`, { body: 'Newest\n' })
+  const first = await restore()
+  expect(first[0].body).toBe('![](pond.png)\n')
+  expect(first[1].body).toContain('Meet on')
+  expect(await restore()).toEqual(first)
+  await laptop.call('DELETE', `/v1/notes/${first[0].id}?wait=60000&purge=true`)
+  const second = await restore()
+  expect(second[0].id).not.toBe(first[0].id)
+  expect(await restore()).toEqual(second)
+})
+
 test('a backup interrupted by a kill is never taken for complete', async () => {
   await putFile('film.bin', randomBytes(30_000_000))
   const before = (await send(laptop, 'GET', '/v1/backups')).backups

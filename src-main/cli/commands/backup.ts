@@ -5,9 +5,11 @@ import type {
   BackupInfo,
   RestoredNote,
 } from '../../../src-shared/ipc/backup-calls.ts'
+import { candidates } from '../../../src-shared/ipc/backup-candidates.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { matchNotes } from '../../serve/note-lookup.ts'
+import { chooseBackup } from '../backup-choice.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { hasNotes, withDevice } from '../connection.ts'
 import { ambiguous, displayId } from '../notes.ts'
@@ -56,7 +58,7 @@ export const restore: Command<{ list?: boolean; all?: boolean }> = {
   usage: 'restore <backup> [notes...]',
   summary: 'restore notes, or a whole device, from a backup',
   details:
-    'BACKUP is a backup, or a folder whose newest backup is used. An empty data directory gets everything, with its history. Otherwise the named notes come back as new versions.',
+    'BACKUP is a backup, or a folder, for the newest backup of this group in it. An empty data directory gets everything, with its history. Otherwise the named notes come back as new versions.',
   examples: ['restore /mnt/usb "Shopping list"', 'restore /mnt/usb --data-dir ~/restored'],
   options: {
     '--list': 'list the notes in the backup instead',
@@ -76,9 +78,11 @@ export const restore: Command<{ list?: boolean; all?: boolean }> = {
     }
     const { notes, restored } = await withDevice(
       context,
-      ({ api }) =>
-        withProgress(out.streams.stderr, list ? 'Reading' : 'Restoring', async () => {
-          const path = (await listBackups(api, from))[0]?.path ?? from
+      async ({ api }) => {
+        const { cluster } = await api.call<Status>('GET', '/v1/status')
+        const choices = candidates(await listBackups(api, from), cluster.id)
+        const path = (await chooseBackup(context, choices)) ?? from
+        return withProgress(out.streams.stderr, list ? 'Reading' : 'Restoring', async () => {
           const address = `/v1/backups/notes?${new URLSearchParams({ path })}`
           const { notes } = await api.call<{ notes: BackedUpNote[] }>('GET', address)
           const chosen = all
@@ -92,7 +96,8 @@ export const restore: Command<{ list?: boolean; all?: boolean }> = {
             request,
           )
           return { notes, ...(await result) }
-        }),
+        })
+      },
       { mayCreate: !list },
     )
     if (!list) return out.result({ restored }, [`Restored ${counted(restored.length, 'note')}.`])

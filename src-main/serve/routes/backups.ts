@@ -2,7 +2,7 @@ import { isAbsolute } from 'node:path'
 import { z } from 'zod'
 import { folderPath, notesToRestore } from '../../../src-shared/ipc/backup-calls.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { type Api, bodyOf, malformed } from '../request.ts'
+import { type Api, bodyOf, malformed, waitOf } from '../request.ts'
 import { json, unwrap } from '../responses.ts'
 
 const needsFullPath = 'the full path is needed'
@@ -43,7 +43,8 @@ export function backupRoutes(app: Api, { backup, mirror }: Device): void {
   })
 
   app.post('/v1/backups/restore', async (c) => {
+    const wait = waitOf(c)
     const { path, ids } = await bodyOf(c, notesToRestore.extend({ path: fullPath }))
-    return json({ restored: unwrap(await backup.restore(path, ids)) })
+    return json({ restored: unwrap(await backup.restore(path, ids, wait)) })
   })
 }
