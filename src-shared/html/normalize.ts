@@ -173,12 +173,10 @@ function convertCheckboxes(root: HtmlElement): void {
 function startsLine(element: HtmlElement): boolean {
   const parent = element.parentNode
   if (parent === null) return true
-  let state: 'empty' | 'text' | 'broken' = 'empty'
-  for (let node = parent.firstChild; node && node !== element; node = node.nextSibling) {
-    if (/^(BR|DIV|P|UL|OL|H[1-6]|HR|TABLE)$/.test(node.nodeName)) state = 'broken'
-    else if (node.nodeType !== 8 && node.textContent?.trim()) state = 'text'
+  for (let node = element.previousSibling; node; node = node.previousSibling) {
+    if (/^(BR|DIV|P|UL|OL|H[1-6]|HR|TABLE)$/.test(node.nodeName)) return true
+    if (node.nodeType !== 8 && node.textContent?.trim()) return false
   }
-  if (state !== 'empty') return state === 'broken'
   return /^(SPAN|FONT|LABEL)$/.test(parent.nodeName) ? startsLine(parent) : true
 }
 

@@ -6,6 +6,7 @@
 import { z } from 'zod'
 import type { DeviceId, NoteId } from '../base/ids.ts'
 import { fileBytesMax, filePathLengthMax } from '../files/file.ts'
+import { validateNotebook } from '../notes/fields.ts'
 import { queryLengthMax } from '../notes/query.ts'
 import {
   bodyBytesMax,
@@ -215,7 +216,15 @@ export const calls = {
       confirmed: z.boolean().optional(),
     }),
   ).tries<ImportPreview>(),
-  'imports/start': call(importRun.pick({ run: true })).tries<ImportReport>(),
+  'imports/start': call(
+    z.strictObject({
+      run,
+      notebook: z
+        .string()
+        .refine((name) => validateNotebook(name) === null, 'expected the name of a notebook')
+        .optional(),
+    }),
+  ).tries<ImportReport>(),
   'imports/progress': call(nothing).returns<ImportProgress>(),
   /** Discards the window's run. If it is importing, it stops and answers with its report. */
   'imports/cancel': call(nothing).returns<null>(),

@@ -96,7 +96,8 @@ function createCallHandlers(device: Device): CallHandlers {
       (await staged()).add(window, run, isFirst, parts.map(withBytes)),
     'imports/preview': async ({ run, language, codePage = null, confirmed = false }, window) =>
       (await staged()).preview(window, run, { language, codePage, isConfirmed: confirmed }),
-    'imports/start': async ({ run }, window) => (await staged()).start(window, run),
+    'imports/start': async ({ run, notebook }, window) =>
+      (await staged()).start(window, run, notebook),
     'imports/progress': async (_request, window) => (await staged()).progress(window),
     'imports/cancel': async (_request, window) => {
       ;(await staged()).cancel(window)

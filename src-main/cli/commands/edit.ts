@@ -11,7 +11,7 @@ import { quoted } from '../printable.ts'
 import { saveRecoveryCopy } from '../text-input.ts'
 
 /** An editor that ends sooner has probably handed the file to a window that is still open. */
-const detachedMsMax = 1_500
+const detachedMsMax = 3_000
 const commandNotFound = [126, 127]
 
 export const edit: Command = {
@@ -42,11 +42,15 @@ export async function editNote(context: Context, note: Note, editor: string): Pr
   if (bytes === null || bytes.equals(Buffer.from(note.body))) {
     const isDetached = exitCode === 0 && performance.now() - started < detachedMsMax
     // After a crash the folder may hold the editor's recovery file.
-    if (exitCode !== null) await removeFolder()
+    if (exitCode !== null && !isDetached) await removeFolder()
     if (exitCode !== 0) throw new CommandError(editorFailure(editor, exitCode))
-    context.out.result({ id: note.id, title: note.title, state: 'unchanged' }, ['No changes.'])
-    if (isDetached && context.out.isTerminal) {
-      context.out.notice('If the editor is still open, make it wait: EDITOR="code --wait"')
+    const result = { id: note.id, title: note.title, state: 'unchanged' }
+    context.out.result(isDetached ? { ...result, file } : result, ['No changes.'])
+    if (isDetached) {
+      context.out.notice(
+        'The editor returned at once. To make it wait, set for example EDITOR="code --wait".',
+      )
+      context.out.notice(`If it’s still open, what you save won’t reach the note. It’s in ${file}`)
     }
     return
   }

@@ -1,20 +1,23 @@
 import { Readable } from 'node:stream'
 import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
+import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import { type ApiClient, ApiError, readJson } from '../../serve/api-client.ts'
-import { type Command, CommandError, type Context } from '../command.ts'
+import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
 import type { ImportSource } from '../folder-archive.ts'
 import { counted, formatBytes, printableField } from '../printable.ts'
 import { type Progress, withProgress } from '../progress.ts'
 
 export interface ImportOptions {
+  readonly notebook?: string
   readonly source?: string
   readonly codePage?: string
   readonly yes?: boolean
 }
 
 export const importOptions = {
+  '--notebook <name>': 'put the new notes into this notebook, with their folders below it',
   '--source <name>': 'the name by which a later import recognizes these files',
   '--code-page <name>': 'the encoding of file names in an old zip, such as cp850 or gbk',
   '--yes': 'import an archive even if it unpacks to a very large size',
@@ -26,7 +29,7 @@ export const importNotes: Command<ImportOptions> = {
   usage: 'import <path>',
   summary: 'import a folder, a file, or another app’s export',
   details: 'Importing the same path again adds only what is new or changed.',
-  examples: ['import ~/Documents/Vault', 'import Travel.enex'],
+  examples: ['import ~/Documents/Vault', 'import Travel.enex --notebook Evernote'],
   options: importOptions,
   async run(context, [path = ''], options) {
     const from = await openSource(context, path)
@@ -45,9 +48,12 @@ export function upload(
   { out }: Context,
   api: ApiClient,
   from: ImportSource,
-  { source = from.source, codePage = '', yes = false }: ImportOptions,
+  { source = from.source, codePage = '', yes = false, notebook = '' }: ImportOptions,
 ): Promise<ImportReport> {
   const query = new URLSearchParams({ name: from.name, source, codePage, confirmed: String(yes) })
+  const error = validateNotebook(notebook || null)
+  if (error !== null) throw usageError(`--notebook: ${error}`)
+  if (notebook !== '') query.set('notebook', notebook)
   return withProgress(out.streams.stderr, 'Reading', async (progress) => {
     const before = await countNotes(api)
     let timer: NodeJS.Timeout | undefined

@@ -33,6 +33,8 @@ export interface UploadFrom {
   /** The user's; that of the system by default. */
   readonly language?: string | undefined
   readonly codePage?: string | null
+  /** The notebook that new notes go into. */
+  readonly notebook?: string | null
 }
 
 /** How many of the latest imports can be undone. They are remembered until the device stops. */
@@ -83,7 +85,7 @@ export class Importing {
       const file = { kind: 'file', source, name, range: range.value } as const
       const opened = await openImport(scratch, file, { isConfirmed, language, codePage })
       if (!opened.ok) return opened
-      const imports = { opened: [opened.value], language }
+      const imports = { opened: [opened.value], language, notebook: from.notebook ?? null }
       return await this.#run(imports, { done: 0, isCancelled: false }, by)
     } finally {
       await scratch.remove()
@@ -123,14 +125,14 @@ export class Importing {
   }
 
   async #run(
-    { opened, language }: OpenedImports,
+    { opened, language, notebook = null }: OpenedImports,
     control: ImportControl,
     by?: WindowId,
   ): Result<ImportReport> {
     const found = await this.#member()
     if (!found.ok) return found
     const member = found.value
-    const ports = () => this.#ports(member, language, by)
+    const ports = () => ({ ...this.#ports(member, language, by), notebook })
     const created = member.links.watchCreation()
     const { report, changes } = await importAll(opened, ports, control)
     created(createdIds(changes))

@@ -61,6 +61,8 @@ export interface ImporterPorts {
   readonly files: Pick<AttachmentImporter, 'import' | 'settle'>
   /** The user's language, to guess encodings. */
   readonly language: string
+  /** The notebook that new notes go into, with their own notebooks below it. */
+  readonly notebook?: string | null
   /** The text at a revision; null if no reachable device has it. */
   version(id: NoteId, rev: number): Promise<string | null>
 }
@@ -245,7 +247,8 @@ export class NoteImporter {
       const { id, title, tags, createdAt, updatedAt } = entry
       // A note that was written in Quire gets no origin, except to record a byte order mark.
       const origin = entry.origin === null && !bom ? null : from(entry.origin ?? { source, path })
-      const fields = inOrder({ ...entry.names, ...toStoredFields(entry) })
+      const notebook = this.#inDestination(entry.notebook)
+      const fields = inOrder({ ...entry.names, ...toStoredFields({ ...entry, notebook }) })
       const note = { title, body: text, tags, fields, origin, createdAt, updatedAt }
       return this.#ports.writes.create(note, this.#wait(), id)
     }
@@ -259,7 +262,7 @@ export class NoteImporter {
       tags,
       fields: toStoredFields({
         pinned,
-        notebook: converted ? folderOf(path) || null : notebookOfPath(path),
+        notebook: this.#inDestination(converted ? folderOf(path) || null : notebookOfPath(path)),
       }),
       origin: from({ source, path }),
       ...datesOf({ createdAt, updatedAt }, file, this.#ports.clock.wall()),
@@ -269,6 +272,10 @@ export class NoteImporter {
       ? namedSince(note.fields, path, this.#ports.clock.wall())
       : note.fields
     return this.#ports.writes.create({ ...note, fields }, this.#wait(), file.keyedId ?? null)
+  }
+
+  #inDestination(notebook: string | null): string | null {
+    return [this.#ports.notebook, notebook].filter(Boolean).join('/') || null
   }
 
   #wait(): { readonly ms: number } {

@@ -33,6 +33,8 @@ export interface ImportControl {
 export interface OpenedImports {
   readonly opened: readonly OpenedImport[]
   readonly language: string
+  /** The notebook that new notes go into. */
+  readonly notebook?: string | null
 }
 
 export interface StagingPorts {
@@ -137,10 +139,10 @@ export class StagedImports {
     })
   }
 
-  start(window: WindowId, run: string): Result<ImportReport> {
+  start(window: WindowId, run: string, notebook: string | null = null): Result<ImportReport> {
     return this.#step(window, run, 'importing', async (staged) => {
       if (staged.previewed === null) return fail(interrupted)
-      return this.#ports.run(staged.previewed, staged, window)
+      return this.#ports.run({ ...staged.previewed, notebook }, staged, window)
     })
   }
 

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { chosenNotesSchema, sourceSchema } from '../../../src-shared/ipc/schemas.ts'
+import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { uploadBytesMax, uploadTooLarge } from '../../import/limits.ts'
 import type { Connections } from '../connections.ts'
@@ -53,12 +54,15 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
     const source = c.req.query('source') ?? ''
     if (!sourceSchema.safeParse(source).success) throw malformed('source: the name of a folder')
     if (!sourceSchema.safeParse(name).success) throw malformed('name: the name of a file')
+    const notebook = c.req.query('notebook') || null
+    const notebookError = validateNotebook(notebook)
+    if (notebookError !== null) throw malformed(`notebook: ${notebookError}`)
     const isConfirmed = flagOf(c, 'confirmed') ?? false
     if (Number(c.req.header('content-length')) > uploadBytesMax)
       throw new ProblemError('too-large', uploadTooLarge.text)
     const language = /^[a-z]{2,3}(-\w{2,8}){0,3}/i.exec(c.req.header('accept-language') ?? '')?.[0]
     const codePage = c.req.query('codePage')?.toLowerCase() || null
-    const from = { source, name, isConfirmed, language, codePage }
+    const from = { source, name, isConfirmed, language, codePage, notebook }
     const bytes = c.env.incoming.iterator({ destroyOnReturn: false })
     return json(unwrap(await device.transfer.importZip(bytes, from)))
   })

@@ -4,7 +4,10 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { escapeBidi, formatNumber, listed } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
+import { useStore } from '../../ui/store.ts'
+import { notebookProblem } from '../name-problems.ts'
 import { useNotes } from '../notes.ts'
+import { Destination } from './import-destination.tsx'
 import { FileList } from './import-lists.tsx'
 
 /** What was found. Nothing has changed yet. */
@@ -12,6 +15,10 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
   const { imports } = useNotes()
   const { notes, unchanged, trashed, notebooks, attachments } = preview
   const { formats, refused, warnings, codePage } = preview
+  const typed = useStore(imports.destination)
+  const notebook = typed.trim()
+  const problem = notebookProblem(notebook || null)
+  const start = () => void (problem === null && imports.start(notebook))
   const isEmpty = notes + trashed + attachments === 0
   const apps = formats.filter(({ format }) => format !== 'markdown').map(({ label }) => label)
   const title = isEmpty
@@ -66,6 +73,14 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
             )}
           </p>
         ) : null}
+        {notes + trashed > unchanged ? (
+          <Destination
+            value={typed}
+            problem={problem}
+            onChange={imports.destination.set}
+            onEnter={start}
+          />
+        ) : null}
         {codePage === null ? null : <CodePage guess={codePage} />}
         <FileList
           lines={refused}
@@ -87,7 +102,7 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
           {isEmpty ? t('Close') : t('Cancel')}
         </Button>
         {isEmpty ? null : (
-          <Button variant="main" {...first} onClick={() => void imports.start()}>
+          <Button variant="main" {...first} disabled={problem !== null} onClick={start}>
             {t('Import')}
           </Button>
         )}
@@ -99,7 +114,7 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
 function CodePage({ guess }: { readonly guess: CodePageGuess }) {
   const { imports } = useNotes()
   return (
-    <label className="import-code-page">
+    <label className="import-option">
       {guess.isSure
         ? t('File name encoding')
         : t(

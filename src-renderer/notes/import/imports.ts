@@ -13,7 +13,7 @@ import type {
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { errorMessage, type WindowBridge } from '../../bridge.ts'
-import { createStore, type Readable } from '../../ui/store.ts'
+import { createStore, type Readable, type Store } from '../../ui/store.ts'
 import type { ChosenFile } from './chosen-files.ts'
 import { batchesOf } from './sending.ts'
 
@@ -35,11 +35,14 @@ export type ImportState =
   | { readonly kind: 'failed'; readonly title: string; readonly message: string }
 
 export interface Imports extends Readable<ImportState> {
+  /** The notebook as typed in the preview. It outlasts reading the files again. */
+  readonly destination: Store<string>
   /** Sends the files to the device and shows what they hold. Does nothing while another import is under way. */
   import(files: readonly ChosenFile[]): Promise<void>
   /** Reads the files again: with this code page, or after the user has accepted their size. */
   reread(options: { readonly codePage?: string; readonly confirmed?: true }): Promise<void>
-  start(): Promise<void>
+  /** `notebook`: where the new notes go. */
+  start(notebook?: string): Promise<void>
   /** A running import stops and shows its report. At any other step, the dialog closes. */
   cancel(): void
   /** Asks whether to undo this window's last import. */
@@ -59,6 +62,7 @@ interface Run {
 
 export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
   const store = createStore<ImportState>({ kind: 'idle' })
+  const destination = createStore('')
   let current: Run | null = null
   let undoable: ImportReport | null = null
 
@@ -127,12 +131,15 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     return response && { ...response.value, refused: [...run.refused, ...response.value.refused] }
   }
 
-  async function start(): Promise<void> {
+  async function start(notebook = ''): Promise<void> {
     const run = current
     if (run === null) return
     const response = await responseOf(
       run,
-      withProgress('importing', bridge.call('imports/start', { run: run.run })),
+      withProgress(
+        'importing',
+        bridge.call('imports/start', { run: run.run, ...(notebook === '' ? {} : { notebook }) }),
+      ),
       t('Import stopped'),
     )
     if (response === null) return
@@ -145,11 +152,13 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
   return {
     get: store.get,
     subscribe: store.subscribe,
+    destination,
     start,
     async import(files) {
       if (isBusy()) return
       const run: Run = { run: crypto.randomUUID(), refused: [], options: {} }
       current = run
+      destination.set('')
       const preview = (await send(run, files)) ? await read(run) : null
       if (preview === null) return
       // For one plain file there is nothing to decide.
