@@ -5,3 +5,8 @@ export const exportArchive = /\.(jex|bear2bk|bearnote|textpack)$/i
 export function isArchiveName(path: string): boolean {
   return archiveName.test(path) || exportArchive.test(path)
 }
+
+/** Whether a file of this name may hold notes. An importer leaves such a file to the others, unless it knows it for its own. */
+export function isDocumentName(path: string): boolean {
+  return /\.(md|markdown|mdown|mkd|txt|x?html?|json|enex|org|one|onepkg)$/i.test(path)
+}

@@ -63,7 +63,25 @@ export interface SourceAttachment {
   readonly bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 }
 
-export type ImportItem =
+export type ImportItem = Traced & Item
+
+/** The files that an item is made from or reports on. A file that no item names gets a line in the report. */
+export interface Traced {
+  readonly from?: readonly SourceEntry[]
+}
+
+/** Files of the export's format that hold nothing of their own: settings, indexes, second copies of notes. */
+export type KnownParts = Traced & { readonly kind: 'part' }
+
+export function knownParts(from: readonly SourceEntry[]): KnownParts {
+  return { kind: 'part', from }
+}
+
+export function attachmentFrom(entry: SourceEntry, path = entry.path): ImportItem {
+  return { kind: 'attachment', file: { path, bytes: entry.stream() }, from: [entry] }
+}
+
+type Item =
   /** Markdown that is taken byte for byte, or the manifest of a Quire export. */
   | { readonly kind: 'file'; readonly file: SourceFile }
   | { readonly kind: 'note'; readonly note: ImportedNote; readonly source?: string }
@@ -82,7 +100,7 @@ export interface Importer {
   /** The entries that belong to an export in this format, told by their content. */
   detect(source: ImportSource): Promise<readonly SourceEntry[]>
   /** `source` holds only the detected entries. */
-  read(source: ImportSource): AsyncIterable<ImportItem>
+  read(source: ImportSource): AsyncIterable<ImportItem | KnownParts>
 }
 
 /** A file cannot be read. The message is a sentence for the report. */

@@ -4,16 +4,19 @@ import { causeOf, sentences, type UserError, userError } from '../../src-shared/
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { CodePageGuess, ImportFormat } from '../../src-shared/ipc/imports.ts'
 import { exportName, nameOf } from '../../src-shared/notes/file-path.ts'
+import { accountedItems } from './accounting.ts'
 import { isArchiveName } from './archive-names.ts'
 import { isCodePage } from './containers/code-pages.ts'
 import { containerKind, ImportRejectedError, storedEntry } from './containers/listing.ts'
 import type { ByteRange, Scratch } from './containers/scratch.ts'
 import { exportPart, Unpacking, type UnpackOptions } from './containers/unpacking.ts'
 import { unrecognisedExport } from './formats/markdown.ts'
-import type { ImportItem, SourceEntry } from './importer.ts'
+import { isOfficeDocument, notConvertible, officeName, wordImporter } from './formats/office.ts'
+import type { ImportItem, ImportSource, SourceEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
 import { uploadBytesMax, uploadTooLarge } from './limits.ts'
 import { warning } from './rejected-file.ts'
+import { unreadableApps } from './unreadable-apps.ts'
 
 /** What the user has handed over. It is in the scratch file. */
 export type Upload =
@@ -23,6 +26,7 @@ export type Upload =
       readonly source: string
       readonly name: string
       readonly range: ByteRange
+      readonly modifiedAt?: string | undefined
     }
   | { readonly kind: 'folder'; readonly source: string; readonly entries: readonly SourceEntry[] }
 
@@ -59,17 +63,22 @@ export interface ChosenFile {
   readonly modifiedAt?: string | undefined
 }
 
-/** Each folder is an export, and so is each archive that was chosen by itself. The other single files are one together. */
+/** Each folder is an export, and so is each archive that was chosen by itself. The other single files are one together, unless all are office documents. */
 export function uploadsOf(files: readonly ChosenFile[]): Upload[] {
   const archives: Upload[] = []
   const folders = new Map<string, { kind: 'folder'; source: string; entries: SourceEntry[] }>()
   const isPart = ({ source, path }: ChosenFile) => source === '' && exportPart.test(path)
   const hasParts = files.filter(isPart).length > 1
+  const areDocuments = files.every(
+    ({ source, path }) => source !== '' || isArchiveName(path) || officeName.test(path),
+  )
   for (const file of files) {
     const { source, path, range, modifiedAt } = file
     const key = hasParts && isPart(file) ? '/parts' : source
     if (key === '' && isArchiveName(path))
       archives.push({ kind: 'file', source: exportName(path), name: path, range })
+    else if (key === '' && areDocuments)
+      archives.push({ kind: 'file', source, name: path, range, modifiedAt })
     else {
       const folder = folders.get(key) ?? { kind: 'folder', source, entries: [] }
       folder.entries.push(storedEntry(path, range, modifiedAt))
@@ -108,15 +117,16 @@ async function open(
       ? upload.range.size
       : upload.entries.reduce((sum, { size }) => sum + size, 0)
   const unpacking = new Unpacking(scratch, options, size)
+  const sourceOf = (entries: readonly SourceEntry[], isSingleFile: boolean): ImportSource => ({
+    entries,
+    all: entries,
+    isSingleFile,
+    isVault: unpacking.isVault,
+    language: options.language,
+    scratch,
+  })
   const find = (entries: readonly SourceEntry[], isSingleFile: boolean) =>
-    detect({
-      entries,
-      all: entries,
-      isSingleFile,
-      isVault: unpacking.isVault,
-      language: options.language,
-      scratch,
-    })
+    detect(sourceOf(entries, isSingleFile))
   const name = upload.kind === 'file' ? nameOf(upload.name.replaceAll('\\', '/')) : upload.source
   let detected: Detected[] = []
   if (upload.kind === 'folder') {
@@ -127,19 +137,23 @@ async function open(
     const { range, source } = upload
     const isContainer = containerKind(await range.read(0, 512)) !== null
     const isArchive = isContainer || isArchiveName(name)
-    if (!isContainer) detected = await find([storedEntry(name, range)], true)
+    const file = storedEntry(name, range, upload.modifiedAt)
+    if (!isContainer) detected = await find([file], true)
     // What is left may be a zip with something in front of it.
     if (detected.length === 0) {
-      const entries = await unpacking.archive(name, range, source).catch((cause: unknown) => {
+      const entries = await unpacking.archive(name, range, source).catch(async (cause: unknown) => {
         const isUnknown =
           (!isArchive || range.size === 0) &&
           cause instanceof ImportRejectedError &&
           cause.kind === 'malformed'
-        throw isUnknown
-          ? new ImportRejectedError('malformed', unknownReason(name, range.size))
-          : cause
+        throw isUnknown ? new ImportRejectedError('malformed', await unknownReason(file)) : cause
       })
-      detected = await find(entries, false)
+      if (await isOfficeDocument(entries)) {
+        const document = { ...file, path: name || 'Document.docx' }
+        detected = [
+          { importer: await wordImporter(document, entries), source: sourceOf([document], true) },
+        ]
+      } else detected = await find(entries, false)
     }
   }
   const { codePage, rejected } = unpacking
@@ -153,9 +167,11 @@ async function open(
 }
 
 /** Why a single file that no importer recognises is rejected. */
-function unknownReason(name: string, size: number): Message {
-  if (size === 0) return message('import.empty-file', 'The file is empty. Export it again.')
-  return unrecognisedExport(name) ?? unknownFormat
+async function unknownReason(file: SourceEntry): Promise<Message> {
+  if (file.size === 0) return message('import.empty-file', 'The file is empty. Export it again.')
+  if (officeName.test(file.path)) return notConvertible
+  const [app] = await unreadableApps([file])
+  return app?.reason ?? unrecognisedExport(file.path) ?? unknownFormat
 }
 
 const unknownFormat = message(
@@ -187,14 +203,9 @@ async function* itemsOf(
 ): AsyncGenerator<ImportItem> {
   yield* first
   let turnStart = performance.now()
-  for (const { importer, source } of detected) {
-    const attached = new Set<string>()
-    for await (const item of importer.read(source)) {
-      // The path of a converted attachment tells its content, and several notes may hold the same picture.
-      if (item.kind === 'attachment' && importer.format !== 'markdown') {
-        if (attached.has(item.file.path)) continue
-        attached.add(item.file.path)
-      }
+  for (const each of detected) {
+    const { importer } = each
+    for await (const item of accountedItems(each)) {
       const isStored = item.kind === 'note' || item.kind === 'attachment'
       yield isStored && importer.hasKeys ? { ...item, source: importer.label } : item
       if (performance.now() - turnStart < turnMsMax) continue

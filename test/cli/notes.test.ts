@@ -211,7 +211,9 @@ test('edit merges with changes made meanwhile, and keeps the text whatever happe
   expect((await run(['edit', id])).stderr).toContain('Set EDITOR')
   const missing = await run(['edit', id], { env: { EDITOR: 'no-such-editor 2>/dev/null' } })
   expect(missing.stderr).toContain('Couldn’t start the editor')
-  expect((await run(['edit', id], { env: { EDITOR: 'true' } })).stdout).toBe('No changes.\n')
+  const detached = await run(['edit', id], { env: { EDITOR: 'true' } })
+  expect(detached.stdout).toBe('No changes.\n')
+  expect(readFileSync(/It’s in (.*)/.exec(detached.stderr)?.[1] ?? '', 'utf8')).toBe(body)
   expect((await json('show', id)).body).toBe(body)
 
   await editWhile(run, id, 'Trip two', () => device.notes.trash(id, wait))
@@ -238,7 +240,8 @@ test('a folder is imported, exported, backed up and restored, with progress on a
     expect.stringContaining('1 new note, 0 updated, 0 unchanged, 1 attachment'),
     expect.stringContaining('Couldn’t import loop'),
   ])
-  expect((await json('import', 'Vault/')).unchanged).toBe(1)
+  expect((await json('import', 'Vault/', '--notebook', 'Old')).unchanged).toBe(1)
+  expect((await run(['import', 'Vault', '--notebook', 'a//b'])).code).toBe(2)
 
   expect(await run(['export', 'out'])).toMatchObject({ code: 0, stderr: '' })
   expect(readFileSync(join(files, 'out/Ünï/Rome.md'), 'utf8')).toBe(vault['Ünï/Rome.md'])

@@ -174,3 +174,18 @@ test('importing a file again lists a conflict with an edit of its note', async (
     { places: [{ mine: 'We leave on Sunday.', theirs: 'We leave on Tuesday.' }] },
   ])
 })
+
+test('a destination notebook holds the folders, keeps attachments linked, and a second import finds the same notes', async () => {
+  const device = await house.start('Laptop')
+  const zip = zipOf({ 'Top.md': 'top', 'Trip/Rome.md': '![](../map.png)', 'map.png': 'PNG' })
+  value(await upload(device, 'v.zip', zip, { source: 'v', notebook: 'Old/2020' }))
+  const notes = await notesOn(device)
+  expect(notes.map(({ notebook }) => notebook).sort()).toEqual(['Old/2020', 'Old/2020/Trip'])
+  const rome = notes.find(({ text }) => text.includes('map'))
+  expect(await hashesOn(device, rome?.id)).toHaveLength(1)
+  for (const notebook of ['Old/2020', 'Other', null])
+    expect(value(await upload(device, 'v.zip', zip, { source: 'v', notebook }))).toMatchObject({
+      imported: 0,
+      unchanged: 2,
+    })
+})

@@ -1,10 +1,12 @@
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
+import { folderOf } from '../../../src-shared/notes/file-path.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { ImportedNote } from '../importer.ts'
 import type { Reason } from '../rejected-file.ts'
 import { frontMatterMetadataOf, validTags } from '../text/front-matter-metadata.ts'
+import { isShortened } from '../text/note-paths.ts'
 
 export interface ValidMetadata {
   readonly title: string | null
@@ -18,6 +20,13 @@ export interface ValidMetadata {
 export function validMetadata(note: ImportedNote): ValidMetadata {
   const warnings: Reason[] = []
   const tags = validTags(note.tags ?? [], warnings)
+  if (isShortened(folderOf(note.path)))
+    warnings.push(
+      message(
+        'import.notebook-shortened',
+        'The name of its notebook was too long, and was shortened.',
+      ),
+    )
   const whole = (note.title ?? '').replace(/[\s\p{Cc}]+/gu, ' ').trim()
   let { text } = note
   if (whole.length > titleLengthMax) {

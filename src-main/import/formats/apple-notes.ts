@@ -1,6 +1,6 @@
 import { message } from '../../../src-shared/i18n/message.ts'
 import { stemOf } from '../../../src-shared/notes/file-path.ts'
-import type { Importer } from '../importer.ts'
+import { attachmentFrom, type Importer } from '../importer.ts'
 import { warning } from '../rejected-file.ts'
 import { relativeLink } from '../text/note-paths.ts'
 import { readText, sniff } from '../text/reading.ts'
@@ -36,7 +36,7 @@ export const appleNotes: Importer = {
     for (const entry of source.entries) {
       const { path, modifiedAt } = entry
       if (!path.endsWith('.md')) {
-        yield { kind: 'attachment', file: { path, bytes: entry.stream() } }
+        yield attachmentFrom(entry)
         if (/\.(heic|tiff?)$/i.test(path))
           yield warning(
             path,
@@ -67,7 +67,7 @@ export const appleNotes: Importer = {
         if (!target) missing.notes.add(words)
         return target ? relativeLink(path, target) : null
       })
-      yield { kind: 'file', file: { path, bytes: Buffer.from(text), modifiedAt } }
+      yield { kind: 'file', file: { path, bytes: Buffer.from(text), modifiedAt }, from: [entry] }
       yield* missing.report(path)
     }
   },

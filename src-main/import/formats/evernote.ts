@@ -13,7 +13,7 @@ import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { exportName, folderOf } from '../../../src-shared/notes/file-path.ts'
 import { type Importer, type ImportItem, type SourceEntry, Unreadable } from '../importer.ts'
-import { rejectedFile } from '../rejected-file.ts'
+import { rejectedEntry, rejectedFile } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import {
@@ -52,11 +52,11 @@ export const evernote: Importer = {
           // Reading all files twice is worth it only if there are links.
           if (noteLink.test(note.fields.get('content') ?? '')) titles ??= await titlesIn(entries)
           const known = titles ?? new Map()
-          yield* isolated(path, () => convert(note, path, known))
+          yield* isolated(path, [entry], () => convert(note, path, known))
         }
       } catch (cause) {
         if (!(cause instanceof Unreadable)) throw cause
-        yield rejectedFile(entry.path || 'Evernote', causeOf(cause))
+        yield rejectedEntry(entry, causeOf(cause), entry.path || 'Evernote')
       }
     }
   },

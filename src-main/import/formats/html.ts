@@ -46,7 +46,7 @@ export const html: Importer = {
     for (const { entry, path } of notes) {
       const page = yield* readText(entry, source, declaredEncoding)
       if (page === null) continue
-      yield* isolated(entry.path, () => convert(entry, page, path, pages))
+      yield* isolated(entry.path, [entry], () => convert(entry, page, path, pages))
       if (isAmongMarkdown)
         yield warning(entry.path, message('import.html', 'It was converted from HTML to Markdown.'))
     }
@@ -92,11 +92,14 @@ function* convert(
     createdAt: metadata.createdAt ?? timeFrom(meta.get('created')) ?? null,
     updatedAt: metadata.updatedAt ?? timeFrom(meta.get('updated')) ?? null,
   }
-  yield* missing.itemsOf({
-    path,
-    title: metadata.title ?? (title || stemOf(entry.path) || null),
-    text: `${page.slice(0, end)}${body}\n`,
-    tags: metadata.tags,
-    ...datesOf(times, entry),
-  })
+  yield* missing.itemsOf(
+    {
+      path,
+      title: metadata.title ?? (title || stemOf(entry.path) || null),
+      text: `${page.slice(0, end)}${body}\n`,
+      tags: metadata.tags,
+      ...datesOf(times, entry),
+    },
+    metadata.warnings,
+  )
 }

@@ -2,8 +2,15 @@ import { escapeMarkdown } from '../../../src-shared/html/escape.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
-import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
-import { rejectedFile } from '../rejected-file.ts'
+import {
+  attachmentFrom,
+  type Importer,
+  type ImportItem,
+  type ImportSource,
+  knownParts,
+  type SourceEntry,
+} from '../importer.ts'
+import { rejectedEntry } from '../rejected-file.ts'
 import { timeFrom, timeFromMs } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import {
@@ -52,14 +59,15 @@ export const joplin: Importer = {
       const id = item?.properties.id ?? nameOf(entry.path).slice(0, 32)
       if (item?.properties.encryption_applied === '1') {
         encrypted.add(id)
-        yield rejectedFile(
-          entry.path,
+        yield rejectedEntry(
+          entry,
           message(
             'import.joplin-encrypted',
             'It is encrypted. Let Joplin decrypt all items, and export again.',
           ),
         )
       } else if (item !== null) {
+        if (item.properties.type_ !== types.note) yield knownParts([entry])
         // The texts are read again later, so that they are not all in memory.
         const copy = JSON.parse(
           JSON.stringify([item.title || derivedTitle(item.body), item.properties]),
@@ -72,13 +80,15 @@ export const joplin: Importer = {
     const targets = new Map<string, string>()
     for (const entry of source.entries) {
       const id = resourceName.exec(entry.path)?.[1]
+      // The report names the item of an encrypted file.
+      if (id !== undefined && encrypted.has(id)) yield knownParts([entry])
       if (id === undefined || encrypted.has(id)) continue
       const { title = '', properties = {} } = items.get(id) ?? {}
       const name = properties.filename || title || nameOf(entry.path)
       const type = properties.file_extension || (properties.mime ?? '')
       const path = entryPath(entry, id, withExtension(name, type))
       targets.set(id, path)
-      yield { kind: 'attachment', file: { path, bytes: entry.stream() } }
+      yield attachmentFrom(entry, path)
     }
     const tags = new Map<string, string[]>()
     for (const [, { properties }] of ofType(types.tagging)) {
@@ -94,7 +104,7 @@ export const joplin: Importer = {
       const item = await quietly(readItem(entry, source))
       const path = targets.get(id) ?? ''
       const context = { path, targets, items, tags: tags.get(id) }
-      if (item !== null) yield* isolated(path, () => convert({ ...item, title }, context))
+      if (item !== null) yield* isolated(path, [entry], () => convert({ ...item, title }, context))
     }
   },
 }
@@ -112,8 +122,8 @@ async function* readItem(entry: SourceEntry, source: ImportSource): Reporting<It
     lines.map((line) => [line.split(':', 1)[0], line.replace(/^[^:]*: ?/, '')]),
   )
   if (properties.type_ === undefined) {
-    yield rejectedFile(
-      entry.path,
+    yield rejectedEntry(
+      entry,
       message('import.joplin-unknown', 'It is incomplete or isn’t a Joplin item.'),
     )
     return null

@@ -2,7 +2,14 @@ import { linkDestination, linkLabel } from '../../../src-shared/html/escape.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath, nameOf, stemOf } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
-import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
+import { isDocumentName } from '../archive-names.ts'
+import {
+  attachmentFrom,
+  type Importer,
+  type ImportItem,
+  knownParts,
+  type SourceEntry,
+} from '../importer.ts'
 import { listed, warning } from '../rejected-file.ts'
 import { timeFromMs } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
@@ -11,14 +18,17 @@ import {
   asObject,
   asObjects,
   asText,
+  headOf,
   isolated,
   type JsonObject,
+  parseJson,
   readJson,
   sniff,
 } from '../text/reading.ts'
 import { Missing, withLineFeeds } from '../text/rewriting.ts'
 
 const withoutExtension = (path: string): string => joinPath(folderOf(path), stemOf(path))
+const isLabels = ({ path }: SourceEntry): boolean => nameOf(path) === 'Labels.txt'
 /** The keys may follow a long text. */
 const sniffedBytes = 1024 * 1024
 
@@ -33,22 +43,34 @@ export const keep: Importer = {
       /"userEditedTimestampUsec"\s*:/.test(head)
     const notes = await sniff(source, /\.json$/i, isNote, sniffedBytes)
     if (notes.length === 0) return []
+    const stems = new Set(notes.map(({ path }) => withoutExtension(path)))
     const folders = new Set(notes.map(({ path }) => folderOf(path)))
     const above = new Set([...folders].filter((folder) => folder !== '').map(folderOf))
-    // The names of the folder and of Takeout's overview page are translated.
-    return source.entries.filter(({ path }) =>
-      folders.has(folderOf(path))
-        ? !/\.(md|enex)$/i.test(path)
-        : above.has(folderOf(path)) && path.endsWith('.html'),
+    const pagesAbove = source.entries.filter(
+      ({ path }) => above.has(folderOf(path)) && path.endsWith('.html'),
     )
+    // The name of Takeout's overview page is translated.
+    const isOverview = (entry: SourceEntry) =>
+      nameOf(entry.path) === 'archive_browser.html' ||
+      (nameOf(folderOf(entry.path)) === 'Takeout' && pagesAbove.length === 1)
+    const attached = await attachedTo(notes)
+    const claimed = new Set([...notes, ...pagesAbove.filter(isOverview)])
+    return source.entries.filter((entry) => {
+      const { path } = entry
+      if (claimed.has(entry) || attached.has(path)) return true
+      if (/\.html$/i.test(path)) return stems.has(withoutExtension(path))
+      if (isLabels(entry)) return folders.has(folderOf(path))
+      return !isDocumentName(path) && attached.has(withoutExtension(path))
+    })
   },
 
   async *read(source) {
     const isNote = ({ path }: SourceEntry) => source.isSingleFile || /\.json$/i.test(path)
     const files = new Map<string, SourceEntry>()
-    const unused = new Set(
-      source.entries.filter((entry) => !isNote(entry) && !/\.(html|txt)$/i.test(entry.path)),
-    )
+    const isPart = (entry: SourceEntry) => /\.html$/i.test(entry.path) || isLabels(entry)
+    const others = source.entries.filter((entry) => !isNote(entry))
+    yield knownParts(others.filter(isPart))
+    const unused = new Set(others.filter((entry) => !isPart(entry)))
     // The JSON says `.jpeg` where the file is `.jpg`.
     for (const entry of unused) files.set(withoutExtension(entry.path), entry)
     for (const entry of unused) files.set(entry.path, entry)
@@ -67,7 +89,8 @@ export const keep: Importer = {
       if ((note.color ?? 'DEFAULT') !== 'DEFAULT' || asObjects(note.sharees).length > 0)
         decorated.push(stemOf(entry.path))
       if (note.isTrashed === undefined) yield attachment(entry)
-      else yield* isolated(entry.path, () => convert(note, stemOf(entry.path), paths, find))
+      else
+        yield* isolated(entry.path, [entry], () => convert(note, stemOf(entry.path), paths, find))
     }
     for (const entry of unused) yield attachment(entry)
     if (decorated.length > 0)
@@ -82,8 +105,21 @@ export const keep: Importer = {
   },
 }
 
+/** The paths of the notes' attachments, with and without their extensions. */
+async function attachedTo(notes: readonly SourceEntry[]): Promise<ReadonlySet<string>> {
+  const paths = new Set<string>()
+  for (const note of notes) {
+    const head = await headOf(note, sniffedBytes)
+    for (const [, name = ''] of head.matchAll(/"filePath"\s*:\s*("(?:[^"\\]|\\.){1,999}")/g)) {
+      const path = joinPath(folderOf(note.path), asText(parseJson(name)))
+      paths.add(path).add(withoutExtension(path))
+    }
+  }
+  return paths
+}
+
 function attachment(entry: SourceEntry): ImportItem {
-  return { kind: 'attachment', file: { path: entryPath(entry, ''), bytes: entry.stream() } }
+  return attachmentFrom(entry, entryPath(entry, ''))
 }
 
 function* convert(

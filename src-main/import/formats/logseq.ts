@@ -1,8 +1,16 @@
 import { message } from '../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { joinPath, stemOf } from '../../../src-shared/notes/file-path.ts'
-import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
-import { rejectedFile } from '../rejected-file.ts'
+import { isDocumentName } from '../archive-names.ts'
+import {
+  attachmentFrom,
+  type Importer,
+  type ImportItem,
+  type ImportSource,
+  knownParts,
+  type SourceEntry,
+} from '../importer.ts'
+import { rejectedEntry } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { datesOf, frontMatterMetadataOf } from '../text/front-matter-metadata.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
@@ -21,6 +29,10 @@ import { orgToOutline } from './org.ts'
 import { bracketedTags, convertOutline, dayOf, type Graph, withBlockId } from './outline.ts'
 
 const configName = 'logseq/config.edn'
+const pageName = /\.(md|markdown|org)$/i
+/** With Logseq's own copies of old versions. */
+const isSettings = (inner: string): boolean =>
+  /^logseq\/((bak|version-files|\.recycle)\/|.*\.(edn|css|js|json)$)/.test(inner)
 const idPattern = '[0-9a-f-]{36}'
 
 function configIn(entries: readonly SourceEntry[]): SourceEntry | undefined {
@@ -33,7 +45,13 @@ export const logseq: Importer = {
   hasKeys: false,
   async detect({ entries }) {
     const root = configIn(entries)?.path.slice(0, -configName.length)
-    return root === undefined ? [] : entries.filter(({ path }) => path.startsWith(root))
+    if (root === undefined) return []
+    const isOwn = (inner: string) =>
+      /^(assets|whiteboards)\//.test(inner) ||
+      isSettings(inner) ||
+      pageName.test(inner) ||
+      !isDocumentName(inner)
+    return entries.filter(({ path }) => path.startsWith(root) && isOwn(path.slice(root.length)))
   },
 
   async *read(source) {
@@ -49,16 +67,15 @@ export const logseq: Importer = {
     const files = new Addresses<string>()
     for (const entry of source.entries) {
       const inner = entry.path.slice(root.length)
-      // Settings, and Logseq's own copies of old versions.
-      if (inner.startsWith('logseq/')) continue
-      if (inner.startsWith('whiteboards/'))
-        yield rejectedFile(
-          entry.path,
+      if (isSettings(inner)) yield knownParts([entry])
+      else if (inner.startsWith('whiteboards/'))
+        yield rejectedEntry(
+          entry,
           message('import.whiteboard', 'It is a whiteboard, which Quire can’t show.'),
         )
-      else if (inner.startsWith('assets/') || !/\.(md|markdown|org)$/i.test(inner)) {
+      else if (inner.startsWith('assets/') || !pageName.test(inner)) {
         files.set(entry.path, inner)
-        yield { kind: 'attachment', file: { path: inner, bytes: entry.stream() } }
+        yield attachmentFrom(entry, inner)
       } else {
         const page = await quietly(readPage(entry, source))
         const day = inner.startsWith('journals/') ? dayOf(stemOf(inner)) : null
@@ -81,7 +98,9 @@ export const logseq: Importer = {
       const findFile = (address: string) =>
         files.find(note.entry.path, address) ??
         files.find(joinPath(`${root}pages`, 'page'), address)
-      yield* isolated(note.entry.path, () => convert({ ...note, ...page }, graph, findFile))
+      yield* isolated(note.entry.path, [note.entry], () =>
+        convert({ ...note, ...page }, graph, findFile),
+      )
     }
   },
 }
@@ -211,5 +230,5 @@ function* convert(
     timeFrom(properties.get('created-at')) ?? metadata.createdAt ?? timeFrom(dayOf(title)) ?? null
   const updatedAt = timeFrom(properties.get('updated-at')) ?? metadata.updatedAt
   const dates = datesOf({ createdAt, updatedAt }, entry)
-  yield* missing.itemsOf({ path, title, text, tags, ...dates })
+  yield* missing.itemsOf({ path, title, text, tags, ...dates }, metadata.warnings)
 }

@@ -4,10 +4,17 @@ import { isNoteFile, manifestName } from '../../../src-shared/notes/file-names.t
 import { tooLong } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { isArchiveName } from '../archive-names.ts'
-import { type Importer, type ImportItem, type SourceEntry, Unreadable } from '../importer.ts'
+import {
+  attachmentFrom,
+  type Importer,
+  type ImportItem,
+  type SourceEntry,
+  Unreadable,
+} from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
-import { rejectedFile, warning } from '../rejected-file.ts'
+import { rejectedEntry, warning } from '../rejected-file.ts'
 import { headOf } from '../text/reading.ts'
+import { unreadableAppWarnings } from '../unreadable-apps.ts'
 
 const bomBytes = 3
 
@@ -20,10 +27,11 @@ export const markdown: Importer = {
     isSingleFile ? entries.filter(({ path }) => isNoteFile(path)) : entries,
 
   async *read({ entries }) {
+    yield* await unreadableAppWarnings(entries)
     for (const entry of entries) {
       const { path } = entry
       const reason = unrecognisedExport(path)
-      yield reason === null ? await asItIs(entry) : rejectedFile(path, reason)
+      yield reason === null ? await asItIs(entry) : rejectedEntry(entry, reason)
       if (isArchiveName(path))
         yield warning(
           path,
@@ -66,16 +74,16 @@ export const quire: Importer = {
 
 async function asItIs(entry: SourceEntry): Promise<ImportItem> {
   const { path, size } = entry
-  if (!isNoteFile(path)) return { kind: 'attachment', file: { path, bytes: entry.stream() } }
-  return size > mergedBodyBytesMax + bomBytes ? rejectedFile(path, tooLong) : wholeFile(entry)
+  if (!isNoteFile(path)) return attachmentFrom(entry)
+  return size > mergedBodyBytesMax + bomBytes ? rejectedEntry(entry, tooLong) : wholeFile(entry)
 }
 
 async function wholeFile(entry: SourceEntry): Promise<ImportItem> {
   const { path, modifiedAt } = entry
   try {
-    return { kind: 'file', file: { path, bytes: await entry.bytes(), modifiedAt } }
+    return { kind: 'file', file: { path, bytes: await entry.bytes(), modifiedAt }, from: [entry] }
   } catch (cause) {
-    if (cause instanceof Unreadable) return rejectedFile(path, causeOf(cause))
+    if (cause instanceof Unreadable) return rejectedEntry(entry, causeOf(cause))
     throw cause
   }
 }

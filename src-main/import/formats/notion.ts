@@ -1,8 +1,16 @@
-import { parse as parseCsv } from 'csv-parse/sync'
 import { parseHtml } from '../../../src-shared/html/dom.ts'
 import { escapeMarkdown, linkLabel, markdownTable } from '../../../src-shared/html/escape.ts'
 import { folderOf, nameOf, stemOf } from '../../../src-shared/notes/file-path.ts'
-import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
+import { isDocumentName } from '../archive-names.ts'
+import {
+  attachmentFrom,
+  type Importer,
+  type ImportItem,
+  knownParts,
+  type SourceEntry,
+} from '../importer.ts'
+import { documentBytesMax } from '../limits.ts'
+import { readCsv } from '../text/csv.ts'
 import { timeFrom } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { entryPath, NotePaths, notebookPath, relativeLink } from '../text/note-paths.ts'
@@ -49,7 +57,7 @@ export const notion: Importer = {
     ).length
     // A vault may hold a few pages that once came from Notion.
     const others = entries.filter(({ path }) => path.endsWith('.md') && !pageName.test(path)).length
-    return pages > others && !isVault ? entries : []
+    return pages > others && !isVault ? withoutForeignFiles(entries) : []
   },
 
   async *read(source) {
@@ -58,6 +66,7 @@ export const notion: Importer = {
     // A database comes up to three times. Its page is best, then the CSV with all columns.
     const rank = ({ path }: SourceEntry) =>
       path.endsWith('_all.csv') ? 1 : path.endsWith('.csv') ? 0 : 2
+    const copies = new Map<string, SourceEntry[]>()
     const tables = new Map<string, SourceEntry>()
     for (const entry of source.entries.toSorted(
       (a, b) => rank(a) - rank(b) || (a.path < b.path ? -1 : 1),
@@ -65,15 +74,16 @@ export const notion: Importer = {
       const id = pageName.exec(entry.path)?.[1]
       if (id !== undefined) {
         chosen.set(id, entry)
-        if (rank(entry) < 2) tables.set(id, entry)
-      } else if (!isIndex(entry)) {
-        const owner = `${nameOf(folderOf(entry.path))}\n${entry.checksum}`
-        const file = {
-          path: entryPath(entry, owner, percentDecoded(nameOf(entry.path))),
-          bytes: entry.stream(),
+        if (rank(entry) < 2) {
+          tables.set(id, entry)
+          copies.set(id, [...(copies.get(id) ?? []), entry])
         }
-        files.set(entry.path, file.path)
-        yield { kind: 'attachment', file }
+      } else if (isIndex(entry)) yield knownParts([entry])
+      else {
+        const owner = `${nameOf(folderOf(entry.path))}\n${entry.checksum}`
+        const path = entryPath(entry, owner, percentDecoded(nameOf(entry.path)))
+        files.set(entry.path, path)
+        yield attachmentFrom(entry, path)
       }
     }
     const titles = new Map<string, string>()
@@ -101,11 +111,33 @@ export const notion: Importer = {
           ? null
           : yield* readText(table, source)
       if (text !== null)
-        yield* isolated(page.entry.path, () =>
+        yield* isolated(page.entry.path, [page.entry, ...(copies.get(page.id) ?? [])], () =>
           convert(page, text, csv, { pages, files, children, databases }),
         )
     }
   },
+}
+
+/** Where other notes lie among the export, only the files that are in a page's folder, or that a page names, are Notion's. */
+async function withoutForeignFiles(
+  entries: readonly SourceEntry[],
+): Promise<readonly SourceEntry[]> {
+  const pages = entries.filter(({ path }) => pageName.test(path))
+  const folders = new Set(pages.map(({ path }) => withoutIds(bareName(path))))
+  const isOwn = (entry: SourceEntry) =>
+    pageName.test(entry.path) || isIndex(entry) || folders.has(withoutIds(folderOf(entry.path)))
+  if (entries.every((entry) => isOwn(entry) || !isDocumentName(entry.path))) return entries
+  const strays = new Set(
+    entries.filter((entry) => !isOwn(entry)).map(({ path }) => nameOf(path).normalize()),
+  )
+  for (const page of pages) {
+    for (const piece of (await headOf(page, documentBytesMax)).split(/[\s/"<>]|\]\(/)) {
+      if (!piece.includes('.')) continue
+      const name = piece.slice(0, 1024).replace(/[),.]+$/, '')
+      strays.delete(percentDecoded(name).normalize())
+    }
+  }
+  return entries.filter((entry) => isOwn(entry) || !strays.has(nameOf(entry.path).normalize()))
 }
 
 const bareName = (path: string): string => path.replace(/(_all)?\.\w+$/, '')
@@ -212,12 +244,7 @@ function asCallout(_: string, indent: string, inner: string): string {
 
 /** A database as a table whose first column links to the pages of its rows. */
 function tableOf(csv: string, { path }: Page, rowPages: readonly Page[]): string {
-  const rows = parseCsv(csv, {
-    bom: true,
-    relax_column_count: true,
-    relax_quotes: true,
-    skip_empty_lines: true,
-  })
+  const rows = readCsv(csv)
   const byTitle = new Map<string, string | null>()
   for (const page of rowPages) byTitle.set(page.title, byTitle.has(page.title) ? null : page.path)
   const cells = rows.map((row, at) =>

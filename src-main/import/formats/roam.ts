@@ -51,7 +51,7 @@ export const roam: Importer = {
         blocks: new Map(blocks.filter(([id]) => used.has(id))),
       }
       for (const { page, title, path } of pages)
-        yield* isolated(path, () => convert(page, title, path, graph))
+        yield* isolated(path, [entry], () => convert(page, title, path, graph))
       const empty = all.filter(isEmpty).map((page) => asText(page.title))
       if (empty.length > 0)
         yield warning(

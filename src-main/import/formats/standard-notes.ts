@@ -2,8 +2,8 @@ import { escapeMarkdown, fencedCode, markdownTable } from '../../../src-shared/h
 import { message } from '../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
-import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
-import { rejectedFile } from '../rejected-file.ts'
+import { type Importer, type ImportItem, knownParts, type SourceEntry } from '../importer.ts'
+import { rejectedEntry, rejectedFile } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
@@ -22,7 +22,8 @@ import { escapeHtml, lexicalToHtml, type References } from './lexical.ts'
 
 /** A backup is a `.txt` file. Only this many, the largest near the top, are looked into. */
 const candidatesMax = 32
-const isCopy = ({ path }: SourceEntry): boolean => /(^|\/)Items\/[^/]+\/[^/]+$/.test(path)
+const isCopy = ({ path }: SourceEntry): boolean =>
+  /(^|\/)Items\/[^/]+\/[^/]*-[0-9a-f]{8}\.txt$/.test(path)
 
 export const standardNotes: Importer = {
   format: 'standardnotes',
@@ -55,17 +56,19 @@ export const standardNotes: Importer = {
 
   async *read(source) {
     const paths = new NotePaths()
+    yield knownParts(source.entries.filter(isCopy))
     for (const entry of source.entries.filter((entry) => !isCopy(entry))) {
       const all = asObjects(asObject(yield* readJson(entry, source, 2)).items).filter(
         ({ deleted }) => deleted !== true,
       )
       if (all.some(({ content }) => typeof content === 'string'))
-        yield rejectedFile(
-          entry.path || 'Standard Notes',
+        yield rejectedEntry(
+          entry,
           message(
             'import.standard-notes-encrypted',
             'It is encrypted. In Standard Notes, download a decrypted backup.',
           ),
+          entry.path || 'Standard Notes',
         )
       const items = new Map(
         all
@@ -90,7 +93,7 @@ export const standardNotes: Importer = {
         ]),
       )
       for (const [id, path] of notes)
-        yield* isolated(path, () => convert(id, path, { items, notes, tags }))
+        yield* isolated(path, [entry], () => convert(id, path, { items, notes, tags }))
     }
   },
 }

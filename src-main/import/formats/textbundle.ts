@@ -1,8 +1,17 @@
 import { message } from '../../../src-shared/i18n/message.ts'
+import { frontMatterLengthMax } from '../../../src-shared/markdown/front-matter.ts'
 import { headingsOf } from '../../../src-shared/markdown/structure.ts'
 import { folderOf, joinPath, nameOf, stemOf } from '../../../src-shared/notes/file-path.ts'
-import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
-import { rejectedFile } from '../rejected-file.ts'
+import {
+  attachmentFrom,
+  type Importer,
+  type ImportItem,
+  type ImportSource,
+  type KnownParts,
+  knownParts,
+  type SourceEntry,
+} from '../importer.ts'
+import { rejectedEntry } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { datesOf, frontMatterMetadataOf } from '../text/front-matter-metadata.ts'
 import { convertHtml } from '../text/html-note.ts'
@@ -21,6 +30,8 @@ import { Addresses, isWebAddress, Missing, percentDecoded, relink } from '../tex
 import { fromBear } from './bear-markup.ts'
 
 const bearKey = 'net.shinyfrog.bear'
+/** Bear's own lists, such as the icons of tags. */
+const bearLists = ['tags.json', 'backup.json']
 const textName = /^text\.(md|markdown|txt|text|html|fountain)$/i
 
 interface Bundle {
@@ -75,11 +86,8 @@ export const bear: Importer = {
     for (const bundle of bundlesIn(entries))
       if (bundle.info !== undefined && (await headOf(bundle.info)).includes(`"${bearKey}"`))
         bundles.push(bundle)
-    // Bear's own lists, such as the icons of tags.
     const lists = new Set(
-      bundles.flatMap(({ folder }) =>
-        ['tags.json', 'backup.json'].map((name) => joinPath(folderOf(folder), name)),
-      ),
+      bundles.flatMap(({ folder }) => bearLists.map((name) => joinPath(folderOf(folder), name))),
     )
     return [...bundles.flatMap(entriesOf), ...entries.filter(({ path }) => lists.has(path))]
   },
@@ -94,13 +102,25 @@ interface BundledNote {
   readonly bear: JsonObject | null
 }
 
-async function* readBundles(source: ImportSource, isBear: boolean): AsyncGenerator<ImportItem> {
+async function* readBundles(
+  source: ImportSource,
+  isBear: boolean,
+): AsyncGenerator<ImportItem | KnownParts> {
   const paths = new NotePaths()
   const notes: BundledNote[] = []
-  for (const bundle of bundlesIn(source.entries)) {
+  const bundles = bundlesIn(source.entries)
+  const bundled = new Set(bundles.flatMap(entriesOf))
+  yield knownParts(
+    source.entries.filter((entry) => !bundled.has(entry) && bearLists.includes(nameOf(entry.path))),
+  )
+  for (const bundle of bundles) {
+    if (bundle.info !== undefined) yield knownParts([bundle.info])
     const info = asObject(bundle.info && (yield* readJson(bundle.info, source)))
     const bear = isBear ? asObject(info[bearKey]) : null
-    const head = ((await quietly(readText(bundle.text, source))) ?? '').slice(0, 8192)
+    const head = ((await quietly(readText(bundle.text, source))) ?? '').slice(
+      0,
+      frontMatterLengthMax + 8192,
+    )
     const { title: named, end } = frontMatterMetadataOf(head)
     const heading = /^\s*#{1,6}\s/.test(head.slice(end))
       ? headingsOf(head.slice(end))[0]?.text
@@ -117,17 +137,18 @@ async function* readBundles(source: ImportSource, isBear: boolean): AsyncGenerat
   for (const note of notes) {
     const { text: entry, folder } = note.bundle
     if (note.bear?.encrypted || note.bear?.locked) {
-      yield rejectedFile(
-        folder || note.title,
+      yield rejectedEntry(
+        entry,
         message(
           'import.bear-encrypted',
           'It is encrypted. Remove its password in Bear, and export again.',
         ),
+        folder || note.title,
       )
       if (entry.size === 0) continue
     }
     const text = yield* readText(entry, source)
-    if (text !== null) yield* isolated(folder, () => convert(note, text, targets))
+    if (text !== null) yield* isolated(folder, [entry], () => convert(note, text, targets))
   }
 }
 
@@ -140,12 +161,9 @@ function* convert(
     bear === null ? undefined : asText(bear.uniqueIdentifier) || `${bear.creationDate}\n${title}`
   const assets = new Addresses<string>()
   for (const entry of bundle.assets) {
-    const file = {
-      path: entryPath(entry, `${key ?? path}${entry.path.slice(bundle.folder.length)}`),
-      bytes: entry.stream(),
-    }
-    assets.set(entry.path, file.path)
-    yield { kind: 'attachment', file }
+    const file = entryPath(entry, `${key ?? path}${entry.path.slice(bundle.folder.length)}`)
+    assets.set(entry.path, file)
+    yield attachmentFrom(entry, file)
   }
   const missing = new Missing()
   const markdown = bundle.text.path.endsWith('.html') ? yield* convertHtml(written, path) : written
@@ -173,5 +191,8 @@ function* convert(
   const dates = datesOf(times, bundle.text)
   const tags = [...metadata.tags, ...converted.tags]
   const [pinned, trashed] = [Boolean(bear?.pinned), Boolean(bear?.trashed)]
-  yield* missing.itemsOf({ path, key, title, text, tags, ...dates, pinned, trashed })
+  yield* missing.itemsOf(
+    { path, key, title, text, tags, ...dates, pinned, trashed },
+    metadata.warnings,
+  )
 }

@@ -62,6 +62,14 @@ export function frontMatterMetadataOf(text: string): FrontMatterMetadata {
   const head = text.slice(start, start + frontMatterLengthMax)
   const warnings: Reason[] = []
   const properties = opening[1] === '---' ? yamlIn(head) : tomlIn(head, warnings)
+  if (properties === null && isTooLong(text, start))
+    warnings.push(
+      message(
+        'import.front-matter-long',
+        'Its front matter is longer than {max, number} characters. It stays in the text, but its title, tags and dates were not used.',
+        { max: frontMatterLengthMax },
+      ),
+    )
   if (properties === null) return { ...noMetadata, warnings }
   const timeUnder = (keys: readonly string[]): string | null => {
     for (const key of keys) {
@@ -96,6 +104,17 @@ export function frontMatterMetadataOf(text: string): FrontMatterMetadata {
     end: start + properties.end,
     warnings,
   }
+}
+
+/** Whether front matter begins with a key at `start`, and is closed only beyond the limit. */
+function isTooLong(text: string, start: number): boolean {
+  const rest = text.slice(start)
+  if (!/^...[ \t]*[\r\n]+(?:#.*[\r\n]+)*[^\s:=#][^\n:=]{0,200}[:=]/.test(rest.slice(0, 1024)))
+    return false
+  const closing = (
+    rest.startsWith('+') ? /[\r\n]\+\+\+[ \t]*$/m : /[\r\n](?:---|\.\.\.)[ \t]*$/m
+  ).exec(rest)
+  return closing !== null && closing.index + closing[0].length > frontMatterLengthMax
 }
 
 function isNull(value: string): boolean {

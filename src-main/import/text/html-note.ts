@@ -6,8 +6,10 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportItem } from '../importer.ts'
 import { warning } from '../rejected-file.ts'
 import { parseWellFormed } from './light-dom.ts'
+import { expectedText, lossReport, lostWords, parsedText, textOfMarkup } from './lost-words.ts'
 import { attachmentPath, relativeLink, withExtension } from './note-paths.ts'
 import { percentDecoded } from './rewriting.ts'
+import { asHtml } from './xhtml.ts'
 
 export interface HtmlRules {
   /** Rewrites what is particular to the app. */
@@ -23,8 +25,12 @@ export function* convertHtml(
   rules: HtmlRules = {},
 ): Generator<ImportItem, string> {
   try {
-    const root = parseWellFormed(html) ?? parseHtml(html)
+    const wellFormed = parseWellFormed(html)
+    const repaired = wellFormed === null ? asHtml(html) : html
+    const root = wellFormed ?? parseHtml(repaired)
+    const unparsed = wellFormed === null ? lostWords(textOfMarkup(repaired), parsedText(root)) : []
     rules.prepare?.(root)
+    const expected = expectedText(root)
     for (const element of selectAll(root, 'a,img,video,audio,source,embed,iframe')) {
       const attribute = element.nodeName === 'A' ? 'href' : 'src'
       const address = element.getAttribute(attribute)?.trim()
@@ -34,7 +40,9 @@ export function* convertHtml(
         : rules.resolve?.(address, element)
       if (typeof changed === 'string') element.setAttribute(attribute, changed)
     }
-    return elementToMarkdown(root)
+    const markdown = elementToMarkdown(root)
+    yield* lossReport(path, [...unparsed, ...lostWords(expected, markdown)])
+    return markdown
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause
     yield warning(

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { withinBytes } from '../../../src-shared/base/utf8.ts'
+import { utf8Length, withinBytes } from '../../../src-shared/base/utf8.ts'
 import { linkTo } from '../../../src-shared/files/links.ts'
 import { escapeMarkdown, linkLabel } from '../../../src-shared/html/escape.ts'
 import { folderOf, joinPath, nameOf } from '../../../src-shared/notes/file-path.ts'
@@ -18,8 +18,21 @@ export function notebookPath(names: readonly string[]): string {
   const levels = oneLine(names.map(oneLine).join('/')).split('/')
   const valid = levels
     .filter((name) => name.trim() !== '')
-    .map((name) => withinBytes(name.replace(/^\.+$/, '_'), stemBytesMax))
-  return withinBytes(valid.join('/'), folderBytesMax).replace(/^ +|[ /]+$/g, '')
+    .map((name) => shortened(name.replace(/^\.+$/, '_'), stemBytesMax))
+  return shortened(valid.join('/'), folderBytesMax).replace(/^ +|[ /]+$/g, '')
+}
+
+function shortened(name: string, bytesMax: number): string {
+  return utf8Length(name) <= bytesMax ? name : `${withinBytes(name, bytesMax - 3)}…`
+}
+
+/** Whether `notebookPath` had to shorten this notebook's name. */
+export function isShortened(notebook: string): boolean {
+  const isCut = (name: string, bytesMax: number) =>
+    name.endsWith('…') && utf8Length(name) > bytesMax - 4
+  return (
+    isCut(notebook, folderBytesMax) || notebook.split('/').some((name) => isCut(name, stemBytesMax))
+  )
 }
 
 /** Gives each note of an export a path of its own, by which other notes can link to it. */

@@ -5,7 +5,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import { type ImportItem, type ImportSource, type SourceEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
-import { rejectedFile, warning } from '../rejected-file.ts'
+import { rejectedEntry, rejectedFile, warning } from '../rejected-file.ts'
 import { convertedFrom, decodeText, wideEncodingOf } from './encoding.ts'
 
 /** Below this size, unpacking a whole file is faster than starting a stream. */
@@ -68,7 +68,7 @@ export async function* readText(
     return decoded.text
   } catch (cause) {
     if (!(cause instanceof Unreadable)) throw cause
-    yield rejectedFile(entry.path, causeOf(cause))
+    yield rejectedEntry(entry, causeOf(cause))
     return null
   }
 }
@@ -81,21 +81,20 @@ export async function quietly<T>(reading: Reporting<T>): Promise<T> {
   }
 }
 
-/** Runs the conversion of one note, so that a note that we fail on does not end the import. */
+/** Runs the conversion of one note, so that a note that we fail on does not end the import. The note is made `from` these files. */
 export function* isolated(
   path: string,
+  from: readonly SourceEntry[],
   convert: () => Iterable<ImportItem>,
 ): Generator<ImportItem> {
   try {
-    yield* convert()
+    for (const item of convert()) yield item.kind === 'note' ? { ...item, from } : item
   } catch (cause) {
     if (cause instanceof DiskFailed || !(cause instanceof Error)) throw cause
-    yield rejectedFile(
-      path,
-      message('import.not-converted', 'It couldn’t be converted ({cause}).', {
-        cause: cause.message,
-      }),
-    )
+    const reason = message('import.not-converted', 'It couldn’t be converted ({cause}).', {
+      cause: cause.message,
+    })
+    yield { ...rejectedFile(path, reason), from }
   }
 }
 
@@ -134,8 +133,8 @@ export async function* readJson(
   const part = depth > 0 ? parseJson(untilLastRecord(text, depth)) : undefined
   const rest =
     part === undefined ? null : message('import.first-part', 'Only the first part was imported.')
-  yield rejectedFile(
-    entry.path,
+  yield rejectedEntry(
+    entry,
     sentences(
       message('import.bad-json', 'It is incomplete or damaged: it isn’t valid JSON.'),
       rest,

@@ -8,7 +8,7 @@ import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import { joinedPath } from '../../../src-shared/markdown/paths.ts'
 import { folderOf } from '../../../src-shared/notes/file-path.ts'
 import type { ImportedNote, ImportItem } from '../importer.ts'
-import { listed, rejectedFile, warning } from '../rejected-file.ts'
+import { listed, type Reason, rejectedFile, warning } from '../rejected-file.ts'
 
 /** Replaces the destinations of links and pictures. `change` returns null to keep one. */
 export function relink(text: string, change: (link: MarkdownLink) => string | null): string {
@@ -96,8 +96,9 @@ export class Missing {
   readonly notes = new Set<string>()
 
   /** The note, followed by the report's lines about it. */
-  itemsOf(note: ImportedNote): ImportItem[] {
-    return [{ kind: 'note', note }, ...this.report(note.path)]
+  itemsOf(note: ImportedNote, warnings: readonly Reason[] = []): ImportItem[] {
+    const lines = warnings.map((reason) => warning(note.path, reason))
+    return [{ kind: 'note', note }, ...lines, ...this.report(note.path)]
   }
 
   report(path: string): ImportItem[] {
