@@ -1,6 +1,7 @@
 /**
  * A small DOM for well-formed markup, which is what Evernote and Notion write. A full HTML parser and its DOM take most of an
- * import's time, so they are used only for markup that needs their repairs. Selectors are lists of element names.
+ * import's time, so they are used only for markup that needs their repairs. Selectors are lists of element names, `.class` or
+ * `[class]`, or one of these inside another.
  */
 import type { HtmlElement } from '../../../src-shared/html/dom.ts'
 
@@ -8,7 +9,7 @@ const [elementType, textType] = [1, 3]
 const selectors = new Map<string, readonly string[]>()
 
 class LightDocument {
-  /** Of all elements ever created, so that most searches need no walk. */
+  /** The names and classes of all elements ever created, so that most searches need no walk. */
   readonly names = new Set<string>()
 
   createElement(name: string): LightNode {
@@ -33,6 +34,8 @@ class LightNode {
   previousSibling: LightNode | null = null
   nextSibling: LightNode | null = null
   attributes: Map<string, string> | null = null
+  /** As selectors. */
+  classes: readonly string[] | null = null
   // Turndown sets these. Declaring them keeps all nodes of one shape.
   isBlock = false
   isCode = false
@@ -97,10 +100,14 @@ class LightNode {
   setAttribute(name: string, value: string): void {
     this.attributes ??= new Map()
     this.attributes.set(name, value)
+    if (name !== 'class') return
+    this.classes = ['[class]', ...value.split(/\s+/).map((each) => `.${each}`)]
+    for (const each of this.classes) this.ownerDocument.names.add(each)
   }
 
   removeAttribute(name: string): void {
     this.attributes?.delete(name)
+    if (name === 'class') this.classes = null
   }
 
   appendChild(child: LightNode): void {
@@ -128,9 +135,17 @@ class LightNode {
   }
 
   querySelectorAll(selector: string): LightNode[] {
-    const names = selectors.get(selector) ?? selector.toUpperCase().split(',')
+    const [, outer, inner] = /^([^ ,]+) ([^ ,]+)$/.exec(selector) ?? []
+    if (outer !== undefined && inner !== undefined)
+      return [
+        ...new Set(this.querySelectorAll(outer).flatMap((each) => each.querySelectorAll(inner))),
+      ]
+    const names =
+      selectors.get(selector) ??
+      selector.split(',').map((name) => (/^\w/.test(name) ? name.toUpperCase() : name))
     if (!selectors.has(selector)) {
-      if (!/^[\w,-]+$/.test(selector)) throw new Error(`not a list of names: ${selector}`)
+      if (!names.every((name) => /^(\.?[\w-]+|\[class\])$/.test(name)))
+        throw new Error(`not a list of names: ${selector}`)
       selectors.set(selector, names)
     }
     const present = names.filter((name) => this.ownerDocument.names.has(name))
@@ -140,7 +155,8 @@ class LightNode {
   #collect(names: readonly string[], found: LightNode[]): LightNode[] {
     for (let child = this.firstChild; child; child = child.nextSibling) {
       if (child.nodeType !== elementType) continue
-      if (names.includes(child.nodeName)) found.push(child)
+      if (names.includes(child.nodeName) || child.classes?.some((each) => names.includes(each)))
+        found.push(child)
       child.#collect(names, found)
     }
     return found
