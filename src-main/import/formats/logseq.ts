@@ -32,7 +32,7 @@ const configName = 'logseq/config.edn'
 const pageName = /\.(md|markdown|org)$/i
 /** With Logseq's own copies of old versions. */
 const isSettings = (inner: string): boolean =>
-  /^logseq\/((bak|version-files|\.recycle)\/|.*\.(edn|css|js|json)$)/.test(inner)
+  /^logseq\/((bak|version-files|\.recycle)\/|.*\.(edn|css|js)$)/.test(inner)
 const idPattern = '[0-9a-f-]{36}'
 
 function configIn(entries: readonly SourceEntry[]): SourceEntry | undefined {
