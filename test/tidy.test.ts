@@ -189,6 +189,8 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: ['src-shared', 'src-main/disk'],
     packages: [
       'chardet',
+      'entities',
+      'mammoth',
       'csv-parse',
       'iconv-lite',
       'sax',

@@ -2,7 +2,12 @@ import { causeOf, TextError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import type { Scratch } from './containers/scratch.ts'
-import type { ImportWarning, RejectedFile } from './rejected-file.ts'
+import {
+  type ImportWarning,
+  type Reason,
+  type RejectedFile,
+  rejectedFile,
+} from './rejected-file.ts'
 
 /** A file of an export: a member of an archive, a file of a folder, or the upload itself. */
 export interface SourceEntry {
@@ -79,6 +84,11 @@ export function knownParts(from: readonly SourceEntry[]): KnownParts {
 
 export function attachmentFrom(entry: SourceEntry, path = entry.path): ImportItem {
   return { kind: 'attachment', file: { path, bytes: entry.stream() }, from: [entry] }
+}
+
+/** The line for a file of the export that is not imported. */
+export function rejectedEntry(entry: SourceEntry, reason: Reason, path = entry.path): ImportItem {
+  return { ...rejectedFile(path, reason), from: [entry] }
 }
 
 type Item =

@@ -1,7 +1,6 @@
 import { type Text, textField } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { ReportLine } from '../../src-shared/ipc/imports.ts'
-import type { ImportItem, SourceEntry } from './importer.ts'
 
 /** Something was imported, but not quite as it was. */
 export interface ImportWarning extends ReportLine {
@@ -21,11 +20,6 @@ export const displayPathLengthMax = 256
 
 export function rejectedFile(path: string, reason: Reason): RejectedFile {
   return { kind: 'refused', path: displayPath(path), ...textField('reason', reason) }
-}
-
-/** The line for a file of the export that is not imported. */
-export function rejectedEntry(entry: SourceEntry, reason: Reason, path = entry.path): ImportItem {
-  return { ...rejectedFile(path, reason), from: [entry] }
 }
 
 export function warning(path: string, reason: Reason): ImportWarning {

@@ -6,7 +6,6 @@
 import { z } from 'zod'
 import type { DeviceId, NoteId } from '../base/ids.ts'
 import { fileBytesMax, filePathLengthMax } from '../files/file.ts'
-import { validateNotebook } from '../notes/fields.ts'
 import { queryLengthMax } from '../notes/query.ts'
 import {
   bodyBytesMax,
@@ -53,6 +52,7 @@ import {
   confirmSchema,
   conflictChoicesSchema,
   cursorsPerReportMax,
+  destinationSchema,
   deviceIdSchema as deviceId,
   deviceNameSchema,
   importFilesPerRequestMax,
@@ -219,10 +219,7 @@ export const calls = {
   'imports/start': call(
     z.strictObject({
       run,
-      notebook: z
-        .string()
-        .refine((name) => validateNotebook(name) === null, 'expected the name of a notebook')
-        .optional(),
+      notebook: destinationSchema.optional(),
     }),
   ).tries<ImportReport>(),
   'imports/progress': call(nothing).returns<ImportProgress>(),

@@ -8,6 +8,7 @@ import {
   fieldNames,
   fieldsIn,
   validateField,
+  validateNotebook,
 } from '../notes/fields.ts'
 import {
   bodyBytesMax,
@@ -113,3 +114,8 @@ export function describeIssues(error: z.ZodError): string {
   const location = first.path.map(String).join('.')
   return location === '' ? first.message : `${location}: ${first.message}`
 }
+
+/** The notebook that an import goes into. */
+export const destinationSchema = z
+  .string()
+  .refine((name) => validateNotebook(name) === null, 'expected the name of a notebook')

@@ -12,8 +12,14 @@ import { checkedAttribute } from '../../../src-shared/html/normalize.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { exportName, folderOf } from '../../../src-shared/notes/file-path.ts'
-import { type Importer, type ImportItem, type SourceEntry, Unreadable } from '../importer.ts'
-import { rejectedEntry, rejectedFile } from '../rejected-file.ts'
+import {
+  type Importer,
+  type ImportItem,
+  rejectedEntry,
+  type SourceEntry,
+  Unreadable,
+} from '../importer.ts'
+import { rejectedFile } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import {

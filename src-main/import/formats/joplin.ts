@@ -8,9 +8,9 @@ import {
   type ImportItem,
   type ImportSource,
   knownParts,
+  rejectedEntry,
   type SourceEntry,
 } from '../importer.ts'
-import { rejectedEntry } from '../rejected-file.ts'
 import { timeFrom, timeFromMs } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import {

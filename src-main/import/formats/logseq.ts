@@ -8,9 +8,9 @@ import {
   type ImportItem,
   type ImportSource,
   knownParts,
+  rejectedEntry,
   type SourceEntry,
 } from '../importer.ts'
-import { rejectedEntry } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { datesOf, frontMatterMetadataOf } from '../text/front-matter-metadata.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'

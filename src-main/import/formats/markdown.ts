@@ -8,11 +8,12 @@ import {
   attachmentFrom,
   type Importer,
   type ImportItem,
+  rejectedEntry,
   type SourceEntry,
   Unreadable,
 } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
-import { rejectedEntry, warning } from '../rejected-file.ts'
+import { warning } from '../rejected-file.ts'
 import { headOf } from '../text/reading.ts'
 import { unreadableAppWarnings } from '../unreadable-apps.ts'
 

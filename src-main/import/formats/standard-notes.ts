@@ -2,8 +2,14 @@ import { escapeMarkdown, fencedCode, markdownTable } from '../../../src-shared/h
 import { message } from '../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
-import { type Importer, type ImportItem, knownParts, type SourceEntry } from '../importer.ts'
-import { rejectedEntry, rejectedFile } from '../rejected-file.ts'
+import {
+  type Importer,
+  type ImportItem,
+  knownParts,
+  rejectedEntry,
+  type SourceEntry,
+} from '../importer.ts'
+import { rejectedFile } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'

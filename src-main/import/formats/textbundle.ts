@@ -9,9 +9,9 @@ import {
   type ImportSource,
   type KnownParts,
   knownParts,
+  rejectedEntry,
   type SourceEntry,
 } from '../importer.ts'
-import { rejectedEntry } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { datesOf, frontMatterMetadataOf } from '../text/front-matter-metadata.ts'
 import { convertHtml } from '../text/html-note.ts'

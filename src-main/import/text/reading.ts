@@ -3,9 +3,15 @@ import iconv from 'iconv-lite'
 import { causeOf, sentences } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../../disk/disk.ts'
-import { type ImportItem, type ImportSource, type SourceEntry, Unreadable } from '../importer.ts'
+import {
+  type ImportItem,
+  type ImportSource,
+  rejectedEntry,
+  type SourceEntry,
+  Unreadable,
+} from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
-import { rejectedEntry, rejectedFile, warning } from '../rejected-file.ts'
+import { rejectedFile, warning } from '../rejected-file.ts'
 import { convertedFrom, decodeText, wideEncodingOf } from './encoding.ts'
 
 /** Below this size, unpacking a whole file is faster than starting a stream. */

@@ -1,7 +1,10 @@
 import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { chosenNotesSchema, sourceSchema } from '../../../src-shared/ipc/schemas.ts'
-import { validateNotebook } from '../../../src-shared/notes/fields.ts'
+import {
+  chosenNotesSchema,
+  destinationSchema,
+  sourceSchema,
+} from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { uploadBytesMax, uploadTooLarge } from '../../import/limits.ts'
 import type { Connections } from '../connections.ts'
@@ -55,8 +58,8 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
     if (!sourceSchema.safeParse(source).success) throw malformed('source: the name of a folder')
     if (!sourceSchema.safeParse(name).success) throw malformed('name: the name of a file')
     const notebook = c.req.query('notebook') || null
-    const notebookError = validateNotebook(notebook)
-    if (notebookError !== null) throw malformed(`notebook: ${notebookError}`)
+    if (notebook !== null && !destinationSchema.safeParse(notebook).success)
+      throw malformed('notebook: the name of a notebook, such as Work/2020')
     const isConfirmed = flagOf(c, 'confirmed') ?? false
     if (Number(c.req.header('content-length')) > uploadBytesMax)
       throw new ProblemError('too-large', uploadTooLarge.text)
