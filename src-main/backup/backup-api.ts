@@ -140,7 +140,9 @@ export class BackupApi {
     if (member.view.summary(id)?.trashed)
       idOf(await writes.editMetadata(id, { kind: 'restore' }, saved))
     idOf(await writes.putText(id, { body, baseRev: null }, saved))
-    return idOf(await writes.edit(id, { title, tags, ...fieldsWithDefaults(fields) }, saved))
+    return idOf(
+      await writes.edit(id, { title, tags, keepsText: true, ...fieldsWithDefaults(fields) }, saved),
+    )
   }
 }
 

@@ -30,7 +30,7 @@ export interface LinkIndexPorts {
   readonly notes: NoteReader
   readonly clock: Clock
   readonly offload: Offload
-  /** The note's inline tags have become known, or have changed. */
+  /** The tags in the note's text have become known, or have changed. */
   retagged(id: NoteId): void
   failed(error: unknown): void
 }
@@ -263,7 +263,9 @@ export class LinkIndex implements NoteObserver {
       if (sources === undefined) this.#sources.set(key, [id])
       else sources.push(id)
     }
-    const isRetagged = (note.text?.tags ?? none).join() !== (info?.tags ?? none).join()
+    const tagsIn = (text: TextInfo | null) =>
+      JSON.stringify([text?.tags ?? none, text?.propertyTags ?? none])
+    const isRetagged = tagsIn(note.text) !== tagsIn(info)
     note.text = info
     note.textStamp = stamp
     if (isRetagged) this.#ports.retagged(id)

@@ -152,9 +152,10 @@ export async function tagCounts(index: LinkIndex): Promise<readonly TagCount[]> 
   await index.read()
   const counts = new Map<string, { tag: string; own: number; count: number }>()
   for (const { trashed, tags, text } of index.all()) {
-    if (trashed || tags.length + (text?.tags.length ?? 0) === 0) continue
+    const all = [...tags, ...(text?.propertyTags ?? []), ...(text?.tags ?? [])]
+    if (trashed || all.length === 0) continue
     const isExactByKey = new Map<string, boolean>()
-    for (const whole of [...tags, ...(text?.tags ?? [])]) {
+    for (const whole of all) {
       const parts = whole.split('/')
       for (let length = 1; length <= parts.length; length++) {
         const tag = parts.slice(0, length).join('/')

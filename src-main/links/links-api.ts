@@ -6,6 +6,7 @@ import { inlineTagsUndo, type Renamed } from '../../src-shared/ipc/links.ts'
 import { paragraphsOf } from '../../src-shared/links/anchors.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import type { Documents } from '../notes/editing/documents.ts'
+import { withTextEdits } from '../notes/writes/replacements.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import { type ApiError, noSuchNote, notNow } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
@@ -21,7 +22,6 @@ import {
 } from './link-queries.ts'
 import type { Links } from './links.ts'
 import { listLinks, type NoteLinks } from './outgoing-links.ts'
-import { withTextEdits } from './text-edits.ts'
 
 /** What the calls about links need of the current membership. */
 export interface LinksApiParts {

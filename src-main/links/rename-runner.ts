@@ -4,13 +4,16 @@
  */
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { propertyRenameEdits } from '../../src-shared/links/inline-tags.ts'
 import { repairEdits } from '../../src-shared/links/link-repair.ts'
 import { isSamePath, type NotePath, namesOf } from '../../src-shared/links/note-names.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
-import { isUnderTag } from '../../src-shared/notes/scope.ts'
+import { isSameName, isUnderTag } from '../../src-shared/notes/scope.ts'
+import { propertyTagsOf } from '../../src-shared/notes/tags-property.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { withMetadataEdits } from '../notes/writes/metadata-edit.ts'
 import type { Edit } from '../notes/writes/planned-edit.ts'
+import { withTextEdits } from '../notes/writes/replacements.ts'
 import { notSaved } from '../notes/writes/write-errors.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { JournalEntry, RenameJournal } from './rename-journal.ts'
@@ -24,7 +27,7 @@ import {
   type TagChange,
 } from './rename-plan.ts'
 import { dropDoubledLinks, type ReviewPorts } from './rival-renames.ts'
-import { withFormerName, withTextEdits } from './text-edits.ts'
+import { withFormerName } from './text-edits.ts'
 
 export type Done = Outcome<unknown, ApiError>
 /** The notes whose texts were rewritten. */
@@ -142,7 +145,9 @@ export class RenameRunner {
     }
     const failures = (await Promise.all(writing)).filter((result) => !result.ok)
     // A note that is full keeps its link, which the former name serves. A tag has no former name.
-    const isTag = repairs.some(({ rewrites }) => rewrites[0]?.before[0] === 'tag')
+    const isTag = repairs.some(
+      ({ rewrites, editsOf }) => editsOf !== undefined || rewrites[0]?.before[0] === 'tag',
+    )
     const missed = failures.find(({ error }) => isTag && error.kind !== 'not-found')
     return failures.find(isStopped) ?? missed ?? ok(updated)
   }
@@ -160,7 +165,8 @@ export class RenameRunner {
       if (!witness && isRepeatable && !(await this.#ports.retag(tag)).ok) return
       const isDue = ({ id, from, to }: NameChange) => this.#isAt(id, from) || this.#isAt(id, to)
       const named = await this.#name(changes.filter(isDue))
-      if (!named.ok || isStopped(await this.#repair(repairs))) return
+      const rest = tag ? repairs.map((repair) => resumed(repair, tag)) : repairs
+      if (!named.ok || isStopped(await this.#repair(rest))) return
     }
     await this.#saved(entry)
   }
@@ -216,6 +222,20 @@ export class RenameRunner {
       return null
     })
   }
+}
+
+/** The journal lists no edits of `tags` properties, so they are worked out again. */
+function resumed(repair: Repair, { from, to }: TagChange): Repair {
+  const isNested = isUnderTag(to, from) && !isSameName(to, from)
+  const editsOf = (text: string) => {
+    const tags = propertyTagsOf(text).filter((tag) => isUnderTag(tag, from))
+    const isDone = isNested && tags.every((tag) => isUnderTag(tag, to))
+    return [
+      ...(isDone ? [] : propertyRenameEdits(text, from, to)),
+      ...repairEdits(text, repair.rewrites),
+    ]
+  }
+  return { ...repair, editsOf }
 }
 
 function isStopped(result: Done): boolean {

@@ -1,13 +1,19 @@
-/** Rewrites the `#tags` in texts when a tag is renamed. */
+/** Rewrites `#tags` and `tags` properties when a tag is renamed. */
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
-import { isInlineTag, planTagRename, tagEdits } from '../../src-shared/links/inline-tags.ts'
+import {
+  isInlineTag,
+  planTagRename,
+  propertyRenameEdits,
+  tagEdits,
+} from '../../src-shared/links/inline-tags.ts'
 import { detached } from '../../src-shared/links/note-links.ts'
 import { renamedName } from '../../src-shared/notes/replicated/renaming.ts'
 import { isSameName, isUnderTag } from '../../src-shared/notes/scope.ts'
 import type { ApiError } from '../requests/errors.ts'
+import type { IndexedNote } from './link-index.ts'
 import { type PlanPorts, type Repair, type TagChange, undoing } from './rename-plan.ts'
 import type { Done, RenameRunner, Updated } from './rename-runner.ts'
 
@@ -22,14 +28,14 @@ export class TagRenames {
     this.#runner = runner
   }
 
-  /** The notes outside the trash whose texts have the tag; refused if the new name cannot stand there. */
+  /** The notes whose texts have the tag; refused if the new name cannot stand there. Inline tags in the trash stay. */
   async affected({ from, to }: TagChange): Promise<Outcome<readonly NoteId[], ApiError>> {
     const { index } = this.#ports
     await index.read()
-    const ids = [...index.all()]
-      .filter(({ trashed, text }) => !trashed && text?.tags.some((tag) => isUnderTag(tag, from)))
-      .map(({ names }) => names.id)
-    if (ids.length === 0 || isInlineTag(to)) return ok(ids)
+    const has = (tags: readonly string[] = []) => tags.some((tag) => isUnderTag(tag, from))
+    const isInline = ({ trashed, text }: IndexedNote) => !trashed && has(text?.tags)
+    const notes = [...index.all()].filter((note) => isInline(note) || has(note.text?.propertyTags))
+    if (isInlineTag(to) || !notes.some(isInline)) return ok(notes.map(({ names }) => names.id))
     return fail(
       userError(
         'does-not-fit',
@@ -52,11 +58,16 @@ export class TagRenames {
     if (ids.length === 0) return write()
     return this.#runner.inTurn(async () => {
       const slice = this.#ports.slices()
-      const editsOf = (text: string) => tagEdits(text, planTagRename(text, from, to))
       const repairs: Repair[] = []
       for (const id of ids) {
         const text = (await this.#ports.notes.text(id)) ?? ''
-        repairs.push({ id, rewrites: detached(planTagRename(text, from, to)), editsOf })
+        const isTrashed = this.#ports.notes.note(id)?.trashed
+        const plan = (now: string) => (isTrashed ? [] : planTagRename(now, from, to))
+        const editsOf = (now: string) => [
+          ...propertyRenameEdits(now, from, to),
+          ...tagEdits(now, plan(now)),
+        ]
+        repairs.push({ id, rewrites: detached(plan(text)), editsOf })
         await slice()
       }
       const tag = { from, to }

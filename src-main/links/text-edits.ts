@@ -1,27 +1,9 @@
-/** Edits of documents that links need: replacements in a text, and remembering a name that an edit takes away. */
-import { ok } from '../../src-shared/base/outcome.ts'
+/** Remembers a name that an edit takes away. */
 import { type NoteNames, namesOf, remembering } from '../../src-shared/links/note-names.ts'
-import { disjointEdits, type Edit as TextEdit } from '../../src-shared/markdown/edits.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
-import { normalise, type Section } from '../../src-shared/notes/replicated/splice.ts'
-import { pushed } from '../notes/writes/based-edit.ts'
 import { settingEdit, withMetadataEdits } from '../notes/writes/metadata-edit.ts'
-import type { Edited } from '../notes/writes/planned-edit.ts'
 import type { LinkIndex } from './link-index.ts'
 import { type NoteReader, readDocument } from './note-reader.ts'
-
-/** `edits` may be in any order. Of two that overlap, the first is made. */
-export function withTextEdits(document: Document, edits: readonly TextEdit[], at: string): Edited {
-  if (edits.length === 0) return ok(document)
-  const sections: Section[] = []
-  let end = 0
-  for (const { from, to, insert } of disjointEdits(edits)) {
-    sections.push(from - end, [to - from, insert])
-    end = to
-  }
-  const changes = normalise([...sections, document.text.length - end])
-  return pushed(document, { changes }, at)
-}
 
 /** More unread notes than this are not looked through: one of them is taken to link. */
 export const unreadScannedMax = 200

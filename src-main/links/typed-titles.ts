@@ -12,12 +12,13 @@ import type { Edit as TextEdit } from '../../src-shared/markdown/edits.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
 import { startBehindTitle } from '../../src-shared/notes/title.ts'
 import { settingEdit, withMetadataEdits } from '../notes/writes/metadata-edit.ts'
+import { withTextEdits } from '../notes/writes/replacements.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { readDocument } from './note-reader.ts'
 import type { NameRequest, Precedents } from './rename-plan.ts'
 import type { RenamesPorts } from './rename-runner.ts'
 import type { Renames } from './renames.ts'
-import { mayBeLinked, withTextEdits } from './text-edits.ts'
+import { mayBeLinked } from './text-edits.ts'
 
 type Result = Outcome<Renamed, ApiError>
 

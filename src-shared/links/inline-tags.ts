@@ -1,8 +1,9 @@
-/** Renames the `#tags` in a text. */
+/** Renames the tags in a text: `#tags`, and those of the `tags` property. */
 
 import type { Edit } from '../markdown/edits.ts'
 import { tagsOf } from '../markdown/tags.ts'
 import { isUnderTag } from '../notes/scope.ts'
+import { tagsPropertyEdits } from '../notes/tags-property-edits.ts'
 import { type LinkRewrite, tagSitesOf } from './link-repair.ts'
 
 /** Whether `#name` is a tag, all of it. */
@@ -15,14 +16,22 @@ export function isInlineTag(name: string): boolean {
  * tell them apart.
  */
 export function planTagRename(text: string, from: string, to: string): readonly LinkRewrite[] {
-  const depth = from.split('/').length
   return tagSitesOf(text).flatMap(({ written: before, around }): LinkRewrite | [] => {
     const [, name] = before
     const isRenamed = isUnderTag(name, from)
     if (!isRenamed && !isUnderTag(name, to)) return []
-    const after = isRenamed ? [to, ...name.split('/').slice(depth)].join('/') : name
+    const after = renamedTag(name, from, to)
     return { before, after: ['tag', after, null], target: null, around }
   })
+}
+
+export function propertyRenameEdits(text: string, from: string, to: string): readonly Edit[] {
+  return tagsPropertyEdits(text, (tag) => renamedTag(tag, from, to))
+}
+
+function renamedTag(tag: string, from: string, to: string): string {
+  const nested = tag.split('/').slice(from.split('/').length)
+  return isUnderTag(tag, from) ? [to, ...nested].join('/') : tag
 }
 
 /** Applies each rewrite to one tag, in order. Tags beyond those that the plan lists stay. */

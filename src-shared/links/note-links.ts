@@ -7,6 +7,7 @@ import { linksOf, type MarkdownLink } from '../markdown/links.ts'
 import { parseOnce } from '../markdown/parse.ts'
 import { tasksOf } from '../markdown/structure.ts'
 import { distinctTags, tagsOf } from '../markdown/tags.ts'
+import { propertyTagsOf } from '../notes/tags-property.ts'
 import type { Anchor } from './anchors.ts'
 import type { LinkName } from './name-table.ts'
 
@@ -44,6 +45,7 @@ export interface TextInfo {
   /** Distinct and packed, without links to the note's own headings and blocks. */
   readonly links: readonly string[]
   readonly tags: readonly string[]
+  readonly propertyTags: readonly string[]
   readonly hasOpenTasks: boolean
 }
 
@@ -54,6 +56,7 @@ export function textInfoOf(text: string): TextInfo {
   return detached({
     links: [...new Set(names.map(packLink))],
     tags: distinctTags(tagsOf(text, parse)),
+    propertyTags: propertyTagsOf(text),
     hasOpenTasks: tasksOf(text, parse).some(({ isDone }) => !isDone),
   })
 }

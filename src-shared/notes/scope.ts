@@ -47,6 +47,16 @@ export function tagsOf({ tags, inlineTags = [] }: Tagged): readonly string[] {
   ]
 }
 
+/** A note's own tags and those of its `tags` property, each once and sorted. */
+export function tagUnion(own: readonly string[], property: readonly string[]): readonly string[] {
+  const more = property.filter((tag) => !hasName(own, tag))
+  return more.length === 0 ? own : [...own, ...more].sort()
+}
+
+export function hasName(names: readonly string[], name: string): boolean {
+  return names.some((each) => isSameName(each, name))
+}
+
 /** Counts both kinds of tag, and nested ones. */
 export function hasTag({ tags, inlineTags }: Tagged, parent: string): boolean {
   const isUnder = (tag: string) => isUnderTag(tag, parent)

@@ -310,3 +310,37 @@ test('renaming a tag rewrites inline and nested ones, and its undo only those', 
   value(await device.links.undo(inlineTagsUndo))
   expect(await text(device, note)).toBe(body)
 })
+
+test('own tags and the tags property are one set', async () => {
+  const device = await house.start('Laptop')
+  const body = (tags: string) => `---\ntags: [${tags}]\n---\nText`
+  const id = await create(device, { body: body('Home, trip/japan'), tags: ['home', 'own'] })
+  const plain = await create(device, { body: 'Plain' })
+  const state = async () => [(await device.notes.summaries([id]))[0].tags, await text(device, id)]
+  expect(await state()).toEqual([['home', 'own', 'trip/japan'], body('Home, trip/japan')])
+  const filter = { query: null, tag: null, trashed: null, limit: 9, cursor: null }
+  for (const by of [{ tag: 'trip' }, { query: 'tag:trip' }]) {
+    expect(value(await device.notes.list({ ...filter, ...by })).notes).toMatchObject([{ id }])
+  }
+  value(await device.notes.renameAll({ what: 'tag', from: 'trip', to: 'far away' }, wait))
+  applied(await device.notes.edit(id, { tags: { add: [], remove: ['home'] } }, wait))
+  applied(await device.notes.edit(id, { tags: ['far away/japan', 'new', 'own'] }, wait))
+  expect(await state()).toEqual([['far away/japan', 'new', 'own'], body('far away/japan, new')])
+  applied(await device.notes.putText(id, { body: body('typed'), baseRev: null }, wait))
+  expect(await state()).toEqual([['own', 'typed'], body('typed')])
+  applied(await device.notes.edit(plain, { tags: ['new'] }, wait))
+  expect(await text(device, plain)).toBe('Plain')
+})
+
+test('typing in the tags property changes the tags, and leaves no old name', async () => {
+  const device = await house.start('Laptop')
+  const id = await create(device, { body: '---\ntags: [plan]\n---\nText', tags: ['plan'] })
+  const window = await DeskWindow.open(device, id)
+  window.goBehind('plan')
+  window.type('ts')
+  await until(
+    'the tags',
+    async () => (await device.notes.summaries([id]))[0].tags.join() === 'plants',
+  )
+  window.close()
+})

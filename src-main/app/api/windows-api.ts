@@ -6,6 +6,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { OpenedNote, Presence, StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { WindowPresence } from '../../notes/editing/presence.ts'
 import { tooLarge } from '../../notes/writes/based-edit.ts'
+import { droppedTags, withoutDroppedTags } from '../../notes/writes/tag-edits.ts'
 import { type ApiError, failWith, noSuchNote } from '../../requests/errors.ts'
 import type { Membership } from '../membership/membership.ts'
 import { type Access, loadText } from './access.ts'
@@ -67,8 +68,12 @@ export class WindowsApi {
     const pushed = member.documents.push(request, window)
     if (pushed.ok) {
       const after = member.documents.get(request.id)
-      if (before !== undefined && after !== undefined)
+      if (before !== undefined && after !== undefined) {
         member.links.titles.typed(before, after, window)
+        // If this is refused, the note only keeps a tag; a failed disk shows below.
+        if (droppedTags(before, after).length > 0)
+          void member.links.write(request.id, (now, at) => ok(withoutDroppedTags(before, now, at)))
+      }
       // The window drops its steps when it gets the response, so they must be durable first.
       const saved = await waitUntilDurable(member, request.id)
       return saved.ok ? pushed : saved

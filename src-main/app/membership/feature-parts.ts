@@ -46,6 +46,7 @@ export function createFeatureParts(parts: EditingParts): FeatureParts {
     group: () => ({ members: roster.memberIds(), applied: machine.index }),
     hasFiles: (id) => attachments.hasFiles(id),
     inlineTags: (id) => links.index.get(id)?.text?.tags ?? [],
+    propertyTags: (id) => links.index.get(id)?.text?.propertyTags ?? [],
   })
   const rows = (among?: Iterable<NoteId>) => view.first(among)
   const firstRows = new FirstRows({ disk, dir: notesDir, clock, log, rows })

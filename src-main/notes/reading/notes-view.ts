@@ -12,13 +12,14 @@ import type {
   SearchResult,
 } from '../../../src-shared/ipc/contract.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
-import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import { copyString, type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { type Age, byAge, topOf } from '../../../src-shared/notes/list-order.ts'
 import { queryLengthMax, readQuery } from '../../../src-shared/notes/query.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { loadedNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
-import { hasTag, isInNotebook, tagsOf } from '../../../src-shared/notes/scope.ts'
+import { hasTag, isInNotebook, tagsOf, tagUnion } from '../../../src-shared/notes/scope.ts'
+import { propertyTagsOf } from '../../../src-shared/notes/tags-property.ts'
 import { type Head, headOf } from '../../../src-shared/notes/title.ts'
 import {
   durabilityOf,
@@ -43,6 +44,8 @@ export interface NotesViewPorts {
   readonly hasFiles: (note: NoteId) => ((member: DeviceId) => boolean) | null
   /** As far as the link index knows them. */
   readonly inlineTags: (note: NoteId) => readonly string[]
+  /** The same, for a note whose text is not in memory. */
+  readonly propertyTags: (note: NoteId) => readonly string[]
 }
 
 /** Other work gets a turn this often while many texts are looked at. */
@@ -62,6 +65,7 @@ export class NotesView {
   readonly #ports: NotesViewPorts
   /** Cache of titles and previews. */
   readonly #heads = new WeakMap<Note, Head>()
+  readonly #propertyTags = new WeakMap<Note, readonly string[]>()
   readonly #byAge = new AgeOrder()
   readonly searchIndex: SearchIndex
 
@@ -154,7 +158,10 @@ export class NotesView {
     const matches = (key: ListKey) =>
       key.trashed === (request.trashed ?? false) &&
       (tag === null ||
-        hasTag({ tags: key.tags, inlineTags: this.#ports.inlineTags(key.id) }, tag)) &&
+        hasTag(
+          { tags: this.#tags(key.id, key.tags), inlineTags: this.#ports.inlineTags(key.id) },
+          tag,
+        )) &&
       (notebook === null || isInNotebook(key.notebook, notebook))
     // Title, preview and durability are worked out for the notes of this page alone: there may be ten thousand others.
     const group = this.#ports.group()
@@ -215,7 +222,7 @@ export class NotesView {
     const { id, rev, index, title, tags, trashed, fields, createdAt, updatedAt } = note
     const head = this.#head(note)
     const durability = this.#durability(id, { index, pending: 0 }, group)
-    const filing = { tags, trashed, ...fieldsWithDefaults(fields) }
+    const filing = { tags: this.#tags(id, tags), trashed, ...fieldsWithDefaults(fields) }
     const metadata = { id, rev, index, ...filing, createdAt, updatedAt, durability }
     return {
       ...metadata,
@@ -224,6 +231,18 @@ export class NotesView {
       pending: 0,
       reviews: note.conflicts.length,
     }
+  }
+
+  /** With those of the `tags` property. */
+  #tags(id: NoteId, own: readonly string[]): readonly string[] {
+    const draft = this.#ports.documents.pending(id)?.text
+    if (draft !== undefined) return tagUnion(own, propertyTagsOf(draft).map(copyString))
+    const note = this.#ports.state().notes.get(id)
+    if (note === undefined || !isLoaded(note)) return tagUnion(own, this.#ports.propertyTags(id))
+    if (!note.body.startsWith('---')) return own
+    const tags = this.#propertyTags.get(note) ?? propertyTagsOf(note.body).map(copyString)
+    this.#propertyTags.set(note, tags)
+    return tagUnion(own, tags)
   }
 
   #head(note: HeldNote): Head {
@@ -253,7 +272,7 @@ export class NotesView {
       titleDerived: title === null,
       rev: note?.rev ?? 0,
       index,
-      tags,
+      tags: this.#tags(id, tags),
       trashed,
       ...fieldsWithDefaults(fields),
       createdAt: note?.createdAt ?? createdAt,

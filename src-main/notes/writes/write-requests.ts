@@ -24,6 +24,8 @@ export interface EditNote extends Partial<FieldValues> {
   readonly title?: string | null
   /** Additions and removals, or the whole list, which is converted to them. */
   readonly tags?: TagsEdit | readonly string[]
+  /** `tags` means the note's own tags alone, as a backup holds them. */
+  readonly keepsText?: true
   /** For a note that was written elsewhere before. ISO 8601 UTC. */
   readonly createdAt?: string
   readonly updatedAt?: string

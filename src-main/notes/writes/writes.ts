@@ -17,8 +17,9 @@ import type { Documents } from '../editing/documents.ts'
 import { type Fate, lastSeqOf, type OpenNote, type Waiter } from '../editing/open-note.ts'
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
-import { doesNotFit, metadataEditsOf, withMetadataEdits } from './metadata-edit.ts'
+import { doesNotFit, withMetadataEdits } from './metadata-edit.ts'
 import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
+import { withNoteEdit, withoutDroppedTags } from './tag-edits.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
 import { notPurged, notSaved, unreadable } from './write-errors.ts'
 import {
@@ -91,7 +92,7 @@ export class Writes {
     return this.#edit(id, wait, (document, at) => {
       const after = text(document, at)
       if (after instanceof Promise || !after.ok) return after
-      return withMetadataEdits(after.value, metadataEditsOf(document, request), at)
+      return withNoteEdit(document, after.value, request, at)
     })
   }
 
@@ -115,9 +116,7 @@ export class Writes {
   }
 
   edit(id: NoteId, request: EditNote, wait: Wait): Promise<Result> {
-    return this.#edit(id, wait, (document, at) =>
-      withMetadataEdits(document, metadataEditsOf(document, request), at),
-    )
+    return this.#edit(id, wait, (document, at) => withNoteEdit(document, document, request, at))
   }
 
   /** Trash, restore, purge, or forget older versions everywhere. */
@@ -174,9 +173,9 @@ export class Writes {
         const at = clock.wall()
         const changed = change(open.document, at)
         if (!(changed instanceof Promise) && changed.ok) {
-          const amended = amends ? this.#ports.amend?.(open.document, changed.value, at) : undefined
+          const amended = amends ? this.#amended(open.document, changed.value, at) : changed.value
           // Not awaited: the document has the edit at once, and the next write need not wait for the group.
-          return this.#submit(open, this.#signed(open.document, amended ?? changed.value), wait)
+          return this.#submit(open, this.#signed(open.document, amended), wait)
         }
         documents.release(open)
         if (!(changed instanceof Promise)) return changed
@@ -185,6 +184,11 @@ export class Writes {
     } finally {
       documents.writeOrder.leave(id)
     }
+  }
+
+  #amended(before: Document, after: Document, at: string): Document {
+    const untagged = withoutDroppedTags(before, after, at)
+    return this.#ports.amend?.(before, untagged, at) ?? untagged
   }
 
   #signed(before: Document, after: Document): Document {
