@@ -4,7 +4,7 @@
  */
 
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { chmod, cp, mkdir, rename, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -152,12 +152,19 @@ interface BuiltIn {
   readonly text?: string
 }
 
+/** Some old packages have the text of their licence only at the end of their README. */
+function licenceInReadme(name: string): string | undefined {
+  const readme = join(root, 'node_modules', name, 'README.md')
+  if (!existsSync(readme)) return undefined
+  return /^#+ Licen[cs]e\s+(.*Copyright.*)/ms.exec(readFileSync(readme, 'utf8'))?.[1]?.trim()
+}
+
 /** Collects the licences of all bundled third-party code and fonts, each text once. */
 async function writeLicences(into: string): Promise<void> {
   const lists = ['', 'cli', 'headless', 'renderer'].map((part) => join(into, part, modulesFile))
   const modules = lists.flatMap((file) => JSON.parse(readFileSync(file, 'utf8')) as BuiltIn[])
   const byText = new Map<string, Set<string>>()
-  for (const { name, version, text } of modules) {
+  for (const { name, version, text = licenceInReadme(name) } of modules) {
     if (text === undefined) throw new Error(`${name} comes without the text of its licence`)
     const names = byText.get(text) ?? new Set()
     byText.set(text, names.add(`${name} ${version}`))
