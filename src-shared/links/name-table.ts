@@ -120,7 +120,7 @@ export class NameTable {
       return note === undefined ? null : { note, by: 'id' }
     }
     const name = folded(link.name)
-    const entry = this.#find(from, link.form, name)
+    const entry = this.#find(from, link.form, name) ?? this.#belowDestination(from, link.form, name)
     if (entry !== null) return { note: entry.note, by: entry.kind }
     const { stem, ending } = splitNoteEnding(name)
     const [, plain, number] = numbered.exec(stem) ?? []
@@ -128,6 +128,18 @@ export class NameTable {
     const sharing = first === null ? [] : this.#sharing(fullPath(first.note, first.note.ending))
     const note = sharing.length < 2 ? undefined : sharing[Number(number) - 1]
     return note === undefined ? null : { note, by: 'number' }
+  }
+
+  /** An import into a notebook has its root there, so `/Trip/Rome.md` may start at a notebook above the linking note. */
+  #belowDestination(from: LinkBase, form: LinkName['form'], name: string): Entry | null {
+    if (from.source === '' || from.folder === '' || !name.startsWith('/')) return null
+    let root = ''
+    for (const level of from.folder.split('/')) {
+      root += `/${folded(level)}`
+      const entry = this.#find(from, form, root + name)
+      if (entry?.note.source === from.source) return entry
+    }
+    return null
   }
 
   #find(from: LinkBase, form: LinkName['form'], name: string): Entry | null {
