@@ -1,7 +1,7 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import type { NamedFile } from '../../src-shared/files/file.ts'
+import { addressOf, type NamedFile } from '../../src-shared/files/file.ts'
 import { causeOf } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type {
@@ -32,7 +32,8 @@ import type { Wait } from '../requests/wait.ts'
 import type { StateMachine } from '../state/machine.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
 import { BackupError, explained } from './errors.ts'
-import { type OpenedBackup, withBackup } from './read.ts'
+import { olderBackupAdvice } from './folder.ts'
+import { DamagedAttachment, isIntact, type OpenedBackup, withBackup } from './read.ts'
 import { restoredId } from './restored-id.ts'
 import type { BackupSource } from './write.ts'
 
@@ -80,6 +81,10 @@ export class BackupApi {
     return outcomeOf(path, this.backups.verify(path))
   }
 
+  olderBackupAdvice(path: string): Promise<string> {
+    return olderBackupAdvice(path)
+  }
+
   /** Newest first. */
   notes(path: string): Result<readonly BackedUpNote[]> {
     return outcomeOf(
@@ -88,11 +93,13 @@ export class BackupApi {
     )
   }
 
-  /** Each note gets a new version, so nothing that was written since is lost. `wait` is for all notes together. */
+  /** Each note gets a new version, so nothing that was written since is lost. `wait` is for all notes together.
+   * With `onMissing`, a damaged attachment is reported and left out; without, it refuses the restore before any change. */
   restore(
     path: string,
     ids: readonly NoteId[],
     wait: Wait = saved,
+    onMissing?: (path: string) => void,
   ): Result<readonly RestoredNote[]> {
     const restoring = withBackup(path, async (backup) => {
       const known = new Set(notesIn(backup).map(({ id }) => id))
@@ -102,14 +109,28 @@ export class BackupApi {
           message('backup.no-note', 'This backup has no note {id}.', { id: unknown }),
         )
       const pending = new Map(backup.pending.map((each) => [each.noteId, each]))
+      const draftFor = async (id: NoteId) =>
+        draftOf(await backup.note(id), pending.get(id) ?? null) as NoteDraft
+      const linked = new Map<string, NamedFile>()
+      for (const id of ids) {
+        for (const file of filesOf(backup, await draftFor(id))) linked.set(addressOf(file), file)
+      }
+      const damaged = new Set<string>()
+      for (const [address, { hash }] of linked) {
+        if (await isIntact(backup, hash)) continue
+        if (onMissing === undefined) throw new DamagedAttachment(hash)
+        damaged.add(hash)
+        onMissing(address)
+      }
       const { links, view, documents } = await this.#parts()
       const isPurged = (id: NoteId) => view.summary(id) === null && documents.isGiven(id)
       const missing = new Set(ids.filter((id) => view.summary(restoredId(id, isPurged)) === null))
       const created = links.watchCreation()
       const restored: RestoredNote[] = []
       for (const from of new Set(ids)) {
-        const draft = draftOf(await backup.note(from), pending.get(from) ?? null) as NoteDraft
-        const id = await this.#restoreNote(backup, restoredId(from, isPurged), draft)
+        const draft = await draftFor(from)
+        const files = filesOf(backup, draft).filter(({ hash }) => !damaged.has(hash))
+        const id = await this.#restoreNote(backup, restoredId(from, isPurged), draft, files)
         restored.push({ from, id })
       }
       created(restored.filter(({ from }) => missing.has(from)).map(({ id }) => id))
@@ -129,11 +150,16 @@ export class BackupApi {
     }
   }
 
-  async #restoreNote(backup: OpenedBackup, id: NoteId, draft: NoteDraft): Promise<NoteId> {
+  async #restoreNote(
+    backup: OpenedBackup,
+    id: NoteId,
+    draft: NoteDraft,
+    files: readonly NamedFile[],
+  ): Promise<NoteId> {
     const member = await this.#parts()
     const writes = member.writes()
     const { title, tags, fields, origin, createdAt } = draft
-    const body = await withFilesRestored(backup, member, draft)
+    const body = await withFilesRestored(backup, member, draft, files)
     if (member.view.summary(id) === null) {
       return idOf(await writes.create({ title, body, tags, fields, origin, createdAt }, saved, id))
     }
@@ -194,21 +220,27 @@ function notesIn({ state, pending }: OpenedBackup): readonly BackedUpNote[] {
   return [...notes.values()].sort(byAge)
 }
 
-/** Adds the attachments that the note shows. Returns its text, with new links where a name has been taken since. */
-async function withFilesRestored(
-  backup: OpenedBackup,
-  member: BackupParts,
-  { text, origin }: NoteDraft,
-): Promise<string> {
-  const { attachments, identity } = member
+/** The attachments that the note shows, and whose bytes were backed up. */
+function filesOf(backup: OpenedBackup, { text, origin }: NoteDraft): readonly NamedFile[] {
   const { state, manifest } = backup
   const unnamed = backup.pendingFiles.map(
     (file) => ({ ...file, state: 'active', client: '0', at: '', changedAt: 0 }) as const,
   )
   const embedded = filesLinkedFrom([{ body: text, origin }], [...state.files.values(), ...unnamed])
-  const files: NamedFile[] = embedded
+  return embedded
     .filter(({ hash }) => manifest.files.some((file) => file.hash === hash))
     .map(({ source, path, hash, size, type }) => ({ source, path, hash, size, type }))
+}
+
+/** Adds the attachments that the note shows. Returns its text, with new links where a name has been taken since. */
+async function withFilesRestored(
+  backup: OpenedBackup,
+  member: BackupParts,
+  { text, origin }: NoteDraft,
+  files: readonly NamedFile[],
+): Promise<string> {
+  const { attachments, identity } = member
+  const { state } = backup
   const stored: string[] = []
   try {
     for (const { path, hash } of files) {

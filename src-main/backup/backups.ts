@@ -218,16 +218,20 @@ export class Backups {
     const partial = name + partialSuffix
     const source = await this.#ports.source()
     await withDisk(set, async (disk) => {
-      const replaced = new Set<string>()
+      const [replaced, leftOut] = [new Set<string>(), new Set<string>()]
+      const content: BackupSource['content'] = async (file) =>
+        leftOut.has(file.hash) ? null : source.content(file)
       for (;;) {
         try {
-          await writeBackup(disk, partial, source, about, this.#closing.signal)
+          await writeBackup(disk, partial, { ...source, content }, about, this.#closing.signal)
           await this.#verify(join(set, partial))
           break
         } catch (error) {
           await disk.close()
           await removePartial(set).catch(() => undefined)
-          if (!(error instanceof DamagedAttachment) || replaced.has(error.hash)) throw error
+          if (!(error instanceof DamagedAttachment) || leftOut.has(error.hash)) throw error
+          // Damaged twice: this device's own copy is bad, and must not stop the backup of the rest.
+          if (replaced.has(error.hash)) leftOut.add(error.hash)
           // Storing the attachment anew repairs the older backups too.
           replaced.add(error.hash)
           await rm(join(set, poolDir, error.hash), { force: true })

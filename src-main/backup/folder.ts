@@ -1,6 +1,6 @@
 /** A folder that holds backups: one set for each device, and in a set one folder for each backup. */
 import { readdir, rm } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { type Manifest, manifestFile, readManifest } from './manifest.ts'
 import { expired } from './retention.ts'
 import { poolDir } from './write.ts'
@@ -39,6 +39,15 @@ export async function backupsIn(folder: string): Promise<readonly FoundBackup[]>
     found.push({ path, manifest, createdAt })
   }
   return found.sort((a, b) => b.createdAt.localeCompare(a.createdAt))
+}
+
+/** For a backup that cannot be opened: a sentence that names the one before it, or nothing. */
+export async function olderBackupAdvice(path: string): Promise<string> {
+  if (!backupName.test(basename(path))) return ''
+  const older = (await backupsIn(dirname(path))).find(
+    (each) => each.manifest !== null && basename(each.path) < basename(path),
+  )
+  return older === undefined ? '' : ` You can try the older backup: ${older.path}`
 }
 
 export async function removePartial(set: string): Promise<void> {

@@ -51,6 +51,17 @@ export class DamagedAttachment extends BackupError {
   }
 }
 
+/** Reads the whole attachment. A bad sector counts as damage, like a wrong hash. */
+export function isIntact(backup: OpenedBackup, hash: string): Promise<boolean> {
+  return hashOf(backup.content(hash)).then(
+    () => true,
+    (cause: unknown) => {
+      if (cause instanceof DamagedAttachment || cause instanceof DiskFailed) return false
+      throw cause
+    },
+  )
+}
+
 /** Checks the manifest and the data against their hashes, and runs `work`. Rejects with `BackupError` or `DiskFailed`. */
 export async function withBackup<T>(
   path: string,

@@ -5,7 +5,7 @@ import { assert } from '../../src-shared/base/assert.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
-import { fileKey } from '../../src-shared/files/file.ts'
+import { addressOf, fileKey } from '../../src-shared/files/file.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { candidates } from '../../src-shared/ipc/backup-candidates.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
@@ -27,9 +27,9 @@ import { allLoaded } from '../state/frozen-records.ts'
 import { pendingUnder } from '../upgrade/pending-edits.ts'
 import { chunksOf, writeChunksAtomically } from './data-file.ts'
 import { BackupError, explained } from './errors.ts'
-import { backupsIn, partialSuffix } from './folder.ts'
+import { backupsIn, olderBackupAdvice, partialSuffix } from './folder.ts'
 import { incompleteBackup, SetHash } from './manifest.ts'
-import { type OpenedBackup, withBackup } from './read.ts'
+import { DamagedAttachment, isIntact, type OpenedBackup, withBackup } from './read.ts'
 
 export interface RestorePorts {
   readonly clock: Clock
@@ -37,6 +37,8 @@ export interface RestorePorts {
   readonly vault: Vault
   /** The new device's name. */
   readonly name: string
+  /** Accepts a partial restore, and is told each attachment that is left out. */
+  readonly onMissing?: ((path: string) => void) | undefined
 }
 
 type TrialPorts = Pick<RestorePorts, 'clock' | 'random'>
@@ -53,6 +55,7 @@ export async function restoreInto(
       'This data directory already holds notes. Restore into an empty one, or start without --restore.',
     )
   }
+  let chosen = path
   try {
     if (path.endsWith(partialSuffix)) throw new BackupError(incompleteBackup(path))
     const found = await backupsIn(path)
@@ -68,10 +71,15 @@ export async function restoreInto(
       const advice = 'This folder has backups of several groups. Name one by its path:'
       return fail([`Nothing was restored. ${advice}`, ...lines].join('\n'))
     }
-    await restoreDirectory(disk, choices[0]?.path ?? path, ports)
+    chosen = choices[0]?.path ?? path
+    await restoreDirectory(disk, chosen, ports)
     return ok(null)
   } catch (error) {
-    return fail(`Nothing was restored. ${explained(error, path).message}`)
+    const advice =
+      error instanceof DamagedAttachment
+        ? ' To restore the rest, use quire restore --partial.'
+        : await olderBackupAdvice(chosen)
+    return fail(`Nothing was restored. ${explained(error, path).message}${advice}`)
   }
 }
 
@@ -80,8 +88,15 @@ async function restoreDirectory(disk: HostDisk, path: string, ports: RestorePort
   try {
     await withBackup(path, async (backup) => {
       await makeDurableDir(disk, contentsDir)
-      for (const { hash } of backup.manifest.files)
-        await writeChunksAtomically(disk, fileOf(hash), backup.content(hash))
+      for (const { hash } of backup.manifest.files) {
+        if (ports.onMissing === undefined || (await isIntact(backup, hash))) {
+          await writeChunksAtomically(disk, fileOf(hash), backup.content(hash))
+          continue
+        }
+        const named = [...backup.state.files.values()].filter(({ state }) => state !== 'purged')
+        for (const file of [...named, ...backup.pendingFiles])
+          if (file.hash === hash) ports.onMissing(addressOf(file))
+      }
       await syncDirOrFail(disk, contentsDir)
       await makeDurableDir(disk, joiningDir)
       await writeGroup(diskUnder(disk, joiningDir), backup, ports)

@@ -65,13 +65,14 @@ export interface OpenOptions {
   /** Start a new device in a directory that has none. Otherwise that is an error, so a mistyped path leaves no files. */
   readonly mayCreate?: boolean
   readonly restoreFrom?: string
+  readonly onMissing?: (path: string) => void
 }
 
 /** Runs `work` on the device. A stopped directory is locked meanwhile, so `work` must not wait for the user or a pipe. */
 export async function withDevice<T>(
   context: Context,
   work: (connection: Connection) => Promise<T>,
-  { mayCreate = false, restoreFrom }: OpenOptions = {},
+  { mayCreate = false, restoreFrom, onMissing }: OpenOptions = {},
 ): Promise<T> {
   const { dataDir, out } = context
   let busy = { message: '', since: 0, isAnnounced: false }
@@ -84,7 +85,7 @@ export async function withDevice<T>(
       return work({ api: running, isOffline: false, wait: `?wait=${commitMsMax}` })
     }
     if (!mayCreate && !hasNotes(dataDir)) throw missingNotes(context)
-    const opened = await (await context.loadEngine()).openOffline(dataDir, restoreFrom)
+    const opened = await (await context.loadEngine()).openOffline(dataDir, restoreFrom, onMissing)
     if (opened.ok) {
       const { address, isAlone, close } = opened.value
       const wait = `?wait=${isAlone ? commitMsMax : 0}`

@@ -271,6 +271,25 @@ test('a folder is imported, exported, backed up and restored, with progress on a
   expect((await json('show', 'Rome')).body).toBe(vault['Ünï/Rome.md'])
   const unclear = await on(join(files, 'third'), { cwd: files }).run(['restore', 'usb'])
   expect(unclear).toMatchObject({ code: 1, stderr: expect.stringContaining('several groups') })
+
+  const [, { path }, oldest] = await json('backup', '--list') // the newest is the other group's
+  const pool = join(path, '../files')
+  writeFileSync(join(pool, readdirSync(pool)[0]), 'damaged')
+  const empty = on(join(files, 'fourth'), { cwd: files })
+  for (const [device, ...flags] of [[{ run, json }, '--all'], [empty]]) {
+    const refused = await device.run(['restore', path, ...flags])
+    expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('--partial') })
+    const { missing } = await device.json('restore', path, '--partial', ...flags)
+    expect(missing).toEqual([expect.stringContaining('map.png')])
+    expect((await device.json('show', 'Rome')).body).toBe(vault['Ünï/Rome.md'])
+  }
+
+  for (const file of ['data', 'manifest.json']) {
+    writeFileSync(join(path, file), 'damaged')
+    const offer = { code: 1, stderr: expect.stringContaining(`older backup: ${oldest.path}`) }
+    expect(await run(['restore', 'usb', '--all'])).toMatchObject(offer)
+    expect(await on(join(files, `no-${file}`)).run(['restore', path])).toMatchObject(offer)
+  }
 })
 
 test('a stopped member accepts edits offline, and syncs them at its next start', async () => {

@@ -1,8 +1,9 @@
-import { randomBytes } from 'node:crypto'
+import { createHash, randomBytes } from 'node:crypto'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { fileOf } from '../../src-main/attachments/storage/content-file.ts'
 import { HeadlessDevice, pair, until } from '../support/headless-device.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-backup-'))
@@ -196,6 +197,15 @@ test('a backup interrupted by a kill is never taken for complete', async () => {
   )
   expect((await backUp()).body).toMatchObject({ verified: true, files: 3 })
   expect(partials()).toEqual([])
+})
+
+test('an attachment that is damaged on the device is left out, and the rest is backed up', async () => {
+  const bytes = randomBytes(1_000)
+  await laptop.bytes(`/v1/files/${(await putFile('scan.bin', bytes)).body.path}`)
+  await desktop.end('SIGKILL') // it could repair the file
+  const hash = createHash('sha256').update(bytes).digest('hex')
+  writeFileSync(join(laptop.dataDir, fileOf(hash)), randomBytes(bytes.length))
+  expect((await backUp()).body).toMatchObject({ verified: true, files: 3, missingFiles: 1 })
 })
 
 test.each([

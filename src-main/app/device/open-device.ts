@@ -70,6 +70,8 @@ export interface DeviceOptions {
   readonly isOffline?: boolean
   /** A backup, or a folder of backups, from which an empty directory starts a new group. */
   readonly restoreFrom?: string | null
+  /** Accepts a partial restore, and is told each attachment that is left out. */
+  readonly onMissing?: (path: string) => void
   /** A folder to mirror the notes to from now on. */
   readonly mirror?: string
   /** The shell's warning about this machine. Shown until the user dismisses it, and always in the diagnostics. */
@@ -142,7 +144,10 @@ export async function openLocked(parts: {
   const { isKeyLost = false, isOffline = false } = options
   const ports = { clock, random, vault, name: settings.value.name }
   if (typeof options.restoreFrom === 'string') {
-    const restored = await restoreInto(disk, options.restoreFrom, ports)
+    const restored = await restoreInto(disk, options.restoreFrom, {
+      ...ports,
+      onMissing: options.onMissing,
+    })
     if (!restored.ok) return fail({ kind: 'damaged', message: restored.error })
   }
   if (await isFirstRelease(disk)) {

@@ -54,7 +54,7 @@ export const backup: Command<{ list?: boolean }> = {
   },
 }
 
-export const restore: Command<{ list?: boolean; all?: boolean }> = {
+export const restore: Command<{ list?: boolean; all?: boolean; partial?: boolean }> = {
   usage: 'restore <backup> [notes...]',
   summary: 'restore notes, or a whole device, from a backup',
   details:
@@ -63,20 +63,22 @@ export const restore: Command<{ list?: boolean; all?: boolean }> = {
   options: {
     '--list': 'list the notes in the backup instead',
     '--all': 'restore every note that wasn’t in the Trash as a new version',
+    '--partial': 'leave out damaged attachments, and restore the rest',
   },
-  async run(context, [given = '', ...names], { list = false, all = false }) {
+  async run(context, [given = '', ...names], { list = false, all = false, partial = false }) {
     const { out } = context
     if (given === '') throw usageError('Name the backup to restore from.')
     if (all && names.length > 0) throw usageError('Use either --all or the names of notes.')
     const from = resolve(context.cwd, given)
     if (!existsSync(from)) throw new CommandError(`There is no backup at ${from}.`)
-    if (!list && names.length === 0 && !hasNotes(context.dataDir)) return restoreAll(context, from)
+    if (!list && names.length === 0 && !hasNotes(context.dataDir))
+      return restoreAll(context, from, partial)
     if (!list && !all && names.length === 0) {
       throw new CommandError(
         `${context.dataDir} already has notes. Name the notes to restore, add --all, or use an empty --data-dir.`,
       )
     }
-    const { notes, restored } = await withDevice(
+    const { notes, restored, missing } = await withDevice(
       context,
       async ({ api }) => {
         const { cluster } = await api.call<Status>('GET', '/v1/status')
@@ -88,9 +90,9 @@ export const restore: Command<{ list?: boolean; all?: boolean }> = {
           const chosen = all
             ? notes.filter((note) => !note.trashed)
             : names.map((name) => pick(notes, name))
-          if (list || chosen.length === 0) return { notes, restored: [] }
-          const request = { path, ids: chosen.map(({ id }) => id) }
-          const result = api.call<{ restored: RestoredNote[] }>(
+          if (list || chosen.length === 0) return { notes, restored: [], missing: [] }
+          const request = { path, ids: chosen.map(({ id }) => id), ...(partial ? { partial } : {}) }
+          const result = api.call<{ restored: RestoredNote[]; missing?: string[] }>(
             'POST',
             '/v1/backups/restore',
             request,
@@ -100,7 +102,9 @@ export const restore: Command<{ list?: boolean; all?: boolean }> = {
       },
       { mayCreate: !list },
     )
-    if (!list) return out.result({ restored }, [`Restored ${counted(restored.length, 'note')}.`])
+    reportMissing(context, missing ?? [])
+    if (!list)
+      return out.result({ restored, missing }, [`Restored ${counted(restored.length, 'note')}.`])
     const rows = notes.map(({ id, updatedAt, title }) => [
       displayId(context, id),
       out.isTerminal ? formatTime(updatedAt) : updatedAt,
@@ -110,18 +114,25 @@ export const restore: Command<{ list?: boolean; all?: boolean }> = {
   },
 }
 
-async function restoreAll(context: Context, restoreFrom: string): Promise<void> {
+async function restoreAll(context: Context, restoreFrom: string, partial: boolean): Promise<void> {
+  const missing: string[] = []
   const { out, dataDir } = context
   const { notes } = await withProgress(out.streams.stderr, 'Restoring', () =>
     withDevice(context, ({ api }) => api.call<Status>('GET', '/v1/status'), {
       mayCreate: true,
       restoreFrom,
+      onMissing: partial ? (path) => void missing.push(path) : undefined,
     }),
   )
-  out.result({ dataDir, notes: notes.total }, [
+  reportMissing(context, missing)
+  out.result({ dataDir, notes: notes.total, missing }, [
     `Restored ${counted(notes.total, 'note')} to ${dataDir}`,
     'This device is now on its own. Add your other devices again with a code.',
   ])
+}
+
+function reportMissing({ out }: Context, missing: readonly string[]): void {
+  for (const path of missing) out.notice(`Damaged in the backup, and not restored: ${quoted(path)}`)
 }
 
 async function listBackups(api: ApiClient, folder: string | null): Promise<BackupInfo[]> {

@@ -26,6 +26,7 @@ export function loopbackOnly(dataDir: string): DeviceOptions {
 export async function openOffline(
   dataDir: string,
   restoreFrom?: string,
+  onMissing?: (path: string) => void,
 ): Promise<Outcome<OfflineDevice, { readonly kind: string; readonly message: string }>> {
   if (existsSync(join(dataDir, invitationFile))) {
     return fail({
@@ -34,7 +35,12 @@ export async function openOffline(
     })
   }
   const umask = process.umask(0o077)
-  const opened = await openDevice({ ...loopbackOnly(dataDir), isOffline: true, restoreFrom })
+  const opened = await openDevice({
+    ...loopbackOnly(dataDir),
+    isOffline: true,
+    restoreFrom,
+    onMissing,
+  })
   if (!opened.ok) {
     process.umask(umask)
     return opened

@@ -1,5 +1,6 @@
 import { isAbsolute } from 'node:path'
 import { z } from 'zod'
+import { fail } from '../../../src-shared/base/outcome.ts'
 import { folderPath, notesToRestore } from '../../../src-shared/ipc/backup-calls.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { type Api, bodyOf, malformed, waitOf } from '../request.ts'
@@ -39,12 +40,25 @@ export function backupRoutes(app: Api, { backup, mirror }: Device): void {
   app.get('/v1/backups/notes', async (c) => {
     const path = c.req.query('path') ?? ''
     if (!isAbsolute(path)) throw malformed(`path: ${needsFullPath}`)
-    return json({ notes: unwrap(await backup.notes(path)) })
+    const notes = await backup.notes(path)
+    if (notes.ok) return json({ notes: notes.value })
+    const advice = await backup.olderBackupAdvice(path)
+    return unwrap(fail({ ...notes.error, message: notes.error.message + advice }))
   })
 
   app.post('/v1/backups/restore', async (c) => {
     const wait = waitOf(c)
-    const { path, ids } = await bodyOf(c, notesToRestore.extend({ path: fullPath }))
-    return json({ restored: unwrap(await backup.restore(path, ids, wait)) })
+    const { path, ids, partial } = await bodyOf(
+      c,
+      notesToRestore.extend({ path: fullPath, partial: z.boolean().optional() }),
+    )
+    const missing: string[] = []
+    const onMissing = partial === true ? (file: string) => void missing.push(file) : undefined
+    const restored = await backup.restore(path, ids, wait, onMissing)
+    if (!restored.ok && restored.error.messageI18n?.code === 'backup.attachment-damaged') {
+      const advice = 'To restore the rest, add --partial, or "partial": true in the API.'
+      unwrap(fail({ ...restored.error, message: `${restored.error.message} ${advice}` }))
+    }
+    return json({ restored: unwrap(restored), missing })
   })
 }
