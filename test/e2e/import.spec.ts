@@ -74,11 +74,26 @@ test('lets the user choose the code page of a zip’s names', async ({ page }) =
     'notes.zip',
     rawZip([{ name: iconv.encode('회의록.md', 'cp949'), data: 'text', flags: 0, system: 0 }]),
   )
-  await page.getByRole('dialog').getByRole('combobox').selectOption({ label: 'Korean: 회의록.md' })
+  await page
+    .getByRole('dialog')
+    .getByRole('combobox', { name: /file names/ })
+    .selectOption({ label: 'Korean: 회의록.md' })
   await expect(page.getByRole('dialog')).toContainText('File name encoding')
   await press(page, 'Import')
   await press(page, 'Done')
   await expect(page.getByRole('option', { name: /회의록/ })).toBeVisible()
+})
+
+test('imports into a notebook', async ({ page }) => {
+  await choose(page, 'Cities.enex', enexOf(enexNote('Oslo', '<div>Fjord</div>')))
+  const notebook = page.getByLabel('Import into notebook')
+  await notebook.fill('Old//')
+  await expect(
+    page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }),
+  ).toBeDisabled()
+  await notebook.fill('Elsewhere')
+  await press(page, 'Import')
+  await expect(page.getByText('Elsewhere').first()).toBeVisible()
 })
 
 test('shows progress, and Cancel keeps what has arrived until it is undone', async ({ page }) => {
