@@ -1,7 +1,6 @@
 import { Readable } from 'node:stream'
 import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
-import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import { type ApiClient, ApiError, readJson } from '../../serve/api-client.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
@@ -44,13 +43,15 @@ export async function openSource({ cwd }: Context, path: string): Promise<Import
   return (await import('../import-source.ts')).openSource(cwd, path)
 }
 
-export function upload(
+export async function upload(
   { out }: Context,
   api: ApiClient,
   from: ImportSource,
   { source = from.source, codePage = '', yes = false, notebook = '' }: ImportOptions,
 ): Promise<ImportReport> {
   const query = new URLSearchParams({ name: from.name, source, codePage, confirmed: String(yes) })
+  // Loaded here, because every command pays for what the main bundle holds.
+  const { validateNotebook } = await import('../../../src-shared/notes/fields.ts')
   const error = validateNotebook(notebook || null)
   if (error !== null) throw usageError(`--notebook: ${error}`)
   if (notebook !== '') query.set('notebook', notebook)
