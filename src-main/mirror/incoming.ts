@@ -214,6 +214,7 @@ export class Incoming {
     const links = seen?.base?.links ?? []
     const text = withOriginalLinks(decoded.text, links)
     let noteId = seen?.noteId ?? null
+    if (known === null && noteId !== null) this.#session.found.add(noteId)
     if (noteId === null || !seen?.base || !(await notes.merge(noteId, seen.base.text, text))) {
       noteId = await notes.create(path, { ...decoded, text }, file.modifiedAt)
     }

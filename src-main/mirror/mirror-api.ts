@@ -1,6 +1,7 @@
 import { isAbsolute, resolve } from 'node:path'
 import { z } from 'zod'
 import type { Clock } from '../../src-shared/base/clock.ts'
+import type { NoteId } from '../../src-shared/base/ids.ts'
 import { readJson, writeJson } from '../../src-shared/base/json.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, type Text, textField } from '../../src-shared/i18n/fields.ts'
@@ -51,6 +52,11 @@ export class MirrorApi {
   /** Null: there is no mirror. */
   get status(): MirrorStatus | null {
     return this.#failed ?? this.#mirror?.status ?? null
+  }
+
+  /** Whether the note's file was in the folder before the mirror wrote one. Known until the mirror stops. */
+  hasFoundFile(id: NoteId): boolean {
+    return this.#mirror?.found.has(id) ?? false
   }
 
   /** Resumes the stored mirror, unless another folder is `requested`. A folder that cannot be used does not stop the device. */

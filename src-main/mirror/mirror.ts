@@ -40,6 +40,8 @@ export interface MirrorPorts {
 }
 
 export class Mirror {
+  /** Existing notes that were matched with a file of the folder. */
+  readonly found = new Set<NoteId>()
   readonly #ports: MirrorPorts
   readonly #stopping = new AbortController()
   readonly #past: PastFiles
@@ -186,7 +188,15 @@ export class Mirror {
     })
     await folder.clearStaged()
     const notes = await this.#ports.notes()
-    const session = new Session({ folder, records, notes, past: this.#past, clock, signal })
+    const session = new Session({
+      folder,
+      records,
+      notes,
+      past: this.#past,
+      found: this.found,
+      clock,
+      signal,
+    })
     this.#open = { session, incoming: new Incoming(session, clock, await loadStopped(disk)) }
     this.#scanAt = 0
     return this.#open

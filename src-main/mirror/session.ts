@@ -1,5 +1,6 @@
 /** One folder while it is available: what both directions of the mirror share. */
 import type { Clock } from '../../src-shared/base/clock.ts'
+import type { NoteId } from '../../src-shared/base/ids.ts'
 import { causeOf, type Text } from '../../src-shared/i18n/fields.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { MirrorError, type MirrorFolder, noAccess } from './folder.ts'
@@ -35,6 +36,7 @@ interface SessionPorts {
   readonly records: Records
   readonly notes: MirroredNotes
   readonly past: PastFiles
+  readonly found: Set<NoteId>
   readonly clock: Clock
   readonly signal: AbortSignal
 }
@@ -44,18 +46,20 @@ export class Session {
   readonly records: Records
   readonly notes: MirroredNotes
   readonly layout: Layout
+  readonly found: Set<NoteId>
   readonly past: PastFiles
   readonly skipped = new Map<string, Skipped>()
   readonly #clock: Clock
   readonly #signal: AbortSignal
   #pausedAt = 0
 
-  constructor({ folder, records, notes, past, clock, signal }: SessionPorts) {
+  constructor({ folder, records, notes, past, found, clock, signal }: SessionPorts) {
     this.folder = folder
     this.records = records
     this.notes = notes
     this.layout = new Layout(notes, () => this.#ownedPaths())
     this.past = past
+    this.found = found
     this.#clock = clock
     this.#signal = signal
   }

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
+import { Readable } from 'node:stream'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { applied, Household, until, value, wait } from '../app/support/devices.ts'
 import { FastClock } from '../app/support/fast-clock.ts'
@@ -154,6 +155,24 @@ test('an attachment that is saved three times is replaced under its name', async
     await settled()
     expect([names(), read('Board.canvas')]).toEqual([['Board.canvas'], `{"nodes":${nodes}}`])
   }
+})
+
+test('undoing an import leaves the files of a mirrored vault, and trashes its other notes', async () => {
+  const importing = await device.transfer.importing()
+  const upload = async (name, text) => {
+    const from = { source: '', name, isConfirmed: false }
+    return value(await importing.upload(Readable.from([Buffer.from(text)]), from)).id
+  }
+  write('Why?.md', 'From the vault\n')
+  const imports = [await upload('Why?.md', read('Why?.md')), await upload('Other.md', 'Elsewhere')]
+  await start()
+  expect(names()).toEqual(['Other.md', 'Why?.md'])
+  expect(value(await importing.undo(imports[0]))).toMatchObject({
+    trashed: 0,
+    kept: [{ path: 'Why?.md' }],
+  })
+  expect(value(await importing.undo(imports[1])).trashed).toBe(1)
+  await soon(names).toEqual(['Why?.md'])
 })
 
 test('the mirror pauses while git has a detached HEAD', async () => {

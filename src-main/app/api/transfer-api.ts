@@ -25,13 +25,15 @@ type AttachedChunk = ImportChunk & { readonly path: string }
 export class TransferApi {
   readonly #access: Access
   readonly #disk: Disk
+  readonly #hasMirroredFile: (id: NoteId) => boolean
   /** Zips that windows send in chunks. */
   readonly zipUploads: Uploads<ImportChunk, ImportReport>
   /** Attachments of an import that windows send in chunks. */
   readonly attachmentUploads: Uploads<AttachedChunk, ImportReport>
   #importing: Promise<Importing> | null = null
 
-  constructor(access: Access, disk: Disk) {
+  constructor(access: Access, disk: Disk, hasMirroredFile: (id: NoteId) => boolean) {
+    this.#hasMirroredFile = hasMirroredFile
     this.#access = access
     this.#disk = disk
     this.zipUploads = new Uploads({
@@ -50,7 +52,7 @@ export class TransferApi {
   /** Loaded on first use, because the importers and their libraries would slow every start. */
   importing(): Promise<Importing> {
     this.#importing ??= import('../../import/apply/import.ts').then(
-      ({ Importing }) => new Importing(this.#access.member, this.#disk),
+      ({ Importing }) => new Importing(this.#access.member, this.#disk, this.#hasMirroredFile),
     )
     return this.#importing
   }

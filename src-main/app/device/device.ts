@@ -138,7 +138,7 @@ export class Device {
         ),
     })
     this.versions = new VersionsApi(access.member)
-    this.transfer = new TransferApi(access, disk)
+    this.transfer = new TransferApi(access, disk, (id) => this.mirror.hasFoundFile(id))
     this.windows = new WindowsApi({
       ...access,
       current,

@@ -27,8 +27,11 @@ export interface UndoPorts {
   readonly writes: Pick<Writes, 'importFile' | 'editMetadata'>
   metadata(id: NoteId): NoteMetadata | null
   text(id: NoteId): Promise<string | null>
+  /** Whether the mirror has taken a file of the user's for this note's, so that an undo would remove or revert that file. */
+  hasMirroredFile(id: NoteId): boolean
 }
 
+const mirrored = message('import.mirrored', 'Its original file is in the mirror folder.')
 const undoneAtOnceMax = 256
 /** An undo is durable on this device when it resolves, and does not wait for the group. */
 const wait = { ms: 0 }
@@ -52,9 +55,9 @@ export class ImportUndo {
     const undo = async (change: ImportedChange): Promise<void> => {
       if (!metadata.has(change.id)) return
       const isSame = metadata.get(change.id) === this.#metadata.get(change.id)
-      const reason = await (change.kind === 'created'
-        ? this.#trash(change, isSame)
-        : this.#revert(change))
+      const reason = this.#ports.hasMirroredFile(change.id)
+        ? mirrored
+        : await (change.kind === 'created' ? this.#trash(change, isSame) : this.#revert(change))
       if (reason !== null) undone.kept.push({ path: change.path, ...textField('reason', reason) })
       else undone[change.kind === 'created' ? 'trashed' : 'reverted']++
     }

@@ -45,6 +45,7 @@ export class Importing {
   readonly staged: StagedImports
   readonly #parts: () => Promise<ImportParts>
   readonly #disk: Disk
+  readonly #hasMirroredFile: (id: NoteId) => boolean
   readonly #undoable = new Map<
     string,
     { readonly member: ImportParts; readonly undo: ImportUndo }
@@ -59,8 +60,13 @@ export class Importing {
     created(ids: readonly NoteId[]): void
   } | null = null
 
-  constructor(parts: () => Promise<ImportParts>, disk: Disk) {
+  constructor(
+    parts: () => Promise<ImportParts>,
+    disk: Disk,
+    hasMirroredFile: (id: NoteId) => boolean,
+  ) {
     this.#parts = parts
+    this.#hasMirroredFile = hasMirroredFile
     this.#disk = disk
     this.staged = new StagedImports({
       newScratch: () => this.#newScratch(),
@@ -138,6 +144,7 @@ export class Importing {
     created(createdIds(changes))
     const id = randomUUID()
     const undo = new ImportUndo(changes, {
+      hasMirroredFile: this.#hasMirroredFile,
       writes: member.writes(),
       metadata: (id) => member.view.metadata(id),
       text: (id) => textOf(member, id),
