@@ -101,7 +101,17 @@ async function build(into: string): Promise<void> {
         demo: launch('demo'),
         main: join(root, 'src-main/shell/main.ts'),
       },
-      output: { entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
+      output: {
+        entryFileNames: '[name].js',
+        chunkFileNames: 'chunks/[name]-[hash].js',
+        comments: false,
+        // The desktop app is packed without source maps, so the stack traces in its log need the names.
+        minify: {
+          compress: false,
+          mangle: { keepNames: true },
+          codegen: { removeWhitespace: true },
+        },
+      },
     },
   })
   const cached = async (folder: string, input: Record<string, string>): Promise<void> => {
