@@ -269,6 +269,7 @@ test('a replaced picture changes in open windows, also in an embedded note and i
       .locator('img[alt="chart.svg"]')
       .evaluateAll((all: HTMLImageElement[]) => all.map((each) => each.naturalWidth))
   for (const page of [here, there]) {
+    await page.getByRole('button', { name: /^All notes/ }).click()
     await page
       .getByRole('option', { name: /Charts/ })
       .first()

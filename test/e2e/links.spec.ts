@@ -62,7 +62,8 @@ async function open(page: Page, title: string): Promise<void> {
   await expect(editor(page)).toBeVisible()
   await page.keyboard.press('Control+p')
   await page.getByRole('dialog').locator('input').fill(title)
-  await page.getByRole('dialog').getByRole('option', { name: title }).first().click()
+  // The whole label: until the window has heard of the note, the only choice is to create one with this title.
+  await page.getByRole('dialog').getByText(title, { exact: true }).first().click()
   await shows(page, title)
 }
 
