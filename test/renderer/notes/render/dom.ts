@@ -1,8 +1,8 @@
-/** A DOM without a browser: the one that Turndown brings, with the few newer methods that the renderer uses. */
+/** A DOM without a browser: Domino, with the few newer methods that the renderer uses. */
 import { createRequire } from 'node:module'
 import { afterAll, beforeAll, vi } from 'vitest'
 
-const domino = createRequire(import.meta.resolve('turndown'))('@mixmark-io/domino') as {
+const domino = createRequire(import.meta.url)('@mixmark-io/domino') as {
   createDocument(): Document
   impl: Record<string, { prototype: object }>
 }
