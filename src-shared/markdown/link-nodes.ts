@@ -2,6 +2,7 @@
 import type { SyntaxNode, Tree } from '@lezer/common'
 import { createLink, type MarkdownLink, type Slice, trimmed } from './link.ts'
 import type { Read } from './span.ts'
+import { labelKey } from './syntax/whole-text.ts'
 
 /** The destinations of a text's reference definitions, by normalised label. */
 export type Definitions = Pick<ReadonlyMap<string, Slice>, 'get'>
@@ -31,10 +32,6 @@ export function lazyDefinitions(tree: Tree, read: Read): Definitions {
       return definitions.get(key)
     },
   }
-}
-
-function labelKey(label: string): string {
-  return label.trim().replace(/\s+/g, ' ').toLowerCase().toUpperCase()
 }
 
 function slice(read: Read, from: number, to: number): Slice {

@@ -10,8 +10,10 @@ import {
   type MarkdownParser,
 } from '@lezer/markdown'
 import { dialect } from './dialect.ts'
+import type { Read } from './span.ts'
 import { matchAt } from './syntax/matching.ts'
 import { isGrowingTable } from './syntax/tables.ts'
+import { parseWhole } from './syntax/whole-text.ts'
 
 /** Maximum depth of quotes and lists. Deeper marks are text. */
 export const containerDepthMax = 64
@@ -29,7 +31,13 @@ let parser: MarkdownParser | undefined
 
 export function parseMarkdown(text: string): Tree {
   parser ??= commonMark.configure([dialect, bounded])
-  return parser.parse(normalised(text))
+  const started = parser.startParse(normalised(text))
+  const read: Read = (from, to) => text.slice(from, to)
+  const parse = parseWhole(read, text.length, [], () => started)
+  for (;;) {
+    const tree = parse.advance()
+    if (tree !== null) return tree
+  }
 }
 
 /** For several questions about one text. */

@@ -20,6 +20,7 @@ import { dialect } from '../../../src-shared/markdown/dialect.ts'
 import { withoutOpeningLines } from '../../../src-shared/markdown/fragments.ts'
 import { inputOf } from '../../../src-shared/markdown/syntax/internals.ts'
 import { isGrowingTable } from '../../../src-shared/markdown/syntax/tables.ts'
+import { parseWhole } from '../../../src-shared/markdown/syntax/whole-text.ts'
 import { colourCode } from './code-colours.ts'
 
 /** All lengths are in UTF-16 units. A longer line is plain text. */
@@ -76,7 +77,9 @@ class WholeLines extends Parser {
       return end <= from ? [] : [new TreeFragment(from, end, tree, offset, openStart, openEnd)]
     })
     const lines = input instanceof DocInput ? new LineFeedInput(input.doc) : input
-    return this.#parser.createParse(lines, whole, ranges)
+    return parseWhole(input.read.bind(input), input.length, whole, (reusable) =>
+      this.#parser.createParse(lines, reusable, ranges),
+    )
   }
 }
 

@@ -1,6 +1,6 @@
 /** The few things that the extensions need and that @lezer/markdown 1.8 does not declare. */
 import type { Input } from '@lezer/common'
-import type { BlockContext, InlineContext, Line } from '@lezer/markdown'
+import { type BlockContext, InlineContext, type Line } from '@lezer/markdown'
 
 export function inputOf(context: BlockContext): Input {
   return (context as unknown as { input: Input }).input
@@ -15,4 +15,27 @@ export function continuesContainers(context: BlockContext, line: Line): boolean 
 export function disableDelimiter(context: InlineContext, index: number): void {
   const delimiter = context.getDelimiterAt(index) as { side?: number } | null
   if (delimiter !== null) delimiter.side = 0
+}
+
+export interface OpenBracket {
+  readonly index: number
+  /** Behind the bracket. */
+  readonly to: number
+  /** Marks of emphasis and the like stand behind it, which a link would keep from pairing with others outside. */
+  readonly holdsMarks: boolean
+}
+
+/** The `[` or `![` that the next `]` closes. */
+export function openBracket(context: InlineContext): OpenBracket | null {
+  let holdsMarks = false
+  for (let index = (context as unknown as { parts: unknown[] }).parts.length; index-- > 0; ) {
+    const delimiter = context.getDelimiterAt(index)
+    if (delimiter === null) continue
+    const { type, to } = delimiter
+    if (type === InlineContext.linkStart || type === InlineContext.imageStart) {
+      return { index, to, holdsMarks }
+    }
+    holdsMarks ||= type.resolve !== undefined
+  }
+  return null
 }

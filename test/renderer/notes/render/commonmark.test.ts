@@ -16,8 +16,6 @@ const differences: Readonly<Record<string, readonly number[]>> = {
   'A link without words shows its target.': [484],
   'Double brackets are a wiki link.': [548, 559, 590],
   'Bare addresses are links, as on GitHub.': [602, 608, 611, 612],
-  'The parser works a block at a time, so it pairs brackets without knowing which labels are defined.':
-    [523, 569, 571],
 }
 
 function outline(node: Node): string {
@@ -77,4 +75,19 @@ test('the examples of CommonMark come out as specified, except the listed differ
 test.each(['\r\n', '\r'])('every example is the same with the line end %j', (end) => {
   for (const { markdown } of examples)
     expect(htmlOf(markdown.replaceAll('\n', end))).toBe(htmlOf(markdown))
+})
+
+/** The addresses of examples 629 to 631 of the GitHub Flavored Markdown Spec, and the part of each that is a link. */
+test.each([
+  ['foo@bar.baz', 'foo@bar.baz'],
+  ['hello@mail+xyz.example', null],
+  ['hello+xyz@mail.example', 'hello+xyz@mail.example'],
+  ['a.b-c_d@a.b', 'a.b-c_d@a.b'],
+  ['a.b-c_d@a.b.', 'a.b-c_d@a.b'],
+  ['a.b-c_d@a.b-', null],
+  ['a.b-c_d@a.b_', null],
+])('%s is linked as on GitHub', (text, address) => {
+  const linked = address ? text.replace(address, '<a href="mailto:$&">$&</a>') : text
+  expect(outlineOf(htmlOf(text))).toBe(outlineOf(linked))
+  expect(outlineOf(htmlOf(`To ${text} today`))).toBe(outlineOf(`To ${linked} today`))
 })

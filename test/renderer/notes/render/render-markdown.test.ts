@@ -20,6 +20,8 @@ test.each([
   ['a[^a]\n\n[^a]: first\n[^a]: second', '<li data-label="1"><p>second</p></li>'],
   ['[^spare]: unused', '<li data-label="spare"><p>unused</p></li>'],
   ['one\\\r\ntwo\r\n\r\nthree\r\n', '<p>one<br>two</p><p>three</p>'],
+  ['See [1][the map](https://example.com/)', '[1]<a href="https://example.com/">the map</a>'],
+  ['==range [0== to 1] and [a][*b*]', '<mark>range [0</mark> to 1] and [a][<em>b</em>]'],
   ['Ask ann@example.com.', '<a href="mailto:ann@example.com">ann@example.com</a>.'],
   ['https://example.com?x=1', '>https://example.com?x=1</a>'],
   ['(www.example.com:81#top)', '>www.example.com:81#top</a>)'],
