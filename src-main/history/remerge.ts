@@ -1,7 +1,11 @@
 /** A conflict record holds what went into a merge, not its conflicts. They are found by merging again. */
 import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
+import { diff } from '../../src-shared/notes/editing/diff.ts'
+import { mapRange } from '../../src-shared/notes/editing/map-range.ts'
 import { merge } from '../../src-shared/notes/editing/merging/merge.ts'
 import type { Span } from '../../src-shared/notes/editing/merging/merged-text.ts'
+import { followingRewrites } from '../../src-shared/notes/editing/rewrites/follow.ts'
+import { type Rewrite, rewritesIn } from '../../src-shared/notes/editing/rewrites/records.ts'
 import type { TextConflictRecord } from '../../src-shared/notes/replicated/note.ts'
 import { type Changes, misfit, splice } from '../../src-shared/notes/replicated/splice.ts'
 import { type NoteHistory, textAt } from './storage/note-history.ts'
@@ -49,7 +53,14 @@ function mergeOf(
   if (misfit(changes, text) !== null) return null
   const result = textAt(history, rev)
   const thread = offloadFor(offload, Math.max(text.length, theirs.length))
-  const merging = thread.run(remerged, text, theirs, changes, result)
+  const merging = thread.run(
+    remerged,
+    text,
+    theirs,
+    changes,
+    result,
+    rewritesIn(history.note.fields),
+  )
   if (result !== null) known.set(record, merging)
   return merging
 }
@@ -57,15 +68,18 @@ function mergeOf(
 /** `result` is what the merge gave at the time. Another version of the app may have merged differently. */
 export function remerged(
   base: string,
-  theirs: string,
+  first: string,
   changes: Changes,
   result: string | null,
+  rewrites: readonly Rewrite[],
 ): Remerged {
-  const mine = splice(base, changes)
-  const { text, conflicts: positions } = merge(base, theirs, mine)
+  const texts = followingRewrites([base, first, splice(base, changes)], rewrites)
+  const [, theirs, mine] = texts
+  const { text, conflicts: positions } = merge(...texts)
+  const toFirst = diff(theirs, first)
   const isSame = text === result
   const conflicts = positions.map(({ merged, committed, ours }) => ({
-    ...(isSame ? merged : committed),
+    ...(isSame ? merged : mapRange(committed, toFirst)),
     mine: mine.slice(ours.from, ours.to),
     theirs: theirs.slice(committed.from, committed.to),
   }))

@@ -2,7 +2,7 @@
 
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
-import { type DeviceId, type NoteId, newNoteId } from '../../src-shared/base/ids.ts'
+import { type NoteId, newNoteId } from '../../src-shared/base/ids.ts'
 import type { Offload } from '../../src-shared/base/offload.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import type { LinksChanged } from '../../src-shared/ipc/links.ts'
@@ -11,8 +11,6 @@ import type { Attachments } from '../attachments/attachments.ts'
 import type { LocalMember } from '../cluster/local-member.ts'
 import type { NotesByIndex } from '../cluster/replication/notes-by-index.ts'
 import type { Disk } from '../disk/disk.ts'
-import type { HistoryView } from '../history/history-view.ts'
-import { resolveReview } from '../history/reviews.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import type { Renames as NameRenames } from '../notes/renaming/renames.ts'
@@ -49,13 +47,11 @@ export interface LinksPorts {
   readonly random: Random
   readonly log: Log
   readonly offload: Offload
-  readonly selfId: DeviceId
   readonly self: Pick<LocalMember, 'isClosed' | 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Documents
-  readonly texts: Pick<TextEviction, 'note' | 'whole'>
+  readonly texts: Pick<TextEviction, 'whole'>
   readonly byIndex: Pick<NotesByIndex, 'indexOf'>
-  readonly historyView: Pick<HistoryView, 'reviews' | 'forReview'>
   readonly attachments: Pick<Attachments, 'names'>
   readonly renames: Pick<NameRenames, 'rename'>
   readonly conditions: ConditionWaiter
@@ -95,24 +91,6 @@ export function createLinks(member: LinksPorts): Links {
       member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
     write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
     retag: (change) => member.renames.rename({ what: 'tag', ...change }, { ms: 0 }),
-    localReviews: async (id) => {
-      if (!machine.state.notes.get(id)?.conflicts.length) return []
-      const reviews = await member.historyView.reviews(id)
-      return reviews.ok ? reviews.value.filter(({ deviceId }) => deviceId === member.selfId) : []
-    },
-    resolve: async (id, review, positions) => {
-      const note = await texts.note(id)
-      const history = note && (await member.historyView.forReview(note))
-      return (
-        history &&
-        resolveReview(
-          member.writes(),
-          history,
-          { review, as: 'mine', places: positions },
-          { ms: 0 },
-        )
-      )
-    },
     committed: async (ids) => {
       while (!member.self.isClosed) {
         if (await conditions.until(() => ids.every(isCommitted), commitWaitMs)) return true

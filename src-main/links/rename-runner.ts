@@ -4,7 +4,7 @@
  */
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { propertyRenameEdits } from '../../src-shared/links/inline-tags.ts'
+import { propertyRenameEdits, renamedTag } from '../../src-shared/links/inline-tags.ts'
 import { repairEdits } from '../../src-shared/links/link-repair.ts'
 import { isSamePath, type NotePath, namesOf } from '../../src-shared/links/note-names.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
@@ -13,7 +13,7 @@ import { propertyTagsOf } from '../../src-shared/notes/tags-property.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { withMetadataEdits } from '../notes/writes/metadata-edit.ts'
 import type { Edit } from '../notes/writes/planned-edit.ts'
-import { withTextEdits } from '../notes/writes/replacements.ts'
+import { withRewrites } from '../notes/writes/rewrites.ts'
 import { notSaved } from '../notes/writes/write-errors.ts'
 import type { ApiError } from '../requests/errors.ts'
 import type { JournalEntry, RenameJournal } from './rename-journal.ts'
@@ -26,14 +26,13 @@ import {
   type Repair,
   type TagChange,
 } from './rename-plan.ts'
-import { dropDoubledLinks, type ReviewPorts } from './rival-renames.ts'
 import { withFormerName } from './text-edits.ts'
 
 export type Done = Outcome<unknown, ApiError>
 /** The notes whose texts were rewritten. */
 export type Updated = Outcome<readonly NoteId[], ApiError>
 
-export interface RenamesPorts extends PlanPorts, ReviewPorts {
+export interface RenamesPorts extends PlanPorts {
   readonly journal: RenameJournal
   /** Resolves when the edit is saved here. */
   write(id: NoteId, edit: Edit): Promise<Done>
@@ -99,7 +98,7 @@ export class RenameRunner {
     const written = (await write?.()) ?? ok(null)
     const changes = write === undefined ? plan.changes : plan.changes.map(withoutNotebook)
     const named = written.ok ? await this.#name(changes, write !== undefined) : written
-    const updated = named.ok ? await this.#repair(planned.repairs) : named
+    const updated = named.ok ? await this.#repair(planned.repairs, plan.tag) : named
     if (number === null) return updated
     const isRejected = !written.ok && written.error !== notSaved
     if (updated.ok) await this.#saved({ number, plan, isSaved: false })
@@ -125,7 +124,8 @@ export class RenameRunner {
     return results.find((result) => !result.ok && result.error.kind !== 'not-found') ?? ok(null)
   }
 
-  async #repair(repairs: readonly Repair[]): Promise<Updated> {
+  async #repair(repairs: readonly Repair[], tag?: TagChange): Promise<Updated> {
+    const renamed = tag && ((name: string) => renamedTag(name, tag.from, tag.to))
     const updated: NoteId[] = []
     const slice = this.#ports.slices()
     const writing: Promise<Done>[] = []
@@ -134,7 +134,7 @@ export class RenameRunner {
         const { text } = document
         const edits =
           ready?.text === text ? ready.edits : (editsOf?.(text) ?? repairEdits(text, rewrites))
-        const after = withTextEdits(document, edits, at)
+        const after = withRewrites(document, edits, at, renamed)
         if (!after.ok || after.value === document) return after
         updated.push(id)
         // A link or a tag in a first line is part of that note's name.
@@ -166,7 +166,7 @@ export class RenameRunner {
       const isDue = ({ id, from, to }: NameChange) => this.#isAt(id, from) || this.#isAt(id, to)
       const named = await this.#name(changes.filter(isDue))
       const rest = tag ? repairs.map((repair) => resumed(repair, tag)) : repairs
-      if (!named.ok || isStopped(await this.#repair(rest))) return
+      if (!named.ok || isStopped(await this.#repair(rest, tag))) return
     }
     await this.#saved(entry)
   }
@@ -177,10 +177,7 @@ export class RenameRunner {
     const finish = async () => {
       if (!(await committed(plan.changes.map(({ id }) => id)))) return
       await this.inTurn(() => this.#yieldTakenPaths(plan))
-      for (const { id } of plan.repairs) {
-        if (!(await committed([id]))) return
-        await dropDoubledLinks(this.#ports, id)
-      }
+      for (const { id } of plan.repairs) if (!(await committed([id]))) return
       if (this.#ports.writeBlocker() === null) await this.inTurn(() => journal.end(number))
     }
     finish().catch(warn)

@@ -29,7 +29,7 @@ export function propertyRenameEdits(text: string, from: string, to: string): rea
   return tagsPropertyEdits(text, (tag) => renamedTag(tag, from, to))
 }
 
-function renamedTag(tag: string, from: string, to: string): string {
+export function renamedTag(tag: string, from: string, to: string): string {
   const nested = tag.split('/').slice(from.split('/').length)
   return isUnderTag(tag, from) ? [to, ...nested].join('/') : tag
 }

@@ -52,7 +52,7 @@ export function createFeatureParts(parts: EditingParts): FeatureParts {
   const firstRows = new FirstRows({ disk, dir: notesDir, clock, log, rows })
   const links: Links = createLinks({
     ...parts,
-    ...{ disk, log, random: parts.options.random, historyView, attachments },
+    ...{ disk, log, random: parts.options.random, attachments },
     retagged: (id) => {
       view.searchIndex.changed(id)
       events.notes([id])

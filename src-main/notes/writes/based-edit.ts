@@ -3,7 +3,11 @@ import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
-import { type Document, scriptAuthor } from '../../../src-shared/notes/editing/document.ts'
+import {
+  type Document,
+  rewritesOf,
+  scriptAuthor,
+} from '../../../src-shared/notes/editing/document.ts'
 import { type Rebased, rebased, type SinceBase } from '../../../src-shared/notes/editing/rebase.ts'
 import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
 import { push } from '../../../src-shared/notes/editing/window-steps.ts'
@@ -79,7 +83,8 @@ export function planChanges(
   // Mapping costs by the changes; only a merge reads the whole text.
   const mapped = since === null ? [] : [changes, ...since.changes]
   const weight = mapped.reduce((sum, each) => sum + weightOf(each), 0)
-  const length = since?.kind === 'apart' ? weight + base.length : weight
+  const isMerged = since !== null && (since.kind === 'apart' || since.rewrites.length > 0)
+  const length = isMerged ? weight + base.length : weight
   return ok({ work: rebased, args: [document.text, changes, since], length, finish: pushed })
 }
 
@@ -109,10 +114,11 @@ export function validateBody(body: string): ApiError | null {
 
 /** Null if the screen shows the base. */
 function sinceBase(
-  { note, client, pending }: Document,
+  document: Document,
   base: string,
   { baseRev, isLive }: { readonly baseRev: number; readonly isLive: IsLive },
 ): SinceBase | null {
+  const { note, client, pending } = document
   const committed = (note === null ? null : changesSince(note, baseRev)) ?? []
   const over = committed.map((each) => each.changes)
   // After an offline restart, the pending commands may be based on a revision that is not applied yet.
@@ -130,6 +136,7 @@ function sinceBase(
     changes: [first, ...rest],
     kind: isOffline ? 'apart' : isLocal ? 'own' : 'live',
     revs: { base: baseRev, over: [baseRev + 1, note?.rev ?? 0] },
+    rewrites: rewritesOf(document),
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import { type Document, rewritesOf } from '../../../src-shared/notes/editing/document.ts'
 import { revAfter } from '../../../src-shared/notes/editing/queue.ts'
 import { type RebasedFile, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import { withMetadataEdits } from './metadata-edit.ts'
@@ -19,14 +19,15 @@ export interface ImportedFile {
 
 /** Plans to merge what changed in the file with what the screen shows, and to record the file as the note's origin. */
 export function planFile(
-  { text: screen, note }: Document,
+  planned: Document,
   { source, path, bom, base, text, hash }: ImportedFile,
   baseRev: number | null,
 ): PlannedEdit<Parameters<typeof rebasedFile>, RebasedFile> {
+  const { text: screen, note } = planned
   const committed = note?.body === screen ? undefined : note?.body
   return {
     work: rebasedFile,
-    args: [screen, { base: base ?? '', text }, committed],
+    args: [screen, { base: base ?? '', text }, rewritesOf(planned), committed],
     length: Math.max(text.length, screen.length),
     finish(document, edit, at) {
       const after = pushingMerge(baseRev)(document, edit, at)

@@ -1,6 +1,6 @@
 /** Edits that name no revision, and so also work on a note with pending edits or after many changes. */
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import { type Document, rewritesOf } from '../../../src-shared/notes/editing/document.ts'
 import { trimConflictRecord } from '../../../src-shared/notes/editing/merge-offline.ts'
 import { revAfter, withoutSides } from '../../../src-shared/notes/editing/queue.ts'
 import { type RebasedFile, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
@@ -20,7 +20,11 @@ export interface TextMerge {
 export function planMerge(document: Document, { base, body }: TextMerge, baseRev: number | null) {
   const error = validateBody(body)
   if (error !== null) return fail(error)
-  const args: Parameters<typeof rebasedFile> = [document.text, { base, text: body }]
+  const args: Parameters<typeof rebasedFile> = [
+    document.text,
+    { base, text: body },
+    rewritesOf(document),
+  ]
   const length = Math.max(body.length, document.text.length)
   return ok({ work: rebasedFile, args, length, finish: pushingMerge(baseRev) })
 }

@@ -16,6 +16,7 @@ import {
   trimConflictRecord,
 } from './merge-offline.ts'
 import { mapOver, pendingTextLength, textAfter, withCommands } from './queue.ts'
+import { rewritesIn } from './rewrites/records.ts'
 import { isBareTemplate } from './template-creation.ts'
 import { composeAll } from './text.ts'
 import { union } from './union.ts'
@@ -279,8 +280,9 @@ function remoteChangeOf(
   foreign: Changes,
   over: readonly [number, number],
 ): RemoteChange {
-  const { text, base, offlineUpTo } = walk
-  return { text, base, foreign, over, offlineUpTo, isGuess: false }
+  const { text, base, offlineUpTo, note, commands } = walk
+  const rewrites = commands.length === 0 ? [] : rewritesIn(note.fields, commands)
+  return { text, base, foreign, over, offlineUpTo, isGuess: false, rewrites }
 }
 
 function show(walk: Walk, changes: Changes, author: string): void {

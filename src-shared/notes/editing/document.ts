@@ -23,6 +23,7 @@ import { draftOf, type NoteDraft } from './draft.ts'
 import type { EarlierMerge } from './merge-offline.ts'
 import type { BaseChange, PendingNote } from './pending.ts'
 import { nextSeq } from './queue.ts'
+import { type Rewrite, rewritesIn } from './rewrites/records.ts'
 
 export interface Document {
   readonly noteId: NoteId
@@ -107,6 +108,10 @@ export function nextHeader(document: Document): {
 
 export function draftOfDocument(document: Document): NoteDraft | null {
   return draftOf(document.note, document.pending, document.text)
+}
+
+export function rewritesOf({ note, pending }: Document): readonly Rewrite[] {
+  return rewritesIn(note?.fields, pending.commands)
 }
 
 /** The note was purged, locally or by the group, and accepts no more edits. */

@@ -29,6 +29,24 @@ export function mapBoth(text: string, local: Changes, foreign: Changes): Mapped 
   return { local: map(mine, theirs, true), foreign: map(theirs, mine) }
 }
 
+/** Whether two changes of one text touch the same place. */
+export function collide(one: Changes, other: Changes): boolean {
+  const ranges = changedRanges(other).reverse()
+  return changedRanges(one).some(({ from, to }) => {
+    while ((ranges.at(-1)?.to ?? from) < from) ranges.pop()
+    return (ranges.at(-1)?.from ?? Number.POSITIVE_INFINITY) <= to
+  })
+}
+
+function changedRanges(changes: Changes): { from: number; to: number }[] {
+  let to = 0
+  return changes.flatMap((section) => {
+    const from = to
+    to += typeof section === 'number' ? section : section[0]
+    return typeof section === 'number' ? [] : { from, to }
+  })
+}
+
 /** The same change, cut into sections so that mapping it over `other` joins fewer lines. */
 function keepingLines(text: string, changes: Changes, other: Changes): Changes {
   return belowNewLines(text, withLineEnds(text, changes, other), other)

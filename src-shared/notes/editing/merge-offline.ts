@@ -10,10 +10,13 @@ import {
   weightOf,
 } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
+import { collide } from './mapping.ts'
 import { merge } from './merging/merge.ts'
 import type { MergedText } from './merging/merged-text.ts'
 import { mapOver, splitSectionsMax, textAfter } from './queue.ts'
-import { compose } from './text.ts'
+import { followingRewrites, type Texts } from './rewrites/follow.ts'
+import type { Rewrite } from './rewrites/records.ts'
+import { compose, composeAll } from './text.ts'
 
 /** A remote change that pending commands must be rebased on. */
 export interface RemoteChange {
@@ -26,6 +29,7 @@ export interface RemoteChange {
   readonly isGuess: boolean
   /** Commands up to this seq were made offline. */
   readonly offlineUpTo: number
+  readonly rewrites: readonly Rewrite[]
 }
 
 /**
@@ -65,8 +69,9 @@ export function rebaseOnRemote(
   const rebased: NoteCommand[] = []
   const offlineMerges: EarlierMerge[] = []
   let { text, foreign, isGuess } = remote
+  const upTo = meetsRewrite(commands, remote) ? Number.POSITIVE_INFINITY : remote.offlineUpTo
   for (let at = 0; at < commands.length; ) {
-    const spell = spellAt(commands, at, remote.offlineUpTo)
+    const spell = spellAt(commands, at, upTo)
     const some = spell.length > 0 ? spell : commands.slice(at, at + 1)
     const now = { ...remote, text, foreign, isGuess }
     const mapped =
@@ -81,6 +86,21 @@ export function rebaseOnRemote(
     at += some.length
   }
   return { commands: rebased, foreign, offlineMerges }
+}
+
+/** Mapping a live edit by characters would leave a rewritten name behind in the place of a deleted link. */
+function meetsRewrite(
+  commands: readonly NoteCommand[],
+  { text, foreign, offlineUpTo, rewrites }: RemoteChange,
+): boolean {
+  if (rewrites.length === 0) return false
+  const edits = commands.filter((each) => each.kind === 'note.change')
+  const [first, ...rest] = edits.map(({ changes }) => changes)
+  if (first === undefined || edits.every(({ seq }) => seq <= offlineUpTo)) return false
+  const local = composeAll([first, ...rest])
+  if (!collide(local, foreign)) return false
+  const texts: Texts = [text, splice(text, foreign), splice(text, local)]
+  return followingRewrites(texts, rewrites) !== texts
 }
 
 /**
@@ -119,7 +139,7 @@ function mergedSpell(
   remote: RemoteChange,
   known: readonly EarlierMerge[],
 ): RebasedQueue {
-  const { text, foreign, over } = remote
+  const { text, foreign, over, rewrites } = remote
   const sent = new Set(spell.slice(0, sentCount))
   const edits = spell.filter((each) => each.kind === 'note.change')
   const remaining = edits.filter((each) => sent.has(each) || !isIdle(each.changes))
@@ -130,7 +150,7 @@ function mergedSpell(
   const results = new Map<NoteCommand, Part & EarlierMerge>()
   for (const part of parts) {
     const earlier = merged.text
-    merged = merge(parts[0]?.before ?? text, theirs, part.after)
+    merged = merge(...followingRewrites([parts[0]?.before ?? text, theirs, part.after], rewrites))
     if (results.size > 0)
       merged = { ...merged, text: inOrderOf(earlier, { ...part, theirs }, merged.text) }
     results.set(part.command, { ...part, result: between(earlier, merged.text) })

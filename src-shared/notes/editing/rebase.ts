@@ -6,6 +6,8 @@ import { diff } from './diff.ts'
 import { mapBoth } from './mapping.ts'
 import { trimConflictRecord } from './merge-offline.ts'
 import { merge } from './merging/merge.ts'
+import { followingRewrites, type Texts } from './rewrites/follow.ts'
+import type { Rewrite } from './rewrites/records.ts'
 import { composeAll } from './text.ts'
 
 /** What lies between an edit's base and the screen. */
@@ -17,6 +19,7 @@ export interface SinceBase {
   /** own: only pending edits of this device. apart: an edit of another device that was not live typing. live: all else. */
   readonly kind: 'own' | 'live' | 'apart'
   readonly revs: Pick<MergedFrom, 'base' | 'over'>
+  readonly rewrites: readonly Rewrite[]
 }
 
 export interface Rebased {
@@ -35,7 +38,7 @@ export interface Rebased {
 export function rebased(screen: string, edit: string | Changes, since: SinceBase | null): Rebased {
   const changesOf = (text: string) => (typeof edit === 'string' ? diff(text, edit) : edit)
   if (since === null) return { changes: changesOf(screen) }
-  const { base, kind, revs } = since
+  const { base, kind, revs, rewrites } = since
   if (kind === 'own' && typeof edit === 'string' && addsOnly(diff(base, screen))) {
     // A script that got a 202 has no newer revision, so its next text names the old base but includes its pending edit. If the
     // pending edits only insert, and the new text contains them all, taking that text as it is loses and duplicates nothing.
@@ -43,11 +46,19 @@ export function rebased(screen: string, edit: string | Changes, since: SinceBase
     if (addsOnly(onScreen)) return { changes: onScreen }
   }
   const changes = changesOf(base)
+  const mapped = () => ({ changes: mapBoth(base, composeAll(since.changes), changes).foreign })
+  if (kind !== 'apart' && rewrites.length === 0) return mapped()
+  const given: Texts = [base, screen, splice(base, changes)]
+  const texts = followingRewrites(given, rewrites)
   if (kind !== 'apart')
-    return { changes: mapBoth(base, composeAll(since.changes), changes).foreign }
-  const { text, conflicts } = merge(base, screen, splice(base, changes))
+    return texts === given ? mapped() : { changes: diff(screen, mappedText(texts)) }
+  const { text, conflicts } = merge(...texts)
   const merged = conflicts.length > 0 ? trimConflictRecord({ ...revs, changes }) : undefined
   return { changes: diff(screen, text), merged }
+}
+
+function mappedText([base, screen, edited]: Texts): string {
+  return splice(screen, mapBoth(base, diff(base, screen), diff(base, edited)).foreign)
 }
 
 export interface RebasedFile {
@@ -67,9 +78,10 @@ export interface RebasedFile {
 export function rebasedFile(
   screen: string,
   file: { readonly base: string; readonly text: string },
+  rewrites: readonly Rewrite[],
   committed = screen,
 ): RebasedFile {
-  const { text, conflicts } = merge(file.base, screen, file.text)
+  const { text, conflicts } = merge(...followingRewrites([file.base, screen, file.text], rewrites))
   const toFile = text === file.text ? null : diff(committed, file.text)
   const isSmallEnough = toFile !== null && weightOf(toFile) <= importChangesLengthMax
   const conflicting = conflicts.length > 0 ? diff(file.base, file.text) : null
