@@ -214,7 +214,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/import/apply': deviceModule('import'),
   'src-main/data-dir': deviceModule('data-dir'),
   'src-main/pairing': deviceModule('pairing'),
-  'src-main/backup': deviceModule('backup'),
+  'src-main/backup': deviceModule('backup', 'age-encryption', '@noble/ciphers'),
   'src-main/mirror': deviceModule('mirror'),
   'src-main/daily': deviceModule('daily'),
   'src-main/threads': deviceModule('threads'),

@@ -1,30 +1,29 @@
 /** A device's backups: made on request or daily, one at a time, and reported only after a trial restore. */
 
-import { mkdir, rm, stat } from 'node:fs/promises'
-import { isAbsolute, join, resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { causeOf, englishOf, type Text, textField } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { BackupInfo, BackupStatus } from '../../src-shared/ipc/backup-calls.ts'
+import { plainWarning } from '../../src-shared/ipc/backup-passphrase.ts'
 import type { Disk } from '../disk/disk.ts'
-import { syncDirOrFail } from '../disk/durable.ts'
-import { withDisk } from '../host/node-disk.ts'
-import { isWithin } from '../host/paths.ts'
+import type { Vault } from '../identity/vault.ts'
 import type { Log } from '../replica/ports.ts'
-import { BackupError, explained } from './errors.ts'
+import { type BackupKeys, DeviceKeys } from './device-keys.ts'
+import { BackupError, explained, PassphraseError } from './errors.ts'
 import {
+  backupAt,
   backupsIn,
   type FoundBackup,
-  nameAt,
-  partialSuffix,
+  infoOf,
+  prepareFolder,
   prune,
-  removePartial,
   setOf,
+  shareKeys,
 } from './folder.ts'
-import { readManifest } from './manifest.ts'
-import { DamagedAttachment } from './read.ts'
-import { verifyBackup } from './restore.ts'
+import { unlock } from './identity-file.ts'
+import { makeBackup } from './make-backup.ts'
 import {
   type BackupSettings,
   noSettings,
@@ -32,7 +31,8 @@ import {
   unreadableSettings,
   writeBackupSettings,
 } from './settings.ts'
-import { type BackupSource, poolDir, writeBackup } from './write.ts'
+import { clearScratch, verifyBackup } from './trial.ts'
+import type { BackupSource } from './write.ts'
 
 const hourMs = 3_600_000
 export const intervalMs = 24 * hourMs
@@ -51,6 +51,9 @@ export interface BackupsPorts {
   readonly random: Random
   readonly log: Log
   readonly install: string
+  readonly vault: Vault
+  /** The binary logarithm of the cost of a passphrase. Only tests lower it. */
+  readonly workFactor?: number | undefined
   name(): string
   source(): Promise<BackupSource>
   /** The status has changed. */
@@ -60,6 +63,7 @@ export interface BackupsPorts {
 /** Its calls reject with `BackupError`. */
 export class Backups {
   readonly #ports: BackupsPorts
+  readonly keys: DeviceKeys
   readonly #closing = new AbortController()
   /** Where a trial restore goes. */
   readonly #scratch: string
@@ -73,12 +77,14 @@ export class Backups {
 
   constructor(ports: BackupsPorts) {
     this.#ports = ports
+    this.keys = new DeviceKeys(ports.disk, ports.vault)
     this.#scratch = join(ports.dataDir, scratchDir)
   }
 
   async start(): Promise<void> {
     await this.#load()
-    void this.#inTurn(() => this.#clearScratch()).catch(() => undefined) // the next trial tries again
+    void this.#inTurn(() => clearScratch(this.#scratch)).catch(() => undefined) // the next trial tries again
+    void this.#inTurn(() => this.keys.reseal()).catch(() => undefined) // or the next start
     this.#checkIn(afterStartMs)
     if (this.#settings !== noSettings) this.#ports.changed()
   }
@@ -90,7 +96,7 @@ export class Backups {
   }
 
   get status(): BackupStatus {
-    const { schedule, verifiedAt, scheduledAt, error } = this.#settings
+    const { schedule, verifiedAt, scheduledAt, error, isEncrypted, plainBackups } = this.#settings
     const isOverdue = schedule !== null && this.#msSince(scheduledAt ?? schedule.since) > overdueMs
     return {
       folder: schedule?.folder ?? null,
@@ -99,27 +105,48 @@ export class Backups {
       verifiedAt,
       ...textField('error', error === englishOf(this.#error) ? this.#error : error),
       isOverdue,
+      isEncrypted,
+      ...textField('warning', isEncrypted && plainBackups > 0 ? plainWarning(plainBackups) : null),
     }
   }
 
   /** Null: all folders that this device has used. */
   async list(folder: string | null): Promise<readonly BackupInfo[]> {
     await this.#load()
-    const found = await Promise.all(
-      (folder === null ? this.#settings.folders : [folder]).map(backupsIn),
-    )
+    const cipher = (await this.keys.open())?.cipher ?? null
+    const folders = folder === null ? this.#settings.folders : [folder]
+    const found = await Promise.all(folders.map((each) => backupsIn(each, cipher)))
     const infos = found.flat().map((each) => this.#infoOf(each))
     return infos.sort((a, b) => b.createdAt.localeCompare(a.createdAt))
   }
 
-  async create(given: string): Promise<BackupInfo> {
-    return this.#backUp(await this.#prepare(given), false)
+  /** A passphrase turns encryption on. If it is on, the passphrase must be the present one, and no vault is needed. */
+  async create(given: string, passphrase?: string): Promise<BackupInfo> {
+    const folder = await prepareFolder(given, this.#ports)
+    if (passphrase === undefined) return this.#backUp(folder, false)
+    const keys = await this.#inTurn(() =>
+      this.#settings.isEncrypted ? this.keys.openWith(passphrase) : this.#encrypt(passphrase),
+    )
+    if (keys === null) throw new PassphraseError('wrong')
+    return this.#backUp(folder, false, keys)
+  }
+
+  /** Null turns encryption off. The encrypted backups keep their passphrase, and this device still opens them. */
+  setPassphrase(passphrase: string | null): Promise<BackupStatus> {
+    return this.#inTurn(async () => {
+      if (passphrase !== null) await this.#encrypt(passphrase)
+      else {
+        await this.keys.retire()
+        await this.#save({ isEncrypted: false })
+      }
+      return this.status
+    })
   }
 
   /** Null turns the daily backup off. The first one starts at once. */
   async schedule(given: string | null): Promise<BackupStatus> {
     await this.#load()
-    const folder = given === null ? null : await this.#prepare(given)
+    const folder = given === null ? null : await prepareFolder(given, this.#ports)
     if (folder === this.status.folder && folder !== null) return this.status
     const schedule = folder === null ? null : { folder, since: this.#ports.clock.wall() }
     await this.#inTurn(() => this.#save({ schedule, scheduledAt: null, error: null }))
@@ -127,47 +154,51 @@ export class Backups {
     return this.status
   }
 
-  verify(given: string): Promise<BackupInfo> {
+  verify(given: string, passphrase?: string): Promise<BackupInfo> {
     const path = resolve(given)
     return this.#inTurn(async () => {
       const others = this.#settings.failed.filter((each) => each !== path)
+      const keys = await unlock(path, { keys: await this.keys.open(), passphrase })
       try {
-        await this.#verify(path)
+        await this.#verify(path, keys)
       } catch (error) {
         const isDamage = error instanceof BackupError && !this.#closing.signal.aborted
         if (isDamage) await this.#save({ failed: [path, ...others].slice(0, rememberedMax) })
         throw error
       }
       await this.#save({ failed: others })
-      return this.#infoAt(path)
+      return this.#infoOf(await backupAt(path, keys?.cipher ?? null))
     })
   }
 
   /** Once. A request may come before `start`, while the device still reads its log. */
   #load(): Promise<void> {
-    this.#loading ??= readBackupSettings(this.#ports.disk).then((settings) => {
-      this.#settings = settings
+    this.#loading ??= readBackupSettings(this.#ports.disk).then(async (settings) => {
+      // Either file is enough, so that losing one never turns encryption off.
+      this.#settings = (await this.keys.isInUse()) ? { ...settings, isEncrypted: true } : settings
     })
     return this.#loading
   }
 
-  async #prepare(given: string): Promise<string> {
-    if (!isAbsolute(given))
-      throw new BackupError(
-        message('backup.full-path', 'Enter the full path of the backup folder.'),
-      )
-    const folder = resolve(given)
-    if (isWithin(folder, this.#ports.dataDir)) {
-      throw new BackupError(
-        message('backup.inside-data', 'Choose a backup folder outside Quire’s data folder.'),
-      )
-    }
-    await mkdir(setOf(folder, this.#ports.install), { recursive: true, mode: 0o700 }).catch(
-      (error: unknown) => {
-        throw explained(error, folder)
-      },
+  async #encrypt(passphrase: string): Promise<BackupKeys> {
+    const keys = await this.keys.renew(passphrase, this.#ports.workFactor)
+    const { folders } = this.#settings
+    for (const folder of folders) await this.#tidy(folder, (set) => shareKeys(set, keys))
+    await this.#save({ isEncrypted: true, plainBackups: await this.#plainBackupsIn(folders) })
+    return keys
+  }
+
+  async #plainBackupsIn(folders: readonly string[]): Promise<number> {
+    const sets = folders.map((folder) => setOf(folder, this.#ports.install))
+    const found = await Promise.all(sets.map((set) => backupsIn(set, null)))
+    return found.flat().filter(({ isEncrypted }) => !isEncrypted).length
+  }
+
+  /** The next backup to the folder tries again. */
+  #tidy(folder: string, work: (set: string) => Promise<void>): Promise<void> {
+    return work(setOf(folder, this.#ports.install)).catch((error: unknown) =>
+      this.#ports.log.warn(`backup: older ones stay as they are: ${String(error)}`),
     )
-    return folder
   }
 
   #check(): void {
@@ -185,16 +216,18 @@ export class Backups {
     this.#stopTimer = this.#ports.clock.after(ms, () => this.#check())
   }
 
-  #backUp(folder: string, isScheduled: boolean): Promise<BackupInfo> {
+  #backUp(folder: string, isScheduled: boolean, keys?: BackupKeys): Promise<BackupInfo> {
     this.#running++
     this.#ports.changed()
     return this.#inTurn(async () => {
       try {
-        const info = await this.#write(setOf(folder, this.#ports.install), isScheduled)
+        const info = await this.#write(folder, isScheduled, keys ?? (await this.keys.open()))
         const others = this.#settings.folders.filter((each) => each !== folder)
         const scheduled = folder === this.status.folder ? { scheduledAt: info.createdAt } : {}
         const folders = [folder, ...others].slice(0, rememberedMax)
-        await this.#save({ folders, verifiedAt: info.createdAt, error: null, ...scheduled })
+        const plainBackups = info.isEncrypted ? await this.#plainBackupsIn([folder]) : 0
+        const verifiedAt = info.createdAt
+        await this.#save({ folders, verifiedAt, plainBackups, error: null, ...scheduled })
         return info
       } catch (cause) {
         const error = explained(cause, folder)
@@ -209,67 +242,36 @@ export class Backups {
     })
   }
 
-  async #write(set: string, isScheduled: boolean): Promise<BackupInfo> {
-    const { clock, log } = this.#ports
-    await stat(set) // never created here: the mount point of an unplugged disk would be filled
-    await removePartial(set)
+  /** [K8] `known` also opens the encrypted backups from before the passphrase was removed. */
+  async #write(
+    folder: string,
+    isScheduled: boolean,
+    known: BackupKeys | null,
+  ): Promise<BackupInfo> {
+    const { clock, install } = this.#ports
+    const { isEncrypted } = this.#settings
+    if (isEncrypted && known === null) throw new PassphraseError('unavailable')
+    const [keys, cipher] = [isEncrypted ? known : null, known?.cipher ?? null]
     const about = { createdAt: clock.wall(), device: this.#ports.name(), isScheduled }
-    const name = nameAt(about.createdAt)
-    const partial = name + partialSuffix
-    const source = await this.#ports.source()
-    await withDisk(set, async (disk) => {
-      const [replaced, leftOut] = [new Set<string>(), new Set<string>()]
-      const content: BackupSource['content'] = async (file) =>
-        leftOut.has(file.hash) ? null : source.content(file)
-      for (;;) {
-        try {
-          await writeBackup(disk, partial, { ...source, content }, about, this.#closing.signal)
-          await this.#verify(join(set, partial))
-          break
-        } catch (error) {
-          await disk.close()
-          await removePartial(set).catch(() => undefined)
-          if (!(error instanceof DamagedAttachment) || leftOut.has(error.hash)) throw error
-          // Damaged twice: this device's own copy is bad, and must not stop the backup of the rest.
-          if (replaced.has(error.hash)) leftOut.add(error.hash)
-          // Storing the attachment anew repairs the older backups too.
-          replaced.add(error.hash)
-          await rm(join(set, poolDir, error.hash), { force: true })
-        }
-      }
-      await disk.close()
-      await disk.rename(partial, name)
-      await syncDirOrFail(disk, '')
-    })
-    await prune(set).catch((error: unknown) => log.warn(`backup: old ones stay: ${String(error)}`))
-    return this.#infoAt(join(set, name))
+    const path = await makeBackup(
+      setOf(folder, install),
+      await this.#ports.source(),
+      { ...about, keys, signal: this.#closing.signal },
+      (partial) => this.#verify(partial, keys),
+    )
+    await this.#tidy(folder, (set) => prune(set, cipher))
+    if (keys !== null) await this.#tidy(folder, (set) => shareKeys(set, keys))
+    return this.#infoOf(await backupAt(path, cipher))
   }
 
-  async #verify(path: string): Promise<void> {
-    await this.#clearScratch()
-    try {
-      await withDisk(this.#scratch, (scratch) =>
-        verifyBackup(path, scratch, this.#ports, this.#closing.signal),
-      )
-    } finally {
-      await this.#clearScratch().catch(() => undefined)
-    }
+  #verify(path: string, keys: BackupKeys | null): Promise<void> {
+    const trial = { ...this.#ports, scratch: this.#scratch, signal: this.#closing.signal }
+    return verifyBackup(path, { keys }, trial)
   }
 
-  #clearScratch(): Promise<void> {
-    return rm(this.#scratch, { recursive: true, force: true, maxRetries: 3 })
-  }
-
-  async #infoAt(path: string): Promise<BackupInfo> {
-    const manifest = await readManifest(path)
-    return this.#infoOf({ path, manifest, createdAt: manifest.createdAt })
-  }
-
-  #infoOf({ path, manifest, createdAt }: FoundBackup): BackupInfo {
-    const { device = '', notes = 0, trashed = 0, files = [], missingFiles = 0 } = manifest ?? {}
-    const verified = manifest !== null && !this.#settings.failed.includes(path)
-    const counts = { notes, trashed, files: files.length, missingFiles }
-    return { path, createdAt, device, clusterId: manifest?.clusterId ?? '', ...counts, verified }
+  #infoOf(found: FoundBackup): BackupInfo {
+    const info = infoOf(found)
+    return this.#settings.failed.includes(info.path) ? { ...info, verified: false } : info
   }
 
   /** The status shows the change even if the data directory cannot store it. */

@@ -1,157 +1,119 @@
-/** The file `data` of a backup: records of one kind byte, a length (4 bytes, big-endian) and that many bytes. */
-import { createHash } from 'node:crypto'
-import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { NamedFile } from '../../src-shared/files/file.ts'
-import { message } from '../../src-shared/i18n/message.ts'
-import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
-import {
-  commandFromTuple,
-  commandToTuple,
-  isNoteCommand,
-} from '../../src-shared/notes/replicated/command-tuple.ts'
-import type { Disk } from '../disk/disk.ts'
-import { syncOrFail, writeAll } from '../disk/durable.ts'
-import { damaged } from './errors.ts'
+/** Stores a backup's data: in one file, or encrypted in pieces, so that damage to one piece leaves the others readable. */
+import { type Disk, DiskFailed } from '../disk/disk.ts'
+import { makeDurableDir, syncDirOrFail, syncOrFail, writeAll } from '../disk/durable.ts'
+import type { Cipher } from './age.ts'
+import { chunkBytes } from './chunks.ts'
+import type { Manifest } from './manifest.ts'
+import type { ReadData } from './records.ts'
 
 export const dataFile = 'data'
-const headerBytes = 5
-const chunkBytes = 256 * 1024
-const idBytes = 32
+/** The largest piece still fits into one cluster of exFAT. */
+export const pieceBytesMax = 120 * 1024
+export const pieceBytesMin = 2 * 1024
+const piecesWanted = 32
+/** Larger than any piece with age's header and tags. */
+const pieceFileBytesMax = pieceBytesMax + 1024
+/** A disk fails by the sector, so a read that fails is tried again in parts of this size. */
+const sectorBytes = 4096
 
-/** In this order in the file. `state` is a record of a snapshot; `history` a note's history file. */
-export type DataRecord =
-  | { readonly kind: 'pending'; readonly pending: PendingNote }
-  | { readonly kind: 'pending-file'; readonly file: NamedFile }
-  | { readonly kind: 'state'; readonly bytes: Uint8Array }
-  | {
-      readonly kind: 'history'
-      readonly id: NoteId
-      readonly isComplete: boolean
-      readonly bytes: Uint8Array
-    }
+/** Small data gets small pieces, or one flipped bit would cost all of it. */
+export function pieceBytesFor(expectedBytes: number): number {
+  return Math.max(pieceBytesMin, Math.min(pieceBytesMax, Math.ceil(expectedBytes / piecesWanted)))
+}
 
-/** The kind byte is the position here, from 1. */
-const kinds = ['pending', 'pending-file', 'state', 'history'] as const
-
-/** Writes and syncs the file. Returns its SHA-256. */
-export async function writeData(
+/** Writes and syncs the data of the backup in `dir`. */
+export async function writePlainData(
   disk: Disk,
-  name: string,
-  records: AsyncIterable<DataRecord>,
-): Promise<string> {
-  const hash = createHash('sha256')
-  let [size, waitingBytes] = [0, 0]
-  const waiting: Uint8Array[] = []
-  const flush = async (): Promise<void> => {
-    const bytes = Buffer.concat(waiting.splice(0))
-    hash.update(bytes)
+  dir: string,
+  parts: AsyncIterable<Uint8Array>,
+): Promise<void> {
+  const name = `${dir}/${dataFile}`
+  let size = 0
+  for await (const bytes of inPieces(parts, chunkBytes)) {
     await writeAll(disk, name, size, bytes)
     size += bytes.length
-    waitingBytes = 0
   }
-  for await (const record of records) {
-    const payload = encode(record)
-    const header = Buffer.alloc(headerBytes, kinds.indexOf(record.kind) + 1)
-    header.writeUInt32BE(payload.length, 1)
-    waiting.push(header, payload)
-    waitingBytes += payload.length
-    if (waitingBytes >= chunkBytes) await flush()
-  }
-  await flush()
   await syncOrFail(disk, name)
-  return hash.digest('hex')
 }
 
-/** Each record with the position of its payload. The caller has checked the file's hash. */
-export async function* readData(disk: Disk): AsyncGenerator<readonly [DataRecord, from: number]> {
-  let [chunk, chunkFrom] = [Buffer.alloc(0) as Buffer, 0]
-  const read = async (from: number, length: number): Promise<Buffer> => {
-    if (from + length > chunkFrom + chunk.length) {
-      const bytes = await disk.read(dataFile, from, from + Math.max(length, chunkBytes))
-      chunk = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
-      chunkFrom = from
-    }
-    return chunk.subarray(from - chunkFrom, from - chunkFrom + length)
-  }
-  for (let at = 0; ; ) {
-    const header = await read(at, headerBytes)
-    if (header.length === 0) return
-    const [from, length] = [at + headerBytes, header.readUInt32BE(1)]
-    yield [decode(header.readUInt8(0), await read(from, length)), from]
-    at = from + length
-  }
-}
-
-function encode(record: DataRecord): Uint8Array {
-  switch (record.kind) {
-    case 'pending': {
-      const commands = record.pending.commands.map(commandToTuple)
-      return Buffer.from(JSON.stringify({ ...record.pending, commands }))
-    }
-    case 'pending-file':
-      return Buffer.from(JSON.stringify(record.file))
-    case 'state':
-      return record.bytes
-    case 'history': {
-      const { id, isComplete, bytes } = record
-      return Buffer.concat([Buffer.from(id), Buffer.of(Number(isComplete)), bytes])
-    }
-  }
-}
-
-function decode(code: number, bytes: Buffer): DataRecord {
-  const kind = kinds[code - 1]
-  switch (kind) {
-    case 'pending': {
-      const stored = JSON.parse(bytes.toString()) as Omit<PendingNote, 'commands'> & {
-        commands: unknown[]
-      }
-      const commands = stored.commands.map((tuple) => {
-        const command = commandFromTuple(tuple)
-        if (command === null || !isNoteCommand(command))
-          throw damaged(message('backup.part-edit', 'an unsynced edit'))
-        return command
-      })
-      return { kind, pending: { ...stored, commands } }
-    }
-    case 'pending-file':
-      return { kind, file: JSON.parse(bytes.toString()) as NamedFile }
-    case 'state':
-      return { kind, bytes }
-    case 'history': {
-      const id = bytes.toString('latin1', 0, idBytes)
-      if (!/^[0-9a-f]{32}$/.test(id)) throw damaged('a history')
-      return { kind, id, isComplete: bytes[idBytes] === 1, bytes: bytes.subarray(idBytes + 1) }
-    }
-    default:
-      throw damaged(dataFile)
-  }
-}
-
-/** The bytes of a file, in chunks. */
-export async function* chunksOf(disk: Disk, name: string): AsyncGenerator<Uint8Array> {
-  for (let at = 0; ; ) {
-    const bytes = await disk.read(name, at, at + chunkBytes)
-    if (bytes.length === 0) return
-    yield bytes
-    at += bytes.length
-  }
-}
-
-/** Writes the chunks under a temporary name, syncs and renames. The caller syncs the directory. */
-export async function writeChunksAtomically(
+export async function writeEncryptedData(
   disk: Disk,
-  name: string,
-  chunks: AsyncIterable<Uint8Array>,
-): Promise<void> {
-  const temporary = `${name}.tmp`
-  let size = 0
-  await writeAll(disk, temporary, 0, new Uint8Array(0))
-  for await (const chunk of chunks) {
-    await writeAll(disk, temporary, size, chunk)
-    size += chunk.length
+  dir: string,
+  parts: AsyncIterable<Uint8Array>,
+  { cipher, pieceBytes }: { readonly cipher: Cipher; readonly pieceBytes: number },
+): Promise<NonNullable<Manifest['pieces']>> {
+  await makeDurableDir(disk, `${dir}/${dataFile}`)
+  let dataBytes = 0
+  for await (const bytes of inPieces(parts, pieceBytes)) {
+    const name = `${dir}/${pieceName(dataBytes / pieceBytes)}`
+    await writeAll(disk, name, 0, await cipher.encrypt(bytes))
+    await syncOrFail(disk, name)
+    dataBytes += bytes.length
   }
-  await disk.truncate(temporary, size)
-  await syncOrFail(disk, temporary)
-  await disk.rename(temporary, name)
+  await syncDirOrFail(disk, `${dir}/${dataFile}`)
+  return { pieceBytes, dataBytes }
+}
+
+/** `disk` is the backup's folder. What cannot be read comes as zeros or not at all, which the hashes then show. */
+export function dataReader(disk: Disk, { pieces }: Manifest, cipher: Cipher | null): ReadData {
+  const blockBytes = pieces?.pieceBytes ?? chunkBytes
+  const load = async (number: number): Promise<Uint8Array> => {
+    const from = number * blockBytes
+    if (pieces === undefined || cipher === null) return readAround(disk, from, blockBytes)
+    const length = Math.max(0, Math.min(blockBytes, pieces.dataBytes - from))
+    const file = await disk.read(pieceName(number), 0, pieceFileBytesMax).catch(nullIfDiskFailed)
+    const bytes = file && (await cipher.decrypt(file))
+    return bytes?.length === length ? bytes : new Uint8Array(length)
+  }
+  let last: { readonly number: number; readonly bytes: Uint8Array } | null = null
+  return async (from, to) => {
+    const parts: Uint8Array[] = []
+    for (let at = from; at < to; ) {
+      const number = Math.floor(at / blockBytes)
+      if (last?.number !== number) last = { number, bytes: await load(number) }
+      const part = last.bytes.subarray(at - number * blockBytes, to - number * blockBytes)
+      if (part.length === 0) break
+      parts.push(part)
+      at += part.length
+    }
+    return Buffer.concat(parts)
+  }
+}
+
+/** Bad sectors are read as zeros. A block without any readable sector ends the data. */
+async function readAround(disk: Disk, from: number, length: number): Promise<Uint8Array> {
+  const read = (at: number, bytes: number) =>
+    disk.read(dataFile, at, at + bytes).catch(nullIfDiskFailed)
+  const whole = await read(from, length)
+  if (whole !== null) return whole
+  const sectors: (Uint8Array | null)[] = []
+  for (let at = from; at < from + length; at += sectorBytes)
+    sectors.push(await read(at, sectorBytes))
+  if (sectors.every((sector) => sector === null)) return new Uint8Array(0)
+  return Buffer.concat(sectors.map((sector) => sector ?? new Uint8Array(sectorBytes)))
+}
+
+function nullIfDiskFailed(cause: unknown): null {
+  if (cause instanceof DiskFailed) return null
+  throw cause
+}
+
+/** Sorts by number, in a shell too. */
+function pieceName(number: number): string {
+  return `${dataFile}/${String(number).padStart(7, '0')}.age`
+}
+
+/** All pieces but the last have exactly `size` bytes. */
+async function* inPieces(parts: AsyncIterable<Uint8Array>, size: number): AsyncGenerator<Buffer> {
+  let [waiting, waitingBytes] = [[] as Uint8Array[], 0]
+  for await (const part of parts) {
+    waiting.push(part)
+    waitingBytes += part.length
+    if (waitingBytes < size) continue
+    let rest = Buffer.concat(waiting)
+    for (; rest.length >= size; rest = rest.subarray(size)) yield rest.subarray(0, size)
+    waiting = [rest]
+    waitingBytes = rest.length
+  }
+  if (waitingBytes > 0) yield Buffer.concat(waiting)
 }

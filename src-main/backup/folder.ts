@@ -1,19 +1,34 @@
 /** A folder that holds backups: one set for each device, and in a set one folder for each backup. */
-import { readdir, rm } from 'node:fs/promises'
-import { basename, dirname, join } from 'node:path'
-import { type Manifest, manifestFile, readManifest } from './manifest.ts'
+import { mkdir, readdir, rename, rm } from 'node:fs/promises'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
+import { message } from '../../src-shared/i18n/message.ts'
+import type { BackupInfo } from '../../src-shared/ipc/backup-calls.ts'
+import { withDisk } from '../host/node-disk.ts'
+import { isWithin } from '../host/paths.ts'
+import type { Cipher } from './age.ts'
+import type { BackupKeys } from './device-keys.ts'
+import { BackupError, explained } from './errors.ts'
+import { isEncrypted, writeIdentityFile } from './identity-file.ts'
+import {
+  type Cover,
+  type Manifest,
+  poolDir,
+  poolName,
+  readCover,
+  readManifest,
+} from './manifest.ts'
 import { expired } from './retention.ts'
-import { poolDir } from './write.ts'
 
 const setPrefix = 'quire-backups-'
 /** A backup has this ending until it is verified. It is never listed or restored. */
 export const partialSuffix = '.partial'
 const backupName = /^\d{4}-\d\d-\d\dT[\d-]+Z$/
 
-export interface FoundBackup {
+export interface FoundBackup extends Pick<BackupInfo, 'isEncrypted' | 'isLocked'> {
   readonly path: string
-  /** Null: it cannot be read. */
+  /** Null: it is locked or cannot be read. */
   readonly manifest: Manifest | null
+  readonly cover: Cover | null
   readonly createdAt: string
 }
 
@@ -22,32 +37,83 @@ export function setOf(folder: string, install: string): string {
   return join(folder, setPrefix + install.slice(0, 8))
 }
 
+/** Makes the device's set in a folder that the user has named. Returns the folder. */
+export async function prepareFolder(
+  given: string,
+  device: { readonly dataDir: string; readonly install: string },
+): Promise<string> {
+  if (!isAbsolute(given))
+    throw new BackupError(message('backup.full-path', 'Enter the full path of the backup folder.'))
+  const folder = resolve(given)
+  if (isWithin(folder, device.dataDir)) {
+    throw new BackupError(
+      message('backup.inside-data', 'Choose a backup folder outside Quire’s data folder.'),
+    )
+  }
+  await mkdir(setOf(folder, device.install), { recursive: true, mode: 0o700 }).catch(
+    (error: unknown) => {
+      throw explained(error, folder)
+    },
+  )
+  return folder
+}
+
 /** Valid on every file system, and sorted by time. */
 export function nameAt(time: string): string {
   return time.replace(/[:.]/g, '-')
 }
 
 /** Newest first. `folder` may also be one set. */
-export async function backupsIn(folder: string): Promise<readonly FoundBackup[]> {
+export async function backupsIn(
+  folder: string,
+  cipher: Cipher | null,
+): Promise<readonly FoundBackup[]> {
   const found: FoundBackup[] = []
   for (const name of await namesIn(folder)) {
     const path = join(folder, name)
-    if (name.startsWith(setPrefix)) found.push(...(await backupsIn(path)))
-    if (!backupName.test(name)) continue
-    const manifest = await readManifest(path).catch(() => null)
-    const createdAt = manifest?.createdAt ?? name.replace(/T(\d+)-(\d+)-(\d+)-/, 'T$1:$2:$3.')
-    found.push({ path, manifest, createdAt })
+    if (name.startsWith(setPrefix)) found.push(...(await backupsIn(path, cipher)))
+    if (backupName.test(name)) found.push(await backupAt(path, cipher))
   }
   return found.sort((a, b) => b.createdAt.localeCompare(a.createdAt))
 }
 
-/** For a backup that cannot be opened: a sentence that names the one before it, or nothing. */
-export async function olderBackupAdvice(path: string): Promise<string> {
-  if (!backupName.test(basename(path))) return ''
-  const older = (await backupsIn(dirname(path))).find(
-    (each) => each.manifest !== null && basename(each.path) < basename(path),
-  )
-  return older === undefined ? '' : ` You can try the older backup: ${older.path}`
+export async function backupAt(path: string, cipher: Cipher | null): Promise<FoundBackup> {
+  const hasEncryption = await isEncrypted(path)
+  const cover = hasEncryption ? await readCover(path) : null
+  const isLocked = cover !== null && cipher?.keyIds.includes(cover.keyId) !== true
+  const manifest = isLocked ? null : await readManifest(path, cipher).catch(() => null)
+  const createdAt =
+    (manifest ?? cover)?.createdAt ?? basename(path).replace(/T(\d+)-(\d+)-(\d+)-/, 'T$1:$2:$3.')
+  return { path, manifest, cover, createdAt, isEncrypted: hasEncryption, isLocked }
+}
+
+export function infoOf(found: FoundBackup): BackupInfo {
+  const { path, manifest, cover, createdAt, isEncrypted, isLocked } = found
+  const { device = '', notes = 0, trashed = 0, files = [] } = manifest ?? {}
+  const { missingFiles = 0, missingNotes = 0 } = manifest ?? {}
+  return {
+    ...{ path, createdAt, device, clusterId: (manifest ?? cover)?.clusterId ?? '' },
+    ...{ notes, trashed, files: files.length, missingFiles, missingNotes },
+    ...{ verified: manifest !== null || isLocked, isEncrypted, isLocked },
+  }
+}
+
+/** The newest backup of the same device before this one whose manifest is readable. */
+export async function backupBefore(
+  path: string,
+  cipher: Cipher | null,
+): Promise<BackupInfo | null> {
+  if (!backupName.test(basename(path))) return null
+  const all = (await backupsIn(dirname(path), cipher)).map(infoOf)
+  return all.find((each) => each.verified && basename(each.path) < basename(path)) ?? null
+}
+
+/** Makes the present passphrase the only one for all backups in the set that these keys open. */
+export async function shareKeys(set: string, { cipher, wrapped }: BackupKeys): Promise<void> {
+  for (const { path, cover, isLocked } of await backupsIn(set, cipher)) {
+    if (cover === null || isLocked) continue
+    await withDisk(set, (disk) => writeIdentityFile(disk, basename(path), cover, wrapped))
+  }
 }
 
 export async function removePartial(set: string): Promise<void> {
@@ -57,19 +123,24 @@ export async function removePartial(set: string): Promise<void> {
 }
 
 /** Removes expired scheduled backups, and then the attachments that no backup needs. */
-export async function prune(set: string): Promise<void> {
-  const scheduled = (await backupsIn(set)).filter(({ manifest }) => manifest?.isScheduled)
+export async function prune(set: string, cipher: Cipher | null): Promise<void> {
+  const scheduled = (await backupsIn(set, cipher)).filter(({ manifest }) => manifest?.isScheduled)
   for (const { path } of expired(scheduled)) {
-    await rm(join(path, manifestFile)) // first, so that half a backup is never taken for a whole one
-    await rm(path, { recursive: true })
+    // First, so that half a backup is never listed.
+    await rename(path, path + partialSuffix)
+    await rm(path + partialSuffix, { recursive: true })
   }
-  const left = await backupsIn(set)
-  if (left.some(({ manifest }) => manifest === null)) return // it may need any of them
+  const left = await backupsIn(set, cipher)
   const needed = new Set(
-    left.flatMap(({ manifest }) => manifest?.files.map(({ hash }) => hash) ?? []),
+    left.flatMap(({ manifest }) => manifest?.files.map(({ hash, name }) => name ?? hash) ?? []),
   )
+  // An unreadable backup may need any attachment, but a locked one needs no plain ones.
+  const unread = left.filter(({ manifest }) => manifest === null)
+  const mayBeNeeded = (name: string): boolean =>
+    needed.has(name) || unread.some(({ isLocked }) => !isLocked || name.includes('.age'))
   for (const name of await namesIn(join(set, poolDir))) {
-    if (/^[0-9a-f]{64}(\.tmp)?$/.test(name) && !needed.has(name)) await rm(join(set, poolDir, name))
+    if (poolName.test(name.replace(/\.tmp$/, '')) && !mayBeNeeded(name))
+      await rm(join(set, poolDir, name))
   }
 }
 

@@ -1,49 +1,62 @@
-/** `manifest.json`: what a backup holds, with the hashes that prove it. README.md has the layout. */
+/** What a backup holds, with the hashes that prove it. README.md has the layout. */
 import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
-import { readJson } from '../../src-shared/base/json.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
+import type { Cipher } from './age.ts'
+import { decodeChecked } from './checked-json.ts'
 import { BackupError, damaged, newerBackup } from './errors.ts'
 
 export const manifestFile = 'manifest.json'
-export const backupVersion = 1
+export const encryptedManifestFile = 'manifest.age'
+export const backupVersion = 2
+/** Beside the backups of one device: each attachment once. */
+export const poolDir = 'files'
 
-const count = z.int().min(0)
-const hash = z.string().regex(/^[0-9a-f]{64}$/)
+export const count = z.int().min(0)
+export const hash = z.string().regex(/^[0-9a-f]{64}$/)
+/** The name of an attachment in the pool: its hash, or a keyed hash if it is encrypted. */
+export const poolName = /^[0-9a-f]{64}(\.age)?$/
 
-const schema = z.object({
+const common = z.object({
   format: z.literal('quire-backup'),
-  version: z.literal(backupVersion),
+  version: z.literal([1, backupVersion]),
   createdAt: z.iso.datetime(),
+  clusterId: z.string(),
+})
+
+export const manifestSchema = common.extend({
   device: z.string(),
   /** Only scheduled backups are ever removed. */
   isScheduled: z.boolean(),
-  /** The group, and the end of its log as the device had applied it. */
-  clusterId: z.string(),
+  /** The end of the group's log as the device had applied it. */
   index: count,
   term: count,
   notes: count,
   trashed: count,
-  /** Of the file `data`; and of the notes and the histories as the device held them. */
+  /** Of the data; and of the notes and the histories as the device held them. */
   hashes: z.object({ data: hash, notes: hash, history: hash }),
-  files: z.array(z.object({ hash, size: count })),
+  /** Encrypted data is cut into pieces of `pieceBytes`. */
+  pieces: z.object({ pieceBytes: z.int().min(1), dataBytes: count }).optional(),
+  files: z.array(z.object({ hash, size: count, name: z.string().regex(poolName).optional() })),
   missingFiles: count,
+  /** Notes that the device could not read. */
+  missingNotes: count.default(0),
 })
 
-export type Manifest = z.infer<typeof schema>
+/** What `manifest.json` says of an encrypted backup: which identity it needs, and the hash of the file that holds it. */
+const coverSchema = common.extend({ keyId: z.string(), identityHash: hash })
 
-export function encodeManifest(manifest: object): Buffer {
-  const checksum = createHash('sha256').update(JSON.stringify(manifest)).digest('hex')
-  return Buffer.from(`${JSON.stringify({ ...manifest, checksum })}\n`)
-}
+export type Manifest = z.infer<typeof manifestSchema>
+export type Cover = z.infer<typeof coverSchema>
 
 export function incompleteBackup(path: string): Message {
   return message('backup.incomplete', '{path} isn’t a complete Quire backup.', { path })
 }
 
-export async function readManifest(path: string): Promise<Manifest> {
+/** Reads `manifest.json`. */
+export async function readFront(path: string): Promise<Manifest | Cover> {
   const bytes = await readFile(join(path, manifestFile)).catch((error: NodeJS.ErrnoException) => {
     const code = String(error.code)
     if (code === 'ENOENT' || code === 'ENOTDIR') throw new BackupError(incompleteBackup(path))
@@ -51,13 +64,33 @@ export async function readManifest(path: string): Promise<Manifest> {
       message('backup.unreadable', '{path} can’t be read ({code}).', { path, code }),
     )
   })
-  const { checksum: _, ...content }: Record<string, unknown> = Object(readJson(bytes))
-  if (!encodeManifest(content).equals(bytes)) throw damaged(manifestFile)
-  if (typeof content.version === 'number' && content.version > backupVersion)
+  const content = decodeChecked(bytes)
+  if (typeof content?.version === 'number' && content.version > backupVersion)
     throw new BackupError(newerBackup)
-  const manifest = schema.safeParse(content)
-  if (!manifest.success) throw damaged(manifestFile)
+  const front = coverSchema.or(manifestSchema).safeParse(content)
+  if (!front.success) throw damaged(manifestFile)
+  return front.data
+}
+
+/** Null: the backup is not encrypted, or `manifest.json` is unreadable. */
+export async function readCover(path: string): Promise<Cover | null> {
+  const front = await readFront(path).catch(() => null)
+  return front !== null && 'keyId' in front ? front : null
+}
+
+export async function readManifest(path: string, cipher: Cipher | null): Promise<Manifest> {
+  const front = await readFront(path)
+  if (!('keyId' in front)) return front
+  const content = cipher && (await readChecked(join(path, encryptedManifestFile), cipher))
+  const manifest = manifestSchema.safeParse(content)
+  if (!manifest.success) throw damaged(encryptedManifestFile)
   return manifest.data
+}
+
+/** Null: the file is missing or damaged. */
+export async function readChecked(file: string, cipher: Cipher | null): Promise<unknown> {
+  const bytes = await readFile(file).catch(() => null)
+  return decodeChecked(bytes && cipher ? await cipher.decrypt(bytes) : bytes)
 }
 
 /** A hash of a set of items, whatever their order. */

@@ -2,125 +2,123 @@
 import { createHash } from 'node:crypto'
 import { dirname } from 'node:path'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { NamedFile } from '../../src-shared/files/file.ts'
-import { message } from '../../src-shared/i18n/message.ts'
-import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
-import { asEvicted } from '../../src-shared/notes/evicted-text.ts'
+import type { MissingPart } from '../../src-shared/ipc/backup-calls.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
-import {
-  finishReading,
-  noteIn,
-  readRecord,
-  type SnapshotError,
-  snapshotReader,
-} from '../../src-shared/notes/replicated/snapshot-codec.ts'
-import { exchangeNote, type NotesState } from '../../src-shared/notes/replicated/state.ts'
+import { noteIn } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import { hashOf } from '../attachments/storage/content-file.ts'
-import { DiskFailed } from '../disk/disk.ts'
 import { NodeDisk } from '../host/node-disk.ts'
-import { chunksOf, type DataRecord, dataFile, readData } from './data-file.ts'
-import { BackupError, damaged, newerBackup } from './errors.ts'
-import { type Manifest, readManifest } from './manifest.ts'
-import { poolDir } from './write.ts'
+import type { Cipher } from './age.ts'
+import { chunkBytes, chunksOf } from './chunks.ts'
+import { dataFile, dataReader } from './data-file.ts'
+import type { BackupKeys } from './device-keys.ts'
+import { BackupError, DamagedAttachment, damaged, newerBackup, PartlyDamaged } from './errors.ts'
+import { type Access, unlock } from './identity-file.ts'
+import { type Manifest, poolDir, readManifest } from './manifest.ts'
+import { readState } from './read-state.ts'
+import { readIndex } from './record-index.ts'
+import { type ReadData, readRecords } from './records.ts'
+import { type Salvaged, salvage } from './salvage.ts'
 
-export interface OpenedBackup {
+export interface OpenedBackup extends Omit<Salvaged, 'spans'> {
   readonly manifest: Manifest
-  /** Only the notes with pending edits have their texts in memory. */
-  readonly state: NotesState
-  readonly pending: readonly PendingNote[]
-  readonly pendingFiles: readonly NamedFile[]
+  /** Null: it is not encrypted. */
+  readonly keys: BackupKeys | null
+  /** What was wrong with the manifest or the data. Attachments are checked only when they are read. */
+  readonly damage: BackupError | null
   /** Null for a note that was only pending. */
   note(id: NoteId): Promise<Note | null>
-  records(): AsyncIterable<readonly [DataRecord, number]>
-  /** Throws `DamagedAttachment` at the end if the bytes are not those of the hash. */
+  /** Throws `DamagedAttachment`, at the latest at the end, if the bytes are not those of the hash. */
   content(hash: string): AsyncIterable<Uint8Array>
 }
 
-export class DamagedAttachment extends BackupError {
-  readonly hash: string
-
-  constructor(hash: string) {
-    super(
-      message(
-        'backup.attachment-damaged',
-        'The backup is damaged: the attachment {file} is missing or doesn’t match its checksum.',
-        { file: `${poolDir}/${hash}` },
-      ),
-    )
-    this.hash = hash
-  }
-}
-
-/** Reads the whole attachment. A bad sector counts as damage, like a wrong hash. */
+/** Reads the whole attachment. */
 export function isIntact(backup: OpenedBackup, hash: string): Promise<boolean> {
   return hashOf(backup.content(hash)).then(
     () => true,
     (cause: unknown) => {
-      if (cause instanceof DamagedAttachment || cause instanceof DiskFailed) return false
+      if (cause instanceof DamagedAttachment) return false
       throw cause
     },
   )
 }
 
-/** Checks the manifest and the data against their hashes, and runs `work`. Rejects with `BackupError` or `DiskFailed`. */
+/** For a caller that does not accept a partial restore. `missing` has the attachments too. */
+export function refuseDamage(backup: OpenedBackup, missing: readonly MissingPart[]): void {
+  if (backup.damage !== null || missing.length > 0) throw new PartlyDamaged(backup.damage, missing)
+}
+
+/** Runs `work` on all that is intact. Rejects with `BackupError` if the backup cannot be opened at all. */
 export async function withBackup<T>(
   path: string,
+  access: Access,
   work: (backup: OpenedBackup) => Promise<T>,
 ): Promise<T> {
-  const manifest = await readManifest(path)
-  const [disk, parent] = [new NodeDisk(path), new NodeDisk(dirname(path))]
+  const keys = await unlock(path, access)
+  const cipher = keys?.cipher ?? null
+  const { manifest, damage } = await manifestOrCopy(path, cipher)
+  const [disk, set] = [new NodeDisk(path), new NodeDisk(dirname(path))]
   try {
-    if ((await hashOf(chunksOf(disk, dataFile))) !== manifest.hashes.data) throw damaged(dataFile)
-    const { spans, ...read } = await readState(disk)
+    const read = dataReader(disk, manifest, cipher)
+    const isWhole = (await hashOf(chunksFrom(read))) === manifest.hashes.data
+    const { spans, ...found } = await (isWhole ? readWhole(read) : readPart(path, read, cipher))
+    const names = new Map(manifest.files.map(({ hash, name }) => [hash, name]))
     return await work({
-      manifest,
-      ...read,
+      ...{ manifest, keys, ...found },
+      damage: isWhole ? damage : damaged(dataFile),
       note: async (id) => {
         const span = spans.get(id)
-        return span === undefined ? null : noteIn(await disk.read(dataFile, ...span))
+        return span === undefined ? null : noteIn(await read(...span))
       },
-      records: () => readData(disk),
-      content: (hash) => checked(hash, chunksOf(parent, `${poolDir}/${hash}`)),
+      content: (hash) => {
+        const file = `${poolDir}/${names.get(hash) ?? hash}`
+        const stored = chunksOf(set, file)
+        return checked(hash, file, cipher?.decryptChunks(stored) ?? stored)
+      },
     })
   } finally {
-    await Promise.all([disk.close(), parent.close()])
+    await Promise.all([disk.close(), set.close()])
   }
 }
 
-async function readState(disk: NodeDisk) {
-  const reading = snapshotReader()
-  const pending = new Map<NoteId, PendingNote>()
-  const pendingFiles: NamedFile[] = []
-  const spans = new Map<NoteId, readonly [number, number]>()
-  for await (const [record, from] of readData(disk)) {
-    if (record.kind === 'history') break
-    if (record.kind === 'pending') pending.set(record.pending.noteId, record.pending)
-    else if (record.kind === 'pending-file') pendingFiles.push(record.file)
-    else {
-      const notesBefore = reading.state.notes.size
-      const read = readRecord(reading, record.bytes)
-      if (!read.ok) throw unreadable(read.error)
-      const note = reading.state.notes.size > notesBefore ? noteIn(record.bytes) : null
-      if (note === null) continue
-      spans.set(note.id, [from, from + record.bytes.length])
-      if (!pending.has(note.id)) exchangeNote(reading.state, asEvicted(note))
-    }
+async function manifestOrCopy(
+  path: string,
+  cipher: Cipher | null,
+): Promise<Pick<OpenedBackup, 'manifest' | 'damage'>> {
+  try {
+    return { manifest: await readManifest(path, cipher), damage: null }
+  } catch (damage) {
+    if (!(damage instanceof BackupError) || damage.messageI18n === newerBackup) throw damage
+    const index = await readIndex(path, cipher)
+    if (index === null) throw damage
+    return { manifest: index.manifest, damage }
   }
-  const state = finishReading(reading)
-  if (!state.ok) throw unreadable(state.error)
-  return { state: state.value, pending: [...pending.values()], pendingFiles, spans }
 }
 
-function unreadable(error: SnapshotError): BackupError {
-  return new BackupError(
-    error.kind === 'newer'
-      ? newerBackup
-      : message('backup.damaged', 'The backup is damaged: {cause}.', { cause: error.reason }),
-  )
+async function readWhole(read: ReadData): Promise<Salvaged> {
+  const records = () => readRecords(read)
+  return { ...(await readState(records(), true)), missing: [], records }
 }
 
+async function readPart(path: string, read: ReadData, cipher: Cipher | null): Promise<Salvaged> {
+  const index = await readIndex(path, cipher)
+  const found = index && (await salvage(index.records, read))
+  const isAllLost = found?.state.notes.size === 0 && found.pending.length === 0
+  if (found === null || (isAllLost && found.missing.length > 0)) throw damaged(dataFile)
+  return found
+}
+
+async function* chunksFrom(read: ReadData): AsyncGenerator<Uint8Array> {
+  for (let at = 0; ; at += chunkBytes) {
+    const bytes = await read(at, at + chunkBytes)
+    if (bytes.length === 0) return
+    yield bytes
+  }
+}
+
+/** A missing file, a bad sector and a chunk that does not decrypt count as damage, like a wrong hash. */
 async function* checked(
   hash: string,
+  file: string,
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<Uint8Array> {
   const running = createHash('sha256')
@@ -129,10 +127,8 @@ async function* checked(
       running.update(chunk)
       yield chunk
     }
-  } catch (cause) {
-    throw cause instanceof DiskFailed && cause.failure === 'missing'
-      ? new DamagedAttachment(hash)
-      : cause
+  } catch {
+    throw new DamagedAttachment(hash, file)
   }
-  if (running.digest('hex') !== hash) throw new DamagedAttachment(hash)
+  if (running.digest('hex') !== hash) throw new DamagedAttachment(hash, file)
 }

@@ -5,10 +5,14 @@ import { backupSettingsFile as file } from '../data-dir/layout.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../disk/durable.ts'
 
-const version = 1
+/** Version 2 is written only while backups are encrypted: a release that would write plain ones cannot read it. */
+const encryptedVersion = 2
 
 const schema = z.object({
-  version: z.literal(version),
+  version: z.literal([1, encryptedVersion]),
+  isEncrypted: z.boolean().default(false),
+  /** How many of this device's backups were not encrypted, when their folders were last seen. */
+  plainBackups: z.int().min(0).default(0),
   /** Where the daily backup goes, and since when. */
   schedule: z.object({ folder: z.string(), since: z.string() }).nullable(),
   /** The folders that were used, newest first. */
@@ -21,7 +25,7 @@ const schema = z.object({
   failed: z.array(z.string()),
 })
 
-export type BackupSettings = z.infer<typeof schema>
+export type BackupSettings = Omit<z.infer<typeof schema>, 'version'>
 
 export const unreadableSettings = message(
   'backup.settings',
@@ -30,7 +34,8 @@ export const unreadableSettings = message(
 )
 
 export const noSettings: BackupSettings = {
-  version,
+  isEncrypted: false,
+  plainBackups: 0,
   schedule: null,
   folders: [],
   verifiedAt: null,
@@ -50,5 +55,6 @@ export async function readBackupSettings(disk: Disk): Promise<BackupSettings> {
 }
 
 export function writeBackupSettings(disk: Disk, settings: BackupSettings): Promise<void> {
-  return replaceFile(disk, file, Buffer.from(`${JSON.stringify(settings, null, 2)}\n`))
+  const stored = { ...settings, version: settings.isEncrypted ? encryptedVersion : 1 }
+  return replaceFile(disk, file, Buffer.from(`${JSON.stringify(stored, null, 2)}\n`))
 }

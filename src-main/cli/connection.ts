@@ -2,6 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
+import type { MissingPart } from '../../src-shared/ipc/backup-calls.ts'
 import { ApiClient, findRunningDevice } from '../serve/api-client.ts'
 import { CommandError, type Context, exitCodes } from './command.ts'
 import { shellWord } from './printable.ts'
@@ -65,27 +66,30 @@ export interface OpenOptions {
   /** Start a new device in a directory that has none. Otherwise that is an error, so a mistyped path leaves no files. */
   readonly mayCreate?: boolean
   readonly restoreFrom?: string
-  readonly onMissing?: (path: string) => void
+  readonly restore?: {
+    readonly passphrase: () => string | undefined
+    readonly onMissing: ((part: MissingPart) => void) | undefined
+  }
 }
 
 /** Runs `work` on the device. A stopped directory is locked meanwhile, so `work` must not wait for the user or a pipe. */
 export async function withDevice<T>(
   context: Context,
   work: (connection: Connection) => Promise<T>,
-  { mayCreate = false, restoreFrom, onMissing }: OpenOptions = {},
+  { mayCreate = false, ...restoring }: OpenOptions = {},
 ): Promise<T> {
   const { dataDir, out } = context
   let busy = { message: '', since: 0, isAnnounced: false }
   for (;;) {
     const running = await connectIfRunning(context)
-    if (running !== null && restoreFrom !== undefined) {
+    if (running !== null && restoring.restoreFrom !== undefined) {
       throw new CommandError(`Quire is running on ${dataDir}. Restore into an empty folder.`)
     }
     if (running !== null) {
       return work({ api: running, isOffline: false, wait: `?wait=${commitMsMax}` })
     }
     if (!mayCreate && !hasNotes(dataDir)) throw missingNotes(context)
-    const opened = await (await context.loadEngine()).openOffline(dataDir, restoreFrom, onMissing)
+    const opened = await (await context.loadEngine()).openOffline(dataDir, restoring)
     if (opened.ok) {
       const { address, isAlone, close } = opened.value
       const wait = `?wait=${isAlone ? commitMsMax : 0}`

@@ -19,6 +19,7 @@ import { scan } from '../store/scan.ts'
 import { readOldOutbox } from '../upgrade/old-outbox.ts'
 import { readSettings, type SettingsError, settingsFile } from './device-settings.ts'
 import {
+  backupKeysDir,
   backupSettingsFile,
   inboxDir,
   intentFile,
@@ -188,7 +189,7 @@ async function settingsFindings(disk: Disk): Promise<JournalFinding[]> {
 const known = [
   ...membershipDirs.map((dir) => `${dir}/`),
   ...['logs/', 'files/', 'old/', `${joiningDir}/`, `${inboxDir}/`, `${mirrorDir}/`, 'set-aside/'],
-  ...[settingsFile, backupSettingsFile, 'lock', 'lock.guard'],
+  ...[settingsFile, backupSettingsFile, `${backupKeysDir}/`, 'lock', 'lock.guard'],
 ]
 
 const uncleanStop = 'It was left by a process that did not stop cleanly.'

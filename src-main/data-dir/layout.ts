@@ -14,6 +14,7 @@ import { staleFilesIn } from './stale-files.ts'
 
 export const mirrorDir = 'mirror'
 export const backupSettingsFile = 'backups.json'
+export const backupKeysDir = 'backup-keys'
 
 /**
  * The directories of a membership. The current membership is at the top of the data directory; one that is being joined is built
@@ -56,8 +57,8 @@ interface Intent {
 /** Texts that were left for this device while it did not run, one file for each. */
 export const inboxDir = 'inbox'
 
-/** Other directories that may hold user text. Listed explicitly, because Quire must not delete files that it did not write. */
-const wipedDirs = [oldDir, quarantineDir, inboxDir, mirrorDir] as const
+/** Other directories that may hold user text or keys. Listed explicitly, because Quire must not delete files that it did not write. */
+const wipedDirs = [oldDir, quarantineDir, inboxDir, mirrorDir, backupKeysDir] as const
 
 /** Call before opening anything else. Completes an interrupted switch, or discards a join that has no invitation. */
 export async function settleLayout(disk: HostDisk): Promise<void> {

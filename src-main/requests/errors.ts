@@ -18,6 +18,8 @@ export type ApiErrorKind =
   | 'to-confirm' //           409 more than one may expect: repeat the request, confirmed
   | 'rev-too-old' //          409 the base is no longer known: read again
   | 'newcomer-has-notes' //   409 the code is unspent: repeat the request with `notes`
+  | 'passphrase-needed' //    409 repeat the request with the backup's `passphrase`
+  | 'wrong-passphrase' //     409
   | 'code-burnt' //           410 three wrong tries
   | 'code-expired' //         410 two minutes are over, or it was closed
   | 'removed' //              410 this device was removed from its group

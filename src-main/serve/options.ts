@@ -1,8 +1,10 @@
+import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { homedir, hostname } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import type { DeviceOptions } from '../app/device/open-device.ts'
+import { missingLine } from '../../src-shared/ipc/backup-missing.ts'
+import type { DeviceOptions, RestoreOptions } from '../app/device/open-device.ts'
 
 /** Options of `quire serve` and the desktop app. Port 0 means any free port. */
 export interface ServeOptions {
@@ -18,6 +20,12 @@ export interface ServeOptions {
   readonly quietToken: boolean
   /** A backup to start from; absent: none. */
   readonly restoreFrom?: string
+  /** Accepts a damaged backup. */
+  readonly partial?: boolean
+  /** Holds the backup's passphrase. */
+  readonly passphraseFile?: string
+  /** The backup's passphrase, if it was read already. */
+  readonly passphrase?: string | undefined
   /** A folder to mirror the notes to; absent: the one that the device remembers, if any. */
   readonly mirror?: string
 }
@@ -47,6 +55,9 @@ export function serveOptionsOf(
   // An unset shell variable must not turn the working directory into a data directory.
   if (dataDir === '') return fail('--data-dir needs a folder.')
   if (values.mirror === '') return fail('--mirror needs a folder.')
+  const passphraseFile = values['passphrase-file']
+  if (values.restore === undefined && (values.partial || passphraseFile !== undefined))
+    return fail('--partial and --passphrase-file need --restore.')
   return ok({
     dataDir:
       dataDir === undefined ? platformDataDir(process.platform, env) : resolve(from, dataDir),
@@ -57,6 +68,8 @@ export function serveOptionsOf(
     discovery: !values['no-discovery'],
     quietToken: values['quiet-token'] ?? false,
     ...(values.restore === undefined ? {} : { restoreFrom: resolve(from, values.restore) }),
+    ...(values.partial ? { partial: true } : {}),
+    ...(passphraseFile === undefined ? {} : { passphraseFile: resolve(from, passphraseFile) }),
     ...(values.mirror === undefined ? {} : { mirror: resolve(from, values.mirror) }),
   })
 }
@@ -66,7 +79,24 @@ export function deviceOptionsOf(options: ServeOptions): DeviceOptions {
   const { dataDir, name, peerHost, peerPort, discovery, restoreFrom, mirror } = options
   const listen = { host: peerHost, port: peerPort }
   const names = { name: name ?? undefined, defaultName: hostname() }
-  return { dataDir, ...names, listen, discovery, restoreFrom, mirror }
+  const restore: RestoreOptions = {
+    passphrase: () => options.passphrase ?? givenPassphrase(options.passphraseFile, process.env),
+    onMissing: options.partial
+      ? (part) => void process.stderr.write(`${missingLine(part).replace(/\p{Cc}/gu, ' ')}\n`)
+      : undefined,
+  }
+  return { dataDir, ...names, listen, discovery, restoreFrom, restore, mirror }
+}
+
+export const passphraseVariable = 'QUIRE_BACKUP_PASSPHRASE'
+
+/** The first line of the file, else the variable. An argument would be visible to every user of the machine. */
+export function givenPassphrase(
+  file: string | undefined,
+  env: Readonly<Record<string, string | undefined>>,
+): string | undefined {
+  if (file === undefined) return env[passphraseVariable] || undefined
+  return /^\ufeff?([^\r\n]*)/.exec(readFileSync(file, 'utf8'))?.[1]
 }
 
 /** Where this platform keeps an application's data. */
@@ -86,6 +116,8 @@ export const serveFlags = {
   name: { type: 'string' },
   mirror: { type: 'string' },
   restore: { type: 'string' },
+  partial: { type: 'boolean' },
+  'passphrase-file': { type: 'string' },
   'api-port': { type: 'string' },
   'peer-port': { type: 'string' },
   'peer-host': { type: 'string' },

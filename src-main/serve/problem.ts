@@ -32,6 +32,8 @@ const rows: Readonly<Record<ProblemKind, Pick<Problem, 'status' | 'title'>>> = {
   'unknown-device': { status: 404, title: 'Device not found' },
   'no-such-call': { status: 404, title: 'Route not found' },
   'wrong-method': { status: 405, title: 'Method not allowed' },
+  'passphrase-needed': { status: 409, title: 'A passphrase is needed' },
+  'wrong-passphrase': { status: 409, title: 'Wrong passphrase' },
   'not-now': { status: 409, title: 'Not possible right now' },
   'name-taken': { status: 409, title: 'That name is taken' },
   'changed-meanwhile': { status: 409, title: 'The note was changed on another device' },

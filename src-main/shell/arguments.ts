@@ -65,7 +65,7 @@ export function givenOptions(args: readonly string[], from: string): readonly st
     if (token.kind !== 'option' || !Object.hasOwn(serveFlags, token.name)) return []
     const { name, value } = token
     if (value === undefined) return [`--${name}`]
-    const isPath = ['data-dir', 'restore', 'mirror'].includes(name)
+    const isPath = ['data-dir', 'restore', 'passphrase-file', 'mirror'].includes(name)
     return [`--${name}=${isPath && value !== '' ? resolve(from, value) : value}`]
   })
 }

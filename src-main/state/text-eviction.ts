@@ -113,7 +113,12 @@ export class TextEviction implements TextLoader {
   }
 
   async whole(note: EvictedNote): Promise<Note> {
-    return this.#loaded.get(note) ?? (await this.#read(note)) ?? this.#lost(note)
+    return (await this.wholeIfReadable(note)) ?? this.#lost(note)
+  }
+
+  /** For a backup, which goes on without the note. */
+  async wholeIfReadable(note: EvictedNote): Promise<Note | null> {
+    return this.#loaded.get(note) ?? this.#read(note)
   }
 
   /** Evicts texts that were not used for `idleMs`. */

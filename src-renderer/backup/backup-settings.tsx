@@ -9,6 +9,7 @@ import { Button, classes } from '../ui/button.tsx'
 import { useNow } from '../ui/time.ts'
 import { useLoaded } from '../ui/use-loaded.ts'
 import { backupTime, summaryOf } from './backup-time.ts'
+import { EncryptionSettings } from './encryption-settings.tsx'
 import { FolderField } from './folder-field.tsx'
 import { RestoreNotes } from './restore-notes.tsx'
 import './backup.css'
@@ -26,7 +27,7 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
   const path = folder.trim()
   const list = () => bridge.call('backups/list', { folder: path || null }).catch(unlessLost)
   // Each backup or verification changes the list.
-  const backups = useLoaded(list, [path, status.verifiedAt, result]) ?? []
+  const backups = useLoaded(list, [path, status.verifiedAt, status.isEncrypted, result]) ?? []
 
   const run = (
     call: Promise<Outcome<unknown, CallError>>,
@@ -44,7 +45,9 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
   }
 
   if (restoring !== null) {
-    return <RestoreNotes bridge={bridge} backup={restoring} onBack={() => setRestoring(null)} />
+    return (
+      <RestoreNotes key={restoring.path} bridge={bridge} backup={restoring} onOpen={setRestoring} />
+    )
   }
   const summary = summaryOf(status, now)
   const noFolder = path === '' ? t('Choose a folder first.') : null
@@ -82,6 +85,11 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
       <p className={classes('backup-message', message?.isError && 'attention')} role="status">
         {message?.text}
       </p>
+      <EncryptionSettings
+        bridge={bridge}
+        isEncrypted={status.isEncrypted}
+        plainBackups={backups.filter(({ isEncrypted }) => !isEncrypted).length}
+      />
       {backups.length === 0 ? null : (
         <ul className="backup-list" aria-label={t('Backups')}>
           {backups.map((backup) => (
@@ -89,11 +97,16 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
               <div>
                 <span className="backup-when">{backupTime(backup.createdAt, now)}</span>
                 <span className={classes('backup-detail', !backup.verified && 'attention')}>
-                  {detailOf(backup)}
+                  {detailOf(backup, status.isEncrypted)}
                 </span>
               </div>
               <Button
                 variant="quiet"
+                blocked={
+                  backup.isLocked
+                    ? t('This backup needs its passphrase. Select Restore… to enter it.')
+                    : null
+                }
                 onClick={() =>
                   run(
                     bridge.call('backups/verify', { path: backup.path }),
@@ -115,10 +128,17 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
   )
 }
 
-function detailOf({ verified, notes, device, missingFiles: count }: BackupInfo): string {
+function detailOf(backup: BackupInfo, shouldBeEncrypted: boolean): string {
+  const { verified, notes, device, missingFiles: count, missingNotes, isEncrypted } = backup
   if (!verified) return t('Damaged')
+  if (backup.isLocked) return t('Encrypted')
   const parts = [t('{count, plural, one {# note} other {# notes}}', { count: notes })]
   if (count > 0)
     parts.push(t('{count, plural, one {# attachment} other {# attachments}} missing', { count }))
-  return [...parts, device].join(' · ')
+  if (missingNotes > 0)
+    parts.push(t('{count, plural, one {# note} other {# notes}} missing', { count: missingNotes }))
+  parts.push(device)
+  if (isEncrypted || shouldBeEncrypted)
+    parts.push(isEncrypted ? t('Encrypted') : t('Not encrypted'))
+  return parts.join(' · ')
 }

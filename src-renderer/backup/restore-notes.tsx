@@ -2,11 +2,13 @@ import { useEffect, useState } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { errorText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { BackedUpNote, BackupInfo } from '../../src-shared/ipc/backup-calls.ts'
+import type { BackedUpNote, BackupInfo, RestoreError } from '../../src-shared/ipc/backup-calls.ts'
 import { unlessLost, type WindowBridge } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
 import { useNow } from '../ui/time.ts'
 import { backupTime } from './backup-time.ts'
+import { type Damage, DamageReport } from './damage-report.tsx'
+import { PassphraseField } from './passphrase-field.tsx'
 
 /** More are found by typing. */
 const visibleMax = 200
@@ -14,22 +16,33 @@ const visibleMax = 200
 interface RestoreNotesProps {
   readonly bridge: WindowBridge
   readonly backup: BackupInfo
-  readonly onBack: () => void
+  /** Shows another backup, or with null the list. */
+  readonly onOpen: (backup: BackupInfo | null) => void
 }
 
-export function RestoreNotes({ bridge, backup, onBack }: RestoreNotesProps) {
+export function RestoreNotes({ bridge, backup, onOpen }: RestoreNotesProps) {
   const { path, createdAt } = backup
   const now = useNow()
   const [notes, setNotes] = useState<readonly BackedUpNote[]>([])
   const [filter, setFilter] = useState('')
   const [chosen, setChosen] = useState<ReadonlySet<NoteId>>(new Set())
-  const [message, setMessage] = useState(t('Reading the backup…'))
+  const [message, setMessage] = useState('')
+  const [damage, setDamage] = useState<Damage | null>(null)
+  const [isLocked, setLocked] = useState(backup.isLocked)
+  const [typed, setTyped] = useState('')
+  /** A new object for each attempt to open the backup. */
+  const [access, setAccess] = useState<{ passphrase?: string } | null>(isLocked ? null : {})
   useEffect(() => {
-    bridge.call('backups/notes', { path }).then((read) => {
+    if (access === null) return
+    setMessage(t('Reading the backup…'))
+    bridge.call('backups/contents', { path, ...access }).then((read) => {
       setMessage(read.ok ? '' : errorText(read.error))
-      if (read.ok) setNotes(read.value)
+      setLocked(!read.ok && ['passphrase-needed', 'wrong-passphrase'].includes(read.error.kind))
+      if (!read.ok) return setDamage({ missing: null, older: read.error.older ?? null })
+      setNotes(read.value.notes)
+      setDamage(read.value.isDamaged ? read.value : null)
     }, unlessLost)
-  }, [bridge, path])
+  }, [bridge, path, access])
 
   const found = notes.filter(({ title }) =>
     title.toLowerCase().includes(filter.trim().toLowerCase()),
@@ -39,20 +52,32 @@ export function RestoreNotes({ bridge, backup, onBack }: RestoreNotesProps) {
     if (!next.delete(id)) next.add(id)
     setChosen(next)
   }
-  const restore = (): void => {
-    const ids = [...chosen]
+  /** The user has seen what is missing. */
+  const isPartial = damage !== null && damage.missing !== null
+  const restored = (count: number): void => {
+    setMessage(t('{count, plural, one {# note} other {# notes}} restored.', { count }))
+  }
+  const refused = ({ missing = null, older = null, ...error }: RestoreError): void => {
+    setChosen(chosen)
+    setDamage({ missing, older })
+    setMessage(missing === null ? errorText(error) : t('Nothing has been restored yet.'))
+  }
+  const restore = async (): Promise<void> => {
+    const request = { path, ...access, ids: [...chosen] }
     setChosen(new Set())
     setMessage(t('Restoring…'))
-    bridge.call('backups/restore', { path, ids }).then((restored) => {
-      setMessage(
-        restored.ok
-          ? t('{count, plural, one {# note} other {# notes}} restored.', {
-              count: restored.value.length,
-            })
-          : errorText(restored.error),
-      )
-    }, unlessLost)
+    if (!isPartial) {
+      const result = await bridge.call('backups/restore', request)
+      return result.ok ? restored(result.value.length) : refused(result.error)
+    }
+    const result = await bridge.call('backups/restore-partial', request)
+    if (!result.ok) return refused(result.error)
+    setDamage({ ...damage, missing: result.value.missing })
+    restored(result.value.restored.length)
   }
+  const countLabel = isPartial
+    ? t('Restore what is intact')
+    : t('Restore {count, plural, one {# note} other {# notes}}', { count: chosen.size })
   return (
     <>
       <div className="backups">
@@ -62,7 +87,24 @@ export function RestoreNotes({ bridge, backup, onBack }: RestoreNotesProps) {
         <p>
           {t('Restoring replaces a note’s text. Your later edits stay in its version history.')}
         </p>
-        <div className="folder-field">
+        {isLocked ? (
+          <form
+            onSubmit={(event) => {
+              event.preventDefault()
+              if (typed !== '') setAccess({ passphrase: typed })
+            }}
+          >
+            <PassphraseField
+              label={t('Passphrase of this backup')}
+              value={typed}
+              onChange={setTyped}
+              autoFocus
+            >
+              <Button type="submit">{t('Unlock')}</Button>
+            </PassphraseField>
+          </form>
+        ) : null}
+        <div className="folder-field" hidden={notes.length === 0}>
           <input
             type="search"
             aria-label={t('Filter by title')}
@@ -81,6 +123,7 @@ export function RestoreNotes({ bridge, backup, onBack }: RestoreNotesProps) {
         <p className="backup-message" role="status">
           {message}
         </p>
+        {damage === null ? null : <DamageReport damage={damage} onOpen={onOpen} />}
         <ul className="backup-list" aria-label={t('Notes in this backup')}>
           {found.slice(0, visibleMax).map(({ id, title, trashed }) => (
             <li key={id}>
@@ -102,17 +145,15 @@ export function RestoreNotes({ bridge, backup, onBack }: RestoreNotesProps) {
         ) : null}
       </div>
       <div className="restore-actions">
-        <Button autoFocus onClick={onBack}>
+        <Button autoFocus={!backup.isLocked} onClick={() => onOpen(null)}>
           {t('Back')}
         </Button>
         <Button
           variant="main"
           blocked={chosen.size === 0 ? t('Select the notes to restore.') : null}
-          onClick={restore}
+          onClick={() => restore().catch(unlessLost)}
         >
-          {chosen.size === 0
-            ? t('Restore')
-            : t('Restore {count, plural, one {# note} other {# notes}}', { count: chosen.size })}
+          {chosen.size === 0 ? t('Restore') : countLabel}
         </Button>
       </div>
     </>

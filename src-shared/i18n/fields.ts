@@ -79,8 +79,11 @@ export function errorText(error: unknown): string {
 }
 
 /** Whole sentences, one after the other. Null is left out. */
-export function sentences(first: Message, ...others: readonly (Text | null)[]): Message {
-  return others.reduce<Message>(
+export function sentences<First extends Text>(
+  first: First,
+  ...others: readonly (Text | null)[]
+): First | Message {
+  return others.reduce<First | Message>(
     (before, next) =>
       next === null ? before : message('text.sentences', '{before} {next}', { before, next }),
     first,

@@ -2,7 +2,8 @@
 import { z } from 'zod'
 import { isNoteId, type NoteId } from '../base/ids.ts'
 import type { Translatable } from '../i18n/fields.ts'
-import { call } from './call.ts'
+import { passphraseLengthMax, validatePassphrase } from './backup-passphrase.ts'
+import { type CallError, call } from './call.ts'
 import type { ReportLine } from './imports.ts'
 
 export interface BackupInfo {
@@ -20,11 +21,16 @@ export interface BackupInfo {
   readonly files: number
   /** Attachments whose bytes the device did not have. */
   readonly missingFiles: number
+  /** Notes that the device could not read. */
+  readonly missingNotes: number
   /** The last trial restore succeeded. */
   readonly verified: boolean
+  readonly isEncrypted: boolean
+  /** This device lacks the key, so the backup needs its passphrase. `device` is then empty, and the counts are 0. */
+  readonly isLocked: boolean
 }
 
-export interface BackupStatus extends Translatable<'error'> {
+export interface BackupStatus extends Translatable<'error' | 'warning'> {
   /** Where the daily backup goes; null: there is none. */
   readonly folder: string | null
   /** Where the last backup went, daily or not. */
@@ -35,6 +41,10 @@ export interface BackupStatus extends Translatable<'error'> {
   /** Why the last attempt failed; null: it succeeded. */
   readonly error: string | null
   readonly isOverdue: boolean
+  /** New backups are encrypted. */
+  readonly isEncrypted: boolean
+  /** Says so if older ones are not. */
+  readonly warning: string | null
 }
 
 export interface MirrorStatus extends Translatable<'error'> {
@@ -59,14 +69,46 @@ export interface RestoredNote {
   readonly id: NoteId
 }
 
+/** What damage has cost. edits: those not yet synced. details: all but the text of a note. `name` is a title or an attachment's path. */
+export interface MissingPart {
+  readonly kind: 'note' | 'edits' | 'details' | 'history' | 'attachment'
+  readonly name: string
+  readonly id?: NoteId
+}
+
+export interface BackupContents {
+  /** Newest first. */
+  readonly notes: readonly BackedUpNote[]
+  readonly isDamaged: boolean
+  readonly missing: readonly MissingPart[]
+  /** The backup to try instead of a damaged one. */
+  readonly older: BackupInfo | null
+}
+
+export interface Restored {
+  readonly restored: readonly RestoredNote[]
+  readonly missing: readonly MissingPart[]
+}
+
+export interface RestoreError extends CallError {
+  /** What a partial restore would leave out. Null: it would fail too. */
+  readonly missing?: readonly MissingPart[] | null
+  readonly older?: BackupInfo | null
+}
+
 export const folderPathLengthMax = 4096
 export const restoredNotesMax = 100_000
 
 export const folderPath = z.string().min(1).max(folderPathLengthMax)
-export const oneBackup = z.strictObject({ path: folderPath })
+const passphrase = z.string().min(1).max(passphraseLengthMax)
+export const newPassphrase = z.string().superRefine((text, context) => {
+  const problem = validatePassphrase(text)
+  if (problem !== null) context.addIssue(problem.text)
+})
+export const passphraseChange = z.strictObject({ passphrase: newPassphrase.nullable() })
+export const oneBackup = z.strictObject({ path: folderPath, passphrase: passphrase.optional() })
 export const backupSchedule = z.strictObject({ folder: folderPath.nullable() })
-export const notesToRestore = z.strictObject({
-  path: folderPath,
+export const notesToRestore = oneBackup.extend({
   ids: z.array(z.string().refine(isNoteId, '32 hexadecimal digits')).min(1).max(restoredNotesMax),
 })
 
@@ -75,8 +117,12 @@ export const backupCalls = {
   'backups/list': call(backupSchedule).returns<readonly BackupInfo[]>(),
   'backups/create': call(z.strictObject({ folder: folderPath })).tries<BackupInfo>(),
   'backups/schedule': call(backupSchedule).tries<BackupStatus>(),
+  'backups/passphrase': call(passphraseChange).tries<BackupStatus>(),
   'backups/verify': call(oneBackup).tries<BackupInfo>(),
   'backups/notes': call(oneBackup).tries<readonly BackedUpNote[]>(),
-  'backups/restore': call(notesToRestore).tries<readonly RestoredNote[]>(),
+  /** Like `backups/notes`, but also of a damaged backup. */
+  'backups/contents': call(oneBackup).tries<BackupContents, RestoreError>(),
+  'backups/restore': call(notesToRestore).tries<readonly RestoredNote[], RestoreError>(),
+  'backups/restore-partial': call(notesToRestore).tries<Restored, RestoreError>(),
   'mirror/choose': call(backupSchedule).tries<MirrorStatus | null>(),
 } as const

@@ -280,7 +280,7 @@ test('a folder is imported, exported, backed up and restored, with progress on a
     const refused = await device.run(['restore', path, ...flags])
     expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('--partial') })
     const { missing } = await device.json('restore', path, '--partial', ...flags)
-    expect(missing).toEqual([expect.stringContaining('map.png')])
+    expect(missing).toEqual([{ kind: 'attachment', name: expect.stringContaining('map.png') }])
     expect((await device.json('show', 'Rome')).body).toBe(vault['Ünï/Rome.md'])
   }
 

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { Readable } from 'node:stream'
+import { PassThrough, Readable } from 'node:stream'
 import { runCli } from '../../src-main/cli/run.ts'
 
 export interface RunOptions {
@@ -7,6 +7,8 @@ export interface RunOptions {
   env?: Record<string, string>
   stdin?: string | Buffer
   isTerminal?: boolean
+  /** Makes standard input a terminal, at which each prompt gets the next of these keystrokes. */
+  typed?: readonly string[]
   /** Gets standard output as it is written. */
   onOutput?(text: string): void
 }
@@ -15,12 +17,15 @@ export interface RunOptions {
 export async function quire(args: readonly string[], options: RunOptions = {}) {
   const { cwd = '/', env = {}, stdin = '', isTerminal: isTTY = false, onOutput } = options
   const printed = { stdout: '', stderr: '', text: '' }
+  const typed = [...(options.typed ?? [])]
+  const keyboard = options.typed && Object.assign(new PassThrough(), { isTTY: true })
   const stream = (name: 'stdout' | 'stderr') => ({
     isTTY,
     write(text: string) {
       printed[name] += text
       printed.text += text
       if (name === 'stdout') onOutput?.(text)
+      else if (text.endsWith(': ')) keyboard?.write(typed.shift() ?? '\n')
     },
   })
   const host = {
@@ -28,7 +33,7 @@ export async function quire(args: readonly string[], options: RunOptions = {}) {
     // A command without --data-dir must never reach the notes of whoever runs the tests.
     env: { PATH: process.env.PATH, XDG_CONFIG_HOME: '/dev/null/config', ...env },
     dist: resolve(import.meta.dirname, '../../dist'),
-    stdin: () => Readable.from([Buffer.from(stdin)]),
+    stdin: () => keyboard ?? Readable.from([Buffer.from(stdin)]),
     loadEngine: () => import('../../src-main/cli/engine/entry.ts'),
   }
   const streams = { stdout: stream('stdout'), stderr: stream('stderr'), isStdoutFile: () => false }

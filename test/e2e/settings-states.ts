@@ -16,6 +16,8 @@ const backup = {
   verifiedAt: new Date().toISOString(),
   error: null,
   isOverdue: false,
+  isEncrypted: false,
+  warning: null,
 }
 
 export const settingsStates: readonly State[] = [

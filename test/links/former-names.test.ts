@@ -74,7 +74,7 @@ test.each([
       const other = await house.start('Other')
       const id = await create(other, { title: 'Garden' })
       const { path } = value(await other.backup.create(await house.newDir()))
-      const [restored] = value(await device.backup.restore(path, [id]))
+      const [restored] = value(await device.backup.restore(path, [id])).restored
       await until('the note to commit', async () => (await device.status()).outbox.pending === 0)
       return restored.id
     },

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { fileOf } from '../../src-main/attachments/storage/content-file.ts'
+import { passphrase, soup, unpackFixture } from '../backup/support.ts'
 import { HeadlessDevice, pair, until } from '../support/headless-device.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-backup-'))
@@ -206,6 +207,42 @@ test('an attachment that is damaged on the device is left out, and the rest is b
   const hash = createHash('sha256').update(bytes).digest('hex')
   writeFileSync(join(laptop.dataDir, fileOf(hash)), randomBytes(bytes.length))
   expect((await backUp()).body).toMatchObject({ verified: true, files: 3, missingFiles: 1 })
+})
+
+test('a damaged, encrypted backup is restored by --restore and by the API, with the passphrase and partial', async () => {
+  const { encrypted: path, plain } = unpackFixture(join(root, 'fixture'))
+  const pool = join(path, '../files')
+  rmSync(
+    join(
+      pool,
+      readdirSync(pool).find((name) => name.endsWith('.age')),
+    ),
+  )
+  writeFileSync(join(root, 'secret'), passphrase)
+  const flags = ['--restore', path, '--passphrase-file', join(root, 'secret')]
+  await expect(deviceOf('Strict', ...flags).start()).rejects.toThrow(/pond\.png.*--partial/)
+  const restored = await deviceOf('Lenient', ...flags, '--partial').start()
+  const [{ id }] = (await send(restored, 'POST', '/v1/backups/notes', { path })).notes
+  expect((await noteOn(restored, id)).body).toBe(soup)
+  await restored.end('SIGKILL')
+
+  const restore = (more) =>
+    laptop.call('POST', '/v1/backups/restore?wait=0', { path, ids: [id], ...more })
+  const refusals = [
+    [{}, 'passphrase-needed', 'needs its passphrase'],
+    [{ passphrase: 'Tee um fünf' }, 'wrong-passphrase', 'Wrong passphrase'],
+    [{ passphrase }, 'not-now', `older backup: ${plain}`],
+  ]
+  for (const [more, type, detail] of refusals) {
+    const body = { type: expect.stringContaining(type), detail: expect.stringContaining(detail) }
+    expect(await restore(more)).toMatchObject({ status: 409, body })
+  }
+  expect((await restore({ passphrase, partial: true })).body).toEqual({
+    restored: [{ from: id, id }],
+    missing: [{ kind: 'attachment', name: 'pond.png' }],
+  })
+  const short = await laptop.call('PUT', '/v1/backups/passphrase', { passphrase: 'short' })
+  expect([short.status, short.body.detail]).toEqual([400, expect.stringContaining('8 to')])
 })
 
 test.each([

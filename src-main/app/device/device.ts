@@ -57,6 +57,8 @@ export interface DevicePorts
   readonly requestedName: string | null
   /** The shell's warning about this machine, if any. */
   readonly caution: Text | null
+  /** The cost of a backup passphrase, if not the default. */
+  readonly workFactor?: number | undefined
   /** Unlocks the data directory. Called last. */
   release(): Promise<void>
 }

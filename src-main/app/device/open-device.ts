@@ -8,7 +8,7 @@ import type { Random } from '../../../src-shared/base/random.ts'
 import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
-import { restoreInto } from '../../backup/restore.ts'
+import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../backup/restore.ts'
 import { convertDirectory } from '../../data-dir/convert.ts'
 import { type DeviceSettings, readSettings, writeSettings } from '../../data-dir/device-settings.ts'
 import { archiveMembership, settleLayout } from '../../data-dir/layout.ts'
@@ -51,7 +51,8 @@ import {
 } from './open-errors.ts'
 import { createListener, type ListenAddress } from './peer-port.ts'
 
-export type { Device }
+export type { Device, RestoreOptions }
+export { backupsMeantBy }
 
 export interface DeviceOptions {
   readonly dataDir: string
@@ -70,8 +71,7 @@ export interface DeviceOptions {
   readonly isOffline?: boolean
   /** A backup, or a folder of backups, from which an empty directory starts a new group. */
   readonly restoreFrom?: string | null
-  /** Accepts a partial restore, and is told each attachment that is left out. */
-  readonly onMissing?: (path: string) => void
+  readonly restore?: RestoreOptions | undefined
   /** A folder to mirror the notes to from now on. */
   readonly mirror?: string
   /** The shell's warning about this machine. Shown until the user dismisses it, and always in the diagnostics. */
@@ -87,6 +87,8 @@ export interface DeviceOptions {
   readonly random?: Random
   readonly offload?: Offload
   readonly channel?: ChannelOf
+  /** A lower cost for the passphrase of backups. */
+  readonly workFactor?: number
 }
 
 /** Opens the data directory, or makes one, and takes part in its group. One at a time for each directory. */
@@ -144,11 +146,8 @@ export async function openLocked(parts: {
   const { isKeyLost = false, isOffline = false } = options
   const ports = { clock, random, vault, name: settings.value.name }
   if (typeof options.restoreFrom === 'string') {
-    const restored = await restoreInto(disk, options.restoreFrom, {
-      ...ports,
-      onMissing: options.onMissing,
-    })
-    if (!restored.ok) return fail({ kind: 'damaged', message: restored.error })
+    const restored = await restoreInto(disk, options.restoreFrom, ports, options.restore)
+    if (!restored.ok) return fail(userError('damaged', restored.error))
   }
   if (await isFirstRelease(disk)) {
     const converted = await convertDirectory(disk, ports)
@@ -184,6 +183,7 @@ export async function openLocked(parts: {
     requestedName: options.name ?? null,
     vault,
     caution: options.caution ?? null,
+    workFactor: options.workFactor,
     release,
   })
   if (firstRows !== null && options.early !== undefined) await device.show(options.early)

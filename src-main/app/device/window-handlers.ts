@@ -67,9 +67,20 @@ function createCallHandlers(device: Device): CallHandlers {
     'backups/list': ({ folder }) => device.backup.list(folder),
     'backups/create': ({ folder }) => device.backup.create(folder),
     'backups/schedule': ({ folder }) => device.backup.schedule(folder),
-    'backups/verify': ({ path }) => device.backup.verify(path),
-    'backups/notes': ({ path }) => device.backup.notes(path),
-    'backups/restore': ({ path, ids }) => device.backup.restore(path, ids),
+    'backups/passphrase': ({ passphrase }) => device.backup.setPassphrase(passphrase),
+    'backups/verify': ({ path, passphrase }) => device.backup.verify(path, passphrase),
+    'backups/notes': async ({ path, passphrase }) => {
+      const read = await device.backup.contents(path, { passphrase })
+      return read.ok ? ok(read.value.notes) : read
+    },
+    'backups/contents': ({ path, passphrase }) =>
+      device.backup.contents(path, { passphrase, partial: true }),
+    'backups/restore': async ({ path, ids, passphrase }) => {
+      const result = await device.backup.restore(path, ids, { passphrase })
+      return result.ok ? ok(result.value.restored) : result
+    },
+    'backups/restore-partial': ({ path, ids, passphrase }) =>
+      device.backup.restore(path, ids, { passphrase, partial: true }),
     'links/resolve': (request) => device.links.resolve(request),
     'links/backlinks': (request) => device.links.backlinks(request),
     'links/mentions': (request) => device.links.mentions(request),

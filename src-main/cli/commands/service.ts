@@ -8,7 +8,7 @@ import { type DeviceFlags, deviceOptions, parseFlags } from './start.ts'
 
 /** A service always hides its token from the journal, and a restore cannot be repeated at each start. */
 const serviceOptions = Object.entries(deviceOptions).filter(
-  ([flags]) => !/^--(quiet-token|restore)/.test(flags),
+  ([flags]) => !/^--(quiet-token|restore|partial|passphrase-file)/.test(flags),
 )
 
 const install: Command<DeviceFlags & { print?: boolean; force?: boolean }> = {

@@ -3,8 +3,9 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { type ServeFlags, type ServeOptions, serveOptionsOf } from '../../serve/options.ts'
+import { prepareRestore } from '../backup-choice.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
-import { connectIfRunning } from '../connection.ts'
+import { connectIfRunning, hasNotes } from '../connection.ts'
 import { findDesktopApp } from '../desktop-app.ts'
 import { openBrowser } from '../open-browser.ts'
 import { quoted } from '../printable.ts'
@@ -18,6 +19,8 @@ export interface DeviceFlags {
   readonly quietToken?: boolean
   readonly mirror?: string
   readonly restore?: string
+  readonly partial?: boolean
+  readonly passphraseFile?: string
 }
 
 export const deviceOptions = {
@@ -29,6 +32,8 @@ export const deviceOptions = {
   '--quiet-token': 'leave the access token out of the printed address',
   '--mirror <dir>': 'keep a Markdown copy of the notes in this folder',
   '--restore <backup>': 'fill an empty data directory from a backup',
+  '--partial': 'with --restore: leave out what is damaged, and restore the rest',
+  '--passphrase-file <file>': 'with --restore: read the backup’s passphrase from this file',
 }
 
 export const serve: Command<DeviceFlags> = {
@@ -98,6 +103,8 @@ function serveFlagsOf({ dataDir }: Context, flags: DeviceFlags): ServeFlags {
     name: flags.name,
     mirror: flags.mirror,
     restore: flags.restore,
+    partial: flags.partial,
+    'passphrase-file': flags.passphraseFile,
     'api-port': flags.apiPort,
     'peer-port': flags.peerPort,
     'peer-host': flags.peerHost,
@@ -118,7 +125,13 @@ async function runDevice(
   flags: DeviceFlags,
   onReady?: (url: string) => void,
 ): Promise<never> {
-  const options = parseFlags(context, flags)
+  const given = parseFlags(context, flags)
+  const { restoreFrom } = given
+  const isRestoring = restoreFrom !== undefined && !hasNotes(given.dataDir)
+  const options = {
+    ...given,
+    ...(isRestoring && (await prepareRestore(context, restoreFrom, flags))),
+  }
   const { serveMain } = await context.loadEngine()
   await serveMain({ options, assets: join(context.dist, 'renderer'), onReady })
   return new Promise(() => undefined)

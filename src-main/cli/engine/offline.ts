@@ -25,8 +25,7 @@ export function loopbackOnly(dataDir: string): DeviceOptions {
  */
 export async function openOffline(
   dataDir: string,
-  restoreFrom?: string,
-  onMissing?: (path: string) => void,
+  restoring: Pick<DeviceOptions, 'restoreFrom' | 'restore'> = {},
 ): Promise<Outcome<OfflineDevice, { readonly kind: string; readonly message: string }>> {
   if (existsSync(join(dataDir, invitationFile))) {
     return fail({
@@ -38,8 +37,7 @@ export async function openOffline(
   const opened = await openDevice({
     ...loopbackOnly(dataDir),
     isOffline: true,
-    restoreFrom,
-    onMissing,
+    ...restoring,
   })
   if (!opened.ok) {
     process.umask(umask)

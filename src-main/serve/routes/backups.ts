@@ -1,7 +1,12 @@
 import { isAbsolute } from 'node:path'
 import { z } from 'zod'
-import { fail } from '../../../src-shared/base/outcome.ts'
-import { folderPath, notesToRestore } from '../../../src-shared/ipc/backup-calls.ts'
+import {
+  folderPath,
+  newPassphrase,
+  notesToRestore,
+  oneBackup,
+  passphraseChange,
+} from '../../../src-shared/ipc/backup-calls.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { type Api, bodyOf, malformed, waitOf } from '../request.ts'
 import { json, unwrap } from '../responses.ts'
@@ -9,6 +14,7 @@ import { json, unwrap } from '../responses.ts'
 const needsFullPath = 'the full path is needed'
 const fullPath = folderPath.refine(isAbsolute, needsFullPath)
 const folderOrNone = z.strictObject({ folder: fullPath.nullable() })
+const opening = { path: fullPath, partial: z.boolean().optional() }
 
 export function backupRoutes(app: Api, { backup, mirror }: Device): void {
   app.put('/v1/mirror', async (c) => {
@@ -23,8 +29,16 @@ export function backupRoutes(app: Api, { backup, mirror }: Device): void {
   })
 
   app.post('/v1/backups', async (c) => {
-    const { folder } = await bodyOf(c, z.strictObject({ folder: fullPath }))
-    return json(unwrap(await backup.create(folder)), 201)
+    const request = z.strictObject({ folder: fullPath, passphrase: newPassphrase.optional() })
+    const { folder, passphrase } = await bodyOf(c, request)
+    const made = unwrap(await backup.create(folder, passphrase))
+    const { warning } = backup.backups.status
+    return json(warning === null ? made : { ...made, warning }, 201)
+  })
+
+  app.put('/v1/backups/passphrase', async (c) => {
+    const { passphrase } = await bodyOf(c, passphraseChange)
+    return json(unwrap(await backup.setPassphrase(passphrase)))
   })
 
   app.put('/v1/backups/schedule', async (c) => {
@@ -33,32 +47,26 @@ export function backupRoutes(app: Api, { backup, mirror }: Device): void {
   })
 
   app.post('/v1/backups/verify', async (c) => {
-    const { path } = await bodyOf(c, z.strictObject({ path: fullPath }))
-    return json(unwrap(await backup.verify(path)))
+    const { path, passphrase } = await bodyOf(c, oneBackup.extend({ path: fullPath }))
+    return json(unwrap(await backup.verify(path, passphrase)))
   })
 
   app.get('/v1/backups/notes', async (c) => {
     const path = c.req.query('path') ?? ''
     if (!isAbsolute(path)) throw malformed(`path: ${needsFullPath}`)
-    const notes = await backup.notes(path)
-    if (notes.ok) return json({ notes: notes.value })
-    const advice = await backup.olderBackupAdvice(path)
-    return unwrap(fail({ ...notes.error, message: notes.error.message + advice }))
+    const { notes } = unwrap(backup.withAdvice(await backup.contents(path)))
+    return json({ notes })
+  })
+
+  // A passphrase does not belong in an address.
+  app.post('/v1/backups/notes', async (c) => {
+    const { path, ...how } = await bodyOf(c, oneBackup.extend(opening))
+    return json(unwrap(backup.withAdvice(await backup.contents(path, how))))
   })
 
   app.post('/v1/backups/restore', async (c) => {
     const wait = waitOf(c)
-    const { path, ids, partial } = await bodyOf(
-      c,
-      notesToRestore.extend({ path: fullPath, partial: z.boolean().optional() }),
-    )
-    const missing: string[] = []
-    const onMissing = partial === true ? (file: string) => void missing.push(file) : undefined
-    const restored = await backup.restore(path, ids, wait, onMissing)
-    if (!restored.ok && restored.error.messageI18n?.code === 'backup.attachment-damaged') {
-      const advice = 'To restore the rest, add --partial, or "partial": true in the API.'
-      unwrap(fail({ ...restored.error, message: `${restored.error.message} ${advice}` }))
-    }
-    return json({ restored: unwrap(restored), missing })
+    const { path, ids, ...how } = await bodyOf(c, notesToRestore.extend(opening))
+    return json(unwrap(backup.withAdvice(await backup.restore(path, ids, { ...how, wait }))))
   })
 }

@@ -1,0 +1,41 @@
+/** Questions on a terminal. */
+import { createInterface } from 'node:readline'
+import { Writable } from 'node:stream'
+import { CommandError, type Context } from './command.ts'
+
+const interruptedCode = 130
+
+export function canAsk(context: Context): boolean {
+  return context.stdin().isTTY === true
+}
+
+/** One line for each question; empty at the end of the input. With `isSecret`, what is typed does not show. */
+export async function ask(
+  context: Context,
+  questions: readonly string[],
+  isSecret = false,
+): Promise<readonly string[]> {
+  const { stderr } = context.out.streams
+  // As a terminal, readline turns the echo off and echoes to its own output instead.
+  const output = new Writable({ write: (_chunk, _encoding, done) => done() })
+  const input = context.stdin() as NodeJS.ReadableStream
+  const reader = createInterface({ input, output, terminal: isSecret, historySize: 0 })
+  let isInterrupted = false
+  reader.on('SIGINT', () => {
+    isInterrupted = true
+    reader.close()
+  })
+  const lines = reader[Symbol.asyncIterator]()
+  const answers: string[] = []
+  try {
+    for (const question of questions) {
+      stderr.write(`${question} `)
+      answers.push((await lines.next()).value ?? '')
+      if (isSecret) stderr.write('\n')
+      if (isInterrupted) throw new CommandError('Cancelled.', interruptedCode)
+    }
+    return answers
+  } finally {
+    reader.close()
+  }
+}
