@@ -9,6 +9,7 @@ import { draftOf, type NoteDraft } from '../../src-shared/notes/editing/draft.ts
 import { isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../src-shared/notes/fields.ts'
 import { byAge } from '../../src-shared/notes/list-order.ts'
+import { restoredId } from '../../src-shared/notes/restored-id.ts'
 import { headOf } from '../../src-shared/notes/title.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import { filesLinkedFrom } from '../export/export-files.ts'
@@ -23,7 +24,6 @@ import type { ApiError } from '../requests/errors.ts'
 import type { StateMachine } from '../state/machine.ts'
 import { BackupError } from './errors.ts'
 import { isIntact, type OpenedBackup, refuseDamage } from './read.ts'
-import { restoredId } from './restored-id.ts'
 
 /** What a restore needs of the current membership. */
 export interface RestoreParts {

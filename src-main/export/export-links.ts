@@ -22,6 +22,7 @@ import {
   pathFrom,
 } from '../../src-shared/markdown/paths.ts'
 import { folderOf } from '../../src-shared/notes/file-path.ts'
+import { presentId } from '../../src-shared/notes/restored-id.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type ExportedFile, hasOriginalPaths, isWikiPathTo } from './export-files.ts'
 import { ExportNames } from './export-names.ts'
@@ -120,7 +121,8 @@ export class ExportLinks {
   /** Relative to the note at `from`. Null if the address names no note of this export. */
   #pathOfNote(address: string, from: string): string | null {
     const id = noteInLink(address)
-    const path = id === null ? undefined : this.#notePaths.get(id)
+    if (id === null) return null
+    const path = this.#notePaths.get(presentId(id, (each) => this.#notePaths.has(each)))
     return path === undefined ? null : relativePath(from, path)
   }
 

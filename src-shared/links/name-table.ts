@@ -3,6 +3,7 @@ import type { NoteId } from '../base/ids.ts'
 import { noteInLink } from '../ipc/note-link.ts'
 import { fileNameOf, pathRanking } from '../markdown/paths.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
+import { presentId } from '../notes/restored-id.ts'
 import { folded } from '../notes/scope.ts'
 import { fileSpelling, type NoteNames, type NotePath, wikiSpelling } from './note-names.ts'
 
@@ -116,7 +117,7 @@ export class NameTable {
   resolve(from: LinkBase, link: LinkName): Resolved | null {
     const id = link.name === '' ? from.id : noteInLink(link.name)
     if (id !== null) {
-      const note = this.get(id)
+      const note = this.get(presentId(id, (each) => this.get(each) !== undefined))
       return note === undefined ? null : { note, by: 'id' }
     }
     const name = folded(link.name)

@@ -9,6 +9,7 @@ import type { Anchor } from '../../../src-shared/links/anchors.ts'
 import { anchorOf } from '../../../src-shared/links/note-links.ts'
 import { fileNameOf, joinedPath } from '../../../src-shared/markdown/paths.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
+import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { errorMessage, type WindowBridge } from '../../bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import type { NoteLink } from '../editor/preview/link-ports.ts'
@@ -53,9 +54,12 @@ export function createFollowing(
     const created = await bridge.call('notes/create', { title, notebook })
     return created.ok ? created.value.id : errorText(created.error)
   }
+  const idIn = (address: string): NoteId | null => {
+    const id = noteInLink(address)
+    return id && presentId(id, (each) => Boolean(summary(each)))
+  }
   const follow = async (from: NoteId | null, link: NoteLink, event: Gesture): Promise<void> => {
-    const id =
-      link.name === '' ? from : (noteInLink(link.name) ?? (await store.resolve(from, link))?.id)
+    const id = link.name === '' ? from : (idIn(link.name) ?? (await store.resolve(from, link))?.id)
     if (id) return open(id, link, event)
     if (link.name === '') return
     const created = await create(from, link.name)
@@ -72,7 +76,7 @@ export function createFollowing(
         .catch((error) => notices.notify(errorMessage(error)))
     },
     openAddress: (address, event) => {
-      const id = noteInLink(address.split('#')[0] ?? '')
+      const id = idIn(address.split('#')[0] ?? '')
       if (id === null) return openOutside(address)
       open(id, anchorOf({ isExternal: true, path: address, heading: null, block: null }), event)
     },
