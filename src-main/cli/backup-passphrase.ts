@@ -1,6 +1,5 @@
 /** Gets the passphrase of backups from a file, the environment or a prompt; never from an argument. */
 import { resolve } from 'node:path'
-import { validatePassphrase } from '../../src-shared/ipc/backup-passphrase.ts'
 import { ApiError } from '../serve/api-client.ts'
 import { givenPassphrase, passphraseVariable } from '../serve/options.ts'
 import { CommandError, type Context } from './command.ts'
@@ -53,6 +52,7 @@ export async function withPassphrase<T>(
 
 export async function newPassphrase(context: Context, given: string | undefined): Promise<string> {
   const passphrase = given ?? (await askTwice(context))
+  const { validatePassphrase } = await import('../../src-shared/ipc/backup-passphrase.ts')
   const problem = validatePassphrase(passphrase)
   if (problem !== null) throw new CommandError(problem.text)
   return passphrase

@@ -3,7 +3,6 @@ import { isIP } from 'node:net'
 import { homedir, hostname } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { missingLine } from '../../src-shared/ipc/backup-missing.ts'
 import type { DeviceOptions, RestoreOptions } from '../app/device/open-device.ts'
 
 /** Options of `quire serve` and the desktop app. Port 0 means any free port. */
@@ -82,7 +81,7 @@ export function deviceOptionsOf(options: ServeOptions): DeviceOptions {
   const restore: RestoreOptions = {
     passphrase: () => options.passphrase ?? givenPassphrase(options.passphraseFile, process.env),
     onMissing: options.partial
-      ? (part) => void process.stderr.write(`${missingLine(part).replace(/\p{Cc}/gu, ' ')}\n`)
+      ? (part) => void import('./print-missing.ts').then(({ printMissing }) => printMissing(part))
       : undefined,
   }
   return { dataDir, ...names, listen, discovery, restoreFrom, restore, mirror }

@@ -7,7 +7,6 @@ import type {
   Restored,
 } from '../../../src-shared/ipc/backup-calls.ts'
 import { candidates } from '../../../src-shared/ipc/backup-candidates.ts'
-import { missingLine } from '../../../src-shared/ipc/backup-missing.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { matchNotes } from '../../serve/note-lookup.ts'
@@ -84,7 +83,7 @@ async function restoreNotes(
       onDevice((api) => run(api, passphrase)),
     ),
   )
-  reportMissing(context, missing)
+  await reportMissing(context, missing)
   if (!list)
     return out.result({ restored, missing }, [`Restored ${counted(restored.length, 'note')}.`])
   const rows = notes.map(({ id, updatedAt, title }) => [
@@ -120,14 +119,15 @@ async function restoreAll(context: Context, from: string, flags: RestoreFlags): 
       restore: { passphrase: () => passphrase, onMissing },
     }),
   )
-  reportMissing(context, missing)
+  await reportMissing(context, missing)
   out.result({ dataDir, notes: notes.total, missing }, [
     `Restored ${counted(notes.total, 'note')} to ${dataDir}`,
     'This device is now on its own. Add your other devices again with a code.',
   ])
 }
 
-function reportMissing({ out }: Context, missing: readonly MissingPart[]): void {
+async function reportMissing({ out }: Context, missing: readonly MissingPart[]): Promise<void> {
+  const { missingLine } = await import('../../../src-shared/ipc/backup-missing.ts')
   for (const part of missing) out.notice(printableField(missingLine(part)))
 }
 
