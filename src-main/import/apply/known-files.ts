@@ -5,8 +5,8 @@ import type { ImportState, Origin } from '../../../src-shared/notes/replicated/n
 import { misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import type { ManifestEntry } from '../../export/manifest.ts'
 import type { MarkdownText } from '../../export/markdown-file.ts'
+import { resembles } from '../../matching/resemblance.ts'
 import type { SourceFile } from '../importer.ts'
-import { resembles } from './resemblance.ts'
 
 /** An existing note that an imported file may match. */
 export interface KnownNote {

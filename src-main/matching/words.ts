@@ -1,0 +1,39 @@
+/** Texts as counts of their words. Marks do not count: all checklists share them. */
+
+/** Chinese and Japanese have no spaces, so each character counts as a word. */
+const wordPattern =
+  /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]|(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])[\p{L}\p{M}\p{N}])+|\p{Extended_Pictographic}/gu
+
+/** How often each word occurs. */
+export type WordCounts = ReadonlyMap<string, number>
+
+export function wordsOf(text: string): readonly string[] {
+  return text.match(wordPattern) ?? []
+}
+
+export function countsOf(words: Iterable<string>): WordCounts {
+  const counts = new Map<string, number>()
+  for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1)
+  return counts
+}
+
+export function countWords(text: string): WordCounts {
+  return countsOf(wordsOf(text))
+}
+
+export function totalOf(counts: WordCounts): number {
+  let sum = 0
+  for (const count of counts.values()) sum += count
+  return sum
+}
+
+/** The number of words that `one` has and `other` lacks. */
+export function surplus(one: WordCounts, other: WordCounts): number {
+  let sum = 0
+  for (const [word, count] of one) sum += Math.max(0, count - (other.get(word) ?? 0))
+  return sum
+}
+
+export function distance(one: WordCounts, other: WordCounts): number {
+  return surplus(one, other) + surplus(other, one)
+}
