@@ -38,6 +38,7 @@ export class Replacements {
   #next = 1
   #lastMs = 0
   #reported = ''
+  #hasReplayed = false
 
   constructor(ports: QueuePorts) {
     this.#ports = ports
@@ -143,8 +144,10 @@ export class Replacements {
       this.#spent.delete(file)
       removeForGood(disk, file).catch((error) => log.error(`files: ${file}: ${String(error)}`))
     }
-    // A start that still replays its log sees names as they were earlier.
-    if (!this.hasPending || applied() < savedCommit()) return
+    // A start that still replays its log sees names as they were earlier. Later on, the saved commit is ahead whenever
+    // several entries are committed at once, and an applied replacement must not be listed as waiting meanwhile.
+    this.#hasReplayed ||= applied() >= savedCommit()
+    if (!this.hasPending || !this.#hasReplayed) return
     for (const [key, queue] of this.#queues) this.#advance(key, queue)
     const outdated = this.outdated.join('\n')
     if (outdated === this.#reported) return

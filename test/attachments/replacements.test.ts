@@ -25,6 +25,8 @@ function newWorld() {
     const device = {
       state,
       index: 1,
+      /** Entries that are saved as committed, and not yet applied. */
+      unapplied: 0,
       disk: new LyingDisk(),
       saved: [] as string[],
       replacements: null,
@@ -34,7 +36,7 @@ function newWorld() {
           ...{ disk: device.disk, clock, selfId, log: quiet },
           state: () => state,
           applied: () => device.index,
-          savedCommit: () => device.index,
+          savedCommit: () => device.index + device.unapplied,
           isLed: () => true,
           isClosed: () => false,
           changed: () => undefined,
@@ -98,4 +100,28 @@ test('[F4] [P5] whatever is delayed, repeated or restarted, every saved content 
     },
   )
   await fc.assert(property, { seed: 44, numRuns: 300 })
+})
+
+test('a replacement stops waiting when it is applied, although later entries are committed already', async () => {
+  const { world, devices } = newWorld()
+  const [device] = devices
+  await device.restart()
+  await device.save(1)
+  world.log.push(...world.sent.splice(0))
+  device.unapplied = 1
+  device.catchUp()
+  expect(device.state.files.get(key).hash).toBe(fileWith(1).hash)
+  expect(device.replacements.pending).toEqual([])
+})
+
+test('nothing is proposed until a start has replayed its log', async () => {
+  const { world, devices } = newWorld()
+  const [device] = devices
+  device.unapplied = 1
+  await device.restart()
+  await device.save(1)
+  expect(world.sent).toHaveLength(0)
+  device.unapplied = 0
+  device.catchUp()
+  expect(world.sent).toHaveLength(1)
 })
