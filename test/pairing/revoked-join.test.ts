@@ -3,6 +3,7 @@ import { DiskFailed } from '../../src-main/disk/disk.ts'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
 import { FastClock } from '../app/support/fast-clock.ts'
+import { unassignedPort } from '../support/tcp-proxy.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -14,20 +15,26 @@ afterEach(async () => {
 class HoldingDisk extends NodeDisk {
   release: () => void = () => undefined
   error: Error | null = null
+  isHolding = false
   readonly #free = new Promise<void>((resolve) => {
     this.release = resolve
   })
 
   override async makeDir(dir: string): Promise<void> {
     if (dir === 'joining' && this.error !== null) throw this.error
-    if (dir === 'joining') await this.#free
+    if (dir === 'joining') {
+      this.isHolding = true
+      await this.#free
+    }
     return super.makeDir(dir)
   }
 }
 
 async function scene() {
   const clock = new FastClock()
-  const host = await house.start('Laptop', undefined, { clock })
+  // The joiner knows only this address, and the host does not hold the port while it is alone.
+  const listen = { host: '127.0.0.1', port: await unassignedPort() }
+  const host = await house.start('Laptop', undefined, { clock, listen })
   const dir = await house.newDir()
   const disk = new HoldingDisk(dir)
   const joiner = await house.start('NAS', dir, { disk })
@@ -43,6 +50,7 @@ test('a joiner that is silent for two minutes is removed, and keeps its own grou
   const { clock, host, disk, joiner, add } = await scene()
   const adding = add()
   await until('it is added', async () => (await present(host)).length === 2)
+  await until('it has the invitation', () => disk.isHolding)
   clock.hurry(50)
   expect(errorOf(await adding)).toMatchObject({
     kind: 'not-now',
@@ -50,13 +58,14 @@ test('a joiner that is silent for two minutes is removed, and keeps its own grou
   })
   clock.hurry(1)
   expect(await present(host)).toEqual(['Laptop'])
+  await until('the port is closed', () => host.pairing.port === null)
   disk.release()
   const { id } = applied(await joiner.notes.create({ body: 'written since' }, wait))
   // Alone again the first device listens nowhere; with a third one it does.
   await house.pair(host, await house.start('Desktop'))
-  await until('it learns of it', async () =>
-    /canceled adding it/.test((await joiner.pairing.state()).detail ?? ''),
-  )
+  await expect
+    .poll(() => joiner.pairing.state(), { timeout: wait.ms })
+    .toMatchObject({ detail: expect.stringContaining('canceled adding it') })
   expect(await present(joiner)).toEqual(['NAS'])
   expect(await textOf(joiner, id)).toBe('written since')
   expect((await joiner.status()).device.role).toBe('leader')
