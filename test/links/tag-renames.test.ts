@@ -51,6 +51,37 @@ test('a start finishes the tag renames that a crash interrupted, and renames no 
   expect([tags[done], tags[unbegun]]).toEqual([['p/x'], ['trips']])
 })
 
+test('a start finishes a tag rename in `tags` properties, each once', async () => {
+  const dir = await house.newDir()
+  let device = await house.start('Laptop', dir)
+  const note = (tags: string, below = '') => `---\ntags: [${tags}]\nby: p\n---\n${below}`
+  const cases = [
+    [note('p, p/y, q', '#p'), note('p/x, p/x/y, q', '#p/x')],
+    [note('p/x, p/x/y'), note('p/x, p/x/y')],
+    [note('travel, travel/rail'), note('trips, trips/rail')],
+    [note('trips, travel'), note('trips')],
+  ]
+  const ids = await Promise.all(cases.map(([body]) => create(device, { title: 'Note', body })))
+  await house.stop(device)
+  const repairs = ids.map((id) => ({ id, rewrites: [] }))
+  const plans = [
+    {
+      tag: { from: 'p', to: 'p/x' },
+      repairs: [{ id: ids[0], rewrites: [rewrite('p', 'p/x')] }, repairs[1]],
+    },
+    { tag: { from: 'travel', to: 'trips' }, repairs: repairs.slice(2) },
+  ]
+  mkdirSync(join(dir, 'renames'), { recursive: true })
+  for (const [at, plan] of plans.entries()) {
+    const stored = JSON.stringify({ version: 2, changes: [], ...plan })
+    writeFileSync(join(dir, `renames/${at + 1}.json`), stored)
+  }
+  device = await house.start('Laptop', dir)
+  await until('the renames to end', () => readdirSync(join(dir, 'renames')).length === 0)
+  const texts = await Promise.all(ids.map((id) => device.links.text(id)))
+  expect(texts).toEqual(cases.map(([, renamed]) => renamed))
+})
+
 test('a tag rename stores its plan before it edits a text', async () => {
   const dir = await house.newDir()
   const device = await house.start('Laptop', dir)

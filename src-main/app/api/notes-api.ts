@@ -21,6 +21,7 @@ import { renameAll } from '../../links/rename-all.ts'
 import type { ListNotes, NoteDetail, NotePage } from '../../notes/reading/note-list.ts'
 import type { RenamedNames } from '../../notes/renaming/renames.ts'
 import { tooLarge } from '../../notes/writes/based-edit.ts'
+import { withPropertyTags } from '../../notes/writes/tag-edits.ts'
 import type { TextMerge } from '../../notes/writes/text-edits.ts'
 import type { ChangeText, EditNote, PutText, Written } from '../../notes/writes/write-requests.ts'
 import type { Writes } from '../../notes/writes/writes.ts'
@@ -111,7 +112,8 @@ export class NotesApi {
   }
 
   async create(note: NewNote, wait: Wait): Writing {
-    const { id, title = null, body = '', tags = [], createdAt, updatedAt } = note
+    const { id, title = null, tags = [], createdAt, updatedAt } = note
+    const body = withPropertyTags(note.body ?? '', tags)
     if (!fitsInBytes(body, bodyBytesMax)) return fail(tooLarge)
     const member = await this.#ports.member()
     const writes = member.writes()

@@ -39,6 +39,7 @@ export function machineEvents(
       member.fetcher.scheduleScan(snapshotScanMs)
       member.attachments.rescueAll()
       member.renames.lateArrivals.restored()
+      member.renames.lateTexts.check()
       member.documents.log.restored(isDifference(member.self.failure))
       member.repair.restored(metadata.index)
       member.network.membersChanged()
@@ -58,6 +59,7 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   const { outbox, store } = member.files
   const { attachments, documents, history } = member
   outbox.applied({ index: at.index, term: at.term, reporterTerm: member.replica.term })
+  if (applied.kind === 'rename') member.renames.lateTexts.check()
   documents.log.applied(applied)
   if (applied.kind === 'device') events.status()
   if (applied.kind === 'files') attachments.applied(applied.result)

@@ -19,6 +19,7 @@ import { resendMs } from '../editing/proposer.ts'
 import { StoredList, type StoredListPorts } from '../stored-list.ts'
 import { doesNotFit } from '../writes/metadata-edit.ts'
 import { LateArrivals, type LateArrivalsPorts } from './late-arrivals.ts'
+import { LateTexts } from './late-texts.ts'
 import { type RenameJob, renameJobSchema, renameJobsMax } from './rename-job.ts'
 
 export interface RenamesPorts extends StoredListPorts, LateArrivalsPorts {
@@ -49,6 +50,7 @@ export class Renames {
   readonly #ports: RenamesPorts
   readonly #jobs: StoredList<RenameJob>
   readonly lateArrivals: LateArrivals
+  readonly lateTexts: LateTexts
   /** Renames are queued one at a time, because each works on the result of the one before. */
   #queue: Promise<unknown> = Promise.resolve()
   #isSending = false
@@ -58,11 +60,13 @@ export class Renames {
     this.#ports = ports
     this.#jobs = new StoredList(ports, 'renames.json', renameJobSchema)
     this.lateArrivals = new LateArrivals(ports, this.#jobs)
+    this.lateTexts = new LateTexts(ports)
   }
 
   /** Call after the outbox was resumed. Completes a rename that a crash interrupted. */
   async open(): Promise<void> {
     await this.#jobs.open()
+    for (const job of this.#unsent) this.lateTexts.made(job.id, job.checked)
     for (const job of this.#jobs.items) {
       if (job.stage === 'moving') await this.#move(job)
     }
@@ -122,6 +126,7 @@ export class Renames {
       ...{ id, what, from, to, at: clock.wall(), seen: state().renames.at(-1)?.index ?? 0 },
       ...{ stage: 'moving', checked: applied(), visibleAt: null, knownSince: {} },
     }
+    this.lateTexts.made(id, job.checked)
     // The oldest are dropped, and those are being watched: `#renameBlocker` limits the others.
     if (!(await this.#jobs.update((jobs) => [...jobs, job].slice(-2 * renameJobsMax)))) {
       return fail(

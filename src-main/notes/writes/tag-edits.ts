@@ -1,5 +1,6 @@
 /** A note's own tags and its `tags` property are one set, which the device that writes keeps so. */
 import type { TagsEdit } from '../../../src-shared/ipc/contract.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { hasName, tagUnion } from '../../../src-shared/notes/scope.ts'
@@ -31,6 +32,15 @@ export function withNoteEdit(
   if (!edited.ok) return edited
   const edits = metadataEditsOf(seen, { ...request, tags: { add, remove } })
   return withMetadataEdits(edited.value, edits, at)
+}
+
+/** The text of a new note with these tags. */
+export function withPropertyTags(text: string, tags: readonly string[]): string {
+  if (tags.length === 0) return text
+  return applyEdits(
+    text,
+    tagsPropertyEdits(text, (tag) => tag, tags),
+  )
 }
 
 function difference(document: Document, after: readonly string[]): TagsEdit {
