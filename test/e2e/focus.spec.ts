@@ -143,6 +143,7 @@ test('focus is kept when a code or the notice of having joined disappears', asyn
   await expect(button(page, /^Show a code$/)).toBeFocused()
   await page.keyboard.press('Enter')
   await button(page, 'Hide code').waitFor()
+  await expect.poll(() => device.api.pairing.port).not.toBeNull()
   const { address, code } = await device.api.pairing.state()
   const desktop = await device.startStranger('Desktop')
   value(await desktop.pairing.add({ ref: null, address, code: code ?? '', bring: false }))

@@ -1,6 +1,6 @@
 /** The calls for both sides of pairing, which share the peer port and must exclude each other. */
 
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby, PairingState } from '../../../src-shared/ipc/devices.ts'
@@ -160,7 +160,11 @@ export class PairingApi {
     open: () => Outcome<PairingState, ApiError>,
   ): Promise<Outcome<PairingState, ApiError>> {
     const opened = open()
-    if (!opened.ok || (await this.#listening.hurry())) return opened
+    if (!opened.ok) return opened
+    const isListening = await this.#listening.hurry()
+    // The code was on the screen meanwhile, and may have been hidden or replaced.
+    const now = await this.state()
+    if (isListening || now.code !== opened.value.code) return ok(now)
     // The port was free at the start, but was not held since. Nobody looks for a device that is alone, so any other will do.
     if (this.#ports.isPortAutomatic && this.#ports.memberships.current.isAlone()) {
       if (await this.#movePort()) {
