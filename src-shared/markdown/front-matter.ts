@@ -131,9 +131,15 @@ function readItem(item: string, parse: Parse): string {
   return typeof read === 'string' ? read : bare
 }
 
+function isWithinYamlLimits(text: string): boolean {
+  return (
+    text.length <= yamlLengthMax && (text.match(structureSigns)?.length ?? 0) <= structureSignsMax
+  )
+}
+
 /** Null unless the value is a valid string or list of strings. Scalars are not converted. */
 function readYaml(text: string): Value | null {
-  if ((text.match(structureSigns)?.length ?? 0) > structureSignsMax) return null
+  if (!isWithinYamlLimits(text)) return null
   const document = parseDocument(text, {
     schema: 'failsafe',
     logLevel: 'silent',
@@ -145,4 +151,18 @@ function readYaml(text: string): Value | null {
   if (isScalar(value)) return String(value.value)
   const isList = isSeq(value) && value.items.every(isScalar)
   return isList ? value.items.map(String) : null
+}
+
+/** Whether the entries of front matter are valid YAML together. If they are too long for that, each is judged alone. */
+export function areValidYaml(entries: readonly string[]): boolean {
+  const whole = entries.join('')
+  const keys = entries.flatMap((entry) => /^(["']?)([^\s#].*?)\1\s*:\s/.exec(entry)?.[2] ?? [])
+  if (new Set(keys).size < keys.length) return false
+  const hasAnchor = ([, name]: RegExpMatchArray) => whole.includes(`&${name}`)
+  if (![...whole.matchAll(/[:-] +\*([\w-]+)\s*$/gm)].every(hasAnchor)) return false
+  return (isWithinYamlLimits(whole) ? [whole] : entries.filter(isWithinYamlLimits)).every(
+    (text) =>
+      parseDocument(text, { schema: 'failsafe', logLevel: 'silent', prettyErrors: false }).errors
+        .length === 0,
+  )
 }

@@ -31,6 +31,22 @@ let parser: MarkdownParser | undefined
 
 export function parseMarkdown(text: string): Tree {
   parser ??= commonMark.configure([dialect, bounded])
+  return parseWith(parser, text)
+}
+
+let blockParser: MarkdownParser | undefined
+
+/** The tree without inline nodes, which takes a fraction of the time. */
+export function parseBlocks(text: string): Tree {
+  blockParser ??= commonMark.configure([dialect, bounded, withoutInline])
+  return parseWith(blockParser, text)
+}
+
+const withoutInline: MarkdownConfig = {
+  parseInline: [{ name: 'Skipped', before: 'Bounded', parse: (context) => context.end }],
+}
+
+function parseWith(parser: MarkdownParser, text: string): Tree {
   const started = parser.startParse(normalised(text))
   const read: Read = (from, to) => text.slice(from, to)
   const parse = parseWhole(read, text.length, [], () => started)

@@ -1,11 +1,11 @@
 /** What becomes of one block of the base: it goes, stands as one text, or is kept in two versions. */
 import { type Addition, additionOf } from './additions.ts'
 import type { Block } from './blocks.ts'
-import { mergeRows } from './columns.ts'
 import type { Range } from './fragments.ts'
 import { type Fragment, type TextVersion, type TextVersions, textOfRange } from './fragments.ts'
 import { mergeWords } from './merge-words.ts'
 import type { MergeConflict, Span } from './merged-text.ts'
+import { mergeRows } from './rows.ts'
 import { isHeadOfTable, levelOf, type Segment } from './segments.ts'
 
 /** Consecutive fragments of the result. `conflict` is null if they are not a conflict. */
@@ -61,7 +61,7 @@ export function resultOf(versions: TextVersions, block: Block, isRetained: boole
   const isNamed = isHead(segments, block)
   const isRow = block.to - block.from === 1 && segments[block.from]?.form === 'row'
   const merged = isRow
-    ? mergeRows(before, text, ourText, isNamed)
+    ? mergeRows([before, text, ourText], isNamed)
     : mergeWords(before, text, ourText)
   if (merged !== null) {
     // A header is always reported, because an own column name may have replaced the committed one.

@@ -1,35 +1,12 @@
 /** Three-way merge of Markdown text. The rules are in README.md. */
-
-import { type Placed, putInTwice } from './additions.ts'
-import {
-  isContested,
-  isHeading,
-  isMoved,
-  resultOf,
-  type Stretch,
-  versionsIn,
-} from './block-result.ts'
-import { type Block, blocksOf } from './blocks.ts'
-import { withBulletsOfList } from './bullets.ts'
-import { withSameColumns } from './columns.ts'
-import type { TextVersions } from './fragments.ts'
-import { additionsOf, followersOf, outdatedFields } from './insertions.ts'
+import { withBothVersions } from './check/both-versions.ts'
+import { faultsIn } from './check/faults.ts'
+import { mergeLines } from './merge-lines.ts'
 import type { MergedText } from './merged-text.ts'
-import { withoutNumbers } from './numbering.ts'
-import {
-  beginsStructure,
-  cutOffNew,
-  hasBreakAfterNew,
-  newPoint,
-  type Point,
-  rivalTo,
-  stretchAt,
-} from './points.ts'
+import { type Outline, outlineOf } from './outline.ts'
 import { withProperties } from './properties.ts'
-import { listsOf, restoredLines, rewordedBy } from './repeated-lines.ts'
-import { retainedBlocks } from './retained-blocks.ts'
-import { segmentsOf } from './segments.ts'
-import { written } from './write-text.ts'
+import { withLists, withTables } from './structures/by-structure.ts'
+import { areAllDifferent, changed, mapThree, type Three } from './three.ts'
 
 /**
  * Merges by words and whole segments, never by letters. `committed` is the group's text and comes first where both versions are
@@ -44,85 +21,16 @@ export function merge(base: string, committed: string, ours: string): MergedText
   return withProperties([base, committed, ours], mergeBody)
 }
 
-function mergeBody(base: string, committed: string, ours: string): MergedText {
-  if (committed === base || committed === ours) return { text: ours, conflicts: [] }
-  if (ours === base) return { text: committed, conflicts: [] }
-  const version = (text: string) => ({ text, segments: withoutNumbers(segmentsOf(text)) })
-  const versions = withSameColumns({
-    base: version(base),
-    committed: version(committed),
-    ours: version(ours),
-  })
-  return written(versions, settle(versions))
-}
-
-function settle(given: TextVersions): readonly Stretch[] {
-  const blocks = blocksOf(given)
-  const versions = withBulletsOfList(given, blocks)
-  const retained = retainedBlocks(versions, blocks)
-  const results = blocks.map((block, at) => resultOf(versions, block, retained.has(at)))
-  const followers = new Map([
-    ...followersOf(versions, 'committed', blocks),
-    ...followersOf(versions, 'ours', blocks),
-  ])
-  const committed = additionsOf(versions, 'committed', { blocks, results, followers })
-  const ours = additionsOf(versions, 'ours', { blocks, results, followers })
-  const outdated = outdatedFields(committed.flat(), ours.flat())
-  // Blocks that are unchanged or merged into one text go to `standing`, each between two points.
-  const [points, standing]: [Point[], Stretch[]] = [[], []]
-  const restored = new Map<number, Block>()
-  let point = newPoint()
-  const endPoint = (next: Point, between: Stretch = { fragments: [], conflict: null }) => {
-    points.push(point)
-    standing.push(between)
-    point = next
+function mergeBody(...texts: Three<string>): MergedText {
+  if (!areAllDifferent(texts)) return { text: changed(texts), conflicts: [] }
+  const known = new Map<string, Outline>()
+  const outline = (text: string) => {
+    if (!known.has(text)) known.set(text, outlineOf(text))
+    return known.get(text) as Outline
   }
-  for (let at = 0; at <= blocks.length; at++) {
-    const current = committed[at]?.filter((addition) => !outdated.has(addition)) ?? []
-    point.isShortened ||= current.length < (committed[at]?.length ?? 0)
-    for (const addition of current) point.committed.push({ ...addition, position: 2 * at })
-    for (const addition of ours[at] ?? []) point.ours.push({ ...addition, position: 2 * at })
-    const [block, result] = [blocks[at], results[at]]
-    // New paragraphs and sections stand before or after both versions of a conflict, never between them.
-    const hasNew = current.length + (ours[at]?.length ?? 0) > 0
-    if (point.areVersions && hasNew && !isContested(block, result)) {
-      const next = cutOffNew(point, 2 * at, isHeading(versions.base, blocks[at - 1]?.from ?? -1))
-      if (next !== null) endPoint(next)
-    }
-    if (block === undefined || result === undefined || isMoved(block)) continue
-    if (result.kind === 'versions' && !isContested(blocks[at - 1], results[at - 1])) {
-      const leaves = point.areVersions && beginsStructure(versions.base, block.from)
-      if (leaves || hasBreakAfterNew(point)) endPoint(newPoint())
-    }
-    const rival = rivalTo(point, block)
-    if (result.kind === 'versions' || (result.kind === 'stands' && rival !== null)) {
-      const sides = rival === null ? (['committed', 'ours'] as const) : [rival]
-      for (const side of sides) {
-        for (const addition of versionsIn(versions, side, block))
-          point[side].push({ ...addition, position: 2 * at + 1 })
-      }
-      point.blocks.push(block)
-      point.areVersions = true
-    } else if (result.kind === 'stands') {
-      if (isContested(block, result)) restored.set(at, block)
-      endPoint(newPoint(), result)
-    } else if (block.committed === null && block.ours === null) {
-      point.blocks.push(block)
-      // If both sides renamed a heading, the results are two versions of it, even at different levels.
-      point.areVersions ||= isHeading(versions.base, block.from)
-    }
-  }
-  points.push(point)
-  const lists = listsOf(versions, blocks)
-  const twice = putInTwice(points, lists, {
-    committed: rewordedBy(versions, 'committed', blocks),
-    ours: rewordedBy(versions, 'ours', blocks),
-  })
-  const isRestored = restoredLines(versions, restored, lists)
-  const once = (all: readonly Placed[]) =>
-    all.filter((each) => !twice.has(each) && !isRestored(each))
-  return points.flatMap((each, at) => {
-    const stretch = { ...each, committed: once(each.committed), ours: once(each.ours) }
-    return [stretchAt(versions, stretch), ...standing.slice(at, at + 1)]
-  })
+  const versions = mapThree(texts, outline)
+  const merged = withTables(versions, (rest) => withLists(mapThree(rest, outline), mergeLines))
+  const result = outline(merged.text)
+  const faults = faultsIn(result, versions)
+  return faults.length === 0 ? merged : withBothVersions(result, merged.conflicts, versions, faults)
 }

@@ -1,6 +1,10 @@
 /** Merges front matter by key. A scalar is one value, a list merges by item, and a mapping by its own keys. */
-import { frontMatterOf } from '../../../markdown/front-matter.ts'
+import { areValidYaml, frontMatterOf } from '../../../markdown/front-matter.ts'
 import type { MergeConflict, MergedText, Span } from './merged-text.ts'
+import { mergeLists, namesIn } from './property-lists.ts'
+import { orderOf } from './structures/order.ts'
+import { sharedCount } from './structures/pairing.ts'
+import { changed, mapThree, type Three } from './three.ts'
 
 /** The lines of a key, or a comment. */
 interface Entry extends Span {
@@ -8,14 +12,6 @@ interface Entry extends Span {
   readonly text: string
 }
 
-type Three<T> = readonly [base: T, committed: T, ours: T]
-
-const map = <T, U>([base, committed, ours]: Three<T>, change: (each: T) => U): Three<U> => [
-  change(base),
-  change(committed),
-  change(ours),
-]
-const changed = <T>([base, committed, ours]: Three<T>): T => (ours === base ? committed : ours)
 const linesOf = (text: string): readonly string[] => text.match(/[^\r\n]*(?:\r\n?|\n)|.+/g) ?? []
 
 /** Merges the front matter by key, and the texts after it with `mergeBody`. */
@@ -23,7 +19,7 @@ export function withProperties(
   texts: Three<string>,
   mergeBody: (...bodies: Three<string>) => MergedText,
 ): MergedText {
-  const parts = map(texts, (text) => {
+  const parts = mapThree(texts, (text) => {
     const end = frontMatterOf(text)?.end ?? 0
     const [open = '', ...lines] = linesOf(text.slice(0, end))
     const close = lines.pop() ?? ''
@@ -35,10 +31,10 @@ export function withProperties(
     end === 0 && parts.some(({ entries }) => entries.some(({ text }) => body.includes(text)))
   if (parts.every(({ end }) => end === 0) || parts.some(isInBody)) return mergeBody(...texts)
   const fence = (name: 'open' | 'close') =>
-    changed(map(parts, (each) => each[name])) || committed[name] || ours[name]
+    changed(mapThree(parts, (each) => each[name])) || committed[name] || ours[name]
   const open = fence('open')
-  const keys = mergeEntries(map(parts, ({ entries }) => entries))
-  const body = mergeBody(...map(parts, (each) => each.body))
+  const keys = checked(mapThree(parts, ({ entries }) => entries))
+  const body = mergeBody(...mapThree(parts, (each) => each.body))
   const isRemoved = keys.text === '' && (committed.end === 0 || ours.end === 0)
   let matter = isRemoved ? '' : open + keys.text + fence('close')
   if (body.text !== '' && /[^\r\n]$/.test(matter)) matter += open.replace(/^[^\r\n]*/, '')
@@ -52,6 +48,21 @@ export function withProperties(
     })),
   ]
   return { text: matter + body.text, conflicts }
+}
+
+/** The last check: if the merged keys are not valid YAML though each side's are, the later front matter stands. */
+function checked(entries: Three<readonly Entry[]>): MergedText {
+  const merged = mergeEntries(entries)
+  const texts = mapThree(entries, (all) => all.map(({ text }) => text))
+  const [, ...sides] = texts
+  if (sides.some((each) => each.join('') === merged.text)) return merged
+  const isValid = areValidYaml(entriesOf(linesOf(merged.text), 0).map(({ text }) => text))
+  if (isValid || !sides.every(areValidYaml)) return merged
+  const [base, committed, ours] = mapThree(entries, (all, side) =>
+    spanOf(all[0]?.from ?? 0, texts[side].join('')),
+  )
+  const text = texts[2].join('')
+  return { text, conflicts: [{ base, committed, ours, merged: spanOf(0, text) }] }
 }
 
 function shifted({ from, to }: Span, by: number): Span {
@@ -82,39 +93,77 @@ function entriesOf(lines: readonly string[], start: number): readonly Entry[] {
 
 const sourceOf = ({ key, text }: Entry) => text.slice(key.length)
 
-/** A side's entries by their keys in the base. A key that replaces one with the same value is that key, renamed. */
-function byBaseKey(
-  base: readonly Entry[],
-  side: readonly Entry[],
-  rival: readonly Entry[],
-): ReadonlyMap<string, Entry> {
-  const lacks = (all: readonly Entry[]) => (entry: Entry) =>
-    !all.some(({ key }) => key === entry.key)
-  const [gone, added] = [base.filter(lacks(side)), side.filter(lacks(base))]
-  const alike = (all: readonly Entry[], entry: Entry) =>
-    all.filter((each) => sourceOf(each) === sourceOf(entry) && sourceOf(each) !== '')
-  return new Map(
-    side.map((entry) => {
-      const isNew = added.includes(entry) && lacks(rival)(entry)
-      const [old, ...others] = isNew && alike(added, entry).length === 1 ? alike(gone, entry) : []
-      return [old !== undefined && others.length === 0 ? old.key : entry.key, entry]
-    }),
+/** The share of their items, or of their lines, that two values have in common. */
+function overlapOf(one: Entry, other: Entry): number {
+  if (sourceOf(one) === sourceOf(other)) return sourceOf(one) === '' ? 0 : 2
+  const [items, others] = [one, other].map((entry) => {
+    const value = sourceOf(entry)
+    return (
+      namesIn(value) ??
+      linesOf(value)
+        .slice(1)
+        .map((line) => line.trim())
+    )
+  }) as [string[], string[]]
+  return (2 * sharedCount(items, others)) / Math.max(1, items.length + others.length)
+}
+
+interface Side {
+  /** By their keys in the base. */
+  readonly entries: ReadonlyMap<string, Entry>
+  /** The keys that look deleted, but may have been renamed. */
+  readonly doubts: ReadonlySet<string>
+}
+
+/** More deleted and new keys than this are not compared. */
+const renamedPairsMax = 2_500
+
+/** A new key is a deleted one, renamed, if their values are half the same and no other is as close. */
+function sideOf(base: readonly Entry[], side: readonly Entry[], rival: readonly Entry[]): Side {
+  const without = (all: readonly Entry[], others: readonly Entry[]) => {
+    const keys = new Set(others.map(({ key }) => key))
+    return all.filter((entry) => !keys.has(entry.key) && sourceOf(entry) !== '')
+  }
+  const [gone, added] = [without(base, side), without(side, base)]
+  const candidates = gone.length * added.length > renamedPairsMax ? [] : added
+  const pairs = gone.flatMap((old) =>
+    candidates.map((now) => ({ old, now, overlap: overlapOf(old, now) })),
   )
+  const rivalsOf = (pair: (typeof pairs)[number]) =>
+    pairs.filter((each) => (each.old === pair.old) !== (each.now === pair.now))
+  const renames = pairs.filter(
+    (pair) => pair.overlap >= 0.5 && rivalsOf(pair).every(({ overlap }) => overlap < pair.overlap),
+  )
+  const oldKeys = new Map(
+    renames
+      .filter((pair) => !rival.some(({ key }) => key === pair.now.key))
+      .map(({ old, now }) => [now, old.key]),
+  )
+  const isInDoubt = (old: Entry) =>
+    added.some((now) => !oldKeys.has(now) || overlapOf(old, now) > 0)
+  return {
+    entries: new Map(side.map((entry) => [oldKeys.get(entry) ?? entry.key, entry])),
+    doubts: new Set(gone.filter(isInDoubt).map(({ key }) => key)),
+  }
 }
 
 function mergeEntries([base, committed, ours]: Three<readonly Entry[]>): MergedText {
-  const sides: Three<ReadonlyMap<string, Entry>> = [
-    byBaseKey(base, base, base),
-    byBaseKey(base, committed, ours),
-    byBaseKey(base, ours, committed),
-  ]
+  const sides = [
+    sideOf(base, base, base),
+    sideOf(base, committed, ours),
+    sideOf(base, ours, committed),
+  ] as const
   const conflicts: MergeConflict[] = []
   let text = ''
-  for (const key of orderOf(map(sides, (each) => [...each.keys()]))) {
-    const entries = map(sides, (each) => each.get(key))
+  for (const key of orderOf(mapThree(sides, ({ entries }) => [...entries.keys()]))) {
+    const entries = mapThree(sides, (each) => each.entries.get(key))
     const merged = mergeEntry(entries)
-    if (merged.isConflict) {
-      const [base, committed, ours] = map(entries, (each) => spanOf(each?.from ?? 0, each?.text))
+    const isInDoubt =
+      merged.text !== '' && sides.some((side) => !side.entries.has(key) && side.doubts.has(key))
+    if (merged.isConflict || isInDoubt) {
+      const [base, committed, ours] = mapThree(entries, (each) =>
+        spanOf(each?.from ?? 0, each?.text),
+      )
       conflicts.push({ base, committed, ours, merged: spanOf(text.length, merged.text) })
     }
     text += merged.text
@@ -126,36 +175,15 @@ function spanOf(from: number, text = ''): Span {
   return { from, to: from + text.trimEnd().length }
 }
 
-/** The names of both sides, each once. The own order counts if the committed side has not reordered. */
-function orderOf([base, committed, ours]: Three<readonly string[]>): readonly string[] {
-  const keepsOrder = (side: readonly string[]) =>
-    side.filter((name) => base.includes(name)).join() ===
-    base.filter((name) => side.includes(name)).join()
-  const [first, second] =
-    keepsOrder(committed) && !keepsOrder(ours) ? [ours, committed] : [committed, ours]
-  const all = [...first]
-  let position = 0
-  for (const name of second) {
-    if (all.includes(name)) position = all.indexOf(name) + 1
-    else {
-      const isAdded = (each?: string) =>
-        each !== undefined && !base.includes(each) && !second.includes(each)
-      while (isAdded(all[position])) position++
-      all.splice(position++, 0, name)
-    }
-  }
-  return all
-}
-
 function mergeEntry(entries: Three<Entry | undefined>): { text: string; isConflict: boolean } {
   const [base, committed, ours] = entries
-  const texts = map(entries, (each) => each?.text ?? '')
+  const texts = mapThree(entries, (each) => each?.text ?? '')
   if (new Set(texts).size < 3) return { text: changed(texts), isConflict: false }
   // An edit wins over a deletion.
   if (committed === undefined || ours === undefined)
     return { text: texts[1] + texts[2], isConflict: false }
-  const keys = map(entries, (each) => each?.key ?? ours.key)
-  const values = map(entries, (each) => (each === undefined ? ':\n' : sourceOf(each)))
+  const keys = mapThree(entries, (each) => each?.key ?? ours.key)
+  const values = mapThree(entries, (each) => (each === undefined ? ':\n' : sourceOf(each)))
   const isOneSided =
     committed.text === ours.text || (base !== undefined && new Set(values).size < 3)
   const value = isOneSided
@@ -165,70 +193,11 @@ function mergeEntry(entries: Three<Entry | undefined>): { text: string; isConfli
   return { text: changed(keys).replace(/\n+$/, '') + (value?.text ?? values[2]), isConflict }
 }
 
-interface List {
-  readonly style: 'flow' | 'block' | 'scalar'
-  /** Before the first item, before each item, and after the last. */
-  readonly head: string
-  readonly lead: string
-  readonly tail: string
-  /** Each item's source, by its value. */
-  readonly items: ReadonlyMap<string, string>
-}
-
-const flowItem = /"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|\[\[.*?\]\]|[^\s,[\]{}][^,[\]{}\r\n]*/g
-
-/** `value` begins with the colon. Null if it is a mapping, a text of several lines, or a list that repeats an item. */
-function listOf(value: string): List | null {
-  const list = (style: List['style'], parts: readonly string[], sources: readonly string[]) => {
-    const [head = '', lead = '', tail = ''] = parts
-    const nameOf = (source: string) => source.replace(/\s+#.*$/, '').replace(/^(["'])(.*)\1$/, '$2')
-    const items = new Map(sources.map((source) => [nameOf(source), source]))
-    return items.size === sources.length ? { style, head, lead, tail, items } : null
-  }
-  const [, open, inner = '', close = ''] =
-    /^(: +\[\s*)(.*?)(\s?\](?: +#.*)?\s*)$/s.exec(value) ?? []
-  if (open !== undefined) {
-    if (/[^\s,]/.test(inner.replace(flowItem, '')) || /^\[.*\]$/.test(inner)) return null
-    const sources = (inner.match(flowItem) ?? []).map((each) => each.trim())
-    return list('flow', [open, /,\s*(?=\S)/.exec(inner)?.[0] ?? ', ', close], sources)
-  }
-  const body = value.trimEnd()
-  const [, head, lead] = /^(:[ \t]*(?:#.*)?)([\r\n]+ *- +)/.exec(body) ?? []
-  const tail = value.slice(body.length)
-  if (head !== undefined && lead !== undefined)
-    return list('block', [head, lead, tail], body.slice(head.length + lead.length).split(lead))
-  return /[\r\n]/.test(body) ? null : list('scalar', [], body === ':' ? [] : [body.slice(1).trim()])
-}
-
-function mergeLists(values: Three<string>): MergedText | null {
-  const [base, committed, ours] = map(values, listOf)
-  if (base === null || committed === null || ours === null) return null
-  const lists = [committed, ours].filter(({ style }) => style !== 'scalar')
-  const form = lists.find(({ style }) => style !== base.style) ?? lists[0]
-  const isScalar = ({ style, items }: List) => style === 'scalar' && items.size > 0
-  if (form === undefined || isScalar(committed) || isScalar(ours)) return null
-  const sides = [base.items, committed.items, ours.items] as const
-  const sources = orderOf(map(sides, (each) => [...each.keys()])).flatMap((name) => {
-    const versions = map(sides, (each) => each.get(name))
-    return versions[0] !== undefined && versions.includes(undefined)
-      ? []
-      : (changed(versions) ?? [])
-  })
-  if (form.style === 'block') {
-    const text = form.head + sources.map((each) => form.lead + each).join('') + form.tail
-    return { text, conflicts: [] }
-  }
-  // An item of a block list may hold what would end it between brackets.
-  if (sources.some((each) => each.match(flowItem)?.[0] !== each || /^[^"'].*\s#/.test(each)))
-    return null
-  return { text: form.head + sources.join(form.lead) + form.tail, conflicts: [] }
-}
-
 function mergeMappings(values: Three<string>): MergedText | null {
-  const indents = map(values, (value) => /^: *\r?\n( +)[^\s#-].*:\s/.exec(value)?.[1])
+  const indents = mapThree(values, (value) => /^: *\r?\n( +)[^\s#-].*:\s/.exec(value)?.[1])
   const isSameDepth = (value: string, at: number) =>
     indents[at] === indents[2] || value.trim() === ':'
   if (indents[2] === undefined || !values.every(isSameDepth)) return null
-  const merged = mergeEntries(map(values, (value) => entriesOf(linesOf(value).slice(1), 0)))
+  const merged = mergeEntries(mapThree(values, (value) => entriesOf(linesOf(value).slice(1), 0)))
   return { ...merged, text: linesOf(values[2])[0] + merged.text }
 }

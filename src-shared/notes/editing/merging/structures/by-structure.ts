@@ -1,0 +1,172 @@
+/**
+ * Merges tables and lists on their own. In the three texts each is then replaced by the same single line, a placeholder, so that the
+ * merge of the rest decides only where it stands.
+ */
+import type { MergeConflict, MergedText, Span } from '../merged-text.ts'
+import { type Outline, prefixAt, type Structure } from '../outline.ts'
+import { changed, mapThree, type Three } from '../three.ts'
+import { counterpartsOf, crossingsIn } from './counterparts.ts'
+import { nameOf } from './list-readings.ts'
+import { isWrittenAs, listOf } from './list-text.ts'
+import { mergeList } from './lists.ts'
+import type { LineRange, MergedLines } from './merged-lines.ts'
+import { mergeTable } from './tables.ts'
+
+type MergeRest = (texts: Three<string>) => MergedText
+
+interface Merged extends MergedLines {
+  readonly versions: Three<Structure>
+  readonly placeholder: string
+}
+
+export function withTables(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
+  const texts = mapThree(outlines, ({ text }) => text)
+  const all = counterpartsOf(
+    texts,
+    mapThree(outlines, ({ tables }) => tables),
+  )
+  if (all.length === 0) return mergeRest(texts)
+  const crossings = crossingsIn(texts)
+  const merged = all.flatMap((versions, at) => {
+    if (crossings(versions).some(({ isContested }) => isContested)) return []
+    const lines = mapThree(versions, (each) => each.lines)
+    const result = oneSided(versions) ?? mergeTable(lines)
+    return result === null
+      ? []
+      : { ...result, versions, placeholder: `| ${nameFor('table', at)} |` }
+  })
+  return withPlaceholders(texts, merged, mergeRest)
+}
+
+/** A flat list without equal items is left to the merge of lines, which also follows items that are split or joined. */
+export function withLists(outlines: Three<Outline>, mergeRest: MergeRest): MergedText {
+  const texts = mapThree(outlines, ({ text }) => text)
+  const all = counterpartsOf(
+    texts,
+    mapThree(outlines, ({ lists }) => lists),
+  )
+  if (all.length === 0) return mergeRest(texts)
+  const crossings = crossingsIn(texts)
+  const merged = all.flatMap((versions, at) => {
+    const lists = mapThree(versions, ({ lines, items }) => listOf(lines, items))
+    const isTree = lists.some(
+      ([, ...items]) =>
+        items.some(({ parent }) => parent > 0) || new Set(items.map(nameOf)).size < items.length,
+    )
+    const isReadable = (side: 0 | 1 | 2) =>
+      versions[side].isRegular && isWrittenAs(lists[side], versions[side].lines)
+    if (!isTree || !([0, 1, 2] as const).every(isReadable) || crossings(versions).length > 0)
+      return []
+    const result = oneSided(versions) ?? mergeList(lists)
+    return result === null ? [] : { ...result, versions, placeholder: `- ${nameFor('list', at)}` }
+  })
+  return withPlaceholders(texts, merged, mergeRest)
+}
+
+/** One word, and a long one: the merge of lines takes the shorter of two parts for the one that moved. */
+function nameFor(kind: string, at: number): string {
+  return `${kind}${at}${'placeholder'.repeat(8)}`
+}
+
+function oneSided(versions: Three<Structure>): MergedLines | null {
+  const contents = mapThree(versions, ({ lines }) => lines.join('\n'))
+  return new Set(contents).size < 3 ? { lines: changed(contents).split('\n'), conflicts: [] } : null
+}
+
+interface Replacement extends Span {
+  readonly text: string
+}
+
+/** The new text, and where a position that is not inside a replaced span comes to stand. */
+function replaced(text: string, replacements: readonly Replacement[]) {
+  const sorted = replacements.toSorted((a, b) => a.from - b.from)
+  const parts = sorted.map((each, at) => text.slice(sorted[at - 1]?.to ?? 0, each.from) + each.text)
+  const growthOf = (each: Replacement) => each.text.length - (each.to - each.from)
+  const forwards = (position: number) =>
+    sorted.reduce((sum, each) => (each.from < position ? sum + growthOf(each) : sum), position)
+  const backwards = (position: number) =>
+    sorted.reduce((sum, each) => (each.from < sum ? sum - growthOf(each) : sum), position)
+  return { text: parts.join('') + text.slice(sorted.at(-1)?.to ?? 0), forwards, backwards }
+}
+
+function withPlaceholders(
+  texts: Three<string>,
+  all: readonly Merged[],
+  mergeRest: MergeRest,
+): MergedText {
+  if (all.length === 0) return mergeRest(texts)
+  const short = mapThree(texts, (text, side) =>
+    replaced(
+      text,
+      all.map(({ versions, placeholder }) => ({ ...versions[side], text: placeholder })),
+    ),
+  )
+  const rest = mergeRest(mapThree(short, ({ text }) => text))
+  const lineEnd = changed(mapThree(texts, (text) => /\r?\n/.exec(text)?.[0] ?? '\n'))
+  const placed = all.map((each) => placedIn(rest.text, each, lineEnd))
+  if (!placed.every((each) => each !== null)) return mergeRest(texts)
+  const whole = replaced(rest.text, placed)
+  const mapped = ({ from, to }: Span, map: (position: number) => number) => ({
+    from: map(from),
+    to: map(to),
+  })
+  const outer = rest.conflicts.map((each) => ({
+    base: mapped(each.base, short[0].backwards),
+    committed: mapped(each.committed, short[1].backwards),
+    ours: mapped(each.ours, short[2].backwards),
+    merged: mapped(each.merged, whole.forwards),
+  }))
+  const inner = placed
+    .flatMap((each) => conflictsOf(each, whole.forwards(each.from)))
+    .filter(
+      ({ merged }) =>
+        !outer.some((each) => each.merged.from < merged.to && merged.from < each.merged.to),
+    )
+  return {
+    text: whole.text,
+    conflicts: [...outer, ...inner].sort((a, b) => a.merged.from - b.merged.from),
+  }
+}
+
+interface Placed extends Merged, Replacement {
+  /** Of each line in `text`. */
+  readonly spans: readonly Span[]
+}
+
+/** Null unless the placeholder stands once, at the end of a line. */
+function placedIn(text: string, merged: Merged, lineEnd: string): Placed | null {
+  const from = text.indexOf(merged.placeholder)
+  const to = from + merged.placeholder.length
+  if (from < 0 || text.includes(merged.placeholder, to) || /[^\r\n]/.test(text.charAt(to)))
+    return null
+  const prefix = prefixAt(text, from)
+  let written = ''
+  const spans = merged.lines.map((line, at) => {
+    if (at > 0) written += lineEnd + (line === '' ? prefix.trimEnd() : prefix)
+    written += line
+    return { from: written.length - line.length, to: written.length }
+  })
+  return { ...merged, from, to, text: written, spans }
+}
+
+function conflictsOf(placed: Placed, start: number): readonly MergeConflict[] {
+  const { versions, lines } = placed
+  const sides = mapThree(versions, (each): LineRange => [0, each.lines.length])
+  const conflicts = placed.isAmbiguous
+    ? [{ sides, merged: [0, lines.length] as const }]
+    : placed.conflicts
+  return conflicts.map(({ sides, merged }) => {
+    const [base, committed, ours] = mapThree(versions, (each, side) => spanOf(each, sides[side], 0))
+    return { base, committed, ours, merged: spanOf(placed, merged, start) }
+  })
+}
+
+/** Without the first line's indentation, so that one side's item can replace the merged one at any depth. */
+function spanOf(
+  { lines, spans }: Pick<Structure, 'lines' | 'spans'>,
+  [from, to]: LineRange,
+  start: number,
+): Span {
+  const first = start + (spans[from]?.from ?? 0) + (lines[from]?.search(/\S|$/) ?? 0)
+  return { from: first, to: to > from ? start + (spans[to - 1] as Span).to : first }
+}

@@ -1,0 +1,38 @@
+/** Ids of the parts of a table or list. A part of the base has its position there; a new part has a name, which both sides may give. */
+import { movedIn } from './order.ts'
+import type { Pairs } from './pairing.ts'
+
+export type Id = number | string
+
+/** The id of each part of a side. `nameOf` is given the ids so far. Equal names are numbered. */
+export function idsOf(
+  count: number,
+  pairs: Pairs,
+  nameOf: (at: number, ids: readonly Id[]) => string,
+): readonly Id[] {
+  const olds = new Map([...pairs].map(([old, now]) => [now, old]))
+  const counts = new Map<string, number>()
+  const ids: Id[] = []
+  const newId = (name: string) => {
+    counts.set(name, (counts.get(name) ?? 0) + 1)
+    return `${name} ${counts.get(name)}`
+  }
+  for (let at = 0; at < count; at++) ids.push(olds.get(at) ?? newId(nameOf(at, ids)))
+  return ids
+}
+
+/** The parts that a side deleted where it added others. Each may be the same part, rewritten. */
+export function replacedIn(base: readonly Id[], side: readonly Id[]): ReadonlySet<Id> {
+  const [isOld, isLeft, moved] = [new Set(base), new Set(side), movedIn(base, side)]
+  const withGaps = (ids: readonly Id[]) => {
+    let gap: Id = -1
+    return ids.map((id) => {
+      if (isOld.has(id) && isLeft.has(id) && !moved.has(id)) gap = id
+      return { id, gap }
+    })
+  }
+  const filled = new Set(withGaps(side).flatMap(({ id, gap }) => (isOld.has(id) ? [] : gap)))
+  return new Set(
+    withGaps(base).flatMap(({ id, gap }) => (!isLeft.has(id) && filled.has(gap) ? id : [])),
+  )
+}

@@ -1,0 +1,204 @@
+/** Merges three versions of a list as trees: each item's words, its parent, and its place among its siblings. */
+import { mergeWords } from '../merge-words.ts'
+import { areAllDifferent, changed, changedOrKept, mapThree, type Three } from '../three.ts'
+import { type Id, idsOf, replacedIn } from './ids.ts'
+import { boxOf, type ListReading, listReadings, nameOf } from './list-readings.ts'
+import { type Item, type List, type Style, type WrittenItem, written } from './list-text.ts'
+import type { LineConflict, LineRange, MergedLines } from './merged-lines.ts'
+import { movedIn, orderOf } from './order.ts'
+import { byReadings, likeness, wordsOf } from './pairing.ts'
+
+interface Placed extends Item {
+  readonly parentId: Id | undefined
+  readonly itemIds: readonly Id[]
+}
+
+type Version = ReadonlyMap<Id, Placed>
+type Versions = Three<Version>
+
+/** Null: the moves of both sides together would put an item under itself. */
+export function mergeList([base, committed, ours]: Three<List>): MergedLines | null {
+  const old = versionOf(base, { pairs: new Map(base.map((_, at) => [at, at])) })
+  return byReadings(listReadings(base, committed), listReadings(base, ours), (one, other) =>
+    merged([old, versionOf(committed, one), versionOf(ours, other)]),
+  )
+}
+
+function versionOf(list: List, { pairs }: Pick<ListReading, 'pairs'>): Version {
+  // New items behind a blank line are an entry of their own, which stays whole unless the other side's begins alike.
+  const entries = new Map<number, number>()
+  for (const { items } of list) {
+    let first = -1
+    for (const { at, gap } of items) {
+      if (gap > 0) first = at
+      else if (first >= 0) entries.set(at, first)
+    }
+  }
+  const ids = idsOf(list.length, pairs, (at, known) => {
+    const [item, entry] = [list[at] as Item, known[entries.get(at) ?? -1]]
+    const owner = typeof entry === 'string' ? `${entry}+` : known[item.parent]
+    return `${owner}\n${nameOf(item).toLowerCase()}`
+  })
+  return new Map(
+    list.map((item) => {
+      const itemIds = item.items.map(({ at }) => ids[at] as Id)
+      return [ids[item.at] as Id, { ...item, parentId: ids[item.parent], itemIds }]
+    }),
+  )
+}
+
+const itemsOf = (versions: Versions, id: Id) => mapThree(versions, (each) => each.get(id))
+
+/** If both sides moved the item, the committed move wins. */
+function parentOf(versions: Versions, id: Id): Id | undefined {
+  const [base, committed, ours] = mapThree(itemsOf(versions, id), (each) => each?.parentId)
+  return changedOrKept([base, ours, committed])
+}
+
+/** An edit wins over a deletion and restores the item's parents. A move to another parent is an edit. Null: a cycle. */
+function keptOf(versions: Versions): ReadonlySet<Id> | null {
+  const kept = new Set<Id>([0])
+  const wordsIn = ({ text }: Placed) => text.replace(/\s+/g, ' ').trim()
+  for (const id of new Set([...versions[1].keys(), ...versions[2].keys()])) {
+    const [base, committed, ours] = itemsOf(versions, id)
+    const left = (committed ?? ours) as Placed
+    const isEdited =
+      base === undefined || wordsIn(left) !== wordsIn(base) || left.parentId !== base.parentId
+    if (!isEdited && (committed === undefined || ours === undefined)) continue
+    const path = new Set<Id>()
+    for (let each = id; !kept.has(each); each = parentOf(versions, each) as Id) {
+      if (path.has(each)) return null
+      path.add(each)
+    }
+    for (const each of path) kept.add(each)
+  }
+  return kept
+}
+
+function merged(versions: Versions): MergedLines | null {
+  const kept = keptOf(versions)
+  if (kept === null) return null
+  const disputed: { sides: Three<LineRange>; items: readonly WrittenItem[] }[] = []
+  let isAmbiguous = false
+  const build = (id: Id, gap: number, box: string): readonly WrittenItem[] => {
+    const each = itemsOf(versions, id)
+    const { texts, isConflict } = mergedText(each)
+    const sides = mapThree(each, (item) => item?.lines ?? ([0, 0] as const))
+    const items: WrittenItem[] = []
+    const style = mergedStyle(each)
+    // The sub-items stand under the second of two versions.
+    const made = texts.map((text, at) => ({
+      text: boxOf({ text }) === '' ? box + text : text,
+      gap: at === 0 ? gap : 0,
+      style,
+      items: at === texts.length - 1 ? items : [],
+    }))
+    if (isConflict) disputed.push({ sides, items: made })
+    const ids = mapThree(each, (item) => item?.itemIds ?? [])
+    isAmbiguous ||= mayBeRewritten(versions, ids, kept)
+    const order = orderOf(ids).filter((one) => kept.has(one) && parentOf(versions, one) === id)
+    const newBox = boxForNew(each)
+    for (const [at, one] of order.entries()) {
+      const isNew = !versions[0].has(one)
+      items.push(...build(one, gapOf(versions, id, one, at === 0), isNew ? newBox : ''))
+    }
+    return made
+  }
+  const { lines, ranges } = written(build(0, 0, '')[0] as WrittenItem)
+  const conflicts = disputed.map(({ sides, items }): LineConflict => {
+    const [first, last] = [items[0], items.at(-1)].map((item) => ranges.get(item as WrittenItem))
+    return { sides, merged: [first?.[0] ?? 0, last?.[1] ?? 0] }
+  })
+  return { lines, conflicts, isAmbiguous }
+}
+
+/** Whether a side may have rewritten one of these siblings, rather than deleted it, and the other side changed, moved or rewrote it. */
+function mayBeRewritten(
+  versions: Versions,
+  ids: Three<readonly Id[]>,
+  kept: ReadonlySet<Id>,
+): boolean {
+  const [base, committed, ours] = ids
+  const isGone = (id: Id, side: 1 | 2) => !versions[side].has(id)
+  if (!base.some((id) => isGone(id, 1) || isGone(id, 2))) return false
+  const replaced = [replacedIn(base, committed), replacedIn(base, ours)] as const
+  const moved = new Set([...movedIn(base, committed), ...movedIn(base, ours)])
+  const isReplaced = (id: Id, side: 1 | 2) =>
+    isGone(id, side) && replaced[side - 1]?.has(id) === true
+  const isReworded = (id: Id, side: 1 | 2) => {
+    if (!isGone(id, side)) return false
+    const words = wordsOf(nameOf(versions[0].get(id) as Placed))
+    const isAlike = (each: Id) =>
+      likeness(words, wordsOf(nameOf(versions[side].get(each) as Placed))) > 0
+    return (
+      isReplaced(id, side) ||
+      [...versions[side].keys()].some((each) => !versions[0].has(each) && isAlike(each))
+    )
+  }
+  return base.some((id) =>
+    kept.has(id) || moved.has(id)
+      ? isReworded(id, 1) || isReworded(id, 2)
+      : isReplaced(id, 1) && isReplaced(id, 2),
+  )
+}
+
+/** One text, or both versions. */
+function mergedText(items: Three<Placed | undefined>): {
+  texts: readonly string[]
+  isConflict: boolean
+} {
+  const [base, committed, ours] = items
+  const one = (text: string, isConflict = false) => ({ texts: [text], isConflict })
+  if (committed === undefined || ours === undefined)
+    return one((committed ?? ours ?? base)?.text ?? '')
+  // An item that both added is ticked if either ticked it.
+  if (base === undefined) return one(/[^[\]\s]/.test(boxOf(ours)) ? ours.text : committed.text)
+  const texts = [base.text, committed.text, ours.text] as const
+  if (!areAllDifferent(texts)) return one(changed(texts))
+  const text = mergeWords(...texts)
+  if (text === null) return { texts: [committed.text, ours.text], isConflict: true }
+  return one(text, text !== committed.text && text !== ours.text)
+}
+
+function mergedStyle(items: Three<Placed | undefined>): Style | undefined {
+  const styles = mapThree(items, (item) => item?.style)
+  const field = <Key extends keyof Style>(key: Key) =>
+    changedOrKept(mapThree(styles, (style) => style && JSON.stringify(style[key])))
+  const newest = styles.findLast((style) => JSON.stringify(style?.marker) === field('marker'))
+  if (newest === undefined) return undefined
+  // A single item does not show how the numbers go on.
+  const steps = mapThree(items, (item) =>
+    (item?.items.length ?? 0) > 1 ? item?.style?.step : undefined,
+  )
+  const starts = mapThree(styles, (style) => style?.start ?? undefined)
+  return {
+    indent: changedOrKept(mapThree(styles, (style) => style?.indent)) ?? '',
+    marker: newest.marker,
+    start: newest.start === null ? null : (changedOrKept(starts) ?? newest.start),
+    step: changedOrKept(steps) ?? 1,
+  }
+}
+
+/** If a side made tasks of all sub-items, the other side's new ones become tasks too. */
+function boxForNew([base, ...sides]: Three<Placed | undefined>): string {
+  const tasksOf = (item: Placed) => item.items.filter((each) => boxOf(each) !== '').length
+  if (base === undefined || base.items.length === 0 || tasksOf(base) > 0) return ''
+  const isConverted = (side?: Placed) =>
+    side !== undefined &&
+    tasksOf(side) === side.items.length &&
+    side.itemIds.some((id) => base.itemIds.includes(id))
+  return sides.some(isConverted) ? '[ ] ' : ''
+}
+
+/** The blank lines before an item. Those before a first sub-item belong to the parent. */
+function gapOf(versions: Versions, parent: Id, id: Id, isFirst: boolean): number {
+  const gapsAt = (position: (ids: readonly Id[]) => number) =>
+    changedOrKept(
+      mapThree(versions, (version) => {
+        const siblings = version.get(parent)
+        return siblings?.items[position(siblings.itemIds)]?.gap
+      }),
+    )
+  if (isFirst) return gapsAt(() => 0) ?? 0
+  return gapsAt((ids) => ids.indexOf(id) || -1) ?? gapsAt(() => 1) ?? 0
+}

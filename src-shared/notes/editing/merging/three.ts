@@ -1,0 +1,24 @@
+/** Something in each of the three texts of a merge. */
+export type Three<T> = readonly [base: T, committed: T, ours: T]
+
+export function mapThree<T, U>(
+  [base, committed, ours]: Three<T>,
+  change: (each: T, side: 0 | 1 | 2) => U,
+): Three<U> {
+  return [change(base, 0), change(committed, 1), change(ours, 2)]
+}
+
+/** The version that differs from the base; ours if both do. */
+export function changed<T>([base, committed, ours]: Three<T>): T {
+  return ours === base ? committed : ours
+}
+
+/** Like `changed`, but a side that lacks the thing has not changed it. */
+export function changedOrKept<T>([base, committed, ours]: Three<T | undefined>): T | undefined {
+  return changed([base, committed ?? base, ours ?? base])
+}
+
+/** Whether both sides changed the thing, each in its own way. */
+export function areAllDifferent<T>(versions: Three<T>): boolean {
+  return new Set(versions).size === 3
+}
