@@ -101,10 +101,11 @@ export class Naming {
   /** The name's status: assigned to this content, free, assigned to it but trashed, or taken by different content. */
   statusOf(file: NamedFile): 'has' | 'free' | 'trashed' | 'taken' {
     const key = fileKey(file)
-    const waiting =
-      this.replacements.latestAt(key) ?? this.pending.find((each) => fileKey(each) === key)
-    if (waiting !== undefined) return waiting.hash === file.hash ? 'has' : 'taken'
     const record = this.#recordOf(file)
+    // An applied name stays pending until the next tick, and its content may be replaced by then.
+    const unnamed = () => this.pending.find((each) => fileKey(each) === key)
+    const waiting = this.replacements.latestAt(key) ?? (record ? undefined : unnamed())
+    if (waiting !== undefined) return waiting.hash === file.hash ? 'has' : 'taken'
     if (record === undefined) return 'free'
     if (record.hash !== file.hash) return 'taken'
     return record.state === 'active' ? 'has' : 'trashed'
