@@ -9,6 +9,7 @@ import type { AppliedChange, Note } from '../replicated/note.ts'
 import { areEqual, type Changes, isIdle, splice, weightOf } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
 import { type Document, type TextStep, unknownAuthor, withSteps } from './document.ts'
+import { type CommonStart, commonFile } from './file-creation.ts'
 import {
   type EarlierMerge,
   type RemoteChange,
@@ -151,21 +152,31 @@ function settleCreation(walk: Walk): void {
     walk.text = create.body
     walk.base = 1
     confirm(walk, 1)
-  } else if (isBareTemplate(create)) dropTemplate(walk, create, rest)
-  else becomeEdits(walk, create, rest)
+    return
+  }
+  const start = isBareTemplate(create)
+    ? { text: create.body, rev: 1, later: rest }
+    : commonFile(create, rest, walk.note)
+  if (start === null) becomeEdits(walk, create, rest)
+  else dropCreation(walk, create, start)
 }
 
-/** Our template stands in for the note's first revision: what was written into it is merged with what the note holds now. */
-function dropTemplate(walk: Walk, { body }: CreateNote, rest: readonly NoteCommand[]): void {
+/** Our template or file stands in for the note's first text: what was written into it is merged with what the note holds now. */
+function dropCreation(walk: Walk, create: CreateNote, { text, rev, later }: CommonStart): void {
   const { note, client } = walk
-  walk.commands = rest
+  const { noteId, at } = create
+  // The file would have become a new note, had this device known that the other is in the trash.
+  const isRestored = note.trashed && create.origin !== null
+  walk.commands = isRestored
+    ? [{ kind: 'note.restore', noteId, client, at, seq: 0 }, ...later]
+    : later
   walk.firstSeq = (note.seqs[client]?.seq ?? 0) + 1
   walk.sentCount = 0 // Only the creation was sent, and it can no longer be applied.
-  walk.base = 1
-  walk.text = body
-  applyRemote(walk, unknownAuthor, remoteChangeOf(walk, diff(body, note.body), [2, note.rev]))
+  walk.base = rev
+  walk.text = text
+  applyRemote(walk, unknownAuthor, remoteChangeOf(walk, diff(text, note.body), [rev + 1, note.rev]))
   // Nobody else has written yet, so there is nothing to review.
-  if (note.rev === 1) walk.commands = walk.commands.map(withoutConflictRecord)
+  if (note.rev === rev) walk.commands = walk.commands.map(withoutConflictRecord)
   walk.base = note.rev
   walk.text = note.body
 }

@@ -51,7 +51,8 @@ export function addChanges(
 
 function joinedTo(last: NoteCommand, changes: Changes, at: string): NoteCommand | null {
   if (last.kind === 'note.create') {
-    if (isBareTemplate(last)) return null
+    // Another device may create the same note, and then the template or the file is the base of both.
+    if (isBareTemplate(last) || last.origin !== null) return null
     const body = splice(last.body, changes)
     return fitsInBytes(body, bodyBytesMax) ? { ...last, body } : null
   }

@@ -107,6 +107,7 @@ function rescuedFrom(document: Document): PendingNote {
   const { seq, at } = edit ?? { seq: 0, at: '' }
   const noteId = sha256Hex(toUtf8(`rescued ${from} ${client} ${seq} ${at}`)).slice(0, 32)
   const draft = draftOfDocument(document)
+  const isFromFile = edit?.kind === 'note.create' && draft !== null && draft.origin !== null
   return pendingCreation({
     kind: 'note.create',
     noteId,
@@ -116,7 +117,8 @@ function rescuedFrom(document: Document): PendingNote {
     title: draft?.title ?? null,
     body: text,
     tags: (draft?.tags ?? []).slice(0, tagsMax),
-    fields: {},
-    origin: null,
+    // The id of a file's note may be one that another device has purged. The file must still find its note.
+    fields: isFromFile ? draft.fields : {},
+    origin: isFromFile ? draft.origin : null,
   })
 }
