@@ -31,7 +31,10 @@ export interface RestoreParts {
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Pick<Documents, 'withPending' | 'isGiven'>
   readonly view: Pick<NotesView, 'summary'>
-  readonly attachments: Pick<Attachments, 'naming' | 'read' | 'stream' | 'store' | 'named'>
+  readonly attachments: Pick<
+    Attachments,
+    'naming' | 'records' | 'read' | 'stream' | 'store' | 'named'
+  >
   readonly links: Pick<Links, 'watchCreation'>
   writes(): Writes
 }

@@ -31,7 +31,7 @@ export interface NoteToMatch {
   versions(): Promise<readonly string[]>
 }
 
-/** Files without a match are new notes. A note gets more than one file only at its own paths. */
+/** Files without a match are new notes. A note gets further files only at its own paths; its surest file comes first. */
 export async function matchFiles<F extends FileToMatch, N extends NoteToMatch>(
   files: readonly F[],
   notes: readonly N[],

@@ -7,6 +7,7 @@ import {
 import { FileNames, linkTo, relinked } from '../../../src-shared/files/links.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
 import { filesLinkedFrom } from '../../export/export-files.ts'
+import { MirrorTwins } from '../../matching/mirror-twins.ts'
 import { homeOfNote } from '../../notes/note-home.ts'
 import type { LastState } from './last-state.ts'
 import type { NewGroup } from './new-group.ts'
@@ -22,6 +23,8 @@ type FilesFrom = Pick<LastState, 'clusterId' | 'state' | 'pendingFiles'> &
 interface Since {
   readonly index: number
   readonly notes: Parameters<typeof filesLinkedFrom>[0]
+  /** Those of them that the new group lacks; absent if that is unknown. */
+  readonly newNotes?: Parameters<typeof filesLinkedFrom>[0]
 }
 
 /**
@@ -32,7 +35,11 @@ export async function migrateFiles(from: FilesFrom, to: FilesTo, since: Since): 
   const { naming } = to.attachments
   const renamed = new Map<string, NamedFile>()
   const free: NamedFile[] = []
-  const files = filesOf(from, to, since)
+  const replaced = new Set(from.replacements?.map(({ file }) => fileKey(file)))
+  const isTwin = twinTest(from, to, since)
+  const files = filesOf(from, to, since).filter(
+    (file) => replaced.has(fileKey(file)) || naming.statusOf(file) !== 'free' || !isTwin(file),
+  )
   for (const file of files) {
     const status = naming.statusOf(file)
     if (status === 'free') free.push(file)
@@ -42,7 +49,6 @@ export async function migrateFiles(from: FilesFrom, to: FilesTo, since: Since): 
   }
   await naming.assignAll(free)
   // Such as the former contents of replaced files. A name that is about to be replaced comes back anyway.
-  const replaced = new Set(from.replacements?.map(({ file }) => fileKey(file)))
   const wasTrashed = (file: NamedFile) =>
     from.state.files.get(fileKey(file))?.state === 'trashed' && !replaced.has(fileKey(file))
   const brought = files.filter(
@@ -64,6 +70,24 @@ export async function migrateFiles(from: FilesFrom, to: FilesTo, since: Since): 
       return now === undefined ? null : withName(target, link.kind === 'wiki', now)
     })
 }
+
+/** Whether the group has the file already, because one side has mirrored the vault that the other has imported. */
+function twinTest(from: FilesFrom, to: FilesTo, { newNotes }: Since): (file: NamedFile) => boolean {
+  const twins = new MirrorTwins(to.attachments.records())
+  let linked: ReadonlySet<string> | undefined
+  return (file) => {
+    if (twins.has(file)) return true
+    // One side's paths may begin with the top folder of a zip. Only the notes that the group has then find its file.
+    if (newNotes === undefined || !twins.hasApartFromTop(file)) return false
+    const pending = from.pendingFiles.map((each) => ({ ...each, ...unnamed }))
+    linked ??= new Set(
+      filesLinkedFrom(newNotes, [...from.state.files.values(), ...pending]).map(fileKey),
+    )
+    return !linked.has(fileKey(file))
+  }
+}
+
+const unnamed = { state: 'active', client: '', at: '', changedAt: 0 } as const
 
 /** Replaces the file name in a link and keeps its folder as written. */
 function withName(target: string, isWiki: boolean, { path }: NamedFile): string {

@@ -11,7 +11,7 @@ import type { KnownToGroup } from './known-to-group.ts'
 import type { LastState } from './last-state.ts'
 import { type LocalNote, localNote } from './local-versions.ts'
 import type { NewGroup } from './new-group.ts'
-import { commonVersion, replaySince, replayWhole } from './replay.ts'
+import { commonFirstVersion, commonVersion, replaySince, replayWhole } from './replay.ts'
 
 export interface Sides {
   readonly from: LastState
@@ -51,7 +51,9 @@ export async function migrateDiverged(
   await to.texts.load(id)
   const note = loadedNote(to.machine.state, id)
   if (history === null || note === undefined) return 'nothing'
-  const common = commonVersion(local.versions, historyWith(history, note))
+  const versions = historyWith(history, note)
+  const descended = commonVersion(local.versions, versions)
+  const common = descended ?? (draft.origin && commonFirstVersion(local.versions, versions))
   if (common === null) return 'nothing'
   // A whole history is the better witness: a note's share of a rename has no seq of its own.
   const isWhole = history.isComplete && note.historyStart === undefined
@@ -63,10 +65,16 @@ export async function migrateDiverged(
   }
   const isOpenThere = (receipt: number) =>
     receipt <= since && note.conflicts.some(({ index }) => index === receipt)
+  // Of a note that was made apart from the same file, every change is new. But deleting it here has not deleted the group's.
+  const isNew = (command: NoteCommand, index: number) =>
+    descended === null ? command.kind !== 'note.trash' : index > since
   const metadata = local.steps
-    .filter(({ index, command }) => index > since && isMissing(command, index))
+    .filter(({ index, command }) => isNew(command, index) && isMissing(command, index))
     .flatMap(({ command }) => metadataCommands(command, isOpenThere))
   const target = { noteId: id, client: to.selfId }
+  // The file would have become a new note, had this device known that the other is in the trash.
+  if (descended === null && note.trashed && !draft.trashed)
+    metadata.push({ kind: 'note.restore', ...target, seq: 0, at: draft.updatedAt })
   const pending = replaySince(target, local.versions, { note, common }, metadata)
   if (pending === null) return 'nothing'
   if (pending.commands.length > 0) await to.documents.enqueue(pending)

@@ -5,6 +5,7 @@ import {
   applyMetadataEdit,
   type MetadataEdit,
 } from '../../../src-shared/notes/editing/metadata-edits.ts'
+import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
 import { authorField } from '../../history/storage/authors.ts'
 import type { MigratedNote, Sides } from './migrate-history.ts'
@@ -19,14 +20,18 @@ export function wasMigrated(to: NewGroup, id: NoteId): boolean {
 /** Gives the note in the new group the title, tags and fields that it lacks. Replaces nothing. */
 export async function setLacking(
   to: NewGroup,
-  { id, title, tags, fields }: MigratedNote,
+  { id, title, tags, fields, origin }: MigratedNote,
 ): Promise<void> {
   await to.texts.load(id)
   const open = to.documents.find(id)
   const known = open === null ? null : draftOfDocument(open.document)
   if (open === null || known === null) return
+  // Two imports of one file may differ by the top folder of a zip. That is no move.
+  const isUnmoved =
+    origin !== null && known.origin !== null && fields.notebook === notebookOfPath(origin.path)
+  const isLeft = (field: string) => field === authorField || (field === 'notebook' && isUnmoved)
   const lacking = Object.entries(fields).filter(
-    ([field]) => field !== authorField && !Object.hasOwn(known.fields, field),
+    ([field]) => !isLeft(field) && !Object.hasOwn(known.fields, field),
   )
   const edits: MetadataEdit[] = [
     { kind: 'title', title: known.title ?? title },

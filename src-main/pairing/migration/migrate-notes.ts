@@ -57,8 +57,9 @@ export async function migrateNotes(
   const isNewer = (id: NoteId): boolean =>
     (loadedNote(from.state, id)?.index ?? 0) > shared || !isContained(id)
   const written = [...draftsOf(from)].filter(({ id }) => isNewer(id) || from.pending.has(id))
-  const notes = written.map(({ text, origin }) => ({ body: text, origin }))
-  const relink = await migrateFiles(from, to, { index: shared, notes })
+  const notes = written.map(({ id, text, origin }) => ({ id, body: text, origin }))
+  const newNotes = notes.filter(({ id }) => !to.machine.state.notes.has(id))
+  const relink = await migrateFiles(from, to, { index: shared, notes, newNotes })
   const older = new Set<NoteId>()
   for (const { id, text } of written) {
     // After a known split, an edit that gives an older text is a deliberate return to it.

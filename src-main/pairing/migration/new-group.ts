@@ -16,7 +16,7 @@ export interface NewGroup {
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Documents
   readonly texts: Pick<TextEviction, 'note' | 'load' | 'loadAll'>
-  readonly attachments: Pick<Attachments, 'naming'>
+  readonly attachments: Pick<Attachments, 'naming' | 'records'>
   readonly history: Pick<History, 'read' | 'commands'>
   readonly fetcher: Pick<HistoryFetcher, 'fetch'>
 }

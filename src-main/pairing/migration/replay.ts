@@ -58,6 +58,15 @@ export function commonVersion(
   return null
 }
 
+/** For two notes that were made apart from the same file, and so have one id. Their times differ. */
+export function commonFirstVersion(
+  local: readonly LocalVersion[],
+  theirs: NoteHistory,
+): CommonVersion | null {
+  const text = textOfVersions(local.slice(0, 1))
+  return textAt(theirs, 1) === text ? { count: 1, rev: 1, text } : null
+}
+
 /** Creates a note that the group does not have. Null if a version is too large for one command. */
 export function replayWhole(
   target: Target,
