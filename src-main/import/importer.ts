@@ -61,6 +61,8 @@ export interface SourceFile {
   readonly bytes: Uint8Array
   /** Modification time, ISO 8601 UTC; absent if unknown. */
   readonly modifiedAt?: string | undefined
+  /** Gives the bytes again, so that they need not be kept. */
+  readonly reread?: () => Promise<Uint8Array>
 }
 
 export interface SourceAttachment {

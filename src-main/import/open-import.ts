@@ -5,6 +5,7 @@ import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { CodePageGuess, ImportFormat } from '../../src-shared/ipc/imports.ts'
 import { exportName, nameOf } from '../../src-shared/notes/file-path.ts'
 import { accountedItems } from './accounting.ts'
+import type { Listing } from './apply/vaults.ts'
 import { isArchiveName } from './archive-names.ts'
 import { isCodePage } from './containers/code-pages.ts'
 import { containerKind, ImportRejectedError, storedEntry } from './containers/listing.ts'
@@ -34,6 +35,8 @@ export interface OpenedImport {
   readonly source: string
   readonly formats: readonly ImportFormat[]
   readonly codePage: CodePageGuess | null
+  /** Null for files that were chosen one by one: they do not tell which files are gone. */
+  readonly listing: Listing | null
   /** May be called again, but not concurrently. */
   items(): AsyncIterable<ImportItem>
 }
@@ -129,6 +132,7 @@ async function open(
     detect(sourceOf(entries, isSingleFile))
   const name = upload.kind === 'file' ? nameOf(upload.name.replaceAll('\\', '/')) : upload.source
   let detected: Detected[] = []
+  let isWhole = upload.kind === 'folder' && upload.source !== ''
   if (upload.kind === 'folder') {
     const entries = await unpacking.folder(upload.entries)
     if (upload.source === '' && entries.length === 1) detected = await find(entries, true)
@@ -153,7 +157,10 @@ async function open(
         detected = [
           { importer: await wordImporter(document, entries), source: sourceOf([document], true) },
         ]
-      } else detected = await find(entries, false)
+      } else {
+        detected = await find(entries, false)
+        isWhole = true
+      }
     }
   }
   const { codePage, rejected } = unpacking
@@ -162,6 +169,7 @@ async function open(
     source: upload.source,
     formats: detected.map(({ importer: { format, label } }) => ({ format, label })),
     codePage,
+    listing: isWhole ? { top: unpacking.top } : null,
     items: () => itemsOf([...notices, ...rejected], detected),
   }
 }

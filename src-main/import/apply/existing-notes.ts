@@ -24,7 +24,7 @@ export interface ImportParts {
   readonly documents: Pick<Documents, 'get' | 'isGiven'>
   readonly texts: Pick<TextEviction, 'note'>
   readonly view: Pick<NotesView, 'all' | 'metadata'>
-  readonly historyView: Pick<HistoryView, 'version'>
+  readonly historyView: Pick<HistoryView, 'version' | 'revisionOf'>
   readonly attachments: Attachments
   /** See `Links.watchCreation`. */
   readonly links: { watchCreation(): (ids: readonly NoteId[]) => void }
@@ -48,5 +48,5 @@ export function knownNotes({ view, documents, machine }: ImportParts): KnownNote
     const names = nameFieldsIn(note?.fields ?? {})
     return { id, title, body: '', notebook, createdAt, origin: note?.origin ?? null, names }
   })
-  return exportPaths(notes).map(({ path, note: { id, origin } }) => ({ id, origin, path }))
+  return exportPaths(notes).map(({ path, note }) => ({ ...note, path }))
 }

@@ -3,6 +3,7 @@ import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.t
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportUndone, ReportLine } from '../../../src-shared/ipc/imports.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
+import type { FieldSetting } from '../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { NoteMetadata } from '../../notes/reading/notes-view.ts'
 import type { ImportedFile } from '../../notes/writes/imported-file.ts'
@@ -21,6 +22,8 @@ export type ImportedChange =
       /** The file's text at the import before; null: unknown. */
       readonly base: string | null
       readonly file: Pick<ImportedFile, 'source' | 'path' | 'bom'>
+      /** They move the note back. */
+      readonly settings: readonly FieldSetting[]
     }
 
 export interface UndoPorts {
@@ -29,6 +32,8 @@ export interface UndoPorts {
   text(id: NoteId): Promise<string | null>
   /** Whether the mirror has taken a file of the user's for this note's, so that an undo would remove or revert that file. */
   hasMirroredFile(id: NoteId): boolean
+  /** Gives moved attachments their former names back. */
+  restoreFileNames(): Promise<void>
 }
 
 const mirrored = message('import.mirrored', 'Its original file is in the mirror folder.')
@@ -50,6 +55,7 @@ export class ImportUndo {
   }
 
   async run(): Promise<ImportUndone> {
+    await this.#ports.restoreFileNames()
     const metadata = this.#readMetadata()
     const undone = { trashed: 0, reverted: 0, kept: [] as ReportLine[] }
     const undo = async (change: ImportedChange): Promise<void> => {
@@ -57,7 +63,9 @@ export class ImportUndo {
       const isSame = metadata.get(change.id) === this.#metadata.get(change.id)
       const reason = this.#ports.hasMirroredFile(change.id)
         ? mirrored
-        : await (change.kind === 'created' ? this.#trash(change, isSame) : this.#revert(change))
+        : await (change.kind === 'created'
+            ? this.#trash(change, isSame)
+            : this.#revert(change, isSame))
       if (reason !== null) undone.kept.push({ path: change.path, ...textField('reason', reason) })
       else undone[change.kind === 'created' ? 'trashed' : 'reverted']++
     }
@@ -90,8 +98,12 @@ export class ImportUndo {
     return written.ok ? null : causeOf(written.error)
   }
 
-  async #revert(change: ImportedChange & { kind: 'changed' }): Promise<Text | null> {
-    const { id, before, after, base, file } = change
+  async #revert(
+    change: ImportedChange & { kind: 'changed' },
+    hasSameMetadata: boolean,
+  ): Promise<Text | null> {
+    const { id, before, after, base } = change
+    const file = { ...change.file, settings: hasSameMetadata ? change.settings : [] }
     const merge = (from: string, text: string) =>
       this.#ports.writes.importFile(id, { ...file, base: from, text, hash: textHash(text) }, wait)
     let written = await merge(after, before)

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type {
@@ -20,6 +21,7 @@ import { AttachmentImporter } from './attachment-importer.ts'
 import { type ImportParts, knownNotes, textOf } from './existing-notes.ts'
 import { Report } from './import-report.ts'
 import { type ImportedChange, ImportUndo } from './import-undo.ts'
+import { removeFormerNames, restoreFormerNames } from './moved-files.ts'
 import { type ImporterPorts, NoteImporter } from './note-importer.ts'
 import { type ImportControl, type OpenedImports, StagedImports } from './staged-imports.ts'
 
@@ -140,11 +142,13 @@ export class Importing {
     const member = found.value
     const ports = () => ({ ...this.#ports(member, language, by), notebook })
     const created = member.links.watchCreation()
-    const { report, changes } = await importAll(opened, ports, control)
+    const { report, changes, moved } = await importAll(opened, ports, control)
     created(createdIds(changes))
+    const removed = await removeFormerNames(member, moved)
     const id = randomUUID()
     const undo = new ImportUndo(changes, {
       hasMirroredFile: this.#hasMirroredFile,
+      restoreFileNames: () => restoreFormerNames(member, removed),
       writes: member.writes(),
       metadata: (id) => member.view.metadata(id),
       text: (id) => textOf(member, id),
@@ -166,7 +170,7 @@ export class Importing {
     const ports = (): ImporterPorts => ({
       ...this.#ports(member.value, language),
       writes: { create: written, importFile: written, editMetadata: written },
-      files: { import: async () => ok(null), settle: async () => undefined },
+      files: unwrittenFiles,
     })
     const { files, refused, warnings = [] } = (await importAll(opened, ports, control)).report
     const notes = [...files.created, ...files.changed, ...files.unchanged]
@@ -224,12 +228,22 @@ export class Importing {
       files: new AttachmentImporter(attachments),
       isGiven: (id) => documents.isGiven(id),
       text: (id) => textOf(member, id),
+      revisionOf: (id, text) => historyView.revisionOf(id, text),
       version: async (id, rev) => {
         const version = await historyView.version(id, rev)
         return version.ok ? version.value.text : null
       },
     }
   }
+}
+
+const unwrittenFiles: ImporterPorts['files'] = {
+  store: async () => ok({ hash: '', size: 0, type: '' }),
+  name: async () => ok(null),
+  isTaken: () => false,
+  movedFrom: () => [],
+  drop: () => undefined,
+  settle: async () => undefined,
 }
 
 function createdIds(changes: readonly ImportedChange[]): readonly NoteId[] {
@@ -241,22 +255,17 @@ async function importAll(
   opened: readonly OpenedImport[],
   ports: () => ImporterPorts,
   control: ImportControl,
-): Promise<{ report: ImportReport; changes: ImportedChange[] }> {
-  async function* counted(items: AsyncIterable<ImportItem>): AsyncGenerator<ImportItem> {
-    for await (const item of items) {
-      if (control.isCancelled) return
-      yield item
-      if (item.kind !== 'refused' && item.kind !== 'warning') control.done++
-    }
-  }
+): Promise<{ report: ImportReport; changes: ImportedChange[]; moved: FileRecord[] }> {
   const report = new Report()
-  const changes: ImportedChange[][] = []
-  for (const { source, items } of opened) {
-    const importer = new NoteImporter(ports(), source)
-    report.add(await importer.import(counted(items())))
+  const changes: (readonly ImportedChange[])[] = []
+  const moved: (readonly FileRecord[])[] = []
+  for (const { source, listing, items } of opened) {
+    const importer = new NoteImporter({ ...ports(), control }, source, listing)
+    report.add(await importer.import(items()))
     changes.push(importer.changes)
+    moved.push(importer.movedFiles)
   }
-  return { report: report.summary, changes: changes.flat() }
+  return { report: report.summary, changes: changes.flat(), moved: moved.flat() }
 }
 
 function describe(opened: readonly OpenedImport[]): Pick<ImportPreview, 'formats' | 'codePage'> {

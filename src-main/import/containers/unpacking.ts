@@ -45,6 +45,8 @@ const holdsNotes = /\.(md|markdown|mdown|mkd|txt|html?|json|enex|csv|org)$/i
 export class Unpacking {
   readonly rejected: RejectedFile[] = []
   isVault = false
+  /** The folder that holds all files of the archive and stays in their paths; "" if there is none. */
+  top = ''
   codePage: CodePageGuess | null = null
   readonly #scratch: Scratch
   readonly #options: UnpackOptions
@@ -73,6 +75,7 @@ export class Unpacking {
           .filter(({ path }) => path.startsWith(folder))
           .map((entry) => ({ ...entry, path: entry.path.slice(folder.length) }))
       : listed
+    if (!isInFolder) this.top = topFolderOf(listed.map(({ path }) => path))
     const entries = await this.#expand(this.#accept(stripped), 1)
     this.#checkSizes(entries)
     return entries
@@ -241,4 +244,11 @@ function tooMuch(bytes: number): ImportRejectedError {
       max: bytes / 2 ** 20,
     }),
   )
+}
+
+/** Obsidian's settings lie in the root of a vault, so a folder beside them is not its top. */
+function topFolderOf(paths: readonly string[]): string {
+  const kept = paths.filter((path) => !isLeftOut(path) || path.startsWith('.obsidian/'))
+  const [top = ''] = kept[0]?.split('/') ?? []
+  return kept.every((path) => path.startsWith(`${top}/`)) ? top : ''
 }

@@ -82,7 +82,12 @@ async function asItIs(entry: SourceEntry): Promise<ImportItem> {
 async function wholeFile(entry: SourceEntry): Promise<ImportItem> {
   const { path, modifiedAt } = entry
   try {
-    return { kind: 'file', file: { path, bytes: await entry.bytes(), modifiedAt }, from: [entry] }
+    const reread = () => entry.bytes()
+    return {
+      kind: 'file',
+      file: { path, bytes: await reread(), modifiedAt, reread },
+      from: [entry],
+    }
   } catch (cause) {
     if (cause instanceof Unreadable) return rejectedEntry(entry, causeOf(cause))
     throw cause

@@ -1,7 +1,8 @@
 import { type Document, rewritesOf } from '../../../src-shared/notes/editing/document.ts'
 import { revAfter } from '../../../src-shared/notes/editing/queue.ts'
 import { type RebasedFile, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
-import { withMetadataEdits } from './metadata-edit.ts'
+import type { FieldSetting } from '../../../src-shared/notes/replicated/field-map.ts'
+import { settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { PlannedEdit } from './planned-edit.ts'
 import { pushingMerge } from './text-edits.ts'
 
@@ -15,12 +16,14 @@ export interface ImportedFile {
   readonly hash: string
   /** The file's text at the previous import; null: unknown. */
   readonly base: string | null
+  /** Fields to set with it, because the file has moved. */
+  readonly settings?: readonly FieldSetting[]
 }
 
 /** Plans to merge what changed in the file with what the screen shows, and to record the file as the note's origin. */
 export function planFile(
   planned: Document,
-  { source, path, bom, base, text, hash }: ImportedFile,
+  { source, path, bom, base, text, hash, settings = [] }: ImportedFile,
   baseRev: number | null,
 ): PlannedEdit<Parameters<typeof rebasedFile>, RebasedFile> {
   const { text: screen, note } = planned
@@ -38,7 +41,8 @@ export function planFile(
           ? { rev: Math.max(1, revAfter(after.value.pending)) }
           : { rev: note?.rev ?? 1, changes: note === null ? null : edit.toFile }
       const origin = { path, bom, imported: { source, text: hash, ...reverse } }
-      return withMetadataEdits(after.value, [{ kind: 'origin', origin }], at)
+      const edits = [{ kind: 'origin', origin } as const, ...settings.map(settingEdit)]
+      return withMetadataEdits(after.value, edits, at)
     },
   }
 }

@@ -11,6 +11,7 @@ import { encodedMarkdown } from '../../../src-main/export/markdown-file.ts'
 import { zipOfNotes } from '../../../src-main/export/write-zip.ts'
 import { AttachmentImporter } from '../../../src-main/import/apply/attachment-importer.ts'
 import { NoteImporter } from '../../../src-main/import/apply/note-importer.ts'
+import type { Listing } from '../../../src-main/import/apply/vaults.ts'
 import type { SourceFile } from '../../../src-main/import/importer.ts'
 import { Peers } from '../../../src-main/net/peer-requests.ts'
 import { textAt } from '../../../src-main/notes/writes/based-edit.ts'
@@ -83,8 +84,8 @@ export class ImportBench {
     // In one piece: the lying disk remembers every write that was not synced.
     const whole = await buffer(bytes)
     const zip = { name: 'import.zip', bytes: Readable.from([whole]), source }
-    const importing = withItems(new WatchedDisk(), zip, (members) =>
-      this.#importer(source).import(members),
+    const importing = withItems(new WatchedDisk(), zip, (members, { listing }) =>
+      this.#importer(source, listing).import(members),
     )
     const imported = await this.#agreeingTo(importing)
     if (!imported.ok) throw new Error(imported.error.message)
@@ -119,11 +120,9 @@ export class ImportBench {
     this.attachments.renamed()
   }
 
-  #importer(source: string): NoteImporter {
+  #importer(source: string, listing: Listing | null = null): NoteImporter {
     const { clock, writes } = this.desk
-    const known = exportPaths(this.notes()).map(({ path, note: { id, origin } }) => {
-      return { id, origin, path }
-    })
+    const known = exportPaths(this.notes()).map(({ path, note }) => ({ ...note, path }))
     return new NoteImporter(
       {
         clock,
@@ -140,6 +139,7 @@ export class ImportBench {
         },
       },
       source,
+      listing,
     )
   }
 

@@ -68,18 +68,23 @@ test('a vault with images round-trips byte for byte, and importing it again chan
   expect(await unpacked(other.zip())).toEqual(hashed(vault))
 })
 
-test('two vaults may use the same image name, and a changed image under the same name is rejected', async () => {
+test('two vaults may use the same image name, a changed image replaces its own, and a name in another case is rejected', async () => {
   const bench = await ImportBench.open()
   await bench.import({ 'a.md': '![](image.png)', 'image.png': 'one' }, 'A')
   await bench.import({ 'b.md': '![](image.png)', 'image.png': 'two' }, 'B')
   expect([...bench.desk.machine.state.files.keys()].sort()).toEqual(['a/image.png', 'b/image.png'])
   const changed = await bench.import({ 'image.png': 'three' }, 'A')
-  expect(changed.refused).toMatchObject([
-    { path: 'image.png', reason: expect.stringContaining('Another file already has this name') },
-  ])
+  expect(changed).toMatchObject({
+    refused: [],
+    warnings: [{ path: 'image.png', reason: expect.stringContaining('replaced the attachment') }],
+  })
+  const hashes = ['A/image.png', 'B/image.png'].map((path) => bench.attachments.at(path)?.hash)
+  expect(hashes).toEqual(Object.values(hashed({ a: 'three', b: 'two' })))
   const cases = await bench.import({ 'x.png': 'x', 'X.png': 'X' }, 'C')
   expect(cases.files.attached).toEqual(['x.png'])
-  expect(cases.refused.map(({ path }) => path)).toEqual(['X.png'])
+  expect(cases.refused).toMatchObject([
+    { path: 'X.png', reason: expect.stringContaining('Another file already has this name') },
+  ])
 })
 
 test('an added image is exported beside its note', async () => {
