@@ -69,6 +69,16 @@ test('a copy beside its original is a new note, wherever the listing has it', as
   expect((await noteOn(device, 'Soup')).id).toBe(id)
 })
 
+test('a file that was copied and then edited keeps its note', async () => {
+  const device = await imported()
+  const { id } = await noteOn(device, 'Soup')
+  const edited = { ...vault, 'Food/Soup.md': soup.replace('four', 'six') }
+  const report = await importVault(device, { 'A/Soup.md': soup, 'Broth.md': soup, ...edited })
+  expect(report.files.changed).toEqual(['Food/Soup.md'])
+  expect((await notesOn(device)).find((note) => note.id === id)?.notebook).toBe('Food')
+  expect(await placesOn(device)).toEqual(['A/Soup', 'Broth', ...places])
+})
+
 test('two files that have swapped their names swap the names of their notes', async () => {
   const device = await imported()
   const { id } = await noteOn(device, 'Inbox')

@@ -71,7 +71,7 @@ test('a title stands for a name', async () => {
 
 test('a copy beside its original is new, in either order, and the closest text gets a note', async () => {
   const gone = [note('Plan.md', 'gone')]
-  expect(await matched([file('Copy.md', text), file('Plan.md', close)], gone)).toEqual([-1, 0])
+  expect(await matched([file('Copy.md', text), file('Plan.md', text)], gone)).toEqual([-1, 0])
   expect(await matched([file('a.md', text), file('b.md', text)], gone)).toEqual([0, -1])
   expect(await matched([file('a.md', close), file('b.md', `${text} more`)], gone)).toEqual([-1, 0])
 })

@@ -177,15 +177,21 @@ export class FileMatcher {
   }
 }
 
-/** The matcher takes a second file at a note's path for a late save. In an import it is another note's file, or a new one. */
+/**
+ * The matcher may give a note a moved file and one at its path, which may be a late save. An import has no late saves: the file at
+ * the path is the original, and the other is a copy or another note's file.
+ */
 async function matchOneEach<F extends FileToMatch>(
   files: readonly F[],
   notes: readonly Candidate[],
 ): Promise<ReadonlyMap<F, Candidate>> {
+  const pairs = [...(await matchFiles(files, notes))]
+  const isMoved = ([{ path }, { paths, originPath }]: (typeof pairs)[number]) =>
+    Number(![...paths, originPath?.normalize()].includes(path.normalize()))
   const matches = new Map<F, Candidate>()
   const left = new Set(notes)
   const seconds: F[] = []
-  for (const [file, note] of await matchFiles(files, notes)) {
+  for (const [file, note] of pairs.sort((a, b) => isMoved(a) - isMoved(b))) {
     if (left.delete(note)) matches.set(file, note)
     else seconds.push(file)
   }

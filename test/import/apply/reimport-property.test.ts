@@ -59,8 +59,8 @@ test('[I3] after random moves, edits, copies and new files, each file has one no
         files.set(now, isEdited ? text.replace('Notes', `Notes of week ${n}`) : text)
         const isCopied = copiedTo !== null && !files.has(copiedTo)
         if (isCopied) files.set(copiedTo, text)
-        // Of a moved file and its copy, or a copy under the same name, either may be taken for the original.
-        expected.push({ id, paths: isCopied ? [now, copiedTo] : [now], mine })
+        // Of a moved file and its copy, either may be taken for the original.
+        expected.push({ id, paths: isCopied && now !== path ? [now, copiedTo] : [now], mine })
       }
       for (const [n, path] of added.entries())
         if (!files.has(path)) files.set(path, textAbout(`new${n}x`))
