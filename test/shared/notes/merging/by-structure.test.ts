@@ -36,6 +36,31 @@ test.each([
     `${prices}| Fig | 9 | 40 |\n`,
     `${prices.replace('Price', 'Cost')}| Fig | 9 | 40 |\n`,
   ],
+  [
+    'a renamed list whose items both change',
+    ...['a: [x, y]', 'b: [x, y, z]', 'a: [y]', 'b: [y, z]'].map(matter),
+  ],
+  [
+    'a tick and a new item follow their parent into another list',
+    `# Now\n${ann + bob}\n# Later\n- Eve\n`,
+    `# Now\n${ann}\n# Later\n- Eve\n${bob}`,
+    `# Now\n${ann + paid(bob)}  - call\n\n# Later\n- Eve\n`,
+    `# Now\n${ann}\n# Later\n- Eve\n${paid(bob)}  - call\n`,
+  ],
+  [
+    'an item that is indented keeps its parent beside a new item',
+    '- tent\n- pegs\n',
+    '- tent\n  - pegs\n',
+    '- tent\n- stove\n- pegs\n',
+    '- tent\n  - pegs\n- stove\n',
+  ],
+  [
+    'a new row follows a table that moved and has a renamed column',
+    `${prices}\nBuy these.\n`,
+    `Buy these.\n\n${prices.replace('Price', 'Cost')}`,
+    `${prices}| Fig | 9 | 40 |\n\nBuy these.\n`,
+    `Buy these.\n\n${prices.replace('Price', 'Cost')}| Fig | 9 | 40 |\n`,
+  ],
 ])('%s', (_, base, one, other, text) => {
   expect(merge(base, one, other).text).toBe(text)
   expect(merge(base, other, one).text).toBe(text)

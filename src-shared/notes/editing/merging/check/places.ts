@@ -5,7 +5,7 @@ import { counterpartsOf } from '../structures/counterparts.ts'
 import { listReadings, nameOf } from '../structures/list-readings.ts'
 import { type Item, type List, listOf } from '../structures/list-text.ts'
 import { likeness, type Pairs, wordsOf } from '../structures/pairing.ts'
-import { tableOf, tableReadings } from '../structures/table-readings.ts'
+import { rowOf, tableOf, tableReadings } from '../structures/table-readings.ts'
 import { columnsMax } from '../structures/tables.ts'
 import { mapThree, type Three } from '../three.ts'
 
@@ -19,6 +19,7 @@ interface Fact {
 function misplaced(
   merged: readonly (Fact & Span)[],
   given: readonly Fact[],
+  knownPlaces: readonly string[],
   followed: () => readonly Fact[],
 ): readonly Span[] {
   const places = new Map<string, Set<string>>()
@@ -27,7 +28,7 @@ function misplaced(
       places.set(value, (places.get(value) ?? new Set()).add(place))
   }
   allow(given)
-  const known = new Set(given.map(({ place }) => place))
+  const known = new Set(knownPlaces)
   const isMisplaced = ({ value, place }: Fact) =>
     known.has(place) && places.get(value)?.has(place) === false
   const suspects = merged.filter(isMisplaced)
@@ -76,7 +77,15 @@ export function misplacedCells(merged: Outline, versions: Three<Outline>): reado
         ...cellsOf(each[0], (at) => ours.head.values[other.get(at) ?? -1]),
       ]
     })
-  return misplaced(factsOf(merged), [...factsOf(versions[1]), ...factsOf(versions[2])], followed)
+  const headers = versions.flatMap(({ tables }) =>
+    tables.flatMap(({ lines }) => rowOf(lines[0] ?? '').values),
+  )
+  return misplaced(
+    factsOf(merged),
+    [...factsOf(versions[1]), ...factsOf(versions[2])],
+    headers,
+    followed,
+  )
 }
 
 /** One tree of several lists, because items move between them. */
@@ -119,7 +128,12 @@ export function misplacedItems(merged: Outline, versions: Three<Outline>): reado
     const single = lists.map((each) => mapThree(each, (list) => treeOf([list])))
     return [trees, ...single].flatMap(followedItems)
   }
-  return misplaced(facts, [...itemsOf(trees[1]), ...itemsOf(trees[2])], followed)
+  return misplaced(
+    facts,
+    [...itemsOf(trees[1]), ...itemsOf(trees[2])],
+    trees.flat().map(placeOf),
+    followed,
+  )
 }
 
 /** Each item with either side's text, under either side's name of its parent. A parent that was split is known by each part. */

@@ -7,9 +7,10 @@ import { type Outline, prefixAt, type Structure } from '../outline.ts'
 import { changed, mapThree, type Three } from '../three.ts'
 import { counterpartsOf, crossingsIn } from './counterparts.ts'
 import { nameOf } from './list-readings.ts'
-import { isWrittenAs, listOf } from './list-text.ts'
+import { isWrittenAs, type List, listOf } from './list-text.ts'
 import { mergeList } from './lists.ts'
 import type { LineRange, MergedLines } from './merged-lines.ts'
+import { mergeRelatedLists } from './related-lists.ts'
 import { mergeTable } from './tables.ts'
 
 type MergeRest = (texts: Three<string>) => MergedText
@@ -47,20 +48,41 @@ export function withLists(outlines: Three<Outline>, mergeRest: MergeRest): Merge
   )
   if (all.length === 0) return mergeRest(texts)
   const crossings = crossingsIn(texts)
-  const merged = all.flatMap((versions, at) => {
+  const readable = all.flatMap((versions, at) => {
     const lists = mapThree(versions, ({ lines, items }) => listOf(lines, items))
-    const isTree = lists.some(
-      ([, ...items]) =>
-        items.some(({ parent }) => parent > 0) || new Set(items.map(nameOf)).size < items.length,
+    const isReadable = versions.every(
+      ({ isRegular, lines }, side) => isRegular && isWrittenAs(lists[side] as List, lines),
     )
-    const isReadable = (side: 0 | 1 | 2) =>
-      versions[side].isRegular && isWrittenAs(lists[side], versions[side].lines)
-    if (!isTree || !([0, 1, 2] as const).every(isReadable) || crossings(versions).length > 0)
-      return []
-    const result = oneSided(versions) ?? mergeList(lists)
-    return result === null ? [] : { ...result, versions, placeholder: `- ${nameFor('list', at)}` }
+    const isRelated = crossings(versions).length > 0
+    return isReadable ? { versions, lists, isRelated, placeholder: `- ${nameFor('list', at)}` } : []
   })
-  return withPlaceholders(texts, merged, mergeRest)
+  const single = readable
+    .filter(({ lists, isRelated }) => !isRelated && lists.some(isTree))
+    .map((each) => ({
+      ...each,
+      ...(oneSided(each.versions) ?? mergeList(each.lists) ?? bothOf(each.versions)),
+    }))
+  const related = readable.filter(({ isRelated }) => isRelated)
+  const together = mapThree(texts, (_, side) => ({
+    lines: related.flatMap(({ versions }) => versions[side].lines),
+  }))
+  const areClosed =
+    related.some(({ lists }) => lists.some(isTree)) && crossings(together).length === 0
+  const results =
+    (areClosed ? mergeRelatedLists(related.map(({ versions }) => versions)) : null) ?? []
+  const joint = results.map((result, at) => ({
+    ...(related[at] as (typeof related)[number]),
+    ...result,
+  }))
+  return withPlaceholders(texts, [...single, ...joint], mergeRest)
+}
+
+function isTree([, ...items]: List): boolean {
+  return items.some(({ parent }) => parent > 0) || new Set(items.map(nameOf)).size < items.length
+}
+
+function bothOf([, committed, ours]: Three<Structure>): MergedLines {
+  return { lines: [...committed.lines, '', ...ours.lines], conflicts: [], isAmbiguous: true }
 }
 
 /** One word, and a long one: the merge of lines takes the shorter of two parts for the one that moved. */

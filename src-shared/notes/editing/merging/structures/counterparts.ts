@@ -73,14 +73,16 @@ function keyOf(line: string): string {
 }
 
 /**
- * Returns a function that gives the lines which a side moved into or out of a structure. Only a merge of the whole text can follow
+ * Returns a function that gives the lines which a side moved into or out of a structure. A merge of that structure alone cannot follow
  * them. `isContested`: the other side changed or deleted such a line.
  */
 export function crossingsIn(texts: Three<string>) {
   const keys = mapThree(texts, (text) => text.split('\n').map(keyOf))
   const totals = mapThree(keys, countsOf)
   const exact = mapThree(texts, (text) => countsOf(text.split('\n').map((line) => line.trim())))
-  return (versions: Three<Structure>): readonly { readonly isContested: boolean }[] => {
+  return (
+    versions: Three<Pick<Structure, 'lines'>>,
+  ): readonly { readonly isContested: boolean }[] => {
     const inside = mapThree(versions, ({ lines }) => countsOf(lines.map(keyOf)))
     return ([1, 2] as const).flatMap((side) =>
       [...versions[0].lines, ...versions[side].lines].flatMap((line) => {

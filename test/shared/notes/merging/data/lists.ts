@@ -101,10 +101,12 @@ function drawOperation(random: Random, root: List): Operation<List> | null {
     return { name, apply: change({ text }), writes: [`text ${id}`], reads, removes, puts }
   }
   if (kind === 'delete') {
-    const [writes, removes] = [
-      treeOf(item).map((each) => `${each.id}`),
-      treeOf(item).map(({ text }) => text),
+    // If each side deletes one of two equal items, they have made the same change.
+    const writes = [
+      ...treeOf(item).map((each) => `${each.id}`),
+      `${parentOf(root, id).id} ${item.text}`,
     ]
+    const removes = treeOf(item).map(({ text }) => text)
     const isLast = item === root.items[0]
     return isLast
       ? null

@@ -57,8 +57,8 @@ function draw(random: Random, data: Table): Operation<Table> | null {
     const apply = (table: Table) => Object.assign(table.cells, { [key]: text })
     const title = `set ${column.name} of row ${rows.indexOf(row)} to ${text}`
     const [old, reads] = [cellOf(data, row, column), [`${row.id}`, `${column.id}`]]
-    const removes = [` ${column.id} ${old}`, `${row.id}  ${old}`]
-    return { name: title, apply, writes: [key], reads, removes }
+    const inBoth = (value: string) => [` ${column.id} ${value}`, `${row.id}  ${value}`]
+    return { name: title, apply, writes: [key], reads, removes: inBoth(old), puts: inBoth(text) }
   }
   if (kind === 'rename') {
     const apply = (table: Table) => Object.assign(byId(table.columns, column.id), { name })
@@ -84,7 +84,7 @@ function draw(random: Random, data: Table): Operation<Table> | null {
   if (kind === 'delete') {
     const apply = (table: Table) => Object.assign(byId<Part>(table[axis], id), { isDeleted: true })
     // A new row's cell in a deleted column is an edit of that column, and the edit wins.
-    const writes = axis === 'rows' ? [`${id}`] : [`${id}`, column.name]
+    const writes = [`${id}`, axis === 'rows' ? textOf(row) : column.name]
     const removes = valuesOf(data.cells, id)
     return living<Part>(data[axis]).length > 2
       ? { name: title, apply, writes, removes, isAlone, order: 'deletes' }
