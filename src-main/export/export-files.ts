@@ -19,15 +19,24 @@ export interface ExportedFile {
  *
  * If two files want one path, an imported file wins, then the file linked first. The other is stored under its full address.
  * The manifest maps the paths back to names, and `ExportLinks` changes the links that no longer fit.
+ *
+ * @param pinned The address of the file that stays at each path, whatever its name.
  */
 export function exportFiles(
   notes: readonly ExportPath<ExportedNote>[],
   records: Iterable<FileRecord>,
+  pinned: ReadonlyMap<string, string> = new Map(),
 ): readonly ExportedFile[] {
   const files = [...records].filter(({ state }) => state === 'active').sort(byAddress)
   if (files.length === 0) return []
   const locations = new AssignedPaths(notes.map(({ path }) => path))
-  const [imported, added] = [files.filter(isImported), files.filter((file) => !isImported(file))]
+  const addressed = new Map(pinned.size === 0 ? [] : files.map((file) => [addressOf(file), file]))
+  for (const [path, address] of pinned) {
+    const file = addressed.get(address)
+    if (file !== undefined) locations.claim(path, file)
+  }
+  const imported = files.filter((file) => isImported(file) && !locations.has(file))
+  const added = files.filter((file) => !isImported(file))
   const displaced = imported.filter((file) => !locations.put(file.path, file))
   for (const file of displaced) locations.putSomewhere(file)
   const names = new FileNames(files)
@@ -102,10 +111,10 @@ class AssignedPaths {
 
   /** False if a note, a folder or another file has the path, or if some system rejects it. */
   put(path: string, file: FileRecord): boolean {
-    return portablePath(path) === path && this.#claim(path, file)
+    return portablePath(path) === path && this.claim(path, file)
   }
 
-  #claim(path: string, file: FileRecord): boolean {
+  claim(path: string, file: FileRecord): boolean {
     const key = folded(path)
     const there = this.#files.get(key)
     if (this.#used.has(key) || (there !== undefined && there.file !== file)) return false
@@ -119,11 +128,11 @@ class AssignedPaths {
   }
 
   putSomewhere(file: FileRecord): void {
-    if (this.#claim(portablePath(file.path), file)) return
+    if (this.claim(portablePath(file.path), file)) return
     const address = portablePath(addressOf(file))
     for (let number = 1; ; number++) {
       const path = number === 1 ? address : `${number}/${address}`
-      if (this.#claim(path, file)) return
+      if (this.claim(path, file)) return
     }
   }
 }

@@ -4,6 +4,7 @@ import { diff } from '../../src-shared/notes/editing/diff.ts'
 import { mapRange } from '../../src-shared/notes/editing/map-range.ts'
 import { merge } from '../../src-shared/notes/editing/merging/merge.ts'
 import type { Span } from '../../src-shared/notes/editing/merging/merged-text.ts'
+import { isRemoval, removedPassages } from '../../src-shared/notes/editing/removal.ts'
 import { followingRewrites } from '../../src-shared/notes/editing/rewrites/follow.ts'
 import { type Rewrite, rewritesIn } from '../../src-shared/notes/editing/rewrites/records.ts'
 import type { TextConflictRecord } from '../../src-shared/notes/replicated/note.ts'
@@ -48,10 +49,16 @@ function mergeOf(
   if (before !== undefined) return before
   const { base, over, rev, changes } = record
   const [text, theirs] = [textAt(history, base), textAt(history, over[1])]
+  const result = textAt(history, rev)
+  if (isRemoval(record)) {
+    if (theirs === null || result === null) return null
+    const removal = Promise.resolve({ isSame: true, conflicts: removedPassages(theirs, result) })
+    known.set(record, removal)
+    return removal
+  }
   if (text === null || theirs === null || changes === null) return null
   // Apply does not check a conflict record's changes, because it lacks the base text.
   if (misfit(changes, text) !== null) return null
-  const result = textAt(history, rev)
   const thread = offloadFor(offload, Math.max(text.length, theirs.length))
   const merging = thread.run(
     remerged,

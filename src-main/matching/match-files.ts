@@ -78,6 +78,7 @@ export async function matchFiles<F extends FileToMatch, N extends NoteToMatch>(
   await pairBy(inodes, isGone, same)
   await pairBy(both(paths, hashes), anyNote, same)
   await pairBy(both(names, hashes), isFree, same)
+  await pairBy(hashes, isGone, same)
   await pairBy(paths, anyNote, async (file, note) => {
     const isOrigin =
       note.file !== 'present' && note.originPath?.normalize() === file.path.normalize()
@@ -86,7 +87,6 @@ export async function matchFiles<F extends FileToMatch, N extends NoteToMatch>(
     const text = await file.text()
     return (await note.versions()).some((version) => resembles(version, text)) ? 1 : null
   })
-  await pairBy(hashes, isGone, same)
   await pairBy(names, isFree, (file, note) =>
     words.apart(file, note, note.file === 'gone' ? isVersion : isClose),
   )

@@ -1,261 +1,133 @@
-/** Finds what other programs did to the mirror, and applies it to the notes. */
-
+/** Applies what other programs did in the folder to the notes. */
 import type { Clock } from '../../src-shared/base/clock.ts'
-import { folded } from '../../src-shared/base/fold.ts'
-import type { Text } from '../../src-shared/i18n/fields.ts'
-import { isNoteFile } from '../../src-shared/notes/file-names.ts'
-import { tooLong } from '../../src-shared/notes/file-path.ts'
-import { textHash } from '../../src-shared/notes/replicated/forgetting.ts'
-import { mergedBodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
-import { withOriginalLinks } from '../export/export-links.ts'
-import { encodedMarkdown } from '../export/markdown-file.ts'
-import { countWords, isClose } from './distance.ts'
-import { type FoundFile, isDenied, MirrorError, noAccess, type OnLeftOut } from './folder.ts'
-import { findMoves, type NewFile } from './moves.ts'
-import { type Entry, sha256 } from './records.ts'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { takeAttachment } from './attachment-files.ts'
+import { MirrorError } from './folder.ts'
+import { type Identified, identify } from './identify.ts'
+import { LateWrites } from './late-writes.ts'
+import { type NoteFile, readNoteFile, takeNoteFile } from './note-files.ts'
+import { type Difference, Scanner } from './scanner.ts'
 import type { Session } from './session.ts'
-import type { StoppedFiles } from './stopped.ts'
 
-const byteOrderMarkBytes = 3
-const noteBytesMax = mergedBodyBytesMax + byteOrderMarkBytes
-/** A program may create or empty a file long before it writes to it. */
-export const emptyFileMs = 30_000
+/** A scan is a runaway if it would create or rewrite more notes than this, and more than half as many as there are. */
+export const runawayNotesMin = 200
+/** Or more than this. */
+export const runawayNotesMax = 1_000
+
+/** How long a missing file may turn out to be one of the files that are still changing. */
+const movingMsMax = 60_000
+
+export function isRunaway(changed: number, total: number): boolean {
+  return changed > runawayNotesMax || (changed > runawayNotesMin && changed > total / 2)
+}
 
 export class Incoming {
   readonly #session: Session
   readonly #clock: Clock
-  /** The differences that the last scan found: a stamp, or null for a missing file. */
-  #seen = new Map<string, string | null>()
-  /** The inode of each recorded file, to know it again after a move. */
-  readonly #inodes = new Map<string, string | null>()
+  readonly #late: LateWrites
+  readonly scanner: Scanner
+  /** The runaway that waits for the user: its number of notes, and the differences that it consists of. */
+  held: { readonly notes: number; readonly differences: string } | null = null
 
-  /** Since when each of the differing files is empty. */
-  #emptySince = new Map<string, number>()
-  readonly #stopped: StoppedFiles
-  /** What the last scan passed over. */
-  leftOut = new Map<string, { readonly reason: Text; readonly isError: boolean }>()
-
-  constructor(session: Session, clock: Clock, stopped: StoppedFiles) {
-    this.#stopped = stopped
-    this.#clock = clock
+  constructor(session: Session, clock: Clock) {
     this.#session = session
-  }
-
-  /** Whether the file differs from its record, and that is not dealt with yet. */
-  isInDoubt(path: string): boolean {
-    return this.#seen.has(path)
+    this.#clock = clock
+    this.#late = new LateWrites(session)
+    this.scanner = new Scanner(session, clock)
   }
 
   get hasDoubts(): boolean {
-    return [...this.#seen.keys()].some((path) => !this.#session.skipped.has(path))
+    const paths = [...this.scanner.doubts.keys(), ...this.#late.doubts.keys()]
+    return paths.some((path) => !this.#session.skipped.has(path))
   }
 
-  /** Acts only on what two scans in a row found alike, because a file may be half written or half moved. Returns how long the scan took, in ms. */
-  async scan(): Promise<number> {
+  /** Returns how long looking took, in ms. `isConfirmed`: no number of notes is too many. */
+  async scan(isConfirmed: boolean): Promise<number> {
     const { records, skipped } = this.#session
     const began = this.#clock.now()
-    const found = await this.#differences()
-    const lastScanMs = this.#clock.now() - began
-    const last = this.#seen
-    this.#seen = new Map([...found].map(([path, file]) => [path, file?.stamp ?? null]))
-    for (const path of last.keys()) if (!found.has(path)) skipped.delete(path)
-    const wallMs = Date.parse(this.#clock.wall())
-    const isJustEmptied = (file: FoundFile | null) =>
-      file?.size === 0 && wallMs - Date.parse(file.modifiedAt) < emptyFileMs
-    this.#emptySince = new Map(
-      [...found].flatMap(([path, file]) =>
-        isJustEmptied(file) ? [[path, this.#emptySince.get(path) ?? began] as const] : [],
-      ),
+    const differences = await this.scanner.scan()
+    const lookedMs = this.#clock.now() - began
+    const signature = differences.map(({ path, file }) => `${path} ${file?.stamp}`).join('\n')
+    if (!isConfirmed && this.held?.differences === signature) return lookedMs
+    const isDue = ({ path, file, isSettled }: Difference) =>
+      isSettled && !skipped.get(path)?.waitsFor(file?.stamp ?? null)
+    const files: NoteFile[] = []
+    for (const { path, file } of differences.filter(isDue)) {
+      if (file === null || !this.#session.isNotePath(path)) continue
+      const read = await this.#session.attempt(path, file.stamp, () =>
+        readNoteFile(this.#session, path, file),
+      )
+      if (read !== null) files.push(read)
+    }
+    const identified = await identify(this.#session, files, differences, this.scanner.inodes)
+    const notes = identified.filter(({ isKnownContent }) => !isKnownContent).length
+    const isHeld = !isConfirmed && isRunaway(notes, this.#session.layout.notePaths.size)
+    this.held = isHeld ? { notes, differences: signature } : null
+    if (isHeld) return lookedMs
+
+    for (const each of await this.#afterMoves(identified))
+      await this.#take(each.file.path, each.file.stamp, () => takeNoteFile(this.#session, each))
+    const missing = differences.flatMap(({ path, file }) => (file === null ? [path] : []))
+    for (const { path, file } of differences.filter(isDue)) {
+      if (file !== null && !this.#session.isNotePath(path))
+        await this.#take(path, file.stamp, () => takeAttachment(this.#session, path, file, missing))
+    }
+    const mayBeMoving = differences.some(
+      ({ path, file }) => file !== null && this.scanner.doubts.has(path) && !skipped.has(path),
     )
-    const isSettled = (path: string) =>
-      last.get(path) === this.#seen.get(path) &&
-      began >= (this.#emptySince.get(path) ?? Number.NEGATIVE_INFINITY) + emptyFileMs
-    const missing = new Set([...found].flatMap(([path, file]) => (file === null ? [path] : [])))
-    await this.#applyMoves(found, missing, isSettled)
-    let mayBeMoving = false
-    for (const [path, file] of found) {
-      if (file === null) continue
-      mayBeMoving ||= !isSettled(path) && !records.contents.has(path)
-      if (!isSettled(path) || skipped.get(path)?.waitsFor(file.stamp)) continue
-      await this.#session.attempt(path, file.stamp, async () => {
-        if (await this.#importFile(path, file)) this.#seen.delete(path)
-      })
-    }
-    for (const path of missing) {
-      if (mayBeMoving || !isSettled(path)) continue
+    for (const { path, file, isSettled } of differences) {
+      if (file !== null) continue
       // Deleted there: the note stays, and its file is written again.
-      await this.#session.forget(path)
-      this.#seen.delete(path)
+      if (isSettled && !(mayBeMoving && this.#isRecent(path))) await this.#session.forget(path)
+      if (!records.contents.has(path)) this.scanner.doubts.delete(path)
     }
-    return lastScanMs
+    await this.#late.scan()
+    return lookedMs
   }
 
-  /** Files that are new or changed, and recorded files that are missing (null). */
-  async #differences(): Promise<ReadonlyMap<string, FoundFile | null>> {
-    const { folder, records } = this.#session
-    const found = new Map<string, FoundFile | null>()
-    const present = new Set<string | null>()
-    for (const path of this.#inodes.keys())
-      if (!records.contents.has(path)) this.#inodes.delete(path)
-    const leftOut: typeof this.leftOut = new Map()
-    const onLeftOut: OnLeftOut = (path, reason, isError) => leftOut.set(path, { reason, isError })
-    const find = (path: string) =>
-      folder.find(path).catch((error: NodeJS.ErrnoException) => {
-        if (!isDenied(error)) throw error
-        onLeftOut(path, noAccess(error.code ?? ''), true)
-        return undefined
-      })
-    const listed = new Set<string>()
-    for await (const path of folder.paths(onLeftOut)) listed.add(path)
-    /** Recorded files that the folder lists under another spelling, because it ignores case. */
-    const respelled = new Set<string>()
-    for (const [path, { stamp }] of records.contents) {
-      const file = await find(path)
-      if (file !== undefined && file?.stamp !== stamp) found.set(path, file)
-      if (!file) continue
-      this.#inodes.set(path, file.inode)
-      present.add(file.inode)
-      if (!listed.has(path)) respelled.add(folded(path.normalize()))
-    }
-    for (const path of listed) {
-      if (records.contents.has(path) || respelled.has(folded(path.normalize()))) continue
-      const file = await find(path)
-      if (file && (file.inode === null || !present.has(file.inode))) found.set(path, file)
-    }
-    this.leftOut = leftOut
-    return found
+  /** A file that never settles must not keep the deleted ones away for ever. */
+  #isRecent(path: string): boolean {
+    return this.#clock.now() - (this.scanner.doubts.get(path)?.since ?? 0) < movingMsMax
   }
 
-  /** Moves the notes of missing files that are found elsewhere, and their records. */
-  async #applyMoves(
-    found: ReadonlyMap<string, FoundFile | null>,
-    missing: Set<string>,
-    isSettled: (path: string) => boolean,
-  ): Promise<void> {
+  /** `work` returns false if the file changed meanwhile. */
+  async #take(path: string, stamp: string, work: () => Promise<boolean>): Promise<void> {
+    if (!(await this.#session.attempt(path, stamp, work))) return
+    this.scanner.doubts.delete(path)
+    const file = await this.#session.folder.find(path)
+    if (file?.stamp === stamp) this.scanner.inodes.set(path, file.inode)
+  }
+
+  /** Moves the notes in one change, and frees their paths. Returns the files without those whose move was rejected. */
+  async #afterMoves(identified: readonly Identified[]): Promise<readonly Identified[]> {
     const session = this.#session
-    const { folder, records, notes, layout, skipped } = session
-    const vanished = [...missing].filter((path) => records.contents.get(path)?.noteId)
-    if (vanished.length === 0) return
-    const added: NewFile[] = []
-    for (const [path, file] of found) {
-      if (file === null || file.size > noteBytesMax || !isNoteFile(path)) continue
-      if (records.contents.has(path) || !isSettled(path) || skipped.get(path)?.waitsFor(file.stamp))
-        continue
-      const hash = await session.attempt(path, file.stamp, () => folder.hash(path))
-      if (hash !== null) added.push({ path, inode: file.inode, hash })
-    }
-    const moves = await findMoves(vanished, added, {
-      records,
-      inodeOf: (path) => this.#inodes.get(path) ?? null,
-      textOf: async (path) => (await folder.read(path)).toString(),
-    })
-    const idOf = (path: string) => records.contents.get(path)?.noteId ?? ''
-    const all = moves.map((move) => ({ ...move, id: idOf(move.from) }))
-    const isMoved = await notes.move(all).then(
+    const moveOf = ({ noteId, file, movedFrom }: Identified) =>
+      noteId === null || movedFrom === null || session.layout.notePaths.get(noteId) === file.path
+        ? []
+        : [{ id: noteId, from: movedFrom, to: file.path }]
+    const isMoved = await session.notes.move(identified.flatMap(moveOf)).then(
       () => true,
       (error: unknown) => {
         if (!(error instanceof MirrorError)) throw error
         return false
       },
     )
-    for (const move of all) {
-      const { id, from, to } = move
-      await session.attempt(to, found.get(to)?.stamp ?? null, async () => {
+    const accepted: Identified[] = []
+    for (const each of identified) {
+      const { noteId, file, movedFrom } = each
+      const leave = async (id: NoteId, from: string) => {
         // One by one, to tell which file was rejected.
-        if (!isMoved) await notes.move([move])
-        const entry = await records.entry(from)
-        if (entry !== null) await records.put(to, { ...entry, stamp: '' })
-        await session.forget(from)
-        layout.noteChanged(id)
-        layout.filesChanged()
-        missing.delete(from)
-        this.#seen.delete(from)
-      })
+        if (!isMoved) await session.notes.move(moveOf(each))
+        if (session.records.contents.get(from)?.noteId === id) await session.forget(from)
+        return true
+      }
+      if (
+        noteId === null ||
+        movedFrom === null ||
+        (await session.attempt(file.path, file.stamp, () => leave(noteId, movedFrom)))
+      )
+        accepted.push(each)
     }
-  }
-
-  /** False: the file changed meanwhile. */
-  async #importFile(path: string, file: FoundFile): Promise<boolean> {
-    const { folder, records, notes, layout } = this.#session
-    const { stamp } = file
-    const isNote = isNoteFile(path) && !layout.files.has(path)
-    if (isNote && file.size > noteBytesMax) throw new MirrorError(tooLong)
-    const bytes = isNote ? await folder.read(path) : null
-    const hash = bytes === null ? await folder.hash(path) : sha256(bytes)
-    if ((await folder.find(path))?.stamp !== stamp) return false
-    const known = await records.entry(path)
-    if (known?.hash === hash) await records.put(path, { ...known, stamp })
-    else if (bytes !== null) await this.#importNote(path, file, bytes, known)
-    else {
-      const attachment = layout.files.get(path)
-      if (attachment !== undefined && attachment.hash !== hash && known?.noteId === null)
-        await notes.replaceFile(attachment, known.hash, folder.stream(path))
-      else if (attachment?.hash !== hash) await notes.addFile(path, folder.stream(path))
-      await records.put(path, { hash, stamp, noteId: null, base: null })
-      layout.filesChanged()
-    }
-    return true
-  }
-
-  /** The record is replaced only after the note is durable. A crash in between repeats the merge, which changes nothing more. */
-  async #importNote(
-    path: string,
-    file: FoundFile,
-    bytes: Buffer,
-    known: Entry | null,
-  ): Promise<void> {
-    const { records, notes, layout, past } = this.#session
-    const hash = sha256(bytes)
-    const decoded = notes.decode(bytes)
-    const seen =
-      known === null
-        ? (this.#formerAt(path, decoded.text) ?? (await this.#noteAt(path, bytes, decoded.text)))
-        : past.baseOf(path, known, decoded.text)
-    const links = seen?.base?.links ?? []
-    const text = withOriginalLinks(decoded.text, links)
-    let noteId = seen?.noteId ?? null
-    if (known === null && noteId !== null) this.#session.found.add(noteId)
-    if (noteId === null || !seen?.base || !(await notes.merge(noteId, seen.base.text, text))) {
-      noteId = await notes.create(path, { ...decoded, text }, file.modifiedAt)
-    }
-    await records.put(path, { hash, stamp: file.stamp, noteId, base: { text, links } })
-    past.clear(path)
-    layout.noteChanged(noteId)
-    if (noteId !== known?.noteId) layout.filesChanged()
-  }
-
-  /** What was at this path before, if the text resembles it. */
-  #formerAt(path: string, text: string): Entry | null {
-    const entry = this.#session.past.baseOf(path, null, text)
-    return isClose(countWords(entry?.base?.text ?? ''), countWords(text)) ? entry : null
-  }
-
-  /** The note without a file that this one stood for when mirroring stopped, whose export it is, or that was imported from it. */
-  async #noteAt(
-    path: string,
-    bytes: Buffer,
-    text: string,
-  ): Promise<Pick<Entry, 'noteId' | 'base'> | null> {
-    const { notes, layout, records } = this.#session
-    const stopped = this.#stopped(path)
-    for (const noteId of new Set([stopped?.noteId, layout.noteAt(path), layout.noteFrom(path)])) {
-      if (noteId === undefined || !notes.exists(noteId)) continue
-      if (records.contents.get(layout.notePaths.get(noteId) ?? '')?.noteId === noteId) continue
-      const note = await notes.read(noteId)
-      const stoppedHash = stopped?.noteId === noteId ? stopped.hash : null
-      const unchanged = { noteId, base: { text, links: [] } }
-      if (note === null && stoppedHash === sha256(bytes)) return unchanged
-      if (note === null) continue
-      const { text: exported, links } = layout.textOf(path, note)
-      const hash = sha256(encodedMarkdown(exported, note.origin?.bom ?? false))
-      const current = { noteId, base: { text: note.body, links } }
-      if (hash === sha256(bytes)) return current
-      if (stoppedHash === sha256(bytes) || note.origin?.imported.text === textHash(text))
-        return unchanged
-      if (stoppedHash === null || !isClose(countWords(exported), countWords(text))) continue
-      // If both have changed, their base is unknown. Merging from an empty one keeps all words.
-      return stoppedHash === hash ? current : { noteId, base: { text: '', links } }
-    }
-    return null
+    return accepted
   }
 }

@@ -9,10 +9,17 @@ import { nameKey } from '../../src-shared/markdown/paths.ts'
 import { copyString } from '../../src-shared/notes/evicted-text.ts'
 import { exportFiles } from '../export/export-files.ts'
 import { type ChangedLink, ExportLinks } from '../export/export-links.ts'
-import type { ExportedNote } from '../export/export-paths.ts'
+import { type ExportedNote, preferredPath } from '../export/export-paths.ts'
 import { outlineOf } from '../export/note-outlines.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import { mirrorPaths, type OwnedPath } from './note-paths.ts'
+
+/** Which paths are in use. */
+export interface Owners {
+  notes(): readonly OwnedPath[]
+  /** The address of the attachment that another program put at each path. */
+  attachments(): ReadonlyMap<string, string>
+}
 
 /** Whatever may be the target of a link. It may match too much, and spares a second parse. */
 const linkTargets = /\[\[[^\]\n]+|\][(:][^\n]{1,300}?(?=\)|$)/gm
@@ -26,8 +33,7 @@ export class Layout {
   readonly #targets = new Map<NoteId, string>()
   /** Notes that their first line names. */
   readonly #untitled = new Set<NoteId>()
-  readonly #owned: () => readonly OwnedPath[]
-  #byOrigin: ReadonlyMap<string, NoteId> = new Map()
+  readonly #owners: Owners
   readonly #stale: Set<NoteId>
   #isPlanned = false
   #links = new ExportLinks([], [])
@@ -37,8 +43,8 @@ export class Layout {
   /** Notes whose file may be out of date. */
   readonly dirty = new Set<NoteId>()
 
-  constructor(notes: MirroredNotes, owned: () => readonly OwnedPath[]) {
-    this.#owned = owned
+  constructor(notes: MirroredNotes, owners: Owners) {
+    this.#owners = owners
     this.#notes = notes
     this.#stale = new Set(notes.ids())
   }
@@ -66,9 +72,24 @@ export class Layout {
     return this.#noteIds.get(path)
   }
 
-  /** The note without a file that was imported from this path. */
-  noteFrom(path: string): NoteId | undefined {
-    return this.#byOrigin.get(path)
+  /** The path that the note would have if no other note had it. */
+  contestedPath(id: NoteId): string | undefined {
+    const outline = this.#outlines.get(id)
+    const preferred = outline && preferredPath(outline)
+    return preferred === this.notePaths.get(id) ? undefined : preferred
+  }
+
+  /** Whether the note's first line names it, and gives this title. */
+  isNamedBy(id: NoteId, title: string): boolean {
+    return this.#untitled.has(id) && this.#outlines.get(id)?.title === title
+  }
+
+  /** The import sources that have a file at one of these paths: the folder is probably that vault. */
+  sourcesAmong(paths: ReadonlySet<string>): ReadonlySet<string> {
+    const origins = [...this.#outlines.values()].flatMap(({ origin }) => origin ?? [])
+    return new Set(
+      origins.filter(({ path }) => paths.has(path)).map(({ imported }) => imported.source),
+    )
   }
 
   has(path: string): boolean {
@@ -101,15 +122,9 @@ export class Layout {
 
   #plan(): void {
     this.#isPlanned = true
-    const owned = this.#owned()
+    const owned = this.#owners.notes()
     const notes = mirrorPaths(this.#outlines.values(), owned, (id) => this.#untitled.has(id))
-    const owners = new Set(owned.map(({ noteId }) => noteId))
-    this.#byOrigin = new Map(
-      notes.flatMap(({ note: { id, origin } }) =>
-        origin === null || owners.has(id) ? [] : [[origin.path, id] as const],
-      ),
-    )
-    const placed = exportFiles(notes, this.#notes.files().records)
+    const placed = exportFiles(notes, this.#notes.files().records, this.#owners.attachments())
     const [pathsBefore, filesBefore] = [this.notePaths, this.files]
     this.#links = new ExportLinks(notes, placed)
     this.notePaths = new Map(notes.map(({ path, note }) => [note.id, path]))

@@ -1,29 +1,23 @@
+import { randomUUID } from 'node:crypto'
 import { isAbsolute, resolve } from 'node:path'
-import { z } from 'zod'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { readJson, writeJson } from '../../src-shared/base/json.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, type Text, textField } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../src-shared/ipc/backup-calls.ts'
-import { mirrorDir } from '../data-dir/layout.ts'
 import type { Disk } from '../disk/disk.ts'
-import { makeDurableDir, readSmallFile, removeForGood, replaceFile } from '../disk/durable.ts'
+import { readSmallFile, removeForGood } from '../disk/durable.ts'
 import { isWithin } from '../host/paths.ts'
 import { failWith, type Result } from '../requests/errors.ts'
+import { type FileSystem, nodeFileSystem } from './file-system.ts'
 import { MirrorError, MirrorFolder } from './folder.ts'
+import { KeptFiles } from './kept-files.ts'
 import { Mirror, messageOf } from './mirror.ts'
 import type { MirroredNotes, MirrorParts } from './mirrored-notes.ts'
-import { forgetRecords, mirrorVersion, Records } from './records.ts'
-import { saveStopped } from './stopped.ts'
-
-const settingsFile = `${mirrorDir}/settings.json`
-const settingsSchema = z.object({
-  version: z.literal(mirrorVersion),
-  folder: z.string(),
-  fileSystem: z.number(),
-})
+import { Records } from './records.ts'
+import { loadSettings, type MirrorSettings, saveSettings, settingsFile } from './settings.ts'
+import { StoppedMirror } from './stopped-mirror.ts'
 
 export interface MirrorApiPorts {
   readonly clock: Clock
@@ -31,6 +25,7 @@ export interface MirrorApiPorts {
   readonly dataDir: string
   readonly disk: Disk
   readonly install: string
+  readonly files?: FileSystem
   /** Returns the function that unsubscribes. */
   subscribe(mirror: Pick<Mirror, 'changed' | 'reset'>): () => void
   changed(): void
@@ -39,7 +34,7 @@ export interface MirrorApiPorts {
 /** The API for the mirror: a plain folder that this device keeps up to date. */
 export class MirrorApi {
   readonly #ports: MirrorApiPorts
-  #mirror: Mirror | null = null
+  #running: Mirror | StoppedMirror | null = null
   /** Why a mirror that was asked for at the start does not run. */
   #failed: MirrorStatus | null = null
   #unsubscribe: () => void = () => undefined
@@ -47,6 +42,10 @@ export class MirrorApi {
 
   constructor(ports: MirrorApiPorts) {
     this.#ports = ports
+  }
+
+  get #mirror(): Mirror | null {
+    return this.#running instanceof Mirror ? this.#running : null
   }
 
   /** Null: there is no mirror. */
@@ -82,9 +81,12 @@ export class MirrorApi {
       }
   }
 
-  /** Null turns the mirror off. The old folder keeps its files. */
-  choose(folder: string | null): Result<MirrorStatus | null> {
-    const choosing = this.#turn.then(() => this.#choose(folder))
+  /** Null turns the mirror off. The old folder keeps its files. `confirm`: take in the changes that the mirror has stopped at. */
+  choose(folder: string | null, confirm = false): Result<MirrorStatus | null> {
+    const choosing = this.#turn.then(async () => {
+      await this.#choose(folder)
+      if (confirm) this.#mirror?.confirm()
+    })
     this.#turn = choosing.catch(() => undefined)
     return choosing.then(
       () => ok(this.status),
@@ -99,15 +101,13 @@ export class MirrorApi {
   }
 
   async #resume(requested: string | undefined): Promise<void> {
-    const bytes = await readSmallFile(this.#ports.disk, settingsFile)
     // A request may have chosen a folder while the device still read its log.
-    if (bytes === null || this.#mirror !== null) return
-    const stored = settingsSchema.parse(readJson(bytes))
-    if ((requested ?? stored.folder) === stored.folder) this.#run(stored)
+    const stored = this.#running === null ? await loadSettings(this.#ports.disk) : null
+    if (stored !== null && (requested ?? stored.folder) === stored.folder) this.#run(stored)
   }
 
   async #choose(given: string | null): Promise<void> {
-    const { disk, dataDir, install, changed } = this.#ports
+    const { disk, dataDir, changed } = this.#ports
     if (given !== null && !isAbsolute(given))
       throw new MirrorError(
         message('mirror.full-path', 'Enter the full path of the mirror folder.'),
@@ -119,47 +119,82 @@ export class MirrorApi {
         message('mirror.inside-data', 'Choose a mirror folder outside Quire’s data folder.'),
       )
     }
+    const before = await loadSettings(disk).catch(() => null)
     const settings =
       folder === null
-        ? null
-        : { folder, fileSystem: await new MirrorFolder(folder, install).claim() }
+        ? before && { ...before, state: 'off' as const }
+        : await this.#claim(folder, before)
     await this.#stop()
     this.#failed = null
-    // First, so that the records of one folder are never taken for those of another.
-    await removeForGood(disk, settingsFile)
-    const records = new Records(disk)
-    await records.load(async () => true)
-    await saveStopped(disk, records.contents)
-    await forgetRecords(disk)
-    if (settings !== null) {
-      await makeDurableDir(disk, mirrorDir)
-      await replaceFile(disk, settingsFile, writeJson({ version: mirrorVersion, ...settings }))
+    if (settings === null) await removeForGood(disk, settingsFile)
+    else {
+      if (settings.token !== before?.token) await this.#leave(before)
+      await saveSettings(disk, settings)
       this.#run(settings)
     }
     changed()
   }
 
-  #run({ folder, fileSystem }: { readonly folder: string; readonly fileSystem: number }): void {
-    const { install, subscribe } = this.#ports
-    const opened = { folder: new MirrorFolder(folder, install), fileSystem }
-    this.#mirror = new Mirror({ ...this.#ports, ...opened, notes: () => this.#notes() })
-    this.#unsubscribe = subscribe(this.#mirror)
+  /** A folder with the token that the records belong to is the same one, even if it was moved. */
+  async #claim(folder: string, before: MirrorSettings | null): Promise<MirrorSettings> {
+    const opened = this.#open(folder)
+    const isSame = before !== null && (await opened.token()) === before.token
+    const token = isSame ? before.token : randomUUID()
+    return {
+      folder,
+      token,
+      fileSystem: await opened.claim(token),
+      state: isSame ? 'on' : 'adopting',
+    }
+  }
+
+  /** The settings go first, so that the records of one folder are never taken for those of another. */
+  async #leave(before: MirrorSettings | null): Promise<void> {
+    const { disk, clock } = this.#ports
+    await removeForGood(disk, settingsFile)
+    await (await new Records(disk, clock).load()).leaveFolder()
+    if (before !== null) await this.#removeKept(before.folder)
+  }
+
+  /** Its disk may be gone. */
+  async #removeKept(folder: string): Promise<void> {
+    await new KeptFiles(this.#open(folder), this.#ports.clock)
+      .remove(() => true)
+      .catch(() => undefined)
+  }
+
+  #open(folder: string): MirrorFolder {
+    const { files = nodeFileSystem, install } = this.#ports
+    return new MirrorFolder(files, folder, install)
+  }
+
+  #run(settings: MirrorSettings): void {
+    const { disk, subscribe, files = nodeFileSystem } = this.#ports
+    const ports = {
+      ...{ ...this.#ports, files, settings },
+      folder: this.#open(settings.folder),
+      notes: () => this.#notes(settings.folder),
+      adopted: () => saveSettings(disk, { ...settings, state: 'on' }),
+    }
+    this.#running = settings.state === 'off' ? new StoppedMirror(ports) : new Mirror(ports)
+    this.#unsubscribe = subscribe(this.#running)
   }
 
   async #stop(): Promise<void> {
     this.#unsubscribe()
-    await this.#mirror?.stop()
-    this.#mirror = null
+    await this.#running?.stop()
+    this.#running = null
   }
 
-  async #notes(): Promise<MirroredNotes> {
+  async #notes(folder: string): Promise<MirroredNotes> {
     const { mirroredNotes } = await import('./mirrored-notes.ts')
     const parts = await this.#ports.parts()
     // Erasing the device removes the settings. Its files must not come back as new notes.
     if ((await readSmallFile(this.#ports.disk, settingsFile)) === null) {
-      const mirror = this.#mirror
+      const running = this.#running
+      await this.#removeKept(folder)
       this.#turn = this.#turn
-        .then(() => (this.#mirror === mirror ? this.#choose(null) : undefined))
+        .then(() => (this.#running === running ? this.#choose(null) : undefined))
         .catch(() => undefined)
       throw new MirrorError(message('mirror.off', 'Mirroring is off.'))
     }

@@ -16,8 +16,10 @@ import {
 export interface OwnedPath {
   readonly path: string
   readonly noteId: NoteId
-  /** The title that the file's own text gives; null: the file is gone. */
+  /** The title that the file's own text gives; null: it is not known. */
   readonly title: string | null
+  /** They come after the present paths, the latest first. */
+  readonly isFormer?: boolean
 }
 
 /**
@@ -30,7 +32,14 @@ export function mirrorPaths<N extends NamedNote>(
   isNamedByText: (id: NoteId) => boolean,
 ): ExportPath<N>[] {
   const byNote = new Map<NoteId, OwnedPath[]>()
-  for (const each of owned) byNote.set(each.noteId, [...(byNote.get(each.noteId) ?? []), each])
+  const owners = new Map<string, NoteId>()
+  for (const each of owned) {
+    // Two files may differ only in case, but a former path is not taken up again beside such a one.
+    const owner = owners.get(folded(each.path)) ?? each.noteId
+    owners.set(folded(each.path), owner)
+    if (!each.isFormer || owner === each.noteId)
+      byNote.set(each.noteId, [...(byNote.get(each.noteId) ?? []), each])
+  }
   const kept: ExportPath<N>[] = []
   const others: N[] = []
   for (const note of notes) {

@@ -2,8 +2,10 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import { encodedMarkdown } from '../export/markdown-file.ts'
+import { nullIfMissing } from './file-system.ts'
 import { MirrorError } from './folder.ts'
-import { type Entry, sha256 } from './records.ts'
+import { sha256 } from './record-codec.ts'
+import type { NewEntry } from './records.ts'
 import type { Session } from './session.ts'
 
 /** Writes of one round. Between rounds, fresh edits and changes in the folder get their turn. */
@@ -16,8 +18,8 @@ export async function writeChanges(
 ): Promise<boolean> {
   const { layout, records, notes, skipped } = session
   const mayTouch = (path: string) => !isInDoubt(path) && !skipped.get(path)?.waitsFor(null)
-  for (const path of [...records.contents.keys()]) {
-    if (!layout.has(path) && mayTouch(path))
+  for (const [path, { noteId }] of [...records.contents]) {
+    if (!layout.has(path) && mayTouch(path) && !(noteId !== null && notes.isForeign(noteId)))
       await session.attempt(path, null, () => remove(session, path))
   }
   let writes = 0
@@ -35,7 +37,8 @@ export async function writeChanges(
     if (records.contents.get(path)?.hash === file.hash) continue
     await turn(path, async () => {
       const files = notes.files()
-      const entry = { hash: file.hash, noteId: null, base: null }
+      const { address } = records.contents.get(path) ?? {}
+      const entry = { hash: file.hash, noteId: null, address, base: null }
       return (
         (await files.isHere(file)) && replace(session, path, entry, files.stream(file), file.at)
       )
@@ -47,11 +50,20 @@ export async function writeChanges(
 /** Whether it wrote. */
 async function writeNote(session: Session, noteId: NoteId, path: string): Promise<boolean> {
   const { layout, notes, records } = session
+  // The old file goes first. If another program has moved it, a second one would make that a copy.
+  const isLeft = (old: string) =>
+    records.contents.get(old)?.noteId === noteId && !session.skipped.has(old)
+  if (!records.contents.has(path) && records.pathsOf(noteId).some(isLeft)) return false
   const note = await notes.read(noteId)
   if (note === null) return false
   const { text, links } = layout.textOf(path, note)
   const bytes = encodedMarkdown(text, note.origin?.bom ?? false)
-  const entry = { hash: sha256(bytes), noteId, base: { text: note.body, links } }
+  const entry = {
+    hash: sha256(bytes),
+    noteId,
+    base: { text: note.body, links },
+    historyFrom: notes.historyFrom(noteId),
+  }
   const there = records.contents.get(path)
   const isCurrent = there?.hash === entry.hash && there.noteId === noteId
   const isWritten = !isCurrent && (await replace(session, path, entry, bytes, note.updatedAt))
@@ -63,35 +75,37 @@ async function writeNote(session: Session, noteId: NoteId, path: string): Promis
 async function replace(
   session: Session,
   path: string,
-  entry: Omit<Entry, 'stamp'>,
+  entry: Omit<NewEntry, 'stamp'>,
   bytes: Uint8Array | AsyncIterable<Uint8Array>,
   modifiedAt: string,
 ): Promise<boolean> {
-  const { folder, records } = session
-  const before = await records.entry(path)
+  const { folder, records, kept } = session
   if (!(await isAsRecorded(session, path))) return false
+  const before = records.contents.get(path)
   const staged = await folder.stage(path, entry.hash, bytes, new Date(Date.parse(modifiedAt) || 0))
-  await records.put(path, { ...entry, stamp: staged.stamp }, before)
+  const record = await records.advance(path, { ...entry, stamp: staged.stamp }, { isStaged: true })
   let isPlaced = false
   try {
-    isPlaced = await folder.install(staged, path, before?.stamp ?? null)
+    const replaced =
+      before === undefined ? null : { stamp: before.stamp, keptAt: kept.placeFor(path, before) }
+    isPlaced = await folder.install(staged, path, replaced)
   } finally {
     if (!isPlaced) {
-      await (before === null ? records.remove(path) : records.put(path, before))
+      await records.write(record)
       await folder.clearStaged()
     }
   }
-  if (!isPlaced && (await folder.find(path)) === null)
+  if (!isPlaced && before === undefined && (await folder.find(path)) === null)
     throw new MirrorError(message('mirror.name-taken', 'A folder or a link already has this name.'))
-  if (isPlaced && before !== null) session.past.add(path, before)
   return isPlaced
 }
 
 async function remove(session: Session, path: string): Promise<void> {
-  const { folder, records } = session
-  const stamp = records.contents.get(path)?.stamp ?? ''
-  if ((await isAsRecorded(session, path)) && (await folder.remove(path, stamp)))
-    await session.forget(path)
+  const { folder, records, kept } = session
+  const content = records.contents.get(path)
+  if (content === undefined || !(await isAsRecorded(session, path))) return
+  if (await folder.move(path, content.stamp, kept.placeFor(path, content)))
+    await session.forget(path, true)
 }
 
 /** Compares the bytes too: on some file systems a change keeps size and time. A file that differs is left to the next scan. */
@@ -99,7 +113,7 @@ async function isAsRecorded({ folder, records }: Session, path: string): Promise
   const [file, recorded] = [await folder.find(path), records.contents.get(path)]
   if (file === null || recorded === undefined) return file === null && recorded === undefined
   if (file.stamp !== recorded.stamp) return false
-  if ((await folder.hash(path)) === recorded.hash) return true
+  if ((await folder.hash(path).catch(nullIfMissing)) === recorded.hash) return true
   records.contents.set(path, { ...recorded, stamp: '' })
   return false
 }

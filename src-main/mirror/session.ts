@@ -2,16 +2,19 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { causeOf, type Text } from '../../src-shared/i18n/fields.ts'
+import { isNoteFile } from '../../src-shared/notes/file-names.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { MirrorError, type MirrorFolder, noAccess } from './folder.ts'
+import type { KeptFiles } from './kept-files.ts'
 import { Layout } from './layout.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import type { OwnedPath } from './note-paths.ts'
-import type { PastFiles } from './past-files.ts'
 import type { Records } from './records.ts'
 
 /** How long a file that could not be read or written is left alone, unless it changes. */
 export const skipMs = 30_000
+/** How long no other note is given a path that a note has left. */
+export const reservedMs = 24 * 60 * 60_000
 const sliceMs = 8
 /** Errors of one file. All others concern the whole folder. */
 const fileErrors = new Set([
@@ -35,7 +38,7 @@ interface SessionPorts {
   readonly folder: MirrorFolder
   readonly records: Records
   readonly notes: MirroredNotes
-  readonly past: PastFiles
+  readonly kept: KeptFiles
   readonly found: Set<NoteId>
   readonly clock: Clock
   readonly signal: AbortSignal
@@ -47,18 +50,21 @@ export class Session {
   readonly notes: MirroredNotes
   readonly layout: Layout
   readonly found: Set<NoteId>
-  readonly past: PastFiles
+  readonly kept: KeptFiles
   readonly skipped = new Map<string, Skipped>()
   readonly #clock: Clock
   readonly #signal: AbortSignal
   #pausedAt = 0
 
-  constructor({ folder, records, notes, past, found, clock, signal }: SessionPorts) {
+  constructor({ folder, records, notes, kept, found, clock, signal }: SessionPorts) {
     this.folder = folder
     this.records = records
     this.notes = notes
-    this.layout = new Layout(notes, () => this.#ownedPaths())
-    this.past = past
+    this.layout = new Layout(notes, {
+      notes: () => this.#ownedPaths(),
+      attachments: () => this.#pinned(),
+    })
+    this.kept = kept
     this.found = found
     this.#clock = clock
     this.#signal = signal
@@ -93,23 +99,46 @@ export class Session {
     }
   }
 
-  /** The file is gone, so it is written again if it still belongs there. */
-  async forget(path: string): Promise<void> {
+  /** An attachment may have a note's ending. */
+  isNotePath(path: string): boolean {
+    return (
+      isNoteFile(path) &&
+      this.records.contents.get(path)?.noteId !== null &&
+      !this.layout.files.has(path)
+    )
+  }
+
+  /** The file is gone, so it is written again if it still belongs there. `isRemoved`: Quire took it away. */
+  async forget(path: string, isRemoved = false): Promise<void> {
     await this.pause()
-    const entry = await this.records.entry(path)
-    if (entry !== null) this.past.add(path, entry)
-    await this.records.remove(path)
-    const id = this.layout.noteAt(path)
-    if (id !== undefined) this.layout.dirty.add(id)
+    const { now } = await this.records.advance(path, null, { isRemoved })
+    if (now?.noteId) this.layout.noteChanged(now.noteId)
+    this.layout.filesChanged()
   }
 
   #ownedPaths(): readonly OwnedPath[] {
-    const { contents, titles } = this.records
-    const owned: OwnedPath[] = []
-    for (const [path, { noteId }] of contents)
-      if (noteId !== null) owned.push({ path, noteId, title: titles.get(path) ?? null })
-    for (const [path, noteId] of this.past.owners())
-      if (!contents.has(path)) owned.push({ path, noteId, title: null })
-    return owned
+    const { contents, titles, pasts } = this.records
+    const present = [...contents].flatMap(([path, { noteId }]) =>
+      noteId === null ? [] : [{ path, noteId, title: titles.get(path) ?? null }],
+    )
+    const since = Date.parse(this.#clock.wall()) - reservedMs
+    const former = [...pasts].flatMap(([path, past]) => {
+      const latest = new Map(past.map((entry) => [entry.noteId, entry]))
+      return [...latest.values()].flatMap(({ noteId, until, title = null }) =>
+        noteId === null || until <= since || noteId === contents.get(path)?.noteId
+          ? []
+          : [{ path, noteId, title, isFormer: true, until }],
+      )
+    })
+    return [...present, ...former.sort((a, b) => b.until - a.until)]
+  }
+
+  #pinned(): ReadonlyMap<string, string> {
+    const { contents } = this.records
+    return new Map(
+      [...contents].flatMap(([path, { address }]) =>
+        address === undefined ? [] : [[path, address] as const],
+      ),
+    )
   }
 }

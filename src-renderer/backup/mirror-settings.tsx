@@ -18,9 +18,9 @@ export function MirrorSettings({ bridge, status }: MirrorSettingsProps) {
   const path = folder.trim()
   const isOn = status !== null && (path === status.folder || path === '')
   const error = rejection ?? (status && fieldText(status, 'error'))
-  const choose = (): void => {
+  const choose = (request: { folder: string | null; confirm?: boolean }): void => {
     bridge
-      .call('mirror/choose', { folder: isOn ? null : path })
+      .call('mirror/choose', request)
       .then((chosen) => setRejection(chosen.ok ? null : errorText(chosen.error)), unlessLost)
   }
   return (
@@ -38,10 +38,15 @@ export function MirrorSettings({ bridge, status }: MirrorSettingsProps) {
         <Button
           variant={isOn ? 'plain' : 'main'}
           blocked={isOn || path !== '' ? null : t('Choose a folder first.')}
-          onClick={choose}
+          onClick={() => choose({ folder: isOn ? null : path })}
         >
           {isOn ? t('Stop mirroring') : t('Start mirroring')}
         </Button>
+        {status?.unconfirmed === undefined ? null : (
+          <Button variant="main" onClick={() => choose({ folder: status.folder, confirm: true })}>
+            {t('Import the changes')}
+          </Button>
+        )}
       </div>
       <p className="backup-message attention" role="status">
         {error}

@@ -54,6 +54,8 @@ export interface MirrorStatus extends Translatable<'error'> {
   readonly error: string | null
   /** The first files that could not be read or written. */
   readonly skipped: readonly ReportLine[]
+  /** The number of notes that the folder's changes would create or rewrite, while the mirror waits for that to be confirmed. */
+  readonly unconfirmed?: number
 }
 
 export interface BackedUpNote {
@@ -124,5 +126,7 @@ export const backupCalls = {
   'backups/contents': call(oneBackup).tries<BackupContents, RestoreError>(),
   'backups/restore': call(notesToRestore).tries<readonly RestoredNote[], RestoreError>(),
   'backups/restore-partial': call(notesToRestore).tries<Restored, RestoreError>(),
-  'mirror/choose': call(backupSchedule).tries<MirrorStatus | null>(),
+  'mirror/choose': call(
+    backupSchedule.extend({ confirm: z.boolean().optional() }),
+  ).tries<MirrorStatus | null>(),
 } as const

@@ -63,7 +63,7 @@ function createCallHandlers(device: Device): CallHandlers {
     'notes/resolve': ({ id, ...request }, window) =>
       withoutValue(device.versions.resolve(id, request, saved, window)),
     'notes/search': (request) => device.notes.search(request),
-    'mirror/choose': ({ folder }) => device.mirror.choose(folder),
+    'mirror/choose': ({ folder, confirm }) => device.mirror.choose(folder, confirm),
     'backups/list': ({ folder }) => device.backup.list(folder),
     'backups/create': ({ folder }) => device.backup.create(folder),
     'backups/schedule': ({ folder }) => device.backup.schedule(folder),

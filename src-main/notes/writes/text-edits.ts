@@ -4,8 +4,9 @@ import { type Document, rewritesOf } from '../../../src-shared/notes/editing/doc
 import { trimConflictRecord } from '../../../src-shared/notes/editing/merge-offline.ts'
 import { revAfter, withoutSides } from '../../../src-shared/notes/editing/queue.ts'
 import { type RebasedFile, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
+import { removalFrom, removedPassages } from '../../../src-shared/notes/editing/removal.ts'
 import { validateText } from '../../../src-shared/notes/replicated/command-check.ts'
-import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
+import { replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { pushed, validateBody } from './based-edit.ts'
 import { doesNotFit } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
@@ -14,10 +15,16 @@ export interface TextMerge {
   /** The text that the edit started from. */
   readonly base: string
   readonly body: string
+  /** The writer may not have seen all of the base, so a conflict holds the words that the edit removes. */
+  readonly listsRemoved?: boolean
 }
 
 /** Plans a three-way merge of `body` into the current text. Where both changed one passage, both versions are kept. */
-export function planMerge(document: Document, { base, body }: TextMerge, baseRev: number | null) {
+export function planMerge(
+  document: Document,
+  { base, body, listsRemoved }: TextMerge,
+  baseRev: number | null,
+) {
   const error = validateBody(body)
   if (error !== null) return fail(error)
   const args: Parameters<typeof rebasedFile> = [
@@ -26,7 +33,13 @@ export function planMerge(document: Document, { base, body }: TextMerge, baseRev
     rewritesOf(document),
   ]
   const length = Math.max(body.length, document.text.length)
-  return ok({ work: rebasedFile, args, length, finish: pushingMerge(baseRev) })
+  const finish = (now: Document, merge: RebasedFile, at: string): Edited => {
+    const { changes } = merge
+    if (!listsRemoved || removedPassages(now.text, splice(now.text, changes)).length === 0)
+      return pushingMerge(baseRev)(now, merge, at)
+    return pushed(now, { changes, merged: removalFrom(revAfter(now.pending)) }, at)
+  }
+  return ok({ work: rebasedFile, args, length, finish })
 }
 
 /** Lists a conflict for review, as for an offline edit. `baseRev`: the revision that has the merge's base text; null: none is known. */

@@ -14,12 +14,13 @@ import { json, unwrap } from '../responses.ts'
 const needsFullPath = 'the full path is needed'
 const fullPath = folderPath.refine(isAbsolute, needsFullPath)
 const folderOrNone = z.strictObject({ folder: fullPath.nullable() })
+const mirrorChoice = folderOrNone.extend({ confirm: z.boolean().optional() })
 const opening = { path: fullPath, partial: z.boolean().optional() }
 
 export function backupRoutes(app: Api, { backup, mirror }: Device): void {
   app.put('/v1/mirror', async (c) => {
-    const { folder } = await bodyOf(c, folderOrNone)
-    return json({ mirror: unwrap(await mirror.choose(folder)) })
+    const { folder, confirm } = await bodyOf(c, mirrorChoice)
+    return json({ mirror: unwrap(await mirror.choose(folder, confirm)) })
   })
 
   app.get('/v1/backups', async (c) => {

@@ -1,0 +1,66 @@
+/** [I8] Takes in what a program wrote to a file after Quire had replaced or removed it. */
+import type { FoundFile } from './folder.ts'
+import type { KeptFile } from './kept-files.ts'
+import { mergeSaved, readSaved } from './note-files.ts'
+import { keyOf } from './record-codec.ts'
+import type { Session } from './session.ts'
+
+/** For a file whose path is no longer known. */
+const recoveredName = 'Recovered'
+
+export class LateWrites {
+  readonly #session: Session
+  /** The stamps of the kept files that were written to, as the last scan found them. */
+  doubts = new Map<string, string>()
+
+  constructor(session: Session) {
+    this.#session = session
+  }
+
+  async scan(): Promise<void> {
+    const session = this.#session
+    const last = this.doubts
+    this.doubts = new Map()
+    for (const kept of await session.kept.expire()) {
+      const file = await session.folder.find(kept.path)
+      if (file === null || file.stamp === kept.stamp) continue
+      this.doubts.set(kept.path, file.stamp)
+      if (
+        last.get(kept.path) !== file.stamp ||
+        session.skipped.get(kept.path)?.waitsFor(file.stamp)
+      )
+        continue
+      const owner = await session.attempt(kept.path, file.stamp, () => this.#take(kept, file))
+      if (owner === null) continue
+      await session.kept.markRead(kept, file.stamp, owner)
+      this.doubts.delete(kept.path)
+    }
+    for (const path of last.keys()) if (!this.doubts.has(path)) session.skipped.delete(path)
+  }
+
+  /** Returns the file's owner from now on; null if it changed meanwhile. */
+  async #take(kept: KeptFile, file: FoundFile): Promise<string | null> {
+    const session = this.#session
+    const { records, notes, layout, folder } = session
+    if (file.size === 0) return kept.owner
+    const known = [...records.pasts.keys(), ...records.contents.keys()].find(
+      (path) => keyOf(path) === kept.key,
+    )
+    if (kept.kind === 'file') {
+      const [placed, hash] = [layout.files.get(known ?? ''), await folder.hash(kept.path)]
+      if (hash === kept.owner) return hash
+      if (placed === undefined)
+        await notes.addFile(known ?? recoveredName, folder.stream(kept.path))
+      else await notes.replaceFile(placed, kept.owner, folder.stream(kept.path))
+      layout.filesChanged()
+      return hash
+    }
+    const path = known ?? `${recoveredName}.md`
+    const saved = await readSaved(session, kept.path, file)
+    if (saved === null) return null
+    const entry = await mergeSaved(session, path, saved, kept.owner, false)
+    await records.addPast(path, entry)
+    if (entry.noteId !== null) layout.noteChanged(entry.noteId)
+    return entry.noteId
+  }
+}

@@ -1,0 +1,154 @@
+/** [I7] Which of a note's recent texts another program saw before it saved. */
+import { differsBy } from '../matching/resemblance.ts'
+import {
+  countsOf,
+  countWords,
+  distance,
+  surplus,
+  type WordCounts,
+  wordsOf,
+} from '../matching/words.ts'
+
+export interface SeenText {
+  readonly text: string
+  /** Another program wrote it. */
+  readonly isRead?: boolean | undefined
+  /** Texts just before it are unknown. */
+  readonly hasGap?: boolean | undefined
+}
+
+export interface ChosenBase {
+  readonly index: number
+  /** The program may not have seen all of it, so what the save removes must be listed as a conflict. */
+  readonly isUnsure: boolean
+}
+
+/** A text was seen if the save has more than this share of what was new in it. */
+const seenShare = 1 / 2
+/** From this share on it may have been seen, and edited. */
+const maybeSeenShare = 1 / 4
+
+/**
+ * @param texts Oldest first; at least one.
+ * @param mayUndo The save is fresh, and replaces the last of the texts. So it may take back recent changes on purpose.
+ */
+export function chooseBase(
+  texts: readonly SeenText[],
+  saved: string,
+  mayUndo: boolean,
+): ChosenBase {
+  const last = texts.length - 1
+  if (last === 0) return { index: 0, isUnsure: false }
+  const [savedPart = '', ...parts] = withoutSharedLines([saved, ...texts.map(({ text }) => text)])
+  const [save, counts] = [featuresOf(savedPart), parts.map(featuresOf)]
+  const floor = newestSeen(texts, counts, save)
+  const isBegun = ({ text }: SeenText) => text !== saved && saved.startsWith(text)
+  // A file that was read while it was still being written.
+  const partial = texts.findLastIndex((text) => text.isRead && isBegun(text))
+  if (partial >= floor.index) return { index: partial, isUnsure: false }
+  const isEqual = parts.map((part) => part === savedPart)
+  const index = closestSafe(counts, save, floor.index, isEqual)
+  const appendedTo = texts.findLastIndex(isBegun)
+  if (appendedTo >= floor.index && surplus(counts[index]?.words ?? save.words, save.words) > 0)
+    return { index: appendedTo, isUnsure: false }
+  const isUnsure = floor.isUnsure && texts[index]?.text !== saved
+  if (index === last || !mayUndo) return { index, isUnsure }
+  if (texts.slice(index + 1).every(({ isRead }) => isRead))
+    return {
+      index: last,
+      isUnsure: isUnsure || dropsLines(parts[index] ?? '', parts[last] ?? '', savedPart),
+    }
+  // Either a deletion or an untouched stale buffer. If it were ignored, nobody could delete the words in the file.
+  return texts[index]?.text === saved ? { index: last, isUnsure: true } : { index, isUnsure }
+}
+
+interface Features {
+  readonly words: WordCounts
+  /** Neighbouring words, which tell where a word stands. */
+  readonly pairs: WordCounts
+  readonly marks: WordCounts
+}
+
+function featuresOf(text: string): Features {
+  const words = wordsOf(text)
+  return {
+    words: countsOf(words),
+    pairs: countsOf(words.map((word, at) => `${words[at - 1] ?? ''} ${word}`)),
+    marks: countsOf(text.match(/[^\p{L}\p{N}]/gu) ?? []),
+  }
+}
+
+/** The newest text whose new words are in the save. A deletion proves nothing: both sides may have made it. */
+function newestSeen(
+  texts: readonly SeenText[],
+  counts: readonly Features[],
+  save: Features,
+): ChosenBase {
+  const most = new Map<string, number>()
+  let seen: ChosenBase = { index: 0, isUnsure: false }
+  counts.forEach(({ words, pairs }, index) => {
+    const isNew = ([key, count]: [string, number]) => count > (most.get(key) ?? 0)
+    const isSaved = (key: string) =>
+      (save.words.get(key) ?? save.pairs.get(key) ?? 0) > (most.get(key) ?? 0)
+    const newWords = new Set([...words].filter(isNew).map(([word]) => word))
+    const newPairs = [...pairs].filter(isNew).map(([pair]) => pair)
+    const added = [
+      ...newWords,
+      ...newPairs.filter((pair) => pair.split(' ').some((word) => newWords.has(word))),
+    ]
+    const share = added.filter(isSaved).length / added.length
+    const { isRead = false, hasGap = false } = texts[index] ?? {}
+    const isMaybeSeen = share >= maybeSeenShare && [...newWords].some(isSaved)
+    if (index > 0 && isMaybeSeen) {
+      const isSure = hasGap ? [...newWords].every(isSaved) : isRead || share > seenShare
+      if (isSure || !hasGap) seen = { index, isUnsure: !isSure }
+    }
+    for (const [key, count] of [...words, ...pairs]) if (isNew([key, count])) most.set(key, count)
+  })
+  return seen
+}
+
+/** The closest text that has no word which came after `floor` and is not in the save. In doubt the older one. */
+function closestSafe(
+  counts: readonly Features[],
+  save: Features,
+  floor: number,
+  isEqual: readonly boolean[],
+): number {
+  if (isEqual.lastIndexOf(true) >= floor) return isEqual.lastIndexOf(true)
+  const known = new Map(counts[floor]?.words)
+  for (const [word, count] of save.words) known.set(word, Math.max(count, known.get(word) ?? 0))
+  const distances = counts.map(({ words, pairs, marks }, index) =>
+    index < floor || surplus(words, known) > 0
+      ? Number.POSITIVE_INFINITY
+      : distance(words, save.words) + distance(pairs, save.pairs) + distance(marks, save.marks),
+  )
+  return distances.indexOf(Math.min(...distances))
+}
+
+/** Whether the save lacks lines that were saved since `seen`, other than by going on typing in them or correcting them. */
+function dropsLines(seen: string, last: string, saved: string): boolean {
+  const linesOf = (text: string) =>
+    new Set(text.split(/\r?\n/).filter((line) => wordsOf(line).length > 0))
+  const [before, now, after] = [linesOf(seen), linesOf(last), linesOf(saved)]
+  const dropped = [...now].filter((line) => !before.has(line) && !after.has(line))
+  const added = [...after].filter((line) => !now.has(line))
+  const isEditOf = (line: string, edited: string) =>
+    (edited.startsWith(line) || differsBy(countWords(line), countWords(edited)) <= 1 / 2) &&
+    // A line that returns to its former words beside other changes comes from a second editor.
+    (!before.has(edited) || added.length === 1)
+  return dropped.some((line) => !added.some((edited) => isEditOf(line, edited)))
+}
+
+/** Without the first and last lines that all texts share, but for one on each side. */
+function withoutSharedLines(texts: readonly string[]): readonly string[] {
+  const all = texts.map((text) => text.split('\n'))
+  const [first = []] = all
+  const most = Math.min(...all.map(({ length }) => length))
+  let [start, end] = [0, 0]
+  while (start < most && all.every((lines) => lines[start] === first[start])) start++
+  while (start + end < most && all.every((lines) => lines.at(-end - 1) === first.at(-end - 1)))
+    end++
+  const [from, cut] = [Math.max(0, start - 1), Math.max(0, end - 1)]
+  return all.map((lines) => lines.slice(from, lines.length - cut).join('\n'))
+}

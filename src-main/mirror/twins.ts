@@ -1,0 +1,44 @@
+/** Another tool may bring a note's file into this folder before the note itself arrives. The file is then a second note. */
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { type ExportedNote, preferredPath } from '../export/export-paths.ts'
+import { mirrorSource } from '../matching/mirror-twins.ts'
+import { sha256 } from './record-codec.ts'
+import type { Session } from './session.ts'
+
+/** Moves such a second note to Trash when the two meet, if nobody has edited it. `folded`: those that it did so with, once each. */
+export async function foldTwins(session: Session, folded: Set<NoteId>): Promise<void> {
+  const { layout, records, notes } = session
+  for (const id of [...layout.dirty]) {
+    const path = records.pathsOf(id).length === 0 ? layout.contestedPath(id) : undefined
+    const holderId = records.contents.get(path ?? '')?.noteId
+    if (path === undefined || !holderId) continue
+    const [arrived, holder] = [await notes.read(id), await notes.read(holderId)]
+    if (arrived === null || holder === null) continue
+    for (const [twin, original] of [
+      [holder, arrived],
+      [arrived, holder],
+    ] as const) {
+      if (folded.has(twin.id) || !mayBeTwin(twin, original)) continue
+      if (original.body !== twin.body && !(await notes.hadText(original.id, twin.body))) continue
+      folded.add(twin.id)
+      const { now } = await records.read(path)
+      if (twin === holder && now !== null) await records.advance(path, { ...now, noteId: id })
+      await notes.trash(twin.id)
+      for (const each of [id, holderId]) layout.noteChanged(each)
+      layout.filesChanged()
+      break
+    }
+  }
+}
+
+/** A duplicate that somebody made in Quire is younger than its model; the note that a file was written for is not. */
+function mayBeTwin(twin: ExportedNote, original: ExportedNote): boolean {
+  const { origin } = twin
+  return (
+    origin?.imported.source === mirrorSource &&
+    origin.imported.text === sha256(twin.body) &&
+    origin.path === preferredPath(twin) &&
+    original.origin?.imported.source !== mirrorSource &&
+    original.createdAt <= twin.createdAt
+  )
+}

@@ -1,0 +1,31 @@
+/** A conflict that holds what a change removed, for a writer that may not have seen those words. */
+import type { MergedFrom } from '../replicated/command.ts'
+import { diffLines } from './diff.ts'
+import type { Span } from './merging/merged-text.ts'
+
+export interface RemovedPassage extends Span {
+  /** What stands there after the change, and what stood there before. */
+  readonly mine: string
+  readonly theirs: string
+}
+
+/** The record of a change to revision `rev`. No merge has it: it says that the empty text was left as it is. */
+export function removalFrom(rev: number): MergedFrom {
+  return { base: 0, changes: [], over: [rev, rev] }
+}
+
+export function isRemoval({ base, changes }: MergedFrom): boolean {
+  return base === 0 && changes?.length === 0
+}
+
+/** The runs of lines that lose a word, with their ranges in `after`. */
+export function removedPassages(before: string, after: string): readonly RemovedPassage[] {
+  const wordsOf = (text: string) => text.match(/[\p{L}\p{N}\p{Extended_Pictographic}]+/gu) ?? []
+  return diffLines(before, after).flatMap(({ from, to, otherFrom, otherTo }) => {
+    const [theirs, mine] = [before.slice(from, to), after.slice(otherFrom, otherTo)]
+    const left = new Map<string, number>()
+    for (const word of wordsOf(mine)) left.set(word, (left.get(word) ?? 0) + 1)
+    const isLost = (word: string) => (left.set(word, (left.get(word) ?? 0) - 1).get(word) ?? 0) < 0
+    return wordsOf(theirs).some(isLost) ? [{ from: otherFrom, to: otherTo, mine, theirs }] : []
+  })
+}
