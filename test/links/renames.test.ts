@@ -314,7 +314,9 @@ test('renaming a tag rewrites inline and nested ones, and its undo only those', 
 test('own tags and the tags property are one set', async () => {
   const device = await house.start('Laptop')
   const body = (tags: string) => `---\ntags: [${tags}]\n---\nText`
-  const id = await create(device, { body: body('Home, trip/japan'), tags: ['home', 'own'] })
+  const id = await create(device, { body: body('Home, trip/japan'), tags: ['home'] })
+  // The two differ, as in a note of an earlier release.
+  applied(await device.notes.edit(id, { tags: ['home', 'own'], keepsText: true }, wait))
   const plain = await create(device, { body: 'Plain' })
   const state = async () => [(await device.notes.summaries([id]))[0].tags, await text(device, id)]
   expect(await state()).toEqual([['home', 'own', 'trip/japan'], body('Home, trip/japan')])
