@@ -2,6 +2,8 @@
 import type { SyntaxNode } from '@lezer/common'
 import { isScalar, parseDocument, visit } from 'yaml'
 import { escapeMarkdown, linkDestination } from '../html/escape.ts'
+import { wikiSpelling } from '../links/note-names.ts'
+import { applyEdits, type Edit } from '../markdown/edits.ts'
 import { frontMatterOf, structureSignsMax } from '../markdown/front-matter.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 
@@ -15,7 +17,8 @@ export interface Value {
 export const slot = (index: number): string => `q\ufdd2${index}\ufdd2q`
 const slots = /q\ufdd2(\d+)\ufdd2q/g
 
-export function placeValues(text: string, values: readonly Value[]): string {
+export function placeValues(template: string, values: readonly Value[]): string {
+  const text = applyEdits(template, longerCodeMarks(template, values))
   const end = frontMatterOf(text)?.end ?? 0
   // Field by field, so that one that is not valid YAML does not hide the others.
   const fields = text.slice(0, end).split(/(?<=[\r\n])(?=[^\s\]}-]|---)/)
@@ -29,9 +32,37 @@ export function placeValues(text: string, values: readonly Value[]): string {
   return properties + body
 }
 
+function filled(text: string, values: readonly Value[]): string {
+  return text.replace(slots, (whole, index: string) => values[Number(index)]?.text ?? whole)
+}
+
+/** Code has no escapes, so its marks must be longer than any run of the same sign in a value. */
+function longerCodeMarks(text: string, values: readonly Value[]): readonly Edit[] {
+  if (!values.some((value) => /[`~]/.test(value.text))) return []
+  const edits: Edit[] = []
+  parseMarkdown(text).iterate({
+    enter: ({ name, node }) => {
+      if (name !== 'InlineCode' && name !== 'FencedCode') return
+      const [open, close] = node.getChildren('CodeMark')
+      if (open === undefined) return
+      const [sign, slotted] = [text.charAt(open.from), text.slice(open.to, close?.from ?? node.to)]
+      const code = filled(slotted, values)
+      const runs = code.match(new RegExp(`${sign}+`, 'g')) ?? []
+      if (code.split(sign).length === slotted.split(sign).length) return
+      const length = runs.reduce((most, run) => Math.max(most, run.length + 1), open.to - open.from)
+      const [mark, gap] = [
+        sign.repeat(length),
+        name === 'InlineCode' && /^`|`$/.test(code) ? ' ' : '',
+      ]
+      edits.push({ from: open.from, to: open.to, insert: mark + gap })
+      if (close !== undefined) edits.push({ from: close.from, to: close.to, insert: gap + mark })
+    },
+  })
+  return edits
+}
+
 function inField(field: string, values: readonly Value[]): string {
-  const fill = (text: string): string =>
-    text.replace(slots, (whole, index: string) => values[Number(index)]?.text ?? whole)
+  const fill = (text: string): string => filled(text, values)
   if (field.search(slots) < 0 || field.split(/[[{]/).length > structureSignsMax) return fill(field)
   let [written, done] = ['', 0]
   const source = field.replace(/\r(?!\n)/g, '\n')
@@ -73,6 +104,9 @@ function inMarkdown(value: Value, node: SyntaxNode, text: string, at: number): s
   let written = value.text
   if (isIn(/^(?:URL|Autolink)$/)) written = linkDestination(written)
   else if (isIn(/^HTMLTag$/)) written = written.replace(/["'<>&]/g, (c) => `&#${c.charCodeAt(0)};`)
+  else if (isIn(/^Wiki(?:Target|Subpath)$/) && value.isWords) written = wikiSpelling(written)
+  else if (isIn(/^WikiLabel$/)) written = asWikiLabel(written)
+  else if (isIn(/Math/) && value.isWords) written = asTex(written)
   else if (value.isWords && !isIn(literal)) {
     const before = text.slice(text.lastIndexOf('\n', at) + 1, at)
     const startsBlock = /^[\s>]*(?:(?:[-*+]|\d+[.)]) +)?$/.test(before)
@@ -81,6 +115,18 @@ function inMarkdown(value: Value, node: SyntaxNode, text: string, at: number): s
     else if (isIn(/^(?:Link|Image)$/)) written = escaping(written, '[]')
   }
   return isIn(/^Table$/) ? escaping(written, '|') : written
+}
+
+/** A label has no escapes, and holds brackets only in single pairs. */
+function asWikiLabel(text: string): string {
+  const isHeld = /^(?:[^[\]]|\[[^[\]]*\])*$/.test(text)
+  return isHeld ? text : text.replaceAll('[', '(').replaceAll(']', ')')
+}
+
+/** A title may be a formula, so only the signs are escaped that would end it or hide its rest. */
+function asTex(text: string): string {
+  const escaped = escaping(text, '$%#&`').replace(/\[(?=\[)|\](?=\()/g, '$&{}')
+  return escaped.replace(/\\.?/gs, (found) => (found.length === 1 ? '\\backslash{}' : found))
 }
 
 /** Puts a backslash before each of the signs that has none. */

@@ -24,6 +24,13 @@ test.each([
   ['[{{title}}](https://a.example/{{title}})', 'a] (b', '[a\\] (b](https://a.example/a]%20%28b)'],
   ['{{title}}\n# {{title}}', '1. Intro', '1\\. Intro\n# 1. Intro'],
   ['`{{title}}` [[{{title}}]]', '*a*', '`*a*` [[*a*]]'],
+  ['`{{title}}` `b`', 'Use `ls`', '`` Use `ls` `` `b`'],
+  ['```\n{{title}}\n```\nEnd', '```', '````\n```\n````\nEnd'],
+  ['[[{{title}}]] [[A#{{title}}]]', 'C# | F#', '[[C F]] [[A#C F]]'],
+  ['[[A|{{title}}]]', 'Plan [draft]', '[[A|Plan [draft]]]'],
+  ['[[A|{{title}}]]', 'a]] b', '[[A|a)) b]]'],
+  ['$\\text{ {{title}} }$', '5% of $20', '$\\text{ 5\\% of \\$20 }$'],
+  ['$x = {{title}}$', 'e^{i\\pi}', '$x = e^{i\\pi}$'],
 ])('the text %j takes the title %j', (template, title, filled) => {
   expect(fill(template, title)).toBe(filled)
 })
@@ -57,4 +64,18 @@ test('any title stays that value in every style of property, and in its cell', (
     expect(`${parseMarkdown(filled)}`.match(/TableCell/g)).toHaveLength(4)
   }
   fc.assert(fc.property(titles, holds), { seed: 1, numRuns: 300 })
+})
+
+test('any title stays within its code, formula or wiki link, and code holds it exactly', () => {
+  const template =
+    '`{{title}}` $x{{title}}x$ [[a{{title}}|a{{title}}]]\n\n```\n{{title}}\n```\n\nEnd'
+  const nodesOf = (text: string) => `${parseMarkdown(text)}`
+  const holds = (title: string): void => {
+    const filled = fill(template, title)
+    expect(nodesOf(filled)).toBe(nodesOf(fill(template, 'word')))
+    const [, , code] = /^(`+)(?!`)(.*?)(?<!`)\1(?!`)/.exec(filled)
+    expect(code.replace(/^ (.*) $/, '$1')).toBe(title)
+    expect(filled.split('\n')[3]).toBe(title)
+  }
+  fc.assert(fc.property(titles, holds), { seed: 1, numRuns: 500 })
 })
