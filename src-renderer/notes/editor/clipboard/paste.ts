@@ -17,11 +17,11 @@ import { markdownType } from './copy.ts'
 import {
   addressIn,
   cellsIn,
+  columnIn,
   fitted,
   type InlinePicture,
   isWorthConverting,
   markdownCellsIn,
-  numbersIn,
   withoutInlinePictures,
 } from './pasted-text.ts'
 
@@ -126,7 +126,7 @@ type Cells = readonly (readonly string[])[]
 
 /** `isSource`: the text is Markdown, and not from a spreadsheet. */
 function plainCellsIn(text: string, isSource: boolean): Cells | null {
-  const cells = isSource ? null : (cellsIn(text) ?? numbersIn(text))
+  const cells = isSource ? null : (cellsIn(text) ?? columnIn(text))
   return cells?.map((row) => row.map(escapeCellText)) ?? markdownCellsIn(text)
 }
 

@@ -29,11 +29,23 @@ export function cellsIn(text: string): readonly (readonly string[])[] | null {
   return rows.every(([first = '']) => /^\s*(?:[-*+•◦▪]|\d+[.)])?$/.test(first)) ? null : rows
 }
 
-/** Several lines that each hold a number or nothing: a spreadsheet's column, even without its HTML. */
-export function numbersIn(text: string): readonly (readonly string[])[] | null {
-  const lines = text.replace(/\n$/, '').split('\n')
+/** Longer lines are prose. */
+const cellLengthMax = 120
+
+/**
+ * A spreadsheet's column, even without its HTML: several lines that each hold a number or nothing, or short ones that all end with
+ * a line end, as a spreadsheet's rows do.
+ */
+export function columnIn(text: string): readonly (readonly string[])[] | null {
+  if (text.includes('\t')) return null
+  const bare = text.replace(/\n$/, '')
+  const isQuoted = bare.includes('"') && bare.length <= quotedLengthMax
+  const lines = isQuoted ? quotedRows(bare).flat() : bare.split('\n')
   const isNumber = (line: string) => /\d/.test(line) && /^[\d\p{Sc}\p{Zs}.,:/%()+−-]+$/u.test(line)
-  const isColumn = lines.filter(isNumber).length > 1 && lines.every((l) => l === '' || isNumber(l))
+  const isWords = (line: string) =>
+    bare !== text && line.length <= cellLengthMax && !/^\s/.test(line) && !opensBlock.test(line)
+  const cells = lines.filter((line) => line !== '')
+  const isColumn = cells.length > 1 && cells.every((line) => isNumber(line) || isWords(line))
   return isColumn ? lines.map((line) => [line]) : null
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import {
   cellsIn,
+  columnIn,
   fitted,
   htmlLengthMax,
   isWorthConverting,
@@ -26,6 +27,19 @@ test.each([
   ['a\tb\nragged', null],
 ])('the cells of %j are %j', (text, cells) => {
   expect(cellsIn(text)).toEqual(cells)
+})
+
+test.each([
+  ['11\n22', ['11', '22']],
+  ['Fig\nNut\n', ['Fig', 'Nut']],
+  ['Fig\n\n12\n"two\nlines"\n', ['Fig', '', '12', 'two\nlines']],
+  ['Fig\nNut', null],
+  ['Fig\n', null],
+  ['- Fig\n- Nut\n', null],
+  ['| a |\n| b |\n', null],
+  [`Fig\n${'A long sentence. '.repeat(10)}\n`, null],
+])('%j as a column is %j', (text, cells) => {
+  expect(columnIn(text)?.flat() ?? null).toEqual(cells)
 })
 
 test('HTML is converted up to its limit, unless it is one cell of a spreadsheet', () => {
