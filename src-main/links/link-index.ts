@@ -8,7 +8,7 @@ import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import { QuietTimer } from '../../src-shared/base/quiet-timer.ts'
 import type { LinksChanged } from '../../src-shared/ipc/links.ts'
 import { searchForm } from '../../src-shared/links/name-ranking.ts'
-import { keysOf, linkKey, NameTable } from '../../src-shared/links/name-table.ts'
+import { keysOf, linkKeys, NameTable } from '../../src-shared/links/name-table.ts'
 import {
   aliasesOf,
   detached,
@@ -250,7 +250,7 @@ export class LinkIndex implements NoteObserver {
     const note = this.#notes.get(id)
     if (note === undefined) return null
     const keysIn = (text: TextInfo | null) =>
-      new Set(text?.links.map((packed) => linkKey(packed.slice(1))))
+      new Set(text?.links.flatMap((packed) => linkKeys(packed.slice(1))))
     const [before, after] = [keysIn(note.text), keysIn(info)]
     for (const key of before) {
       const sources = after.has(key) ? undefined : this.#sources.get(key)

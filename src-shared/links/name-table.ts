@@ -3,7 +3,7 @@ import type { NoteId } from '../base/ids.ts'
 import { noteInLink } from '../ipc/note-link.ts'
 import { fileNameOf, pathRanking } from '../markdown/paths.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
-import { presentId } from '../notes/restored-id.ts'
+import { possibleIds, presentId } from '../notes/restored-id.ts'
 import { folded } from '../notes/scope.ts'
 import { fileSpelling, type NoteNames, type NotePath, wikiSpelling } from './note-names.ts'
 
@@ -42,6 +42,12 @@ const numbered = /^(.+) \(([1-9]\d{0,5})\)$/
 /** The key under which the index files a link: every note that it may mean has this among its `keysOf`. */
 export function linkKey(name: string): string {
   return noteInLink(name) ?? keyOf(folded(name))
+}
+
+/** Like `linkKey`, with the ids that a linked note may have after a restore. */
+export function linkKeys(name: string): readonly string[] {
+  const id = noteInLink(name)
+  return id === null ? [linkKey(name)] : [...possibleIds(id)]
 }
 
 export function keysOf(note: NoteNames): ReadonlySet<string> {

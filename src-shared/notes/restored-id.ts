@@ -13,9 +13,14 @@ export function restoredId(from: NoteId, isPurged: (id: NoteId) => boolean): Not
 
 /** The id that a linked note has now. It is the link's own unless the note was purged and restored. */
 export function presentId(linked: NoteId, exists: (id: NoteId) => boolean): NoteId {
-  for (let id = linked, count = 0; count <= followedRestoresMax; id = successorOf(id), count++)
-    if (exists(id)) return id
+  for (const id of possibleIds(linked)) if (exists(id)) return id
   return linked
+}
+
+/** The link's own id, and those that its note gets by being restored. */
+export function* possibleIds(linked: NoteId): Iterable<NoteId> {
+  for (let id = linked, count = 0; count <= followedRestoresMax; id = successorOf(id), count++)
+    yield id
 }
 
 function successorOf(id: NoteId): NoteId {

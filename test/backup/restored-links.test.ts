@@ -27,3 +27,17 @@ test.each([
     expect(links.map(({ noteId }) => noteId)).toEqual(Array(3).fill(idOf('Roof')))
   }
 })
+
+test('a restored note has the backlinks of its former id', async () => {
+  const device = await house.start('Laptop')
+  const create = async (note) => applied(await device.notes.create(note, wait)).id
+  const roof = await create({ title: 'Roof', body: 'Tiles.\n' })
+  const garden = await create({ title: 'Garden', body: `[by id](quire-note:${roof})\n` })
+  const { path } = value(await device.backup.create(await house.newDir()))
+  applied(await device.notes.trash(roof, wait))
+  value(await device.notes.purge(roof, wait))
+  value(await device.backup.restore(path, [roof], { wait }))
+  const { id } = (await device.notes.all()).find(({ title }) => title === 'Roof')
+  expect(id).not.toBe(roof)
+  expect(value(await device.links.of(id)).backlinks).toMatchObject([{ id: garden }])
+})
