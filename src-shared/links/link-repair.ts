@@ -12,6 +12,7 @@ import { tagsOf } from '../markdown/tags.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
 import { folded } from '../notes/scope.ts'
 import {
+  attributeSource,
   destinationSource,
   isPlainPath,
   labelSource,
@@ -184,8 +185,10 @@ function respelled(
   { old, note, view, quoted, isPlain }: Respelling,
 ): string {
   const { form } = name
-  const source = (path: string) =>
-    quoted(form === 'wiki' ? path : destinationSource(path, link.isAngled))
+  const source = (path: string) => {
+    if (link.kind === 'html') return attributeSource(path)
+    return quoted(form === 'wiki' ? path : destinationSource(path, link.isAngled))
+  }
   const isBare = folded(name.name).endsWith(folded(old.name))
   const ending = isBare ? '' : splitNoteEnding(name.name).ending
   const file = spelled(form, note.name) + ending

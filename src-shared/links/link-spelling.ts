@@ -69,6 +69,12 @@ export function destinationSource(path: string, isAngled: boolean): string {
   return encodeDestination(path, isAngled).replaceAll('|', '%7C')
 }
 
+/** For an HTML attribute in either kind of quotes, or none. */
+export function attributeSource(path: string): string {
+  const encoded = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
+  return destinationSource(path, false).replace(/["'&<>=`]/g, encoded)
+}
+
 export function labelSource(form: LinkName['form'], label: string): string {
   if (form === 'markdown') return label.replace(/[\\[\]|]/g, '\\$&')
   return label

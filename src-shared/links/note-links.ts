@@ -13,11 +13,16 @@ import type { LinkName } from './name-table.ts'
 
 /** Null: an external address, or a form that counts for attachments only. */
 export function linkNameOf(link: MarkdownLink): LinkName | null {
-  if (link.isLoose) return null
+  if (link.isLoose && !isHtmlLinkToNote(link)) return null
   const form = link.kind === 'wiki' ? 'wiki' : 'markdown'
   if (!link.isExternal) return { form, name: link.path }
   const [address = ''] = link.path.split('#')
   return noteInLink(address) === null ? null : { form, name: address }
+}
+
+/** Only by its ending is an `<a href>` known to mean a note. */
+function isHtmlLinkToNote({ kind, isEmbed, path }: MarkdownLink): boolean {
+  return kind === 'html' && !isEmbed && /\.(?:md|markdown)$/i.test(path)
 }
 
 /** The heading or block that a link names. An address keeps them after its `#`. */
