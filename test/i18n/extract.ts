@@ -51,7 +51,9 @@ function sourceFiles(): string[] {
         .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)
         .sort(),
     )
-    .filter((file) => /\.tsx?$/.test(file) && !/^src-shared\/i18n\/|rich-text/.test(file))
+    .filter(
+      (file) => /\.tsx?$/.test(file) && !/^src-shared\/i18n\/(?!fields\.ts)|rich-text/.test(file),
+    )
 }
 
 /** Local name to exported name. */
