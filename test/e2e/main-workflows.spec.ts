@@ -136,6 +136,8 @@ const jobs: Readonly<Record<string, Job>> = {
       mimeType: 'text/markdown',
       buffer: Buffer.from('brought in'),
     })
+    await expect(page.getByLabel('Import into notebook')).toBeVisible()
+    await hands.press(page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }))
     await expect(page.getByRole('heading', { name: 'Import complete' })).toBeVisible()
   },
   '9 find a note again': async (page, hands, device) => {

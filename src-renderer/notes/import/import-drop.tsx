@@ -50,7 +50,7 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
       currentTarget.value = ''
     },
   })
-  const importing = picker((list) => imports.import(fromInput(list)))
+  const importing = picker((list) => imports.import(fromInput(list), 'chosen'))
   const attaching = picker((list) => notes.files.attach([...list]))
   return (
     <>

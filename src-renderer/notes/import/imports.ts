@@ -38,7 +38,7 @@ export interface Imports extends Readable<ImportState> {
   /** The notebook as typed in the preview. It outlasts reading the files again. */
   readonly destination: Store<string>
   /** Sends the files to the device and shows what they hold. Does nothing while another import is under way. */
-  import(files: readonly ChosenFile[]): Promise<void>
+  import(files: readonly ChosenFile[], how?: 'dropped' | 'chosen'): Promise<void>
   /** Reads the files again: with this code page, or after the user has accepted their size. */
   reread(options: { readonly codePage?: string; readonly confirmed?: true }): Promise<void>
   /** `notebook`: where the new notes go. */
@@ -154,15 +154,16 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     subscribe: store.subscribe,
     destination,
     start,
-    async import(files) {
+    async import(files, how = 'dropped') {
       if (isBusy()) return
       const run: Run = { run: crypto.randomUUID(), refused: [], options: {} }
       current = run
       destination.set('')
       const preview = (await send(run, files)) ? await read(run) : null
       if (preview === null) return
-      // For one plain file there is nothing to decide.
+      // Whoever drops one plain file wants it at once. Whoever chose it is asked for a notebook.
       const isPlain =
+        how === 'dropped' &&
         files.length === 1 &&
         isNoteFile(files[0]?.path ?? '') &&
         preview.formats[0]?.format === 'markdown'

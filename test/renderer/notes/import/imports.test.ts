@@ -88,6 +88,12 @@ test('one plain file is imported at once; several wait for the user', async () =
   expect(two.imports.get()).toEqual({ kind: 'idle' })
 })
 
+test('one plain file that was chosen waits, so that it can be given a notebook', async () => {
+  const { imports } = importsWith()
+  await imports.import([file('a.md')], 'chosen')
+  expect(imports.get().kind).toBe('preview')
+})
+
 test('cancelling while files are sent stops sending; cancelling the import shows its report', async () => {
   const sending = importsWith({ 'imports/add': () => sending.imports.cancel() })
   await sending.imports.import([file('a.enex', 3 * importBatchBytes)])
