@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
@@ -12,7 +12,7 @@ import {
   passphraseLengthMin,
   validatePassphrase,
 } from '../../src-shared/ipc/backup-passphrase.ts'
-import { errorOf, Household, textOf, value } from '../app/support/devices.ts'
+import { errorOf, Household, textOf, until, value } from '../app/support/devices.ts'
 import { testIf } from '../support/skipping.ts'
 import {
   bytesOf,
@@ -167,6 +167,22 @@ test('the key moves into the keychain, and without it a backup needs the passphr
   const terminal = await house.start('Kitchen laptop', dir, { vault: fileVault, isOffline: true })
   expect(errorOf(await terminal.backup.create(disk)).message).toContain('keychain')
   expect(value(await terminal.backup.create(disk, passphrase)).isEncrypted).toBe(true)
+})
+
+test('erasing a device removes the keys of its backups', async () => {
+  const { device, dir, disk } = await laptop()
+  value(await device.backup.setPassphrase(passphrase))
+  const { path } = value(await device.backup.create(disk))
+  const desktop = await house.start('Desktop')
+  await house.pair(device, desktop)
+  await house.settled([device, desktop])
+  value(await desktop.group.remove(device.id))
+  await until('it knows', async () => (await device.status()).device.role === 'removed')
+  expect(existsSync(join(dir, 'backup-keys/keys.json'))).toBe(true)
+  value(await device.group.erase('Kitchen laptop'))
+  expect(filesIn(dir).filter((file) => file.includes('backup-keys'))).toEqual([])
+  expect((await device.backup.contents(path)).ok).toBe(false)
+  expect(await opens(device, path, passphrase)).toBe(true)
 })
 
 test.each([

@@ -116,3 +116,22 @@ test('invalid YAML stays as source until it is fixed and the cursor leaves it', 
   await expect(field(page, 'by')).toHaveValue('hand')
   await note.becomes('---\nby: hand\n---\nText')
 })
+
+test('chips, sidebar and search show own and property tags as one set', async ({
+  page,
+  device,
+}, info) => {
+  const id = await device.add({ body: '---\ntags: [home, Garden]\n---\nRoof', tags: ['urgent'] })
+  await device.add({ body: 'Soup', tags: ['food'], age: 1 })
+  await page.goto(device.open)
+  const sidebar = page.getByRole('navigation', { name: 'Notes' })
+  await expect(page.getByRole('button', { name: /^Remove tag / })).toHaveCount(3)
+  for (const name of [/^home/, /^Garden/, /^urgent/])
+    await expect(sidebar.getByRole('button', { name })).toHaveCount(1)
+  await page.getByRole('searchbox').fill('tag:garden')
+  await expect(page.getByRole('option')).toHaveText([/Roof/])
+  await page.screenshot({ path: info.outputPath('tags.png') })
+  await page.getByRole('button', { name: 'Remove tag home' }).click()
+  await expect.poll(() => device.text(id)).toBe('---\ntags: [Garden, urgent]\n---\nRoof')
+  await expect(sidebar.getByRole('button', { name: /^home/ })).toHaveCount(0)
+})

@@ -244,3 +244,25 @@ test('notebooks and tags collapse by mouse and keys, and a notebook is dragged i
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect.poll(notebook).toBe('Home/Work/Q1')
 })
+
+test('a tab keeps its undo while many notes are read in another', async ({ page, device }) => {
+  const others = Array.from({ length: 14 }, (_, at) => `Other ${String.fromCharCode(65 + at)}`)
+  const notes = ['Keep these words', ...others].map((body, age) => ({ body, age }))
+  const [id] = await device.addAll(notes)
+  await page.goto(device.open)
+  await expect(text(page)).toHaveText('Keep these words')
+  await text(page).click()
+  for (const key of ['End', 'Control+Shift+ArrowLeft', 'Control+x']) await page.keyboard.press(key)
+  await expect.poll(() => device.text(id)).toBe('Keep these ')
+  await row(page, others[0]).click({ button: 'middle' })
+  await page.getByRole('tab').last().click()
+  for (const name of others) {
+    await pick(page, 'Control+p', name)
+    await expect(text(page)).toHaveText(name)
+  }
+  await page.getByRole('tab').first().click()
+  await expect(text(page)).toHaveText('Keep these')
+  await text(page).click()
+  await page.keyboard.press('Control+z')
+  await expect.poll(() => device.text(id)).toBe('Keep these words')
+})

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { fileNameBytesMax, filePathLengthMax } from '../../../src-shared/files/file.ts'
 import { replaceCommand } from '../../../src-shared/files/replacing.ts'
@@ -101,4 +102,18 @@ test.for([1, 2])('a group in format %i switches to 3 for good, also in its snaps
   let step = counting.next()
   while (!step.done) step = counting.next()
   expect(step.value).toBe(true)
+})
+
+test('a stored snapshot of format 3 opens with the replaced file and its former content', () => {
+  const records = JSON.parse(readFileSync(new URL('snapshot-3.json', import.meta.url), 'utf8'))
+  const reading = snapshotReader()
+  for (const record of records)
+    expect(readRecord(reading, Buffer.from(record, 'base64')).ok).toBe(true)
+  const state = finishReading(reading).value
+  expect(state.format).toBe(3)
+  expect(shown(state).sort()).toEqual([
+    'Board (replaced 2026-05-03).canvas a trashed',
+    'Board.canvas b active',
+  ])
+  expect(apply(state, storedEntry, 7).result).toEqual({ kind: 'stale' })
 })

@@ -1,29 +1,29 @@
-/** Runs every key binding of the editor in tables, so a new one is covered without being named here. */
+/** Runs every key binding and every writing command of the editor in tables, so a new one is covered without being named here. */
 import { EditorState, type Transaction, type TransactionSpec } from '@codemirror/state'
 import { type Command, type EditorView, keymap } from '@codemirror/view'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { writingActions } from '../../../../src-renderer/app/writing-actions.ts'
 import { templateInsertion } from '../../../../src-renderer/notes/daily/template-insertion.ts'
 import { editorExtensions } from '../../../../src-renderer/notes/editor/editor-setup.ts'
-import {
-  insertBlock,
-  insertTable,
-  setLineKind,
-} from '../../../../src-renderer/notes/editor/formatting/block-commands.ts'
-import {
-  makeLink,
-  markedNodes,
-  toggleMark,
-} from '../../../../src-renderer/notes/editor/markdown-keys.ts'
+import { insertBlock } from '../../../../src-renderer/notes/editor/formatting/block-commands.ts'
+import { propertiesPanel } from '../../../../src-renderer/notes/editor/properties/properties.ts'
 import { tableAt } from '../../../../src-renderer/notes/editor/tables/find-table.ts'
 import { rowOf } from '../../../../src-renderer/notes/editor/tables/table-model.ts'
 import { tables } from '../../../../src-renderer/notes/editor/tables/tables.ts'
 
 // The parser stops by the clock, which on a busy machine is before it has begun.
-beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'] }))
-afterAll(() => void vi.useRealTimers())
+beforeAll(() => {
+  vi.useFakeTimers({ toFake: ['Date'] })
+  vi.stubGlobal('document', { activeElement: null })
+  for (const name of ['sessionStorage', 'localStorage'])
+    vi.stubGlobal(name, { getItem: () => null, setItem: () => {} })
+  for (const name of ['HTMLInputElement', 'HTMLTextAreaElement', 'KeyboardEvent'])
+    vi.stubGlobal(name, class {})
+})
+afterAll(() => void vi.useRealTimers().unstubAllGlobals())
 
-const extensions = [editorExtensions({ nonce: '', openLink: () => {} }), tables]
+const extensions = [editorExtensions({ nonce: '', openLink: () => {} }), tables, propertiesPanel]
 const stateOf = (doc: string, anchor = 0, head = anchor) =>
   EditorState.create({ doc, selection: { anchor, head }, extensions })
 
@@ -36,13 +36,22 @@ for (const { key, mac, run, shift } of stateOf('').facet(keymap).flat()) {
   ] as const)
     if (command) commands.set(keys, [...(commands.get(keys) ?? []), command])
 }
-for (const kind of ['h1', 'bullet', 'numbered', 'task', 'quote'] as const)
-  commands.set(kind, [setLineKind(kind)])
-for (const mark of Object.keys(markedNodes)) commands.set(mark, [toggleMark(mark)])
-commands
-  .set('link', [makeLink])
-  .set('table', [insertTable])
-  .set('code', [insertBlock('```\n‸\n```')])
+let focused: EditorView
+const notesPort = { editor: { get: () => focused }, session: { get: () => null } }
+const actions = writingActions(null, {
+  ...notesPort,
+  store: { get: () => ({ byId: new Map() }) },
+  showsOutline: { get: () => false, set: () => {} },
+})
+for (const [id, action] of Object.entries(actions)) {
+  const command: Command = (view) => {
+    focused = view
+    action()
+    return true
+  }
+  commands.set(id, [command])
+}
+commands.set('code block', [insertBlock('```\n‸\n```')])
 commands.set('template', [
   (view) => !view.dispatch(templateInsertion(view.state, '# Day\n\n- a\n'))!,
 ])
@@ -53,6 +62,7 @@ class NeedsScreen extends Error {}
 function run(name: string, start: EditorState): EditorState {
   const target = {
     state: start,
+    focus: () => {},
     dispatch: (spec: TransactionSpec | Transaction[]): void => {
       const last = Array.isArray(spec) ? spec.at(-1)! : spec
       target.state = (
@@ -131,13 +141,13 @@ test('no series of commands that begin in a cell breaks a table', () => {
 
 test.each([
   ['Mod-Enter', [...rows.slice(0, 3), '|  |  |', rows[3]].join('\n')],
-  ['quote', rows.map((row) => `> ${row}`).join('\n')],
+  ['format.quote', rows.map((row) => `> ${row}`).join('\n')],
   ['template', `${table}\n\n# Day\n\n- a`],
 ])('%s in a cell acts on its row or table', (name, text) => {
   expect(run(name, stateOf(table, table.indexOf('Fig'))).doc.toString()).toBe(text)
 })
 
 test('bold over a whole table marks each cell', () => {
-  const { doc } = run('**', stateOf(table, 0, table.length))
+  const { doc } = run('format.bold', stateOf(table, 0, table.length))
   expect(doc.toString()).toBe(table.replace(/\w+/g, '**$&**'))
 })

@@ -1,0 +1,58 @@
+import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import AxeBuilder from '@axe-core/playwright'
+import { expect } from '@playwright/test'
+import { test } from './support/device-fixture.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'quire-backup-'))
+test.afterAll(() => rmSync(root, { recursive: true, force: true }))
+
+for (const colorScheme of ['light', 'dark'] as const) {
+  test(`an encrypted backup is set up, and restored in part when it is damaged (${colorScheme})`, async ({
+    page,
+    device,
+  }, info) => {
+    const expectAccessible = async (name: string) => {
+      await page.screenshot({ path: info.outputPath(`${name}.png`), animations: 'disabled' })
+      expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+    }
+    const button = (name: string) => page.getByRole('button', { name, exact: true })
+    const dialog = page.getByRole('dialog')
+    const folder = join(root, colorScheme)
+    const id = await device.add({ body: 'Lentil soup' })
+    await device.add({ body: 'Roof\n\n![](roof.png)', age: 1 })
+    await device.api.files.put('roof.png', [new Uint8Array(50_000)], { ms: 60_000 })
+    await page.emulateMedia({ colorScheme })
+    await page.goto(device.open)
+    await button('Backups').click()
+    await expectAccessible('1-new')
+    await button('Encrypt with a passphrase…').click()
+    await page.getByLabel('New passphrase', { exact: true }).fill('correct horse battery')
+    await page.getByLabel('Repeat the passphrase').fill('correct horse')
+    await button('Set passphrase').click({ force: true })
+    await expectAccessible('2-passphrase')
+    await page.getByLabel('Repeat the passphrase').fill('correct horse battery')
+    await button('Set passphrase').click()
+    await expect(dialog).toContainText('New backups are encrypted')
+    await page.getByLabel('Backup folder').fill(folder)
+    await button('Back up now').click()
+    await expect(dialog.getByRole('listitem')).toContainText('Encrypted')
+    await expectAccessible('3-listed')
+
+    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    const picture = files.find((file) => statSync(join(folder, file)).size > 50_000)
+    writeFileSync(join(folder, picture), 'damaged')
+    await device.api.notes.putText(id, { body: 'Ruined', baseRev: null }, { ms: 0 })
+    await button('Restore…').click()
+    await button('Select all').click()
+    await expectAccessible('4-notes')
+    await button('Restore 2 notes').click()
+    await expect(dialog).toContainText('roof.png')
+    await expectAccessible('5-damaged')
+    await button('Restore what is intact').click()
+    await expect(dialog).toContainText('restored.')
+    await expectAccessible('6-restored')
+    await expect.poll(() => device.text(id)).toBe('Lentil soup')
+  })
+}
