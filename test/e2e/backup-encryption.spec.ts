@@ -51,7 +51,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await expect(dialog).toContainText('roof.png')
     await expectAccessible('5-damaged')
     await button('Restore what is intact').click()
-    await expect(dialog).toContainText('restored.')
+    await expect(dialog).toContainText('2 notes restored.')
     await expectAccessible('6-restored')
     await expect.poll(() => device.text(id)).toBe('Lentil soup')
   })
