@@ -2,10 +2,10 @@
 import type { SyntaxNode } from '@lezer/common'
 import { isScalar, parseDocument, visit } from 'yaml'
 import { escapeMarkdown, linkDestination } from '../html/escape.ts'
-import { wikiSpelling } from '../links/note-names.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
 import { frontMatterOf, structureSignsMax } from '../markdown/front-matter.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
+import { wikiSpelling } from '../markdown/wiki-spelling.ts'
 
 export interface Value {
   readonly text: string

@@ -2,8 +2,9 @@
 import { noteLink } from '../ipc/note-link.ts'
 import { encodeDestination } from '../markdown/destination.ts'
 import { exactPath, isDotted, pathFrom } from '../markdown/paths.ts'
+import { wikiSpelling } from '../markdown/wiki-spelling.ts'
 import type { LinkBase, LinkName, NameTable } from './name-table.ts'
-import { type NoteNames, pathOf, wikiSpelling } from './note-names.ts'
+import { type NoteNames, pathOf } from './note-names.ts'
 
 /** Whether the link finds the note under a name that it has now. */
 export function reaches(names: NameTable, from: LinkBase, link: LinkName, note: NoteNames) {

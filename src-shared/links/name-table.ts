@@ -2,10 +2,11 @@
 import type { NoteId } from '../base/ids.ts'
 import { noteInLink } from '../ipc/note-link.ts'
 import { fileNameOf, pathRanking } from '../markdown/paths.ts'
+import { wikiSpelling } from '../markdown/wiki-spelling.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
 import { possibleIds, presentId } from '../notes/restored-id.ts'
 import { folded } from '../notes/scope.ts'
-import { fileSpelling, type NoteNames, type NotePath, wikiSpelling } from './note-names.ts'
+import { fileSpelling, type NoteNames, type NotePath } from './note-names.ts'
 
 /** A link's target without heading, block and label. A Markdown link's is percent-decoded. */
 export interface LinkName {

@@ -2,10 +2,12 @@
  * The names by which links find a note. What a rename has to remember is kept in note fields, which every release stores and
  * replicates without knowing them.
  */
+
 import type { NoteId } from '../base/ids.ts'
 import { isWallTime } from '../base/json.ts'
 import { sourceOf } from '../files/file.ts'
 import { fileNameOf } from '../markdown/paths.ts'
+import { withSpaces } from '../markdown/wiki-spelling.ts'
 import { fieldsWithDefaults } from '../notes/fields.ts'
 import { notebookOfPath, splitNoteEnding } from '../notes/file-names.ts'
 import { type FieldMap, type FieldSetting, withField } from '../notes/replicated/field-map.ts'
@@ -88,18 +90,9 @@ export function isSamePath(one: NotePath, other: NotePath): boolean {
   return one.folder === other.folder && one.name === other.name
 }
 
-/** The name without the characters that would end a wiki link or start its heading or label. */
-export function wikiSpelling(name: string): string {
-  return /[#|[\]]/.test(name) ? withSpaces(name, /[#|[\]]+/g) : name
-}
-
 /** The name without the characters that a file name cannot hold, as in an export. */
 export function fileSpelling(name: string): string {
   return withSpaces(name, /[/\\:*?"<>|]+/g).replace(/^[ .]+|[ .]+$/g, '')
-}
-
-function withSpaces(name: string, marks: RegExp): string {
-  return name.replace(marks, ' ').replace(/\s+/g, ' ').trim()
 }
 
 /** The field settings that add these paths to a note's former names. */
