@@ -1,10 +1,12 @@
 /** Says which note each new or changed file is: by its record, and otherwise by asking the matcher. */
 import { posix } from 'node:path'
+import { folded } from '../../src-shared/base/fold.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { folderOf, nameOf } from '../../src-shared/notes/file-path.ts'
 import { matchFiles, type NoteToMatch } from '../matching/match-files.ts'
 import { comparedWords, differsBy, isVersion } from '../matching/resemblance.ts'
 import { hashesOf, type NoteFile } from './note-files.ts'
+import type { Records } from './records.ts'
 import type { Difference } from './scanner.ts'
 import type { Session } from './session.ts'
 
@@ -41,6 +43,7 @@ export async function identify(
     ),
   )
   const recordedInodes = new Map(differences.map(({ path }) => [inodes.get(path) ?? '', path]))
+  const formerOwners = formerOwnersOf(records, files)
   const edited: Identified[] = []
   const unknown: NoteFile[] = []
   for (const file of files) {
@@ -52,7 +55,7 @@ export async function identify(
     if (
       noteId !== null &&
       !isFromElsewhere &&
-      (isKnownContent || (await closestAtPath(session, file)) === noteId)
+      (isKnownContent || (await closestAtPath(session, file, formerOwners)) === noteId)
     )
       edited.push({ file, noteId, movedFrom: null, isKnownContent })
     else unknown.push(file)
@@ -64,7 +67,10 @@ export async function identify(
     unknown.filter(({ path, inode }) => inodes.get(path) === inode).map(({ path }) => path),
   )
   const inodeOf = (path: string) => (inPlace.has(path) ? null : (inodes.get(path) ?? null))
-  const matches = await matchFiles(unknown, await candidatesFor(session, unknown, gone, inodeOf))
+  const matches = await matchFiles(
+    unknown,
+    await candidatesFor(session, unknown, gone, inodeOf, formerOwners),
+  )
   const placed = new Set<NoteId>()
   const matched = [...matches].map(([file, note]): Identified => {
     const movedFrom = placed.has(note.id) ? null : sourceOf(session, file, note)
@@ -84,11 +90,26 @@ export async function identify(
   return [...edited, ...matched, ...others]
 }
 
+/** The notes that once had each file's path, in any spelling: many disks ignore case. */
+type FormerOwners = ReadonlyMap<string, ReadonlySet<NoteId>>
+
+function formerOwnersOf({ pasts }: Records, files: readonly NoteFile[]): FormerOwners {
+  const byKey = new Map(files.map(({ path }) => [folded(path), new Set<NoteId>()]))
+  for (const [path, past] of files.length === 0 ? [] : pasts)
+    for (const { noteId } of past) if (noteId !== null) byKey.get(folded(path))?.add(noteId)
+  return new Map(files.map(({ path }) => [path, byKey.get(folded(path)) ?? new Set()]))
+}
+
 /** Of the notes that have or had the file's path, the one with the closest version. */
-async function closestAtPath({ records }: Session, file: NoteFile): Promise<NoteId | null> {
+async function closestAtPath(
+  { records }: Session,
+  file: NoteFile,
+  formerOwners: FormerOwners,
+): Promise<NoteId | null> {
   const words = comparedWords(await file.text())
-  const entries = [records.contents.get(file.path), ...(records.pasts.get(file.path) ?? [])]
-  const ids = new Set(entries.flatMap((entry) => entry?.noteId ?? []))
+  const ids = new Set(
+    [records.contents.get(file.path)?.noteId ?? [], ...(formerOwners.get(file.path) ?? [])].flat(),
+  )
   let [closest, least]: [NoteId | null, number] = [null, Number.POSITIVE_INFINITY]
   for (const id of ids) {
     for (const { base } of (await records.entriesOf(id)).toReversed()) {
@@ -107,17 +128,20 @@ async function candidatesFor(
   files: readonly NoteFile[],
   gone: ReadonlySet<string>,
   inodeOf: (path: string) => string | null,
+  formerOwners: FormerOwners,
 ): Promise<readonly Candidate[]> {
   const { records, layout, notes } = session
   const recorded = new Map<NoteId, string>()
   for (const [path, { noteId }] of records.contents)
     if (noteId !== null && (!recorded.has(noteId) || layout.notePaths.get(noteId) === path))
       recorded.set(noteId, path)
+  const formerPaths = new Map<NoteId, string[]>()
+  for (const { path } of files)
+    for (const id of formerOwners.get(path) ?? [])
+      formerPaths.set(id, [...(formerPaths.get(id) ?? []), path])
   const ids = new Set([
     ...[...gone].flatMap((path) => records.contents.get(path)?.noteId ?? []),
-    ...files.flatMap(({ path }) =>
-      (records.pasts.get(path) ?? []).flatMap(({ noteId }) => noteId ?? []),
-    ),
+    ...formerPaths.keys(),
     ...[...layout.notePaths.keys()].filter((id) => !recorded.has(id)),
   ])
   const sources = layout.sourcesAmong(
@@ -134,7 +158,11 @@ async function candidatesFor(
     const entries = records
       .pathsOf(id)
       .flatMap((at) => [records.contents.get(at), ...(records.pasts.get(at) ?? [])])
-    const paths = [...new Set([recordedPath ?? path ?? [], records.pathsOf(id)].flat())]
+    const paths = [
+      ...new Set(
+        [recordedPath ?? path ?? [], records.pathsOf(id), formerPaths.get(id) ?? []].flat(),
+      ),
+    ]
     // An imported note's first file is known by its origin.
     const origin = entries.length === 0 ? (note?.origin ?? null) : null
     const texts = note === null ? [] : [note.body, layout.textOf(path ?? '', note).text]
