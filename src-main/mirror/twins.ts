@@ -13,7 +13,14 @@ export async function foldTwins(session: Session, folded: Set<NoteId>): Promise<
     const holderId = records.contents.get(path ?? '')?.noteId
     if (path === undefined || !holderId) continue
     const [arrived, holder] = [await notes.read(id), await notes.read(holderId)]
-    if (arrived === null || holder === null) continue
+    if (arrived === null) continue
+    if (holder === null) {
+      // The other device has moved the second note to Trash already, or it is still on its way after a join.
+      const text = (await records.read(path)).now?.base?.text
+      if (text && (text === arrived.body || (await notes.hadText(id, text))))
+        await handOver(session, path, id)
+      continue
+    }
     for (const [twin, original] of [
       [holder, arrived],
       [arrived, holder],
@@ -21,14 +28,19 @@ export async function foldTwins(session: Session, folded: Set<NoteId>): Promise<
       if (folded.has(twin.id) || !mayBeTwin(twin, original)) continue
       if (original.body !== twin.body && !(await notes.hadText(original.id, twin.body))) continue
       folded.add(twin.id)
-      const { now } = await records.read(path)
-      if (twin === holder && now !== null) await records.advance(path, { ...now, noteId: id })
+      if (twin === holder) await handOver(session, path, id)
       await notes.trash(twin.id)
       for (const each of [id, holderId]) layout.noteChanged(each)
       layout.filesChanged()
       break
     }
   }
+}
+
+async function handOver({ records, layout }: Session, path: string, noteId: NoteId): Promise<void> {
+  const { now } = await records.read(path)
+  if (now !== null) await records.advance(path, { ...now, noteId })
+  layout.filesChanged()
 }
 
 /** A duplicate that somebody made in Quire is younger than its model; the note that a file was written for is not. */
