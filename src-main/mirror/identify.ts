@@ -5,20 +5,10 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { folderOf, nameOf } from '../../src-shared/notes/file-path.ts'
 import { matchFiles, type NoteToMatch } from '../matching/match-files.ts'
 import { comparedWords, differsBy, isVersion } from '../matching/resemblance.ts'
-import { hashesOf, type NoteFile } from './note-files.ts'
+import { hashesOf, type Identified, type NoteFile } from './note-files.ts'
 import type { Records } from './records.ts'
 import type { Difference } from './scanner.ts'
 import type { Session } from './session.ts'
-
-export interface Identified {
-  readonly file: NoteFile
-  /** Null: a new note. */
-  readonly noteId: NoteId | null
-  /** The note's path before another program moved its file. */
-  readonly movedFrom: string | null
-  /** It is a version of its note. */
-  readonly isKnownContent: boolean
-}
 
 interface Candidate extends NoteToMatch {
   readonly id: NoteId
@@ -85,7 +75,7 @@ export async function identify(
     .filter((file) => !matches.has(file))
     .map((file) => {
       const noteId = moved.has(ownerOf(file.path)) ? null : ownerOf(file.path)
-      return { file, noteId, movedFrom: null, isKnownContent: false }
+      return { file, noteId, movedFrom: null, isKnownContent: false, isRewritten: noteId !== null }
     })
   return [...edited, ...matched, ...others]
 }
@@ -167,7 +157,11 @@ async function candidatesFor(
     const origin = entries.length === 0 ? (note?.origin ?? null) : null
     const texts = note === null ? [] : [note.body, layout.textOf(path ?? '', note).text]
     const hadFile = entries.length > 0 || (origin !== null && sources.has(origin.imported.source))
-    const isGone = recordedPath === undefined ? path !== undefined : gone.has(recordedPath)
+    // Between the two steps of a rename in Quire, a similar file elsewhere is still a copy.
+    const pasts = records.pathsOf(id).flatMap((at) => records.pasts.get(at) ?? [])
+    const latest = pasts.filter(({ noteId }) => noteId === id).sort((a, b) => b.until - a.until)[0]
+    const isGone =
+      recordedPath === undefined ? path !== undefined && !latest?.isRemoved : gone.has(recordedPath)
     candidates.push({
       id,
       recordedPath,

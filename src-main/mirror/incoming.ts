@@ -3,9 +3,9 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { takeAttachment } from './attachment-files.ts'
 import { MirrorError } from './folder.ts'
-import { type Identified, identify } from './identify.ts'
+import { identify } from './identify.ts'
 import { LateWrites } from './late-writes.ts'
-import { type NoteFile, readNoteFile, takeNoteFile } from './note-files.ts'
+import { type Identified, type NoteFile, readNoteFile, takeNoteFile } from './note-files.ts'
 import { type Difference, Scanner } from './scanner.ts'
 import type { Session } from './session.ts'
 
@@ -59,7 +59,16 @@ export class Incoming {
       )
       if (read !== null) files.push(read)
     }
-    const identified = await identify(this.#session, files, differences, this.scanner.inodes)
+    const isAnyArriving = differences.some(
+      ({ path, isSettled }) =>
+        !isSettled && !records.contents.has(path) && this.#session.isNotePath(path),
+    )
+    // A file with a wholly new text may stand where its note's file was moved away from.
+    const identified = (
+      await identify(this.#session, files, differences, this.scanner.inodes)
+    ).filter(
+      ({ file, isRewritten }) => !(isRewritten && isAnyArriving && this.#isRecent(file.path)),
+    )
     const notes = identified.filter(({ isKnownContent }) => !isKnownContent).length
     const isHeld = !isConfirmed && isRunaway(notes, this.#session.layout.notePaths.size)
     this.held = isHeld ? { notes, differences: signature } : null

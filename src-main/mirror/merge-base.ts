@@ -86,6 +86,8 @@ function newestSeen(
 ): ChosenBase {
   const most = new Map<string, number>()
   let seen: ChosenBase = { index: 0, isUnsure: false }
+  /** The new words of the latest text that had any, if the save lacks them. */
+  let lacking: readonly string[] = []
   counts.forEach(({ words, pairs }, index) => {
     const isNew = ([key, count]: [string, number]) => count > (most.get(key) ?? 0)
     const isSaved = (key: string) =>
@@ -101,8 +103,11 @@ function newestSeen(
     const isMaybeSeen = share >= maybeSeenShare && [...newWords].some(isSaved)
     if (index > 0 && isMaybeSeen) {
       const isSure = hasGap ? [...newWords].every(isSaved) : isRead || share > seenShare
-      if (isSure || !hasGap) seen = { index, isUnsure: !isSure }
+      // Both sides may have made the same change, if the save has it but not the one before.
+      const mayBeChance = !isRead && lacking.some((word) => words.has(word))
+      if (isSure || !hasGap) seen = { index, isUnsure: !isSure || mayBeChance }
     }
+    if (index > 0 && newWords.size > 0) lacking = isMaybeSeen ? [] : [...newWords]
     for (const [key, count] of [...words, ...pairs]) if (isNew([key, count])) most.set(key, count)
   })
   return seen

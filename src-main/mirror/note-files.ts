@@ -8,7 +8,6 @@ import { withOriginalLinks } from '../export/export-links.ts'
 import type { MarkdownText } from '../export/markdown-file.ts'
 import type { FileToMatch } from '../matching/match-files.ts'
 import { type FoundFile, MirrorError, partsOf } from './folder.ts'
-import type { Identified } from './identify.ts'
 import { chooseBase } from './merge-base.ts'
 import { type Base, sha256 } from './record-codec.ts'
 import type { NewEntry } from './records.ts'
@@ -24,6 +23,18 @@ export interface NoteFile extends FileToMatch, FoundFile {
   readonly inode: string | null
   readonly hash: string
   readonly title: string
+}
+
+export interface Identified {
+  readonly file: NoteFile
+  /** Null: a new note. */
+  readonly noteId: NoteId | null
+  /** The note's path before another program moved its file. */
+  readonly movedFrom: string | null
+  /** It is a version of its note. */
+  readonly isKnownContent: boolean
+  /** Only its record speaks for the note. */
+  readonly isRewritten?: boolean
 }
 
 export interface Saved extends FoundFile, MarkdownText {
@@ -148,7 +159,9 @@ async function seenBy(
   const text = withOriginalLinks(saved.text, (same ?? last).links)
   const { index, isUnsure } = chooseBase(entries, text, isLatest && !isOlderThan(last))
   const base = entries[index] ?? last
-  return { ...base, isUnsure: isUnsure || isOlderThan(base) }
+  // One text may have been written twice, with other paths in its links.
+  const { links } = entries.findLast((entry) => entry.text === base.text) ?? base
+  return { text: base.text, links, isUnsure: isUnsure || isOlderThan(base) }
 }
 
 /** For a note that the mirror has no text of. Merging from the empty text keeps all words. */

@@ -28,6 +28,7 @@ function alone(
     log: quiet,
     conditions: new ConditionWaiter(clock),
     state: () => ({ files, members: new Map() }),
+    applied: () => saved.commit,
     savedCommit: () => saved.commit,
     isLed: () => false,
     isClosed: () => false,
