@@ -113,9 +113,10 @@ test('a member that stops goes offline at once, and reconnects with a higher boo
 
 test('a member at a new address finds the others and is known there', async () => {
   const { clock, a, b } = await pair()
+  // While the old port is in use, so that the system cannot give the same one again.
+  const moved = await device('2', { clock, boot: 2, seed: 22 })
   await kill(b)
   await until(() => !a.network.isOnline('2'))
-  const moved = await device('2', { clock, boot: 2, seed: 22 })
   moved.table = [member('2'), member('1', { addresses: [a.address] })]
   moved.network.start()
   await pass(clock, 2_000)
