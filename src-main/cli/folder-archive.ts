@@ -93,7 +93,8 @@ export async function unpackZip(
     await mkdir(dirname(path), { recursive: true })
     const content = await zip.openReadStreamPromise(entry)
     await pipeline(content, createWriteStream(path, { flags: 'wx', mode: 0o600 }))
-    await utimes(path, new Date(), entry.getLastModDate())
+    // On some mounts the file's owner, who alone may set its time, is another user.
+    await utimes(path, new Date(), entry.getLastModDate()).catch(() => undefined)
     onProgress(zip.entriesRead / zip.entryCount)
   }
   await closed

@@ -2,7 +2,14 @@
 import { folded } from '../../src-shared/base/fold.ts'
 import { splitNoteEnding } from '../../src-shared/notes/file-names.ts'
 import { nameOf } from '../../src-shared/notes/file-path.ts'
-import { comparedWords, differsBy, isClose, isVersion, resembles } from './resemblance.ts'
+import {
+  comparedWords,
+  differsBy,
+  isBeginning,
+  isClose,
+  isVersion,
+  resembles,
+} from './resemblance.ts'
 import type { WordCounts } from './words.ts'
 
 /** Texts of files and notes with different names are compared only while at most this many pairs are left. */
@@ -90,6 +97,10 @@ export async function matchFiles<F extends FileToMatch, N extends NoteToMatch>(
   await pairBy(names, isFree, (file, note) =>
     words.apart(file, note, note.file === 'gone' ? isVersion : isClose),
   )
+  await pairBy(names, isGone, async (file, note) => {
+    const text = await file.text()
+    return (await note.versions()).some((version) => isBeginning(version, text)) ? 1 : null
+  })
   const pairsLeft = (files.length - matches.size) * notes.filter(isGone).length
   if (pairsLeft <= comparedPairsMax)
     await pairBy(anything, isGone, (file, note) => words.apart(file, note, isClose))

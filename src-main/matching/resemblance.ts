@@ -33,6 +33,11 @@ export function isVersion(before: WordCounts, after: WordCounts): boolean {
   return isContained || differsBy(before, after) <= versionDistanceMax
 }
 
+/** For a file that was moved and is still being written. */
+export function isBeginning(before: string, after: string): boolean {
+  return before.startsWith(after) && totalOf(countWords(bodyOf(after))) >= containedWordsMin
+}
+
 /** For a file with any name. */
 export function isClose(before: WordCounts, after: WordCounts): boolean {
   return differsBy(before, after) <= closeDistanceMax

@@ -19,6 +19,9 @@ const metaDir = '.quire-mirror'
 /** What editors and downloads leave for a moment. */
 const temporaryName = /(?:~|\.(?:tmp|swp|swx|bak|part|crdownload))$|^~\$|^#.*#$|^4913$/i
 
+/** FAT rounds a file's time to two seconds, and a copy that keeps the time may lose a millisecond anywhere. */
+export const timeStepMs = 2_000
+
 /** Its message is for the user. */
 export class MirrorError extends TextError {
   override readonly name = 'MirrorError'
@@ -39,9 +42,8 @@ export interface FoundFile {
   readonly inode: string | null
 }
 
-export interface Staged {
+export interface Staged extends FoundFile {
   readonly path: string
-  readonly stamp: string
 }
 
 /** Paths are relative to the folder, with `/`. */
@@ -118,11 +120,7 @@ export class MirrorFolder {
   /** Null: no ordinary file is there. */
   async find(path: string): Promise<FoundFile | null> {
     const found = await this.#lstat(path)
-    if (found === null || !found.isFile()) return null
-    const { size, mtimeMs, ino, birthtimeMs } = found
-    // Without a birth time, a number that was given again would pass for a move.
-    const inode = ino === 0 || birthtimeMs === 0 ? null : `${ino} ${birthtimeMs}`
-    return { stamp: stampOf(found), size, modifiedAt: new Date(mtimeMs).toISOString(), inode }
+    return found?.isFile() ? foundFile(found) : null
   }
 
   readIfThere(path: string): Promise<Buffer | null> {
@@ -148,7 +146,7 @@ export class MirrorFolder {
       await this.discard(path)
       throw error
     }
-    return { path, stamp: stampOf(await this.#files.lstat(file)) }
+    return { path, ...foundFile(await this.#files.lstat(file)) }
   }
 
   async isStaged(target: string, hash: string): Promise<boolean> {
@@ -249,6 +247,13 @@ export class MirrorFolder {
 
 function stagedName(path: string, hash: string): string {
   return `${sha256(`${path}\n${hash}`)}.tmp`
+}
+
+function foundFile(stats: FileStats): FoundFile {
+  const { size, mtimeMs, ino, birthtimeMs } = stats
+  // Without a birth time, a number that was given again would pass for a move.
+  const inode = ino === 0 || birthtimeMs === 0 ? null : `${ino} ${birthtimeMs}`
+  return { stamp: stampOf(stats), size, modifiedAt: new Date(mtimeMs).toISOString(), inode }
 }
 
 function stampOf({ size, mtimeMs }: FileStats): string {

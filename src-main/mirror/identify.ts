@@ -21,10 +21,10 @@ export async function identify(
   session: Session,
   files: readonly NoteFile[],
   differences: readonly Difference[],
-  inodes: ReadonlyMap<string, string | null>,
 ): Promise<readonly Identified[]> {
   const { records } = session
   const ownerOf = (path: string) => records.contents.get(path)?.noteId ?? null
+  const inodes = new Map(differences.map(({ path }) => [path, records.contents.get(path)?.inode]))
   const gone = new Set(differences.flatMap(({ path, file }) => (file === null ? [path] : [])))
   // After `mv a b`, what is being written to `a` decides whether `b` is a backup or the note.
   const undecided = new Set(

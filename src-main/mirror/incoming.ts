@@ -64,9 +64,7 @@ export class Incoming {
         !isSettled && !records.contents.has(path) && this.#session.isNotePath(path),
     )
     // A file with a wholly new text may stand where its note's file was moved away from.
-    const identified = (
-      await identify(this.#session, files, differences, this.scanner.inodes)
-    ).filter(
+    const identified = (await identify(this.#session, files, differences)).filter(
       ({ file, isRewritten }) => !(isRewritten && isAnyArriving && this.#isRecent(file.path)),
     )
     const notes = identified.filter(({ isKnownContent }) => !isKnownContent).length
@@ -101,10 +99,7 @@ export class Incoming {
 
   /** `work` returns false if the file changed meanwhile. */
   async #take(path: string, stamp: string, work: () => Promise<boolean>): Promise<void> {
-    if (!(await this.#session.attempt(path, stamp, work))) return
-    this.scanner.doubts.delete(path)
-    const file = await this.#session.folder.find(path)
-    if (file?.stamp === stamp) this.scanner.inodes.set(path, file.inode)
+    if (await this.#session.attempt(path, stamp, work)) this.scanner.doubts.delete(path)
   }
 
   /** Moves the notes in one change, and frees their paths. Returns the files without those whose move was rejected. */

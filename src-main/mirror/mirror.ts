@@ -201,8 +201,9 @@ export class Mirror {
     }
     // The files that are there may be these very notes, under other names.
     const isWaiting = incoming.held !== null || (isFirst && incoming.hasDoubts)
-    if (!isWaiting) await foldTwins(session, this.#folded)
-    await session.layout.update(pause)
+    // No note may enter the layout between this check and the writing.
+    while (!isWaiting && (await foldTwins(session, this.#folded)))
+      await session.layout.update(pause)
     const hasMore =
       !isWaiting && (await writeChanges(session, (path) => incoming.scanner.doubts.has(path)))
     await this.#removeDeleted(session)

@@ -9,7 +9,6 @@ import { toStoredFields } from '../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../src-shared/notes/file-names.ts'
 import { textHash } from '../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../src-shared/notes/replicated/note.ts'
-import { misfit, splice } from '../../src-shared/notes/replicated/splice.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import type { FilesOut } from '../attachments/exported-files.ts'
 import type { ExportedNote } from '../export/export-paths.ts'
@@ -17,6 +16,7 @@ import { decodedMarkdown, type MarkdownText } from '../export/markdown-file.ts'
 import { capture, type NoteSource } from '../export/note-outlines.ts'
 import type { HistoryView } from '../history/history-view.ts'
 import { validMetadata } from '../import/apply/note-metadata.ts'
+import { importedText, type NoteTexts } from '../import/apply/same-note.ts'
 import { decodeText, systemLanguage, wideEncodingOf } from '../import/text/encoding.ts'
 import { datesOf, frontMatterMetadataOf } from '../import/text/front-matter-metadata.ts'
 import type { Links } from '../links/links.ts'
@@ -62,6 +62,13 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     if (view.metadata(id)?.trashed)
       accepted(await writes.editMetadata(id, { kind: 'restore' }, saved))
   }
+  const texts: NoteTexts = {
+    text: async (id) => (await capture(member.source, id)())?.body ?? null,
+    async version(id, rev) {
+      const version = await historyView.version(id, rev)
+      return version.ok ? version.value.text : null
+    },
+  }
   return {
     ids: member.source.ids,
     /** With pending edits; null if the note is in the trash or purged. */
@@ -78,13 +85,8 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     hadText: async (id: NoteId, text: string): Promise<boolean> =>
       (await historyView.revisionOf(id, text)) !== null,
     /** The text of the note's original file at its last import; null if the history lacks it. */
-    async importedText(id: NoteId, { imported }: Origin): Promise<string | null> {
-      const version = await historyView.version(id, imported.rev)
-      if (!version.ok) return null
-      const [{ text }, { changes }] = [version.value, imported]
-      const rebuilt = changes && misfit(changes, text) === null ? splice(text, changes) : text
-      return textHash(rebuilt) === imported.text ? rebuilt : null
-    },
+    importedText: (id: NoteId, origin: Origin): Promise<string | null> =>
+      importedText({ id, origin }, texts),
     restore,
     async trash(id: NoteId): Promise<void> {
       accepted(await writes.editMetadata(id, { kind: 'trash' }, saved))

@@ -7,7 +7,7 @@ import { derivedTitle } from '../../src-shared/notes/title.ts'
 import { withOriginalLinks } from '../export/export-links.ts'
 import type { MarkdownText } from '../export/markdown-file.ts'
 import type { FileToMatch } from '../matching/match-files.ts'
-import { type FoundFile, MirrorError, partsOf } from './folder.ts'
+import { type FoundFile, MirrorError, partsOf, timeStepMs } from './folder.ts'
 import { chooseBase } from './merge-base.ts'
 import { type Base, sha256 } from './record-codec.ts'
 import type { NewEntry } from './records.ts'
@@ -15,8 +15,6 @@ import type { Session } from './session.ts'
 
 const byteOrderMarkBytes = 3
 const noteBytesMax = mergedBodyBytesMax + byteOrderMarkBytes
-/** FAT rounds a file's time to two seconds. */
-const timeStepMs = 2_000
 
 /** Without its text, because a whole vault may be new at once. */
 export interface NoteFile extends FileToMatch, FoundFile {
@@ -83,11 +81,11 @@ export async function takeNoteFile(
   { file, noteId, movedFrom }: Identified,
 ): Promise<boolean> {
   const { records, layout, notes } = session
-  const { path, hash, stamp } = file
+  const { path, hash, stamp, inode } = file
   const record = await records.read(path)
   const isOwn = noteId !== null && record.now?.noteId === noteId
   if (isOwn && record.now?.hash === hash) {
-    await records.write({ ...record, now: { ...record.now, stamp } })
+    await records.write({ ...record, now: { ...record.now, stamp, inode } })
     return true
   }
   const saved = await readSaved(session, path, file)
@@ -125,10 +123,11 @@ export async function mergeSaved(
   const noteId = isMerged
     ? id
     : await notes.create(path, { bom: saved.bom, text }, saved.modifiedAt)
-  const { hash, stamp } = saved
+  const { hash, stamp, inode } = saved
   return {
     hash,
     stamp,
+    inode,
     noteId,
     base: { text, links },
     isRead: true,

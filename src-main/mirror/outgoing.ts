@@ -83,7 +83,8 @@ async function replace(
   if (!(await isAsRecorded(session, path))) return false
   const before = records.contents.get(path)
   const staged = await folder.stage(path, entry.hash, bytes, new Date(Date.parse(modifiedAt) || 0))
-  const record = await records.advance(path, { ...entry, stamp: staged.stamp }, { isStaged: true })
+  const { stamp, inode } = staged
+  const record = await records.advance(path, { ...entry, stamp, inode }, { isStaged: true })
   let isPlaced = false
   try {
     const replaced =

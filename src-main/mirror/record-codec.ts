@@ -12,6 +12,8 @@ export interface Content {
   readonly hash: string
   /** Size and time of the file: while they stay, it is not read. */
   readonly stamp: string
+  /** To know a note's file again after a move. */
+  readonly inode?: string | null | undefined
   /** Null: an attachment. */
   readonly noteId: NoteId | null
   /** The attachment that stays at this path, because another program put it there. */
@@ -62,6 +64,7 @@ const content = z.object({
 })
 const entry1 = content.extend({ base: z.object({ text: z.string(), links }).nullable() })
 const entry2 = entry1.extend({
+  inode: z.string().nullable().optional(),
   address: z.string().optional(),
   at: z.number(),
   isRead: z.boolean().optional(),

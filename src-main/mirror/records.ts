@@ -182,8 +182,8 @@ export class Records {
     else if (now === null) this.titles.delete(path)
     if (now === null) this.contents.delete(path)
     else {
-      const { hash, stamp, noteId, address, historyFrom } = now
-      this.contents.set(path, { hash, stamp, noteId, address, historyFrom })
+      const { hash, stamp, inode, noteId, address, historyFrom } = now
+      this.contents.set(path, { hash, stamp, inode, noteId, address, historyFrom })
     }
     if (past.length === 0) this.pasts.delete(path)
     else {

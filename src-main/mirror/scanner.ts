@@ -24,8 +24,6 @@ export class Scanner {
   readonly #clock: Clock
   /** The differences that are not dealt with yet, and since when each has its stamp. */
   doubts = new Map<string, { readonly stamp: string | null; readonly since: number }>()
-  /** The inode of each recorded file, to know it again after a move. */
-  readonly inodes = new Map<string, string | null>()
   /** What the last scan passed over. */
   leftOut = new Map<string, { readonly reason: Text; readonly isError: boolean }>()
 
@@ -64,7 +62,6 @@ export class Scanner {
     const { folder, records } = this.#session
     const found = new Map<string, FoundFile | null>()
     const present = new Set<string | null>()
-    for (const path of this.inodes.keys()) if (!records.contents.has(path)) this.inodes.delete(path)
     const leftOut: typeof this.leftOut = new Map()
     const onLeftOut: OnLeftOut = (path, reason, isError) => leftOut.set(path, { reason, isError })
     const find = (path: string) =>
@@ -77,12 +74,14 @@ export class Scanner {
     for await (const path of folder.paths(onLeftOut)) listed.add(path)
     /** Recorded files that the folder lists under another spelling, because it ignores case. */
     const respelled = new Set<string>()
-    for (const [path, { stamp }] of records.contents) {
+    for (const [path, content] of records.contents) {
+      const { stamp, inode } = content
       const file = await find(path)
       if (file !== undefined && file?.stamp !== stamp) found.set(path, file)
       if (!file) continue
       if (file.stamp === stamp) {
-        this.inodes.set(path, file.inode)
+        // Some disks number their files anew when they are mounted.
+        if (file.inode !== inode) records.contents.set(path, { ...content, inode: file.inode })
         present.add(file.inode)
       }
       if (!listed.has(path)) respelled.add(folded(path.normalize()))

@@ -94,8 +94,12 @@ test('a restored device takes up its old folder, with what was written after the
 test('two mirrors that another tool keeps alike give one note for a file, even if it comes before its note', async () => {
   const [one, two] = await Promise.all([house.start('Laptop'), house.start('Desktop')])
   const [here, there] = [await mirrored(one), await mirrored(two)]
-  const copy = (path) =>
-    fs.cpSync(join(here, path), join(there, path), { preserveTimestamps: true })
+  // The other disk rounds times down, as FAT does.
+  const copy = (path) => {
+    const seconds = Math.floor(fs.statSync(join(here, path)).mtimeMs / 1_000)
+    fs.copyFileSync(join(here, path), join(there, path))
+    fs.utimesSync(join(there, path), seconds, seconds)
+  }
   const id = await create(one, 'Plan\n\nDig the beds\n')
   write(here, 'Outside.md', 'From an editor\n')
   await soon(async () => [(await live(one)).length, filesIn(here)]).toEqual([

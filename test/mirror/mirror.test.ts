@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
 import { Readable } from 'node:stream'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { applied, Household, until, value, wait } from '../app/support/devices.ts'
 import { FastClock } from '../app/support/fast-clock.ts'
 
@@ -199,14 +199,34 @@ test('the mirror pauses while git has a detached HEAD', async () => {
   expect([names(), await body(id), await count()]).toEqual([['Trip.md'], 'Trip\n\nSecond\n', 1])
 })
 
-test('erasing a device stops its mirror, and leaves the files', async () => {
-  const [other, removed] = await house.group('Desktop', 'Old')
-  device = removed
-  await create('Secret\n')
+test.for([true, false])(
+  'erasing a device removes the kept copies, and leaves the files (mirroring: %s)',
+  async (isOn) => {
+    const [other, removed] = await house.group('Desktop', 'Old')
+    device = removed
+    const id = await create('Secret\n')
+    await start()
+    await put(id, 'Secret\n\nMore\n')
+    const kept = () =>
+      fs.readdirSync(folder, { recursive: true }).filter((path) => path.endsWith('.kept'))
+    await soon(() => [read('Secret.md'), kept().length]).toEqual(['Secret\n\nMore\n', 1])
+    if (!isOn) value(await device.mirror.choose(null))
+    value(await other.group.remove(removed.id))
+    await until('it knows', async () => (await removed.status()).device.role === 'removed')
+    value(await removed.group.erase('Old'))
+    await soon(() => [removed.mirror.status, kept()]).toEqual([null, []])
+    expect([await count(), names()]).toEqual([0, ['Secret.md']])
+  },
+)
+
+test('files are written on a mount where only another user may set their time', async () => {
+  const handle = await fs.promises.open(folder)
+  const denied = Object.assign(new Error('not permitted'), { code: 'EPERM' })
+  const utimes = vi.spyOn(Object.getPrototypeOf(handle), 'utimes').mockRejectedValue(denied)
+  onTestFinished(() => utimes.mockRestore())
+  await handle.close()
+  await create('Plan\n')
   await start()
-  value(await other.group.remove(removed.id))
-  await until('it knows', async () => (await removed.status()).device.role === 'removed')
-  value(await removed.group.erase('Old'))
-  await soon(() => removed.mirror.status).toBe(null)
-  expect([await count(), names()]).toEqual([0, ['Secret.md']])
+  expect([read('Plan.md'), device.mirror.status.skipped]).toEqual(['Plan\n', []])
+  expect(utimes).toHaveBeenCalled()
 })

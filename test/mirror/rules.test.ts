@@ -172,6 +172,34 @@ test('two files that swap their names take their notes along', async () => {
   expect([names(), device.files.text(at('Plan.md'))]).toEqual([['List.md', 'Plan.md'], list])
 })
 
+describe('while mirroring is off', () => {
+  const whileOff = async (change) => {
+    await device.choose(null)
+    change()
+    await device.choose(root)
+  }
+
+  test('a file is moved and rewritten, and another one takes its place', async () => {
+    await whileOff(() => {
+      device.files.rename(at('List.md'), at('Old.md'))
+      device.files.save(at('Old.md'), tea)
+      device.files.save(at('List.md'), 'Guests for the wedding\n')
+    })
+    await device.settle()
+    expect([device.note(id), device.ids().length]).toMatchObject([{ title: 'Old', text: tea }, 2])
+  })
+
+  test('a file is moved by a program that takes a minute to write it', async () => {
+    await whileOff(() => {
+      device.files.remove(at('List.md'))
+      device.files.save(at('Shop/Today.md'), 'List\n\nMilk and butter')
+    })
+    await device.pass(60_000)
+    await save(list + tea, 'Shop/Today.md')
+    expect([text(), device.ids(), names()]).toEqual([list + tea, [id], ['Shop/Today.md']])
+  })
+})
+
 test('a file that is moved over another one costs that note nothing', async () => {
   await settled(device.create('Plan\n\nDig the beds\n'))
   await settled(device.files.rename(at('Plan.md'), at('List.md')))

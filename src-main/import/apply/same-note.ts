@@ -61,7 +61,7 @@ async function exportedText({ entry }: KnownFile, { id }: KnownNote, texts: Note
 
 /** The text that the note's file had at its last import. */
 export async function importedText(
-  { id, origin }: KnownNote,
+  { id, origin }: Pick<KnownNote, 'id' | 'origin'>,
   texts: NoteTexts,
 ): Promise<string | null> {
   if (origin === null) return null
