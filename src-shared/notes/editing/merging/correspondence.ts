@@ -1,7 +1,8 @@
 /** Finds the counterpart of each segment in a later version of the text. */
-import type { SegmentLink } from './entries.ts'
-import { type Item, match, type Pair } from './matching.ts'
-import { type Segment, untickedText } from './segments.ts'
+import { repeatedTexts, type SegmentLink } from './entries.ts'
+import { type Item, match } from './matching.ts'
+import { type Moved, movedAmong } from './moved-segments.ts'
+import { isListed, type Segment, untickedText } from './segments.ts'
 import { countsOf, type SharedWords, withoutStrays } from './stray-words.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
 
@@ -12,18 +13,26 @@ export function linksBetween(
   rival: readonly Segment[] = old,
 ): readonly SegmentLink[] {
   const names = new Map<string, number>()
-  const counts = [old, other].map((segments) => countsOf(segments.map(untickedText)))
+  const repeated = new Set([old, other].flatMap(repeatedTexts))
+  const isRepeated = (segment: Segment) => repeated.has(untickedText(segment))
+  // A repeated task is named without its tick, or ticking it would look like a move to where its unticked twin stands.
   const items = (segments: readonly Segment[]) =>
     segments.map((segment) => {
-      const isRepeated = counts.some((each) => (each.get(untickedText(segment)) ?? 0) > 1)
-      const name = isRepeated ? segment.text + (segment.parents ?? '') : segment.text
-      return itemFor(names, name, segment.text.length * (isRepeated ? repeatedWeight : 1))
+      const { text, parents = '' } = segment
+      return isRepeated(segment)
+        ? itemFor(names, untickedText(segment) + parents, text.length * repeatedWeight)
+        : itemFor(names, text, text.length)
     })
   const links: (readonly SegmentLink[])[] = []
   let [at, otherAt] = [0, 0]
   const [all, others] = [items(old), items(other)]
   const same = match(all, others)
-  const moved = movedAmong(all, others, same)
+  const moved = movedAmong(
+    all,
+    others,
+    same,
+    (at) => isListed(old[at] as Segment) && isRepeated(old[at] as Segment),
+  )
   const left = new Set(moved.old.size === 0 ? [] : rival.map(({ text }) => text))
   const changedOf = (segments: readonly Segment[], positions: ReadonlySet<number>) =>
     new Set([...positions].filter((position) => !left.has((segments[position] as Segment).text)))
@@ -47,28 +56,6 @@ function itemFor(names: Map<string, number>, text: string, weight: number): Item
   const name = names.get(text) ?? names.size
   names.set(text, name)
   return { name, weight }
-}
-
-/** Segments that were moved unchanged. They are excluded from similarity matching. */
-interface Moved {
-  readonly old: ReadonlySet<number>
-  readonly other: ReadonlySet<number>
-}
-
-function movedAmong(old: readonly Item[], other: readonly Item[], same: readonly Pair[]): Moved {
-  const [known, otherKnown] = [new Set(same.map(([at]) => at)), new Set(same.map(([, at]) => at))]
-  const positions = new Map<number, number[]>()
-  other.forEach(({ name }, at) => {
-    if (!otherKnown.has(at)) positions.set(name, [...(positions.get(name) ?? []), at])
-  })
-  const moved = { old: new Set<number>(), other: new Set<number>() }
-  old.forEach(({ name }, at) => {
-    const position = known.has(at) ? undefined : positions.get(name)?.shift()
-    if (position === undefined) return
-    moved.old.add(at)
-    moved.other.add(position)
-  })
-  return moved
 }
 
 interface Word {

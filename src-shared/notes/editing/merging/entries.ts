@@ -33,6 +33,24 @@ export function linksByEntry(
   return confined(added.map(reversed), after, before, backwards).map(reversed)
 }
 
+/**
+ * The texts, without ticks, that stand more than once. If half of a list's items do, all of them count: the others may only seem
+ * unique because their twins were reworded.
+ */
+export function repeatedTexts(segments: readonly Segment[]): readonly string[] {
+  const texts = segments.map(untickedText)
+  const counts = countsOf(texts)
+  const found: (readonly string[])[] = []
+  for (let from = 0, to = 1; from < segments.length; from = to++) {
+    const isItem = (at: number) => at < segments.length && isListed(segments[at] as Segment)
+    while (isItem(from) && isItem(to)) to++
+    const run = texts.slice(from, to)
+    const repeated = run.filter((text) => (counts.get(text) as number) > 1)
+    found.push(2 * repeated.length >= run.length ? run : repeated)
+  }
+  return found.flat()
+}
+
 interface Entries {
   readonly segments: readonly Segment[]
   /** The first segment of each entry, ascending. */

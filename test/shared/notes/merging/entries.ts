@@ -181,4 +181,28 @@ export const entries: readonly Case[] = [
     other: diary + day('3 May', 'x', ' '),
     is: [`${diary}\n3 May\n- [x] pills\n`],
   },
+  {
+    name: 'both tick the same task and put a day with the unticked task above',
+    base: diary,
+    one: `Log\n${day('3 May', ' ', ' ')}${day('2 May', ' ', 'x')}`,
+    other: `Log\n${day('4 May', ' ', ' ')}${day('2 May', ' ', 'x')}`,
+    is: [
+      `Log\n${day('3 May', ' ', ' ')}${day('4 May', ' ', ' ')}${day('2 May', ' ', 'x')}`,
+      `Log\n${day('4 May', ' ', ' ')}${day('3 May', ' ', ' ')}${day('2 May', ' ', 'x')}`,
+    ],
+  },
+  {
+    name: 'one extends a task and puts a day with its old words above, the other ticks',
+    base: diary,
+    one: `Log\n${day('3 May', ' ', ' ')}\n2 May\n- [ ] pills\n- [ ] walk twice\n`,
+    other: `Log\n${day('2 May', 'x', ' ')}`,
+    is: [`Log\n${day('3 May', ' ', ' ')}\n2 May\n- [x] pills\n- [ ] walk twice\n`],
+  },
+  {
+    name: 'the line between two lists comes back with an edited item, also if it was rewritten elsewhere',
+    base: 'Ann\n- tea\n\nBob\n- milk\n\nThat is all.\n',
+    one: 'Ann\n- tea\n\nThat is all.\n\nBob is away\n',
+    other: 'Ann\n- tea\n\nBob\n- oat milk\n\nThat is all.\n',
+    is: ['Ann\n- tea\n\nBob\n- oat milk\n\nThat is all.\n\nBob is away\n'],
+  },
 ]
