@@ -54,6 +54,12 @@ test.each([
   [804003784, 'a line under a new heading brings back the heading above that one'],
   [803467716, 'a line that is equal on both sides has a loose match in an earlier entry'],
   [803469157, 'one rewrites the line above a list, and the other edits an item of it'],
+  [
+    804501253,
+    'one moves and rewrites the line between two lists, which an edited item brings back',
+  ],
+  [804501356, 'both tick in one day, and the next days have the unticked tasks'],
+  [804501499, 'both tick the same task and put new days above it'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

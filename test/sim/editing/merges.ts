@@ -62,8 +62,24 @@ function versionsOf({ base, mine, theirs }: Omit<Merge, 'merged'>): readonly str
   const headings = [...headingsOf(before, ours, others), ...headingsOf(before, others, ours)]
   const parents = [...parentsOf(before, mine, others), ...parentsOf(before, theirs, ours)]
   const relisted = [...relistedIn(before, ours, others), ...relistedIn(before, others, ours)]
+  const labels = [...labelsOf(before, ours, others), ...labelsOf(before, others, ours)]
   const written = [...without(ours, before), ...without(others, before)]
-  return [...common, ...written, ...moved, ...headings, ...parents, ...relisted]
+  return [...common, ...written, ...moved, ...headings, ...parents, ...relisted, ...labels]
+}
+
+/** Lines between two lists, where one edited the item below and the other left nothing that parts the lists: they come back (rule 5). */
+function labelsOf(
+  before: readonly string[],
+  one: readonly string[],
+  other: readonly string[],
+): readonly string[] {
+  return before.filter((line, at) => {
+    const [above = '', below = ''] = [before[at - 1], before[at + 1]]
+    if (isItem(line) || !isItem(above) || !isItem(below)) return false
+    if (!one.includes(line) || other.includes(line) || one.includes(below)) return false
+    const next = before.slice(at + 1).find((each) => other.includes(each))
+    return next !== undefined && isItem(other[other.indexOf(next) - 1] ?? '')
+  })
 }
 
 /** Items that the other rewrote, and that one has under another of the old lines now: that is an edit (rule 5). */
