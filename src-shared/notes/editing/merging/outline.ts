@@ -19,12 +19,16 @@ export interface Outline {
   readonly blocks: readonly Span[]
   readonly tables: readonly Structure[]
   readonly lists: readonly Structure[]
+  /** Blocks of code, formulas and comments, with their fences. */
+  readonly fenced: readonly Span[]
   /** Code blocks without a closing fence. */
   readonly unclosed: readonly Span[]
 }
 
+const fencedNames = new Set(['FencedCode', 'MathBlock', 'PercentCommentBlock'])
+
 export function outlineOf(text: string): Outline {
-  const [blocks, unclosed]: [Span[], Span[]] = [[], []]
+  const [blocks, fenced, unclosed]: [Span[], Span[], Span[]] = [[], [], []]
   const [tables, lists]: [Structure[], Structure[]] = [[], []]
   let starts: { from: number; depth: number }[] = []
   let [depth, listDepth] = [0, 0]
@@ -34,6 +38,7 @@ export function outlineOf(text: string): Outline {
       const { name, from, to } = node
       if (depth === 1) blocks.push({ from: lineStart(text, from), to: endOf(text, from, to) })
       if (name === 'Table') tables.push(structureOf(text, node, []))
+      if (fencedNames.has(name)) fenced.push({ from, to })
       if (name === 'FencedCode' && node.node.getChildren('CodeMark').length < 2)
         unclosed.push({ from, to })
       if (name === 'ListItem') starts.push({ from, depth: listDepth - 1 })
@@ -49,7 +54,7 @@ export function outlineOf(text: string): Outline {
       starts = []
     },
   })
-  return { text, blocks, tables, lists, unclosed }
+  return { text, blocks, tables, lists, fenced, unclosed }
 }
 
 export function lineStart(text: string, position: number): number {

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { faultsIn } from '../../../../src-shared/notes/editing/merging/check/faults.ts'
 import { merge } from '../../../../src-shared/notes/editing/merging/merge.ts'
 import { outlineOf } from '../../../../src-shared/notes/editing/merging/outline.ts'
@@ -124,5 +124,61 @@ test('both versions of a row stay in their quote, with its line ends', () => {
   expect(conflictsOf([quoted('Fig 1'), quoted('Fig 5'), quoted('Fig 7')])).toEqual({
     text: quoted('Fig 5', 'Fig 7'),
     listed: [['| Fig | 5 |', '| Fig | 7 |', '| Fig | 5 |\r\n> | Fig | 7 |']],
+  })
+})
+
+/** For each order of the sides, whether a conflict is listed. */
+const isListed = (base: string, one: string, other: string) =>
+  [merge(base, one, other), merge(base, other, one)].map(({ conflicts }) => conflicts.length > 0)
+
+test('a row is listed if it stands between two that the other side replaced by one', () => {
+  const rows = (...all: readonly string[]) => table('Item Qty', 'Tea 9', ...all)
+  const [base, replaced] = [rows('Fig 1', 'Plum 2'), rows('Kiwi 7')]
+  expect(isListed(base, replaced, rows('Fig 1', 'Pear 3', 'Plum 2'))).toEqual([true, true])
+  expect(isListed(base, replaced, rows('Fig 1', 'Plum 2', 'Pear 3'))).toEqual([false, false])
+})
+
+test('an item is listed if it stands between two that the other side replaced by one', () => {
+  const items = (...all: readonly string[]) => ['- Ann', ...all].join('\n  - ')
+  const [base, replaced] = [items('pay', 'sign'), items('call')]
+  expect(isListed(base, replaced, items('pay', 'wait', 'sign'))).toEqual([true, true])
+  expect(isListed(base, replaced, items('pay', 'sign', 'wait'))).toEqual([false, false])
+})
+
+test('a new item is listed if two ticks look like a swap of its parent with an equal one', () => {
+  const [base, swapped] = [ann + paid(ann), paid(ann) + ann]
+  expect(isListed(base, swapped, `${base}  - call\n`)).toEqual([true, true])
+  expect(isListed(base, swapped, base + bob)).toEqual([false, false])
+})
+
+describe.each(['```', '~~~', '$$', '%%'])('between %s fences', (fence) => {
+  const fenced = (...lines: readonly string[]) => [fence, ...lines, fence].join('\n')
+  const joined = fenced('a = 1', 'b = 2')
+  const parted = `${fenced('a = 1')}\n\nThen run this.\n\n${fenced('b = 2')}`
+
+  test('prose between two blocks that the other side joins stays prose', () => {
+    const base = `${fenced('a = 1')}\n\n${fenced('b = 2')}`
+    for (const [one, other] of [
+      [joined, parted],
+      [parted, joined],
+    ] as const) {
+      const both = `${one}\n\n${other}`
+      expect(conflictsOf([base, one, other])).toEqual({ text: both, listed: [[one, other, both]] })
+    }
+  })
+
+  test('a new line stays inside where the other side parts the block', () => {
+    const longer = fenced('a = 1', 'c = 3', 'b = 2')
+    const both = `${parted}\n\n${longer}`
+    expect(conflictsOf([joined, parted, longer])).toEqual({
+      text: both,
+      listed: [[parted, longer, both]],
+    })
+  })
+
+  test('a new line follows its neighbours when the other side adds or removes the fences', () => {
+    const [plain, longer] = ['a = 1\nb = 2', 'a = 1\nc = 3\nb = 2']
+    expect(merge(plain, joined, longer)).toEqual({ text: fenced(longer), conflicts: [] })
+    expect(merge(joined, plain, fenced(longer))).toEqual({ text: longer, conflicts: [] })
   })
 })

@@ -3,6 +3,7 @@ import type { Span } from '../merged-text.ts'
 import type { Outline, Structure } from '../outline.ts'
 import { rowOf } from '../structures/table-readings.ts'
 import type { Three } from '../three.ts'
+import { linesAcrossFences } from './fences.ts'
 import { misplacedCells, misplacedItems } from './places.ts'
 
 export function faultsIn(merged: Outline, versions: Three<Outline>): readonly Span[] {
@@ -16,6 +17,7 @@ export function faultsIn(merged: Outline, versions: Three<Outline>): readonly Sp
     ...unlessInSide(({ tables }) => tables.filter(isRagged)),
     ...unlessInSide(({ tables }) => tables.filter(hasSecondHeader)),
     ...strayLines(merged, sides),
+    ...linesAcrossFences(merged, versions),
     ...misplacedCells(merged, versions),
     ...misplacedItems(merged, versions),
   ]

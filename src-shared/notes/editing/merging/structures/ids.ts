@@ -1,4 +1,5 @@
 /** Ids of the parts of a table or list. A part of the base has its position there; a new part has a name, which both sides may give. */
+import type { Three } from '../three.ts'
 import { movedIn } from './order.ts'
 import type { Pairs } from './pairing.ts'
 
@@ -35,4 +36,17 @@ export function replacedIn(base: readonly Id[], side: readonly Id[]): ReadonlySe
   return new Set(
     withGaps(base).flatMap(({ id, gap }) => (!isLeft.has(id) && filled.has(gap) ? id : [])),
   )
+}
+
+/** Whether one side put a part between two that the other side replaced. The replacement belongs before it or behind it. */
+export function isReplacementSplit([base, committed, ours]: Three<readonly Id[]>): boolean {
+  const isOld = new Set(base)
+  const splits = (side: readonly Id[], replaced: ReadonlySet<Id>) => {
+    const olds = side.flatMap((id, at) => (isOld.has(id) ? at : []))
+    return olds.slice(1).some((at, before) => {
+      const last = olds[before] as number
+      return at > last + 1 && replaced.has(side[last] as Id) && replaced.has(side[at] as Id)
+    })
+  }
+  return splits(committed, replacedIn(base, ours)) || splits(ours, replacedIn(base, committed))
 }

@@ -46,7 +46,7 @@ function knownOf(list: List): readonly Known[] {
 export function listReadings(base: List, side: List): readonly [ListReading, ...ListReading[]] {
   const [olds, news] = [knownOf(base), knownOf(side)]
   const counts = [olds, news].map((all) => countsOf(all.map(({ name }) => name)))
-  return readingsOf(base.length + side.length, (banned) => {
+  const read = (banned: ReadonlySet<string>): ListReading => {
     const pairs = paired(olds, news, banned)
     const cost = costOf(base, side, pairs)
     const doubts = [...pairs].flatMap(([old, now]) => {
@@ -57,7 +57,32 @@ export function listReadings(base: List, side: List): readonly [ListReading, ...
     })
     doubts.sort((a, b) => Number(b.isChanged) - Number(a.isChanged))
     return { pairs, cost, doubts: doubts.map(({ name }) => name) }
+  }
+  const readings = readingsOf(base.length + side.length, read)
+  // Two edits can make equally named siblings look swapped. People do that as readily as they move one past the other.
+  const swapped = swappedTwins(olds, news, readings[0].pairs)
+  if (swapped.size === 0) return readings
+  const inPlace = read(swapped)
+  return inPlace.cost <= readings[0].cost + swapped.size ? [...readings, inPlace] : readings
+}
+
+/** The names of the pairs in which an item changed places with an equally named sibling. */
+function swappedTwins(
+  olds: readonly Known[],
+  news: readonly Known[],
+  pairs: Pairs,
+): ReadonlySet<string> {
+  const swapped = new Set<string>()
+  const lasts = new Map<string, readonly [old: number, now: number]>()
+  olds.forEach(({ item, name }, old) => {
+    const now = pairs.get(old)
+    if (now === undefined) return
+    const kind = `${item.parent} ${news[now]?.item.parent} ${name}`
+    const last = lasts.get(kind)
+    if (last !== undefined && last[1] > now) swapped.add(last.join(' ')).add(`${old} ${now}`)
+    lasts.set(kind, [old, now])
   })
+  return swapped
 }
 
 /** Among the sub-items of one parent, an item may be reworded, or wholly renamed if its own sub-items stay. */

@@ -1,7 +1,7 @@
 /** Merges three versions of a list as trees: each item's words, its parent, and its place among its siblings. */
 import { mergeWords } from '../merge-words.ts'
 import { areAllDifferent, changed, changedOrKept, mapThree, type Three } from '../three.ts'
-import { type Id, idsOf, replacedIn } from './ids.ts'
+import { type Id, idsOf, isReplacementSplit, replacedIn } from './ids.ts'
 import { boxOf, type ListReading, listReadings, nameOf } from './list-readings.ts'
 import { type Item, type List, type Style, type WrittenItem, written } from './list-text.ts'
 import type { LineConflict, LineRange, MergedLines } from './merged-lines.ts'
@@ -121,6 +121,7 @@ function mayBeRewritten(
   const [base, committed, ours] = ids
   const isGone = (id: Id, side: 1 | 2) => !versions[side].has(id)
   if (!base.some((id) => isGone(id, 1) || isGone(id, 2))) return false
+  if (isReplacementSplit(ids)) return true
   const replaced = [replacedIn(base, committed), replacedIn(base, ours)] as const
   const moved = new Set([...movedIn(base, committed), ...movedIn(base, ours)])
   const isReplaced = (id: Id, side: 1 | 2) =>

@@ -1,7 +1,7 @@
 /** Merges three versions of a table by columns, rows and cells. */
 import { mergeWords } from '../merge-words.ts'
 import { areAllDifferent, changed, changedOrKept, mapThree, type Three } from '../three.ts'
-import { type Id, idsOf, replacedIn } from './ids.ts'
+import { type Id, idsOf, isReplacementSplit, replacedIn } from './ids.ts'
 import type { LineConflict, MergedLines } from './merged-lines.ts'
 import { movedIn, orderOf } from './order.ts'
 import { byReadings } from './pairing.ts'
@@ -143,11 +143,13 @@ function keptOf(ids: Three<readonly Id[]>, isEdited: (id: Id, side: 1 | 2) => bo
   const touched = new Set([...kept, ...movedIn(base, committed), ...movedIn(base, ours)])
   const hasNew = mapThree(ids, (each) => each.some((id) => !has[0].has(id)))
   const mayBeRewritten = (id: Id, side: 1 | 2) => !has[side].has(id) && hasNew[side]
-  const isAmbiguous = base.some((id) =>
-    touched.has(id)
-      ? mayBeRewritten(id, 1) || mayBeRewritten(id, 2)
-      : replaced.every((each) => each.has(id)),
-  )
+  const isAmbiguous =
+    isReplacementSplit(ids) ||
+    base.some((id) =>
+      touched.has(id)
+        ? mayBeRewritten(id, 1) || mayBeRewritten(id, 2)
+        : replaced.every((each) => each.has(id)),
+    )
   const restorers = new Set(base.flatMap((id) => restorerOf(id) ?? []))
   const replacers = ([1, 2] as const).filter((side) => base.some((id) => mayBeRewritten(id, side)))
   return { ids: kept, isAmbiguous, restorers, replacers }
