@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { merge } from '../../../../src-shared/notes/editing/merging/merge.ts'
+import { comparedRowsMax } from '../../../../src-shared/notes/editing/merging/structures/table-readings.ts'
 
 const matter = (keys: string) => `---\n${keys}\n---\nText\n`
 const [ann, bob] = ['- Ann\n  - [ ] pay\n', '- Bob\n  - [ ] pay\n']
@@ -79,3 +80,17 @@ test('two changes of one link target are not combined', () => {
   const { text } = merge('See [[Old big plan]]', 'See [[New big plan]]', 'See [[Old big map]]')
   expect(text).toBe('See [[New big plan]]\nSee [[Old big map]]')
 })
+
+test.each([comparedRowsMax + 1, 600])(
+  'an edit finds its row among %i that the other side reverses and ranks again',
+  (length) => {
+    const names = Array.from({ length }, (_, at) => `fruit${at}`)
+    const tableOf = (all: readonly string[], edited = '') => {
+      const rows = all.map((name, at) => `| ${at} | ${name} | ${name === edited ? 9 : 2} | kg |\n`)
+      return `| Rank | Item | Qty | Unit |\n|-|-|-|-|\n${rows.join('')}`
+    }
+    const [base, edited] = [tableOf(names), tableOf(names, 'fruit7')]
+    const reversed = names.toReversed()
+    expect(merge(base, tableOf(reversed), edited).text).toBe(tableOf(reversed, 'fruit7'))
+  },
+)

@@ -37,21 +37,30 @@ function labelOf(text: string, from: number): string {
   return text.slice(lineStart(text, end), end)
 }
 
+const isTable = ({ structure }: Known) => structure.items.length === 0
+
 /** Pairs only those that are more like each other than like any third. */
 function paired(olds: readonly Known[], news: readonly Known[]): ReadonlyMap<number, number> {
   const keysOf = (all: readonly Known[]) => all.map(({ label, content }) => `${label}\n${content}`)
   const pairs = uniquePairs(keysOf(olds), keysOf(news), () => 1)
   const left = (all: readonly Known[], known: ReadonlySet<number>) =>
-    all.flatMap((each, at) => (known.has(at) ? [] : { ...each, at, words: wordsOf(each.content) }))
-  const [one, other] = [left(olds, new Set(pairs.keys())), left(news, new Set(pairs.values()))]
+    all.flatMap((each, at) => (known.has(at) ? [] : { ...each, at }))
+  const [gone, fresh] = [left(olds, new Set(pairs.keys())), left(news, new Set(pairs.values()))]
+  const [first, otherFirst] = [gone[0], fresh[0]]
+  if (first === undefined || otherFirst === undefined) return pairs
+  // The usual case, one changed table in its place, needs no words.
+  if (gone.length + fresh.length === 2 && isTable(first) && first.label === otherFirst.label)
+    return pairs.set(first.at, otherFirst.at)
+  const withWords = (all: typeof gone) =>
+    all.map((each) => ({ ...each, words: wordsOf(each.content) }))
+  const [one, other] = [withWords(gone), withWords(fresh)]
   const wordCount = one.reduce((sum, { words }) => sum + words.length, 0)
   if (wordCount * other.length > 8 * cellsMax) return pairs
   const scores = one.map((old) =>
     other.map((now) => {
       const share =
         sharedCount(old.words, now.words) / Math.max(1, (old.words.length + now.words.length) / 2)
-      const isTable = old.structure.items.length === 0
-      if (old.label === now.label && (share > 0 || isTable)) return share + 0.5
+      if (old.label === now.label && (share > 0 || isTable(old))) return share + 0.5
       return share >= (one.length + other.length === 2 ? 0.25 : 0.5) ? share : 0
     }),
   )

@@ -155,12 +155,17 @@ export function wordsOf(text: string): readonly string[] {
 
 /** The number of things that both lists have. */
 export function sharedCount(one: readonly string[], other: readonly string[]): number {
-  const counts = new Map(countsOf(one))
-  return other.filter((each) => {
+  if (one.length === 1) return Number(other.includes(one[0] as string))
+  const counts = new Map<string, number>()
+  for (const each of one) counts.set(each, (counts.get(each) ?? 0) + 1)
+  let shared = 0
+  for (const each of other) {
     const count = counts.get(each) ?? 0
+    if (count === 0) continue
     counts.set(each, count - 1)
-    return count > 0
-  }).length
+    shared++
+  }
+  return shared
 }
 
 /** Longer texts are alike only by whole words. */
@@ -171,8 +176,8 @@ export function likeness(words: readonly string[], others: readonly string[]): n
   const [fewer, more] = words.length <= others.length ? [words, others] : [others, words]
   const isCorrected = (word: string, at: number) => {
     const other = more[at] as string
-    const isNumber = /^\p{N}/u.test(word) && /^\p{N}/u.test(other)
     if (more.includes(word) || fewer.includes(other)) return false
+    const isNumber = /^\p{N}/u.test(word) && /^\p{N}/u.test(other)
     return isNumber
       ? fewer.length > 1
       : word.length > 2 && other.length > 2 && isCorrection(word, other)

@@ -51,8 +51,10 @@ export function tableReadings(
     if (!known.has(cell)) known.set(cell, wordsOf(cell))
     return known.get(cell) as readonly string[]
   }
-  const alike = (one: string, other: string) =>
-    one === other ? 1 : 0.9 * likeness(words(one), words(other))
+  const alike = (one: string, other: string) => {
+    if (one === other) return 1
+    return isDigits(one) && isDigits(other) ? 0 : 0.9 * likeness(words(one), words(other))
+  }
   const size = base.rows.length + side.rows.length + base.head.cells.length
   return readingsOf(size, (banned) => {
     const columns = pairedColumns(base, side, banned, alike)
@@ -84,6 +86,15 @@ export function tableReadings(
     const doubts = [...doubted.map(([old, now]) => `column ${old} ${now}`), ...rows.doubts]
     return { columns, rows: rows.pairs, cost, doubts }
   })
+}
+
+/** Two different numbers have nothing in common. A table of numbers asks that of every pair of rows, so this avoids a pattern. */
+function isDigits(cell: string): boolean {
+  for (let at = 0; at < cell.length; at++) {
+    const code = cell.charCodeAt(at)
+    if (code < 0x30 || code > 0x39) return false
+  }
+  return true
 }
 
 type Alike = (one: string, other: string) => number
@@ -121,10 +132,27 @@ interface Column {
 
 type Cells = readonly (readonly string[])[]
 
+/** Up to here every changed row is compared with every other. */
+export const comparedRowsMax = 50
+
+/** In a long table a row is first looked for by its name: its first cell with a letter, unless that repeats. A number may be a rank. */
+function namesOf(olds: Cells, news: Cells): readonly (readonly (string | undefined)[])[] {
+  if (olds.length <= comparedRowsMax) return []
+  const all = [olds, news].map((rows) =>
+    rows.map((row) => row.find((cell) => /\p{L}/u.test(cell)) ?? ''),
+  )
+  const counts = all.map(countsOf)
+  const isName = (cell: string) => cell !== '' && counts.every((each) => (each.get(cell) ?? 0) < 2)
+  return all.map((cells) => cells.map((cell) => (isName(cell) ? cell : undefined)))
+}
+
 /** A row is known by half of its cells, or by its first. */
 function pairedRows(olds: Cells, news: Cells, banned: ReadonlySet<string>, alike: Alike) {
   const [keys, otherKeys] = [olds.map((row) => row.join('|')), news.map((row) => row.join('|'))]
-  const pairs = pairsOf(keys, otherKeys, (old, now) => {
+  const names = namesOf(olds, news)
+  const named = (all: readonly string[], side: 0 | 1) =>
+    all.map((key, at) => names[side]?.[at] ?? key)
+  const pairs = pairsOf(named(keys, 0), named(otherKeys, 1), (old, now) => {
     if (banned.size > 0 && banned.has(`row ${old} ${now}`)) return 0
     if (olds[old]?.length === 0) return 0
     if (keys[old] === otherKeys[now]) return 1.25
