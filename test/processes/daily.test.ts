@@ -118,4 +118,12 @@ test('tasks are listed by note or by date, and ticked in a text that has changed
   for (const query of ['by=size', 'limit=0', `limit=${tasksLimitMax + 1}`]) {
     expect((await laptop.call('GET', `/v1/tasks?${query}`)).status).toBe(400)
   }
+
+  // The key of one of two equal tasks is ambiguous once their parents have changed places.
+  const [ann, bob] = ['- Ann\n  - [ ] Pay\n', '- Bob\n  - [ ] Pay\n']
+  await laptop.call('PUT', `/v1/notes/${id}`, { body: `Flat\n${ann}${bob}` })
+  const pay = (await list()).tasks.find(({ text }) => text === 'Pay')
+  await laptop.call('PUT', `/v1/notes/${id}`, { body: `Flat\n${bob}${ann}` })
+  expect((await tick(pay)).status).toBe(409)
+  expect((await read(laptop, id)).body).toBe(`Flat\n${bob}${ann}`)
 })

@@ -62,3 +62,8 @@ test('equal tasks are told apart by their parents', () => {
   expect(tick(ann + bob, 0, `Trip\n\n${ann}${bob}`)).toContain('- Ann\n  - [x] pay')
   expect(tick(ann + bob, 0, bob + ann)).toBeNull()
 })
+
+test('a task with unique words has the key of earlier releases, under any parent', () => {
+  const texts = ['- [ ] Milk\n', '# Shop\n- Ann\n  - [ ] Milk\n', '- Bob\n  - [ ] Milk\n']
+  for (const text of texts) expect(openTasksOf(text)[0].key).toBe('af636e2042604d67')
+})
