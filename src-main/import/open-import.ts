@@ -12,7 +12,12 @@ import { containerKind, ImportRejectedError, storedEntry } from './containers/li
 import type { ByteRange, Scratch } from './containers/scratch.ts'
 import { exportPart, Unpacking, type UnpackOptions } from './containers/unpacking.ts'
 import { unrecognisedExport } from './formats/markdown.ts'
-import { isOfficeDocument, notConvertible, officeName, wordImporter } from './formats/office.ts'
+import {
+  isOfficeDocument,
+  officeName,
+  unopenedOfficeReason,
+  wordImporter,
+} from './formats/office.ts'
 import type { ImportItem, ImportSource, SourceEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
 import { uploadBytesMax, uploadTooLarge } from './limits.ts'
@@ -139,7 +144,8 @@ async function open(
     if (detected.length === 0) detected = await find(entries, false)
   } else {
     const { range, source } = upload
-    const isContainer = containerKind(await range.read(0, 512)) !== null
+    const head = await range.read(0, 512)
+    const isContainer = containerKind(head) !== null
     const isArchive = isContainer || isArchiveName(name)
     const file = storedEntry(name, range, upload.modifiedAt)
     if (!isContainer) detected = await find([file], true)
@@ -147,10 +153,12 @@ async function open(
     if (detected.length === 0) {
       const entries = await unpacking.archive(name, range, source).catch(async (cause: unknown) => {
         const isUnknown =
-          (!isArchive || range.size === 0) &&
+          (!isArchive || range.size === 0 || officeName.test(name)) &&
           cause instanceof ImportRejectedError &&
           cause.kind === 'malformed'
-        throw isUnknown ? new ImportRejectedError('malformed', await unknownReason(file)) : cause
+        throw isUnknown
+          ? new ImportRejectedError('malformed', await unknownReason(file, head))
+          : cause
       })
       if (await isOfficeDocument(entries)) {
         const document = { ...file, path: name || 'Document.docx' }
@@ -175,9 +183,9 @@ async function open(
 }
 
 /** Why a single file that no importer recognises is rejected. */
-async function unknownReason(file: SourceEntry): Promise<Message> {
+async function unknownReason(file: SourceEntry, head: Uint8Array): Promise<Message> {
   if (file.size === 0) return message('import.empty-file', 'The file is empty. Export it again.')
-  if (officeName.test(file.path)) return notConvertible
+  if (officeName.test(file.path)) return unopenedOfficeReason(file.path, head)
   const [app] = await unreadableApps([file])
   return app?.reason ?? unrecognisedExport(file.path) ?? unknownFormat
 }

@@ -17,6 +17,7 @@ const ofSystems = /^(?:\._.*|\.ds_store|thumbs\.db|desktop\.ini)$/i
 const foldersOfPrograms = new Set([
   '.git',
   '.obsidian',
+  '.quire-mirror',
   '.stfolder',
   '.stversions',
   '.trash',

@@ -97,10 +97,37 @@ test.each([
   ],
   ['', zipOf({ mimetype: 'application/vnd.oasis.opendocument.text' }), 'can’t turn this document'],
   ['a.doc', 'binary', 'can’t turn this document'],
-  ['a.docx', zipOf({ '[Content_Types].xml': '', 'word/document.xml': '<' }), 'couldn’t be read'],
+  ['a.docx', Buffer.from('d0cf11e0a1b11ae10000', 'hex'), 'has a password'],
   ['a.one', 'binary', 'OneNote'],
 ])('“%s” alone is refused with the reason', async (name, data, reason) => {
   await expect(read(name, data)).rejects.toThrow(reason)
+})
+
+const withBody = (xml: string) => zipOf({ '[Content_Types].xml': '', 'word/document.xml': xml })
+const withFlippedBit = Buffer.from(docx)
+withFlippedBit[withFlippedBit.indexOf('word/document.xml') + 40] ^= 4
+
+test.each([
+  ['broken XML', withBody('<')],
+  ['no text', withBody('')],
+  ['no body', withBody('<a/>')],
+  ['a flipped bit', withFlippedBit],
+  ['its end cut off', docx.subarray(0, 200)],
+])('a Word file with %s is called damaged, without a parser’s words', async (_, data) => {
+  await expect(read('a.docx', data)).rejects.toThrow(
+    /^This Word document is damaged or incomplete, so it couldn’t be read\. Open .* import that\.$/,
+  )
+})
+
+test('a mirror’s hidden folder, with its copies of deleted notes, is not imported', async () => {
+  const folder = {
+    'Plan.md': 'Plan',
+    '.quire-mirror/device-1': '',
+    '.quire-mirror/1/a.kept': 'Old',
+  }
+  const { files, lines } = await read('a.zip', zipOf(folder))
+  expect(Object.keys(files).filter((path) => path !== 'Plan.md')).toEqual([])
+  expect(lines).toEqual([])
 })
 
 test.each([

@@ -1,10 +1,9 @@
 /** Office documents that are given alone. Inside a folder or an export they are attachments, and never come here. */
 import { createHash } from 'node:crypto'
-import { causeOf } from '../../../src-shared/i18n/fields.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { stemOf } from '../../../src-shared/notes/file-path.ts'
-import { ImportRejectedError } from '../containers/listing.ts'
+import { containerKind, ImportRejectedError } from '../containers/listing.ts'
 import { type Importer, type SourceEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
 import { convertHtml } from '../text/html-note.ts'
@@ -15,10 +14,32 @@ import { headOf, isolated, tooLongToParse } from '../text/reading.ts'
 export const officeName =
   /\.(do[ct][xm]?|xl[st][xmb]?|p[op][st][xm]?|ppsx?|f?o[dt][tspg]|rtf|pages|numbers|key|vsdx?)$/i
 
-export const notConvertible = message(
+const notConvertible = message(
   'import.office',
   'Quire can’t turn this document into a note. Save it as a Word file (.docx) or as HTML, or attach it to a note.',
 )
+
+const damagedWord = message(
+  'import.word-damaged',
+  'This Word document is damaged or incomplete, so it couldn’t be read. Open it in Word, save a new copy, and import that.',
+)
+
+const protectedWord = message(
+  'import.word-protected',
+  'This Word document has a password or an older format. Open it in Word, save a copy as .docx without a password, and import that.',
+)
+
+/** Begins the files of Word 97–2003, and every encrypted .docx. */
+const compoundFileMark = 'd0cf11e0a1b11ae1'
+
+/** Why an office document that doesn't open as a zip is rejected. `head` is its first 512 bytes. */
+export function unopenedOfficeReason(path: string, head: Uint8Array): Message {
+  if (!/\.do[ct][xm]$/i.test(path)) return notConvertible
+  if (containerKind(head) === 'zip') return damagedWord
+  return Buffer.from(head).toString('hex', 0, 8) === compoundFileMark
+    ? protectedWord
+    : notConvertible
+}
 
 /** Whether these are the members of an office document, which is a zip, and not of an export. */
 export async function isOfficeDocument(members: readonly SourceEntry[]): Promise<boolean> {
@@ -81,8 +102,8 @@ async function readDocument(file: SourceEntry, members: readonly SourceEntry[]) 
   const { default: mammoth } = await import('mammoth')
   const { value: html } = await mammoth
     .convertToHtml({ buffer }, { styleMap, externalFileAccess: false })
-    .catch((cause: unknown) => {
-      throw new Unreadable(cause instanceof Error ? cause.message : String(cause))
+    .catch(() => {
+      throw new Unreadable(damagedWord)
     })
   const hash = createHash('sha256').update(buffer).digest('hex')
   return { html, written: texts.join('\n'), hash }
@@ -96,10 +117,5 @@ function textOfPart(xml: string): string {
 
 function asRejection(cause: unknown): never {
   if (!(cause instanceof Unreadable)) throw cause
-  throw new ImportRejectedError(
-    'malformed',
-    message('import.word-failed', 'This Word document couldn’t be read ({cause}).', {
-      cause: causeOf(cause),
-    }),
-  )
+  throw new ImportRejectedError('malformed', damagedWord)
 }
