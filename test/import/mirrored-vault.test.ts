@@ -3,30 +3,12 @@ import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, type TestContext, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
-import { applied, Household, until, value, wait } from '../app/support/devices.ts'
+import { applied, type Household, until, value, wait } from '../app/support/devices.ts'
 import { FastClock } from '../app/support/fast-clock.ts'
 import { type Files, filesIn, hashesOn, sha256 } from './exports.ts'
-import {
-  agreed,
-  below,
-  filesOn,
-  importVault,
-  liveNotes,
-  noteOn,
-  placesOn,
-  rome,
-  soup,
-  vault,
-  without,
-} from './vault.ts'
+import { below, places, rome, soup, vault, without } from './sample-vault.ts'
+import { agreed, filesOn, household, importVault, liveNotes, noteOn, placesOn } from './vault.ts'
 
-function household({ onTestFinished }: TestContext): Household {
-  const house = new Household()
-  onTestFinished(() => house.close())
-  return house
-}
-
-const places = ['Food/Soup', 'Inbox', 'Trips/Rome']
 const upToDate = (device: Device) => until('the mirror', () => device.mirror.status.isUpToDate)
 
 /** Mirrors a new copy of the vault, whose files are old enough to be final. */

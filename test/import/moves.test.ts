@@ -1,25 +1,13 @@
 /** Importing a vault again after its files were moved, renamed or copied. */
-import { afterEach, expect, test } from 'vitest'
-import { applied, Household, until, value, wait } from '../app/support/devices.ts'
+import { beforeEach, expect, test } from 'vitest'
+import { applied, type Household, until, value, wait } from '../app/support/devices.ts'
 import { hashesOn, notesOn, sha256, upload } from './exports.ts'
-import {
-  agreed,
-  below,
-  filesOn,
-  importVault,
-  inbox,
-  noteOn,
-  placesOn,
-  rome,
-  soup,
-  vault,
-  without,
-} from './vault.ts'
+import { below, inbox, places, rome, soup, vault, without } from './sample-vault.ts'
+import { agreed, filesOn, household, importVault, noteOn, placesOn } from './vault.ts'
 
-let house = new Household()
-afterEach(async () => {
-  await house.close()
-  house = new Household()
+let house: Household
+beforeEach((context) => {
+  house = household(context)
 })
 
 async function imported(from = {}, files = vault as Record<string, string | Uint8Array>) {
@@ -29,7 +17,6 @@ async function imported(from = {}, files = vault as Record<string, string | Uint
 }
 
 const moved = { ...without(vault, 'Food/Soup.md'), 'Recipes/Soup.md': soup }
-const places = ['Food/Soup', 'Inbox', 'Trips/Rome']
 const movedPlaces = ['Inbox', 'Recipes/Soup', 'Trips/Rome']
 
 test.each(['Vault', ''])('a moved file moves its note, with the source "%s"', async (source) => {

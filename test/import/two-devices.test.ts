@@ -3,7 +3,8 @@ import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
 import { recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
 import { applied, Household, until, value, wait } from '../app/support/devices.ts'
-import { agreed, below, filesOn, importVault, noteOn, placesOn, soup, vault } from './vault.ts'
+import { below, soup, vault } from './sample-vault.ts'
+import { agreed, filesOn, importVault, noteOn, placesOn } from './vault.ts'
 
 let house = new Household()
 afterEach(async () => {

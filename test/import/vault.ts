@@ -1,28 +1,15 @@
-/** A small vault, and what a device has made of it. */
+/** Imports a vault, and reads what a device has made of it. */
+import type { TestContext } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
 import type { UploadFrom } from '../../src-main/import/apply/import.ts'
-import { until, value } from '../app/support/devices.ts'
+import { Household, until, value } from '../app/support/devices.ts'
 import { type Files, notesOn, upload, zipOf } from './exports.ts'
 
-export const soup =
-  'Tomato soup for four\n\n![[tomato.png]]\n\nSimmer for an hour, then add basil.\n'
-export const rome = 'Three days in Rome\n\n![](forum.jpg)\n\nBook the train and the museum.\n'
-export const inbox = 'Call the dentist about Monday\n\nReturn the library books\n'
-
-export const vault = {
-  'Inbox.md': inbox,
-  'Food/Soup.md': soup,
-  'Trips/Rome.md': rome,
-  'Trips/forum.jpg': 'forum',
-  'img/tomato.png': 'tomato',
-}
-
-export function without(files: Files, ...paths: string[]): Files {
-  return Object.fromEntries(Object.entries(files).filter(([path]) => !paths.includes(path)))
-}
-
-export function below(top: string, files: Files): Files {
-  return Object.fromEntries(Object.entries(files).map(([path, data]) => [`${top}/${path}`, data]))
+/** Closed when the test ends. */
+export function household({ onTestFinished }: TestContext): Household {
+  const house = new Household()
+  onTestFinished(() => house.close())
+  return house
 }
 
 export async function importVault(device: Device, files: Files, from: Partial<UploadFrom> = {}) {
