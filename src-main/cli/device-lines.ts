@@ -1,5 +1,6 @@
 /** The texts that `quire status` and `quire device` print. */
 
+import type { MirrorStatus } from '../../src-shared/ipc/backup-calls.ts'
 import type {
   DestructiveAction,
   DoctorReport,
@@ -30,8 +31,23 @@ export function statusLines(status: Status): readonly string[] {
     trouble === sentence ? null : trouble,
     loss,
     upgrade,
+    ...mirrorLines(status.mirror ?? null),
+    status.backup?.error && `The last backup failed: ${printableField(status.backup.error)}`,
   ]
   return lines.filter((line) => typeof line === 'string')
+}
+
+/** A device without a window has no sidebar to say this. */
+function mirrorLines(mirror: MirrorStatus | null): readonly string[] {
+  if (mirror === null) return []
+  const { folder, error, isUpToDate, skipped, unconfirmed } = mirror
+  const running =
+    skipped.length > 0 ? 'skipped some files' : isUpToDate ? 'is up to date' : 'is updating'
+  return [
+    `The mirror in ${folder} ${error === null ? `${running}.` : `is paused. ${error}`}`,
+    ...(unconfirmed === undefined ? [] : ['To import them, open Settings → Mirror.']),
+    ...skipped.map(({ path, reason }) => `Skipped ${path}: ${reason}`),
+  ].map((line) => printableField(line))
 }
 
 function memberLine(member: MemberStatus): string {
