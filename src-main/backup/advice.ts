@@ -15,10 +15,11 @@ export async function refusalOf(
   cipher: Cipher | null,
 ): Promise<Refusal> {
   const isFinal = error instanceof PassphraseError && error.reason !== 'wrong-or-damaged'
+  const missing = error instanceof PartlyDamaged ? error.missing : null
   return {
     ...apiErrorOf(error, path),
-    missing: error instanceof PartlyDamaged ? error.missing : null,
-    older: isFinal ? null : await backupBefore(path, cipher),
+    missing,
+    older: isFinal ? null : await backupBefore(path, cipher, missing ?? []),
   }
 }
 

@@ -75,7 +75,9 @@ export class BackupApi {
     return this.#open(path, opening, async (backup) => {
       const [missing, isDamaged] = [missingNotesIn(backup), backup.damage !== null]
       if (opening.partial !== true) refuseDamage(backup, missing)
-      const older = isDamaged ? await backupBefore(path, backup.keys?.cipher ?? null) : null
+      const older = isDamaged
+        ? await backupBefore(path, backup.keys?.cipher ?? null, missing)
+        : null
       return { notes: notesIn(backup), isDamaged, missing, older }
     })
   }

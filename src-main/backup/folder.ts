@@ -2,7 +2,7 @@
 import { mkdir, readdir, rename, rm } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { message } from '../../src-shared/i18n/message.ts'
-import type { BackupInfo } from '../../src-shared/ipc/backup-calls.ts'
+import type { BackupInfo, MissingPart } from '../../src-shared/ipc/backup-calls.ts'
 import { withDisk } from '../host/node-disk.ts'
 import { isWithin } from '../host/paths.ts'
 import type { Cipher } from './age.ts'
@@ -98,13 +98,18 @@ export function infoOf(found: FoundBackup): BackupInfo {
   }
 }
 
-/** The newest backup of the same device before this one whose manifest is readable. */
+/** The newest backup of the same device before this one whose manifest is readable, and which may have what is `missing`. */
 export async function backupBefore(
   path: string,
   cipher: Cipher | null,
+  missing: readonly MissingPart[],
 ): Promise<BackupInfo | null> {
   if (!backupName.test(basename(path))) return null
-  const all = (await backupsIn(dirname(path), cipher)).map(infoOf)
+  const found = await backupsIn(dirname(path), cipher)
+  const keyId = found.find((each) => basename(each.path) === basename(path))?.cover?.keyId
+  // Backups with the same key, or with none, share their attachments.
+  const isShared = missing.length > 0 && missing.every(({ kind }) => kind === 'attachment')
+  const all = found.filter(({ cover }) => !isShared || cover?.keyId !== keyId).map(infoOf)
   return all.find((each) => each.verified && basename(each.path) < basename(path)) ?? null
 }
 

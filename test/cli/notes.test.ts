@@ -279,6 +279,8 @@ test('a folder is imported, exported, backed up and restored, with progress on a
   for (const [device, ...flags] of [[{ run, json }, '--all'], [empty]]) {
     const refused = await device.run(['restore', path, ...flags])
     expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('--partial') })
+    // The older backup has the same damaged file.
+    expect(refused.stderr).not.toContain('older backup')
     const { missing } = await device.json('restore', path, '--partial', ...flags)
     expect(missing).toEqual([{ kind: 'attachment', name: expect.stringContaining('map.png') }])
     expect((await device.json('show', 'Rome')).body).toBe(vault['Ünï/Rome.md'])
