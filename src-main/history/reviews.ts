@@ -7,6 +7,7 @@ import type { ConflictChoice, Review, ReviewConflict } from '../../src-shared/ip
 import type { Document } from '../../src-shared/notes/editing/document.ts'
 import { mapRange } from '../../src-shared/notes/editing/map-range.ts'
 import type { Span } from '../../src-shared/notes/editing/merging/merged-text.ts'
+import { isRemoval } from '../../src-shared/notes/editing/removal.ts'
 import { resolve } from '../../src-shared/notes/editing/resolving.ts'
 import type { ReviewChoice } from '../../src-shared/notes/replicated/command.ts'
 import type { ConflictRecord, TextConflictRecord } from '../../src-shared/notes/replicated/note.ts'
@@ -54,7 +55,8 @@ export function reviewsOf(history: ReviewedHistory, document: Document): readonl
     const others = authorsOf(history, record)
     const reviewConflicts =
       conflicts === null ? null : conflicts.map((conflict) => toReviewConflict(conflict, text))
-    return { kind: 'text', ...common, base, over, others, places: reviewConflicts }
+    const removal = isRemoval(record) && { isRemoval: true as const }
+    return { kind: 'text', ...common, base, over, others, places: reviewConflicts, ...removal }
   })
 }
 

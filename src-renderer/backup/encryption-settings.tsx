@@ -4,6 +4,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { plainWarning, validatePassphrase } from '../../src-shared/ipc/backup-passphrase.ts'
 import { unlessLost, type WindowBridge } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
+import { Confirm } from '../ui/confirm.tsx'
 import { PassphraseField } from './passphrase-field.tsx'
 
 interface EncryptionSettingsProps {
@@ -14,7 +15,7 @@ interface EncryptionSettingsProps {
 }
 
 export function EncryptionSettings({ bridge, isEncrypted, plainBackups }: EncryptionSettingsProps) {
-  const [step, setStep] = useState<'first' | 'typing' | 'saving' | 'done'>('first')
+  const [step, setStep] = useState<'first' | 'stopping' | 'typing' | 'saving' | 'done'>('first')
   const [error, setError] = useState('')
   const save = (passphrase: string | null): void => {
     if (passphrase !== null) setStep('saving')
@@ -24,7 +25,7 @@ export function EncryptionSettings({ bridge, isEncrypted, plainBackups }: Encryp
     }, unlessLost)
   }
   return (
-    <div className="backup-encryption">
+    <div className="backup-section">
       <p className="backup-summary" role="status">
         {isEncrypted ? t('New backups are encrypted') : t('New backups aren’t encrypted')}
       </p>
@@ -42,12 +43,29 @@ export function EncryptionSettings({ bridge, isEncrypted, plainBackups }: Encryp
           <Button autoFocus={step === 'done'} onClick={() => setStep('typing')}>
             {isEncrypted ? t('Change passphrase…') : t('Encrypt with a passphrase…')}
           </Button>
-          {isEncrypted ? <Button onClick={() => save(null)}>{t('Stop encrypting')}</Button> : null}
+          {isEncrypted ? (
+            <Button onClick={() => setStep('stopping')}>{t('Stop encrypting…')}</Button>
+          ) : null}
         </div>
       )}
       <p className="backup-message attention" role="status">
         {error}
       </p>
+      {step === 'stopping' ? (
+        <Confirm
+          title={t('Stop encrypting backups?')}
+          confirmLabel={t('Stop encrypting')}
+          destroys
+          onConfirm={() => save(null)}
+          onClose={() => setStep('first')}
+        >
+          <p>
+            {t(
+              'Anyone who has the disk will be able to read new backups. Existing encrypted backups keep their passphrase.',
+            )}
+          </p>
+        </Confirm>
+      ) : null}
     </div>
   )
 }

@@ -17,7 +17,6 @@ export function MirrorSettings({ bridge, status }: MirrorSettingsProps) {
   const [rejection, setRejection] = useState<string | null>(null)
   const path = folder.trim()
   const isOn = status !== null && (path === status.folder || path === '')
-  const error = rejection ?? (status && fieldText(status, 'error'))
   const choose = (request: { folder: string | null; confirm?: boolean }): void => {
     bridge
       .call('mirror/choose', request)
@@ -28,7 +27,17 @@ export function MirrorSettings({ bridge, status }: MirrorSettingsProps) {
       <p className={classes('backup-summary', Boolean(status?.error) && 'attention')} role="status">
         {summaryOf(status)}
       </p>
-      <p>
+      <p className="mirror-pause" role="status">
+        {status && fieldText(status, 'error')}
+      </p>
+      {status?.unconfirmed === undefined ? null : (
+        <div className="backup-actions">
+          <Button variant="main" onClick={() => choose({ folder: status.folder, confirm: true })}>
+            {t('Import the changes')}
+          </Button>
+        </div>
+      )}
+      <p className={classes(Boolean(status?.error) && 'backup-section')}>
         {t(
           'Quire keeps a copy of your notes in this folder as Markdown files, for use with other apps or Git. Files that you add or edit there are imported. Deleting a file doesn’t delete its note.',
         )}
@@ -42,14 +51,9 @@ export function MirrorSettings({ bridge, status }: MirrorSettingsProps) {
         >
           {isOn ? t('Stop mirroring') : t('Start mirroring')}
         </Button>
-        {status?.unconfirmed === undefined ? null : (
-          <Button variant="main" onClick={() => choose({ folder: status.folder, confirm: true })}>
-            {t('Import the changes')}
-          </Button>
-        )}
       </div>
       <p className="backup-message attention" role="status">
-        {error}
+        {rejection}
       </p>
       {status === null || status.skipped.length === 0 ? null : (
         <ul className="backup-list" aria-label={t('Skipped files')}>

@@ -71,6 +71,8 @@ export type Review =
       readonly others: readonly DeviceId[]
       /** Null: this device cannot show the two edits side by side. The text contains both. */
       readonly places: readonly ReviewConflict[] | null
+      /** Another app's save, which may be stale, removed words. The text lacks them, and `theirs` has them. */
+      readonly isRemoval?: true
     })
   | (Reviewable & {
       readonly kind: 'title'

@@ -54,5 +54,16 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await expect(dialog).toContainText('2 notes restored.')
     await expectAccessible('6-restored')
     await expect.poll(() => device.text(id)).toBe('Lentil soup')
+
+    await button('Back').click()
+    await button('Stop encrypting…').click()
+    await expect(button('Cancel')).toBeFocused()
+    await expectAccessible('7-stop')
+    await page.keyboard.press('Escape')
+    await expect(button('Stop encrypting…')).toBeFocused()
+    expect((await device.api.status()).backup?.isEncrypted).toBe(true)
+    await button('Stop encrypting…').click()
+    await button('Stop encrypting').click()
+    await expect(dialog).toContainText('New backups aren’t encrypted')
   })
 }

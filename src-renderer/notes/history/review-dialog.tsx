@@ -3,12 +3,12 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
-import { Button } from '../../ui/button.tsx'
+import { Button, classes } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
-import { escapeBidi, listed } from '../../ui/number-format.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
-import type { NameOf } from '../window-context.ts'
 import { useNameOf, useReadOnlyReason } from '../window-context.ts'
+import { labelsOf, type ReviewLabels } from './review-labels.ts'
 import './review.css'
 
 export type ResolvedAs = Calls['notes/resolve']['params']['as']
@@ -27,7 +27,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
   const { review, left, onChoose, onEdit, onClose } = props
   const blocked = useReadOnlyReason()
   const now = useNow()
-  const { mine, theirs } = sidesOf(review, useNameOf())
+  const labels = labelsOf(review, useNameOf(), relativeTimePhrase(review.at, now))
   const conflicts = review.kind === 'title' ? null : review.places
   const isVisible = review.kind === 'title' || conflicts !== null
   const [choices, setChoices] = useState<readonly ConflictChoice[]>(() =>
@@ -39,13 +39,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
     <Dialog title={t('Review conflict')} placement="wide" onClose={onClose}>
       <div className="dialog-body review">
         <p title={exactTime(review.at)}>
-          {review.kind === 'title'
-            ? t('This note was renamed on two devices while offline.')
-            : t('{first} and {second} both edited this text while offline.', {
-                first: mine,
-                second: theirs,
-              })}{' '}
-          {t('The edits were merged {time}.', { time: relativeTimePhrase(review.at, now) })}{' '}
+          {labels.summary}{' '}
           {left > 1
             ? t(
                 '{count, plural, one {# more conflict} other {# more conflicts}} to review after this one.',
@@ -53,7 +47,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
               )
             : null}
         </p>
-        <Sides {...{ review, mine, theirs, choices, choose }} />
+        <Sides {...{ review, labels, choices, choose }} />
       </div>
       <DialogActions>
         <Button variant="quiet" blocked={blocked} onClick={onEdit}>
@@ -61,13 +55,13 @@ export function ReviewDialog(props: ReviewDialogProps) {
         </Button>
         {isVisible ? (
           <>
-            <Button blocked={blocked} onClick={() => onChoose('mine')}>
-              {t('Keep version from {device}', { device: mine })}
-            </Button>
+            {labels.mine === null ? null : (
+              <Button blocked={blocked} onClick={() => onChoose('mine')}>
+                {labels.mine.action}
+              </Button>
+            )}
             <Button blocked={blocked} onClick={() => onChoose('theirs')}>
-              {review.kind === 'title' || review.others.length === 0
-                ? t('Keep the other version')
-                : t('Keep version from {device}', { device: theirs })}
+              {labels.theirs.action}
             </Button>
           </>
         ) : null}
@@ -78,7 +72,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
             blocked={blocked}
             onClick={() => (isMixed ? onChoose('done', choices) : onChoose('both'))}
           >
-            {isMixed ? t('Apply my choices') : t('Keep both')}
+            {isMixed ? t('Apply my choices') : labels.current.action}
           </Button>
         )}
       </DialogActions>
@@ -86,34 +80,22 @@ export function ReviewDialog(props: ReviewDialogProps) {
   )
 }
 
-function sidesOf(review: Review, nameOf: NameOf) {
-  const name = (device: string) => nameOf(device) ?? t('Removed device')
-  const mine = name(review.deviceId)
-  if (review.kind === 'title') return { mine, theirs: t('Other device') }
-  const theirs = review.others.length === 0 ? t('Other device') : listed(review.others.map(name))
-  return { mine, theirs }
-}
-
-interface Names {
-  readonly mine: string
-  readonly theirs: string
-}
-
-interface SidesProps extends Names {
+interface SidesProps {
+  readonly labels: ReviewLabels
   readonly review: Review
   readonly choices: readonly ConflictChoice[]
   readonly choose: (at: number, choice: ConflictChoice) => void
 }
 
-function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
+function Sides({ review, labels, choices, choose }: SidesProps) {
   if (review.kind === 'title') {
     return (
-      <div className="review-conflict is-title">
+      <div className="review-conflict is-title is-pair">
         <div className="review-option">
-          <Side name={mine} text={escapeBidi(review.title ?? '')} />
+          <Side name={labels.mine?.name ?? ''} text={escapeBidi(review.title ?? '')} />
         </div>
         <div className="review-option">
-          <Side name={theirs} text={escapeBidi(review.lost)} />
+          <Side name={labels.theirs.name} text={escapeBidi(review.lost)} />
         </div>
       </div>
     )
@@ -121,9 +103,11 @@ function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
   if (review.places === null) {
     return (
       <p>
-        {t(
-          'The edits can’t be compared on this device. Both are in the note, and every version is in Version history.',
-        )}
+        {review.isRemoval
+          ? t('The removed text can’t be shown here. It is in Version history.')
+          : t(
+              'The edits can’t be compared on this device. Both are in the note, and every version is in Version history.',
+            )}
       </p>
     )
   }
@@ -133,7 +117,7 @@ function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
         // biome-ignore lint/suspicious/noArrayIndexKey: places have no other name, and never change their order.
         <li key={at}>
           <ConflictChooser
-            {...{ conflict, mine, theirs }}
+            {...{ conflict, labels }}
             number={at + 1}
             choice={choices[at] ?? 'both'}
             onChoose={(choice) => choose(at, choice)}
@@ -144,7 +128,8 @@ function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
   )
 }
 
-interface ConflictChooserProps extends Names {
+interface ConflictChooserProps {
+  readonly labels: ReviewLabels
   readonly conflict: ReviewConflict
   readonly number: number
   readonly choice: ConflictChoice
@@ -153,7 +138,7 @@ interface ConflictChooserProps extends Names {
 
 /** Offers either side's text, the merged text, or a text that the user types. */
 function ConflictChooser(props: ConflictChooserProps) {
-  const { conflict, number, mine, theirs, choice, onChoose } = props
+  const { conflict, number, labels, choice, onChoose } = props
   const name = useId()
   const isEdited = typeof choice === 'object'
   const option = (as: 'mine' | 'theirs' | 'both', label: string, text: string) => (
@@ -163,11 +148,11 @@ function ConflictChooser(props: ConflictChooserProps) {
     </label>
   )
   return (
-    <fieldset className="review-conflict">
+    <fieldset className={classes('review-conflict', labels.mine === null && 'is-pair')}>
       <legend className="visually-hidden">{t('Conflict {number}', { number })}</legend>
-      {option('mine', mine, conflict.mine)}
-      {option('theirs', theirs, conflict.theirs)}
-      {option('both', t('Both (current text)'), conflict.now)}
+      {labels.mine === null ? null : option('mine', labels.mine.name, conflict.mine)}
+      {option('theirs', labels.theirs.name, conflict.theirs)}
+      {option('both', labels.current.name, conflict.now)}
       <label className="review-option is-edit">
         <input
           type="radio"

@@ -19,8 +19,14 @@ export function useReviews(notes: Notes, note: NoteSummary): readonly Review[] |
 export function reviewSentence(reviews: readonly Review[]): string {
   const texts = reviews.filter((review) => review.kind === 'text')
   if (texts.length === 0) return t('This note was renamed on two devices.')
+  if (texts.some(({ isRemoval }) => isRemoval))
+    return t('A save from another app removed text. You can restore it.')
   const count = texts.reduce((sum, { places }) => sum + Math.max(1, places?.length ?? 1), 0)
   const devices = new Set(texts.flatMap(({ deviceId, others }) => [deviceId, ...others]))
+  if (devices.size === 1)
+    return t('{count, plural, one {# conflict} other {# conflicts}}. Both edits were kept.', {
+      count,
+    })
   return devices.size > 2
     ? t(
         '{count, plural, one {# conflict} other {# conflicts}} between {devices} devices. All edits were kept.',

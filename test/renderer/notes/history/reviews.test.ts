@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { labelsOf } from '../../../../src-renderer/notes/history/review-labels.ts'
 import { reviewSentence } from '../../../../src-renderer/notes/history/reviews.ts'
 import type { Review, ReviewConflict } from '../../../../src-shared/ipc/history.ts'
 
@@ -28,4 +29,22 @@ test('a title conflict is described as such', () => {
   const common = { id: 'title', rev: 3, deviceId: '1', at: '2026-01-01T10:00:00.000Z' }
   const renamed: Review = { kind: 'title', ...common, lost: 'A', title: 'B' }
   expect(reviewSentence([renamed])).toBe('This note was renamed on two devices.')
+})
+
+test('two edits on one device are not blamed on a second device', () => {
+  const own = review([conflict], [])
+  expect(reviewSentence([own])).toBe('1 conflict. Both edits were kept.')
+  expect(labelsOf(own, () => 'Laptop', 'just now')).toMatchObject({
+    summary: 'Two edits changed the same text. The edits were merged just now.',
+    mine: { name: 'Later edit' },
+    theirs: { name: 'Earlier edit' },
+  })
+})
+
+test('removed words are never said to be kept', () => {
+  const removal = { ...review([{ ...conflict, mine: '', now: '' }]), isRemoval: true as const }
+  expect(reviewSentence([review([conflict]), removal])).toBe(
+    'A save from another app removed text. You can restore it.',
+  )
+  expect(labelsOf(removal, () => 'Laptop', 'just now').current.action).toBe('Keep current text')
 })

@@ -1,0 +1,62 @@
+/** What the window says when the mirror needs the user. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import AxeBuilder from '@axe-core/playwright'
+import { expect } from '@playwright/test'
+import { until, value } from '../app/support/devices.ts'
+import { openSettings } from './settings-states.ts'
+import { test } from './support/device-fixture.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'quire-mirror-'))
+test.afterAll(() => rmSync(root, { recursive: true, force: true }))
+
+test('words that a stale save removed are shown as removed, and can be restored', async ({
+  page,
+  device,
+}) => {
+  const [old, newer] = ['Shop\n\nmilk\n', 'Shop\n\nmilk\nbutter for the cake\n']
+  const file = join(root, 'stale/Shop.md')
+  const id = await device.add({ body: old })
+  value(await device.api.mirror.choose(join(root, 'stale')))
+  await until('the mirror', () => device.api.mirror.status.isUpToDate)
+  for (const text of [newer, old]) {
+    writeFileSync(file, text)
+    await until('the save', async () => (await device.text(id)) === text)
+  }
+  await page.goto(device.open)
+  await page.getByRole('option', { name: /Shop/ }).click()
+  await expect(page.getByText('A save from another app removed text.')).toBeVisible()
+  await page.getByRole('button', { name: 'Review', exact: true }).click()
+  const dialog = page.getByRole('dialog')
+  await expect(
+    dialog.getByRole('radio', { name: /Before that save butter for the cake/ }),
+  ).toBeVisible()
+  await expect(dialog).not.toContainText(/both|device|offline/i)
+  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
+  await dialog.getByRole('button', { name: 'Restore removed text' }).click()
+  await until(
+    'the file',
+    () => device.api.mirror.status.isUpToDate && readFileSync(file, 'utf8') === newer,
+  )
+  expect(await device.text(id)).toBe(newer)
+})
+
+test('a skipped file’s long name fits a narrow window, and a pause has its reason below it', async ({
+  page,
+  device,
+}) => {
+  const folder = join(root, 'paused')
+  const name = `${'long_name_'.repeat(12)}.md`
+  mkdirSync(join(folder, '.git'), { recursive: true })
+  writeFileSync(join(folder, name), Buffer.from([0x61, 0, 0x62, 0xff]))
+  value(await device.api.mirror.choose(folder))
+  await page.setViewportSize({ width: 420, height: 720 })
+  await page.goto(device.open)
+  await page.locator('.cm-content').waitFor({ state: 'attached' })
+  await openSettings(page, 'mirror')
+  const dialog = page.getByRole('dialog')
+  await expect(dialog.getByText(name)).toBeInViewport({ ratio: 1 })
+  writeFileSync(join(folder, '.git/HEAD'), `${'a'.repeat(40)}\n`)
+  await expect(dialog).toContainText('The mirror is pausedGit has a detached HEAD')
+})
