@@ -35,6 +35,7 @@ export function exportFiles(
     const file = addressed.get(address)
     if (file !== undefined) locations.claim(path, file)
   }
+  const kept = new Set(locations.all.map(({ file }) => file))
   const imported = files.filter((file) => isImported(file) && !locations.has(file))
   const added = files.filter((file) => !isImported(file))
   const displaced = imported.filter((file) => !locations.put(file.path, file))
@@ -43,7 +44,8 @@ export function exportFiles(
   for (const { path, note } of notes) {
     for (const { link, path: written, file } of filesIn(note, names)) {
       const isFound = names.isUniqueName(link) || isWikiPathTo(file.path, link)
-      if (hasOriginalPaths(path, note, file) || (isImported(file) && isFound)) continue
+      if (hasOriginalPaths(path, note, file)) continue
+      if (isFound && (isImported(file) || kept.has(file))) continue
       const location = joinedPath(folderOf(path), written.normalize())
       if (location !== null) locations.put(location, file)
     }

@@ -14,6 +14,8 @@ interface Candidate extends NoteToMatch {
   readonly id: NoteId
   /** Where its record expects its file. */
   readonly recordedPath: string | undefined
+  /** A file at one of these does not move the note, which has left it in Quire. */
+  readonly ownPaths: readonly string[]
 }
 
 /** A file that cannot be told yet is left out. */
@@ -166,6 +168,7 @@ async function candidatesFor(
       id,
       recordedPath,
       paths,
+      ownPaths: note && origin && !notes.isInDestination(note) ? [...paths, origin.path] : paths,
       originPath: origin?.path ?? null,
       inode: inodeOf(recordedPath ?? ''),
       file: !isGone ? 'present' : hadFile ? 'gone' : 'none',
@@ -191,8 +194,7 @@ function sourceOf(session: Session, { path, title }: NoteFile, note: Candidate):
   if (note.file === 'present') return null
   if (note.recordedPath !== undefined) return note.recordedPath === path ? null : note.recordedPath
   const [from = path] = note.paths
-  if ([...note.paths, note.originPath].some((own) => own?.normalize() === path.normalize()))
-    return null
+  if (note.ownPaths.some((own) => own.normalize() === path.normalize())) return null
   // A file keeps its name when its first line changes, so that name is no new title.
   return session.layout.isNamedBy(note.id, title) ? posix.join(folderOf(from), nameOf(path)) : from
 }

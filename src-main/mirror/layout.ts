@@ -7,6 +7,7 @@ import { formerNamesIn } from '../../src-shared/links/note-names.ts'
 import { decodePercents } from '../../src-shared/markdown/destination.ts'
 import { nameKey } from '../../src-shared/markdown/paths.ts'
 import { copyString } from '../../src-shared/notes/evicted-text.ts'
+import { presentId } from '../../src-shared/notes/restored-id.ts'
 import { exportFiles } from '../export/export-files.ts'
 import { type ChangedLink, ExportLinks } from '../export/export-links.ts'
 import { type ExportedNote, preferredPath } from '../export/export-paths.ts'
@@ -122,7 +123,10 @@ export class Layout {
 
   #plan(): void {
     this.#isPlanned = true
-    const owned = this.#owners.notes()
+    // A note that was purged and restored has another id, and takes up its paths again.
+    const owned = this.#owners
+      .notes()
+      .map((each) => ({ ...each, noteId: presentId(each.noteId, (id) => this.#outlines.has(id)) }))
     const notes = mirrorPaths(this.#outlines.values(), owned, (id) => this.#untitled.has(id))
     const placed = exportFiles(notes, this.#notes.files().records, this.#owners.attachments())
     const [pathsBefore, filesBefore] = [this.notePaths, this.files]

@@ -15,6 +15,7 @@ import type { ExportedNote } from '../export/export-paths.ts'
 import { decodedMarkdown, type MarkdownText } from '../export/markdown-file.ts'
 import { capture, type NoteSource } from '../export/note-outlines.ts'
 import type { HistoryView } from '../history/history-view.ts'
+import { rootOf } from '../import/apply/moved-note.ts'
 import { validMetadata } from '../import/apply/note-metadata.ts'
 import { importedText, type NoteTexts } from '../import/apply/same-note.ts'
 import { decodeText, systemLanguage, wideEncodingOf } from '../import/text/encoding.ts'
@@ -87,6 +88,8 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
     /** The text of the note's original file at its last import; null if the history lacks it. */
     importedText: (id: NoteId, origin: Origin): Promise<string | null> =>
       importedText({ id, origin }, texts),
+    /** Whether the note is elsewhere than its original file only because its import went into a notebook. */
+    isInDestination: (note: ExportedNote): boolean => typeof rootOf(note, null) === 'string',
     restore,
     async trash(id: NoteId): Promise<void> {
       accepted(await writes.editMetadata(id, { kind: 'trash' }, saved))

@@ -85,6 +85,17 @@ test.concurrent.for(orders)('the order makes no difference: %s, %s, %s', async (
   expect(await hashesOn(joiner, (await noteOn(joiner, 'Rome')).id)).toEqual([sha256('forum')])
 })
 
+test.concurrent.for([
+  ['with its top folder and no source', below('Top', vault), { source: '' }],
+  ['into a notebook', vault, { notebook: 'Old/Archive' }],
+])('a vault that was imported %s is mirrored as it lies', async ([, files, from], context) => {
+  const house = household(context)
+  const device = await house.start('Laptop')
+  await importVault(device, files, from)
+  const folder = await mirror(house, device)
+  expect([textsIn(folder), await placesOn(device)]).toEqual([vault, places])
+})
+
 async function mirroringDevice(context: TestContext): Promise<[Device, string]> {
   const house = household(context)
   const clock = new FastClock()

@@ -91,6 +91,21 @@ test('a restored device takes up its old folder, with what was written after the
   expect([(await live(restored)).length, filesIn(dir)]).toEqual([2, ['Books.md', 'Later.md']])
 })
 
+test('a note that is purged and restored at once gets its file back', async () => {
+  const device = await house.start('Laptop')
+  const id = await create(device, 'Plan\n\nDig the beds\n')
+  const dir = await mirrored(device)
+  const { path } = value(await device.backup.create(await house.newDir()))
+  applied(await device.notes.trash(id, wait))
+  applied(await device.notes.purge(id, wait))
+  value(await device.backup.restore(path, [id]))
+  const [restored] = await live(device)
+  applied(await device.notes.appendText(restored, 'Sow', wait))
+  await soon(() => filesIn(dir).map((name) => [name, read(dir, name)])).toEqual([
+    ['Plan.md', 'Plan\n\nDig the beds\nSow\n'],
+  ])
+})
+
 test('two mirrors that another tool keeps alike give one note for a file, even if it comes before its note', async () => {
   const [one, two] = await Promise.all([house.start('Laptop'), house.start('Desktop')])
   const [here, there] = [await mirrored(one), await mirrored(two)]

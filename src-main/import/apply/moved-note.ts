@@ -42,8 +42,8 @@ export function followingMove(
 }
 
 /** The notebook that the note's import went into. Undefined if the note was moved in Quire since. */
-function rootOf(
-  { origin, notebook = null, names = {} }: KnownNote,
+export function rootOf(
+  { origin, notebook = null, names = {} }: Pick<KnownNote, 'origin' | 'notebook' | 'names'>,
   destination: string | null,
 ): string | null | undefined {
   const folder = notebookOfPath(origin?.path ?? '')
