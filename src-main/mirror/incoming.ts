@@ -59,14 +59,7 @@ export class Incoming {
       )
       if (read !== null) files.push(read)
     }
-    const isAnyArriving = differences.some(
-      ({ path, isSettled }) =>
-        !isSettled && !records.contents.has(path) && this.#session.isNotePath(path),
-    )
-    // A file with a wholly new text may stand where its note's file was moved away from.
-    const identified = (await identify(this.#session, files, differences)).filter(
-      ({ file, isRewritten }) => !(isRewritten && isAnyArriving && this.#isRecent(file.path)),
-    )
+    const identified = this.#decided(await identify(this.#session, files, differences), differences)
     const notes = identified.filter(({ isKnownContent }) => !isKnownContent).length
     const isHeld = !isConfirmed && isRunaway(notes, this.#session.layout.notePaths.size)
     this.held = isHeld ? { notes, differences: signature } : null
@@ -90,6 +83,21 @@ export class Incoming {
     }
     await this.#late.scan()
     return lookedMs
+  }
+
+  /** Without the files whose meaning depends on others that are still arriving. */
+  #decided(files: readonly Identified[], all: readonly Difference[]): readonly Identified[] {
+    const { records } = this.#session
+    const arriving = all.filter(({ path, isSettled }) => !isSettled && !records.contents.has(path))
+    // A file with a wholly new text may stand where its note's file was moved away from.
+    const isNoteArriving = arriving.some(({ path }) => this.#session.isNotePath(path))
+    // A move of many files is one change, also if they are moved one by one.
+    const isStillMoving =
+      arriving.length > 0 && all.some(({ file, isSettled }) => file === null && !isSettled)
+    return files.filter(({ file, isRewritten, movedFrom }) => {
+      const waits = (isRewritten && isNoteArriving) || (movedFrom !== null && isStillMoving)
+      return !(waits && this.#isRecent(file.path))
+    })
   }
 
   /** A file that never settles must not keep the deleted ones away for ever. */

@@ -172,6 +172,19 @@ test('two files that swap their names take their notes along', async () => {
   expect([names(), device.files.text(at('Plan.md'))]).toEqual([['List.md', 'Plan.md'], list])
 })
 
+test('files that are moved one by one are one change', async () => {
+  const moved = Array.from({ length: 20 }, (_, n) => `${n}.md`)
+  for (const name of moved) device.files.save(at(`Trip/${name}`), `Day ${name}\n`)
+  await device.settle()
+  device.files.makeFolder(at('Japan'))
+  for (const name of moved) {
+    device.files.rename(at(`Trip/${name}`), at(`Japan/${name}`))
+    await device.pass(250)
+  }
+  await device.settle()
+  expect([device.moves, device.ids().length]).toEqual([[20], 21])
+})
+
 describe('while mirroring is off', () => {
   const whileOff = async (change) => {
     await device.choose(null)

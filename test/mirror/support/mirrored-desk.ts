@@ -21,6 +21,8 @@ export class MirroredDesk {
   readonly #log = new FakeLog()
   /** Each note's text at each revision, from revision 0. */
   readonly histories = new Map<string, string[]>()
+  /** The number of notes in each change by which the mirror moved notes. */
+  readonly moves: number[] = []
   desk!: Desk
   mirror!: MirrorApi
   /** The data directory as it was at the crash. */
@@ -208,6 +210,7 @@ export class MirroredDesk {
         watchCreation: () => () => undefined,
         renames: {
           change: async (requests) => {
+            this.moves.push(requests.length)
             for (const request of requests) await this.#rename(desk, request)
             return ok(null)
           },
