@@ -38,10 +38,11 @@ export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging):
   const record = members.find((member) => member.id === hello.id)
   if (record === undefined) return reject('unknown-member')
   if (record.pin !== proof.pin) return reject('wrong-key')
-  if (record.removedAt !== null) return { kind: 'reject', bye: removedBye(self.nodeId, record) }
+  // Before the removal, which an older copy causes: the first answer that the device hears must name the reason.
   const before = incarnations.get(hello.id)
   if (before !== undefined && isClone(hello, before)) return reject('clone', self.nodeId)
   if (before !== undefined && isLogTruncated(hello, before)) return reject('forgetful', self.nodeId)
+  if (record.removedAt !== null) return { kind: 'reject', bye: removedBye(self.nodeId, record) }
   return { kind: 'welcome', record }
 }
 

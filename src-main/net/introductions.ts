@@ -156,7 +156,8 @@ export class Introductions {
     link.close(bye)
     const isOutdated = bye.reason === 'clone' || bye.reason === 'forgetful'
     // A copy of this device says nothing against the files of this device.
-    if (isOutdated && hello.id !== self.nodeId) events.onFenced(hello.id)
+    const isMember = members().some(({ id, removedAt }) => id === hello.id && removedAt === null)
+    if (isOutdated && isMember && hello.id !== self.nodeId) events.onFenced(hello.id)
     return false
   }
 

@@ -60,6 +60,19 @@ test('a removed device is told who removed it, and at which entry', () => {
   })
 })
 
+test('an older copy is told so, also after it was removed for that', () => {
+  const members = [member('1'), member('2', { removedAt: 77, removedBy: '3' })]
+  const incarnations = new Map([['2', { boot: 5, session: 'a'.repeat(32), acknowledged: 40 }]])
+  const reasonFor = (boot, lastIndex) =>
+    judge(hello('2', { boot, lastIndex, session: 'b'.repeat(32) }), { members, incarnations })
+      .reason
+  expect([reasonFor(5, 40), reasonFor(6, 39), reasonFor(6, 40)]).toEqual([
+    'clone',
+    'forgetful',
+    'removed',
+  ])
+})
+
 test('the right id with a wrong key, or any key where none was pinned, is rejected', () => {
   const members = [member('1'), member('2', { pin: pinned }), member('3', { pin: null })]
   expect(judge(hello('2'), { members, proof: key(pinned) })).toBe('welcome')
