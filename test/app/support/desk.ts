@@ -67,7 +67,7 @@ export class Desk {
     this.machine = new StateMachine(
       {
         applied: (applied, at) => {
-          this.outbox.applied(at)
+          this.outbox.applied({ index: at.index, term: at.term })
           this.documents.log.applied(applied)
         },
         settled: () => this.documents.log.settle(),
