@@ -44,10 +44,11 @@ export async function identify(
     const noteId = ownerOf(path)
     const isKnownContent = records.contents.get(path)?.hash === hash
     const isFromElsewhere = (recordedInodes.get(inode ?? path) ?? path) !== path
+    const isEmptied = file.size === 0 && inode !== null && inodes.get(path) === inode
     if (
       noteId !== null &&
       !isFromElsewhere &&
-      (isKnownContent || (await closestAtPath(session, file, formerOwners)) === noteId)
+      (isKnownContent || isEmptied || (await closestAtPath(session, file, formerOwners)) === noteId)
     )
       edited.push({ file, noteId, movedFrom: null, isKnownContent })
     else unknown.push(file)

@@ -38,6 +38,7 @@ export function chooseBase(
   mayUndo: boolean,
 ): ChosenBase {
   const last = texts.length - 1
+  if (isCutOff(texts[last]?.text ?? '', saved)) return { index: last, isUnsure: true }
   if (last === 0) return { index: 0, isUnsure: false }
   const [savedPart = '', ...parts] = withoutSharedLines([saved, ...texts.map(({ text }) => text)])
   const [save, counts] = [featuresOf(savedPart), parts.map(featuresOf)]
@@ -52,6 +53,15 @@ export function chooseBase(
   if (appendedTo >= floor.index && surplus(counts[index]?.words ?? save.words, save.words) > 0)
     return { index: appendedTo, isUnsure: false }
   const isUnsure = floor.isUnsure && texts[index]?.text !== saved
+  if (index === last && texts[last]?.isRead && !isUnsure) {
+    // A second editor may have made the same small change as the first, without seeing the rest.
+    const [before = save, now = save] = counts.slice(-2)
+    const lacksMost =
+      surplus(save.words, now.words) === 0 &&
+      surplus(now.words, save.words) * 2 >= surplus(now.words, before.words)
+    const [seen = '', latest = ''] = parts.slice(-2)
+    return { index, isUnsure: lacksMost && dropsLines(seen, latest, savedPart) }
+  }
   if (index === last || !mayUndo) return { index, isUnsure }
   if (texts.slice(index + 1).every(({ isRead }) => isRead))
     return {
@@ -60,6 +70,13 @@ export function chooseBase(
     }
   // Either a deletion or an untouched stale buffer. If it were ignored, nobody could delete the words in the file.
   return texts[index]?.text === saved ? { index: last, isUnsure: true } : { index, isUnsure }
+}
+
+/** Whether the save ends within a line and lacks further lines, as when its writer has stalled or failed. */
+function isCutOff(text: string, saved: string): boolean {
+  if (!text.startsWith(saved) || !/[^\r\n]$/.test(saved)) return false
+  const [rest = '', ...lines] = text.slice(saved.length).split('\n')
+  return rest.trim() !== '' && lines.some((line) => line.trim() !== '')
 }
 
 interface Features {

@@ -10,6 +10,7 @@ import type { FileSystem } from './file-system.ts'
 import { MirrorError, type MirrorFolder } from './folder.ts'
 import { isGitBusy } from './git.ts'
 import { Incoming } from './incoming.ts'
+import { loadRecords } from './interrupted-writes.ts'
 import { KeptFiles } from './kept-files.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import { writeChanges } from './outgoing.ts'
@@ -252,14 +253,7 @@ export class Mirror {
     const { folder, disk, clock } = this.#ports
     const { signal } = this.#stopping
     const notes = await this.#ports.notes()
-    const records = await new Records(disk, clock).load(async (path, now, before) => {
-      signal.throwIfAborted()
-      if (await folder.isStaged(path, now.hash)) return false
-      // A power cut may have undone the rename together with the staging.
-      if (before === null || before.hash === now.hash) return true
-      return (await folder.find(path))?.stamp !== before.stamp
-    })
-    await folder.clearStaged()
+    const records = await loadRecords(new Records(disk, clock), folder, signal)
     for (const id of records.noteIds()) this.#unchecked.add(id)
     const kept = new KeptFiles(folder, clock)
     const session = new Session({ folder, records, notes, kept, found: this.found, clock, signal })

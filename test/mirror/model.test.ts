@@ -1,4 +1,6 @@
 /** `RUNS=2000 SEED=7 npx vitest run test/mirror/model.test.ts` tries other seeds. */
+
+import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { Model } from './support/model.ts'
@@ -16,4 +18,13 @@ test(
         includeErrorInReport: true,
       },
     ),
+)
+
+const found = JSON.parse(readFileSync(new URL('support/found-cases.json', import.meta.url), 'utf8'))
+
+test.for(Object.entries(found))('%s', ([, { kind, steps }]) =>
+  Model.run(
+    kind,
+    steps.map(([op, a, b, ms, race]) => ({ op, a, b, ms, race })),
+  ),
 )

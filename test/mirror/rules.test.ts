@@ -49,6 +49,15 @@ describe('[I7] the merge base', () => {
     expect([text(), device.conflicts(id)]).toEqual([list, [`\n${tea}`]])
   })
 
+  test.for([
+    ['List\n\nMilk and bu', [expect.stringContaining('Eggs from the farm')]],
+    ['List\n\nMilk and butter', []],
+    ['List\n\nMilk and butter\n\nEggs from', []],
+  ])('a file that breaks off after %j lists %j', async ([saved, conflicts]) => {
+    await save(saved)
+    expect([text(), device.conflicts(id)]).toEqual([saved, conflicts])
+  })
+
   test('an old copy that is put back with its time changes nothing', async () => {
     const { mtimeMs } = device.files.inode(at('List.md'))
     await settled(device.put(id, list + tea))
