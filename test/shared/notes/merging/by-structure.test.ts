@@ -62,6 +62,18 @@ test.each([
     `${prices}| Fig | 9 | 40 |\n\nBuy these.\n`,
     `Buy these.\n\n${prices.replace('Price', 'Cost')}| Fig | 9 | 40 |\n`,
   ],
+  [
+    'columns with equal cells are known by their headers when a column and a row move',
+    ...[
+      'Item Qty Price When, Ann 30 30 Bob, 40 Bob Bob 30',
+      'Item Qty When Price, Pear Bob Bob Plum, 40 Bob 30 Bob, Ann 30 Bob 30',
+      'Item Qty Price When, Ann 30 30 Bob, 40 Bob Ann 30',
+      'Item Qty When Price, Pear Bob Bob Plum, 40 Bob 30 Ann, Ann 30 Bob 30',
+    ].map((rows) => {
+      const lines = rows.split(', ').toSpliced(1, 0, '- - - -')
+      return lines.map((line) => `| ${line.replaceAll(' ', ' | ')} |\n`).join('')
+    }),
+  ],
 ])('%s', (_, base, one, other, text) => {
   expect(merge(base, one, other).text).toBe(text)
   expect(merge(base, other, one).text).toBe(text)

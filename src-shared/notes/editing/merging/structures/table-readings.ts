@@ -83,7 +83,11 @@ export function tableReadings(
       costOfPlaces(columns, base.head.cells.length, side.head.cells.length) +
       size * base.head.values.filter(isDropped).length
     const doubted = renamed.length > 0 || rows.cost > 0 ? order : []
-    const doubts = [...doubted.map(([old, now]) => `column ${old} ${now}`), ...rows.doubts]
+    const doubts = [
+      ...(order.some(([old, now]) => isAgainstHeaders(base, side, old, now)) ? ['headers'] : []),
+      ...doubted.map(([old, now]) => `column ${old} ${now}`),
+      ...rows.doubts,
+    ]
     return { columns, rows: rows.pairs, cost, doubts }
   })
 }
@@ -105,6 +109,15 @@ function costOfPlaces(pairs: Pairs, count: number, otherCount: number): number {
   return count + otherCount - pairs.size - ascending(inOrder).size
 }
 
+/**
+ * Whether two columns differ in their headers although one of these stands in both tables. Columns with equal cells are mistaken for
+ * each other in a circle, so all such pairs are doubted at once, as `headers`.
+ */
+function isAgainstHeaders({ head }: Table, side: Table, old: number, now: number): boolean {
+  const [name, other] = [head.values[old] as string, side.head.values[now] as string]
+  return name !== other && (side.head.values.includes(name) || head.values.includes(other))
+}
+
 /** A column is known by its cells and its header. An equal header counts for more than one cell. */
 function pairedColumns(base: Table, side: Table, banned: ReadonlySet<string>, alike: Alike): Pairs {
   const columnsOf = ({ head, rows }: Table) =>
@@ -117,6 +130,7 @@ function pairedColumns(base: Table, side: Table, banned: ReadonlySet<string>, al
     all.map(({ name, cells }) => [name, ...cells].join('|'))
   return pairsOf(keysOf(olds), keysOf(news), (old, now) => {
     if (banned.has(`column ${old} ${now}`)) return 0
+    if (banned.has('headers') && isAgainstHeaders(base, side, old, now)) return 0
     const [one, other] = [olds[old] as Column, news[now] as Column]
     const isEmpty = one.cells.length === 0 || other.cells.length === 0
     return (
