@@ -2,6 +2,9 @@
 import { createHash } from 'node:crypto'
 import { readJson } from '../../src-shared/base/json.ts'
 
+const lineFeed = 0x0a
+const bom = Buffer.from('\ufeff')
+
 export function sha256(bytes: Uint8Array | string): string {
   return createHash('sha256').update(bytes).digest('hex')
 }
@@ -11,9 +14,10 @@ export function encodeChecked(content: object): Buffer {
   return Buffer.from(`${JSON.stringify({ ...content, checksum })}\n`)
 }
 
-/** Null: the bytes are missing, or not exactly those that were written. */
+/** Null: the bytes are missing, cut off or changed. The line ends, indentation and BOM of git or an editor are no change. */
 export function decodeChecked(bytes: Uint8Array | null): Record<string, unknown> | null {
-  if (bytes === null) return null
-  const { checksum: _, ...content }: Record<string, unknown> = Object(readJson(bytes))
-  return encodeChecked(content).equals(bytes) ? content : null
+  if (bytes?.at(-1) !== lineFeed) return null
+  const json = bom.equals(bytes.subarray(0, bom.length)) ? bytes.subarray(bom.length) : bytes
+  const { checksum, ...content }: Record<string, unknown> = Object(readJson(json))
+  return checksum === sha256(JSON.stringify(content)) ? content : null
 }

@@ -160,6 +160,23 @@ test.each(['plain', 'encrypted'])(
   },
 )
 
+test.each([
+  ['CRLF, as git on Windows checks them out', (json: string) => json.replace('\n', '\r\n')],
+  [
+    'a BOM and indentation',
+    (json: string) => `\ufeff${JSON.stringify(JSON.parse(json), null, 2)}\n`,
+  ],
+])('a backup whose JSON files got %s is not damaged', async (_, rewrite) => {
+  const set = await house.newDir()
+  cpSync(dirname(backups.plain.path), set, { recursive: true })
+  const path = join(set, basename(backups.plain.path))
+  for (const file of [join(path, 'manifest.json'), join(path, 'index.json')])
+    writeFileSync(file, rewrite(readFileSync(file, 'utf8')))
+  const device = await house.start('New', undefined, { restoreFrom: path })
+  await settled(device)
+  expect(await notesOf(device)).toEqual(shown)
+})
+
 async function expectRestore(scratch: Household, path: string, expected): Promise<void> {
   const missing: MissingPart[] = []
   const dir = await scratch.newDir()
