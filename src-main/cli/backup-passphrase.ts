@@ -13,7 +13,7 @@ const howToGive = `Give the passphrase with --passphrase-file or in ${passphrase
 
 /** Call once: the file may be a pipe. */
 export function scriptedPassphrase(
-  { cwd, env }: Context,
+  { cwd, env, out }: Context,
   { passphraseFile }: PassphraseFlags,
 ): string | undefined {
   const file = passphraseFile === undefined ? undefined : resolve(cwd, passphraseFile)
@@ -24,6 +24,9 @@ export function scriptedPassphrase(
     throw new CommandError(`Couldn’t read ${file} (${(error as NodeJS.ErrnoException).code}).`)
   }
   if (passphrase === '') throw new CommandError(`The first line of ${file} is empty.`)
+  // `echo secret > file` in Windows' Command Prompt leaves one, and nobody would type it later.
+  if (passphrase !== passphrase?.trim())
+    out.notice('The passphrase begins or ends with a space, which counts as part of it.')
   return passphrase
 }
 

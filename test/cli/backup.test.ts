@@ -60,6 +60,7 @@ test.each([
   ['a wrong one', [], { typed: ['Tee um fünf\r'] }, 1, 'Wrong passphrase.'],
   ['Ctrl+C', [], { typed: ['Tee\x03'] }, 130, 'Cancelled'],
   ['a missing file', ['--passphrase-file', '/dev/null/secret'], {}, 1, 'Couldn’t read'],
+  ['a stray space', [], { env: { QUIRE_BACKUP_PASSPHRASE: `${passphrase} ` } }, 1, 'with a space'],
   ['an empty file', ['--passphrase-file', '/dev/null'], {}, 1, 'is empty'],
 ])('a restore with %s says so', async (_what, flags, options, code, reason) => {
   const { disk } = unpackFixture(await house.newDir())
