@@ -29,8 +29,14 @@ function mergeBody(...texts: Three<string>): MergedText {
     return known.get(text) as Outline
   }
   const versions = mapThree(texts, outline)
-  const merged = withTables(versions, (rest) => withLists(mapThree(rest, outline), mergeLines))
-  const result = outline(merged.text)
-  const faults = faultsIn(result, versions)
-  return faults.length === 0 ? merged : withBothVersions(result, merged.conflicts, versions, faults)
+  const checked = (sides: Three<Outline>) => {
+    const merged = withTables(sides, (rest) => withLists(mapThree(rest, outline), mergeLines))
+    return { merged, faults: faultsIn(outline(merged.text), sides) }
+  }
+  const { merged, faults } = checked(versions)
+  if (faults.length === 0) return merged
+  // Often the fault lies only in which side's addition comes first at one place.
+  const swapped = checked([versions[0], versions[2], versions[1]])
+  if (swapped.faults.length === 0 && swapped.merged.conflicts.length === 0) return swapped.merged
+  return withBothVersions(outline(merged.text), merged.conflicts, versions, faults)
 }

@@ -169,11 +169,9 @@ describe.each(['```', '~~~', '$$', '%%'])('between %s fences', (fence) => {
 
   test('a new line stays inside where the other side parts the block', () => {
     const longer = fenced('a = 1', 'c = 3', 'b = 2')
-    const both = `${parted}\n\n${longer}`
-    expect(conflictsOf([joined, parted, longer])).toEqual({
-      text: both,
-      listed: [[parted, longer, both]],
-    })
+    const merged = { text: parted.replace('a = 1', 'a = 1\nc = 3'), conflicts: [] }
+    expect(merge(joined, parted, longer)).toEqual(merged)
+    expect(merge(joined, longer, parted)).toEqual(merged)
   })
 
   test('a new line follows its neighbours when the other side adds or removes the fences', () => {
