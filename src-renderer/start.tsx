@@ -55,7 +55,10 @@ if (container !== null) {
   await facesLoaded()
   const devices = createDevices(bridge, status.status)
   createRoot(container).render(<App {...{ bridge, notes, devices, status, layout }} />)
-  requestIdleCallback(loadDeferred, { timeout: deferredMsMax })
+  // Safari has no idle callback.
+  if (typeof requestIdleCallback === 'function')
+    requestIdleCallback(loadDeferred, { timeout: deferredMsMax })
+  else setTimeout(loadDeferred, deferredMsMax)
 }
 
 /** Loads the text and UI fonts before the first render, because the editor caches its text measurements. */

@@ -7,7 +7,7 @@ import { attempt } from '../bridge.ts'
 import { Button, IconButton } from '../ui/button.tsx'
 import { escapeBidi } from '../ui/number-format.ts'
 import { useSelected, useStore } from '../ui/store.ts'
-import { exactTime, relativeTimePhrase, useNow } from '../ui/time.ts'
+import { exactTime, relativeTimePhrase, useIsBefore, useNow } from '../ui/time.ts'
 import { BacklinksButtons, BacklinksPanel } from './backlinks/backlinks.tsx'
 import { NotSavedBadge, useNotSaved } from './badge.tsx'
 import { ModeButton } from './editor/mode-button.tsx'
@@ -101,7 +101,7 @@ function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteS
   )
 }
 
-/** How long "Being edited on …" stays after the last remote step, in ms: about one update of `useNow`. */
+/** How long "Being edited on …" stays after the last remote step, in ms. */
 const remoteEditMs = 20_000
 
 interface SessionProps {
@@ -113,12 +113,13 @@ function Edited({ note, session }: SessionProps & { readonly note: NoteSummary }
   const nameOf = useNameOf()
   const now = useNow()
   const remoteEdit = useSelected(session.status, (status) => status.remoteEdit)
+  const isRecent = useIsBefore((remoteEdit?.at ?? 0) + remoteEditMs)
   const { presence, workspace } = useNotes()
   const elsewhere = useStore(presence.open).get(note.id) ?? null
   const isOtherPane = workspace
     .get()
     .panes.some(({ key }) => workspace.editors.of(key).session.get()?.author === remoteEdit?.author)
-  if (remoteEdit !== null && !isOtherPane && now - remoteEdit.at < remoteEditMs) {
+  if (remoteEdit !== null && !isOtherPane && isRecent) {
     const name = nameOf(remoteEdit.author)
     return (
       <span className="note-remote-edit">

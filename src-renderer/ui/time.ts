@@ -97,6 +97,16 @@ export const useNow = clockHook(20_000, (now) => (Math.floor(now / 20_000) + 1) 
 /** The current time in ms, updated every second, for a countdown. */
 export const useSeconds = clockHook(250, (now) => Math.floor(now / 1000) * 1000)
 
+/** Whether the time has not come yet. The other hooks round the present, which would cut a short period shorter. */
+export function useIsBefore(time: number): boolean {
+  const subscribe = (listener: () => void): (() => void) => {
+    if (Date.now() >= time) return () => undefined
+    const timer = setInterval(listener, 1_000)
+    return () => clearInterval(timer)
+  }
+  return useSyncExternalStore(subscribe, () => Date.now() < time)
+}
+
 function clockHook(pollMs: number, round: (now: number) => number): () => number {
   const subscribe = (listener: () => void): (() => void) => {
     const timer = setInterval(listener, pollMs)

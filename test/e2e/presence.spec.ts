@@ -46,6 +46,40 @@ test('a remote cursor shows its device name, moves with edits, and disappears', 
   await expect(page.getByText('Open on Desktop')).toHaveCount(0)
 })
 
+test('“Being edited” stays for 20 seconds, whenever in the minute the edit comes', async ({
+  page,
+  device,
+}) => {
+  const id = await device.add({ body: 'one' })
+  const start = Math.ceil(Date.now() / 60_000) * 60_000 - 1
+  await page.clock.setFixedTime(start)
+  await page.goto(device.open)
+  await text(page).click()
+  await device.changeElsewhere(id, 3, 3, ' two')
+  const notice = page.getByText(/^Being edited/)
+  await expect(notice).toBeVisible()
+  await page.clock.setFixedTime(start + 19_999)
+  await page.getByRole('button', { name: 'Pin note' }).click()
+  await expect(page.locator('.note-actions [aria-pressed=true]')).toBeVisible()
+  await expect(notice).toBeVisible()
+  await page.clock.setFixedTime(start + 20_000)
+  await expect(notice).toHaveCount(0)
+})
+
+test('the window opens, takes text and loads its settings without an idle callback, as in Safari', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'one' })
+  await page.addInitScript(() => Reflect.deleteProperty(window, 'requestIdleCallback'))
+  await page.goto(device.open)
+  await text(page).click()
+  await page.keyboard.type(' two')
+  await expect.poll(device.text).toBe('one two')
+  await page.getByRole('button', { name: 'Settings' }).click()
+  await expect(page.getByRole('tab', { name: 'Editor' })).toBeVisible()
+})
+
 test('the window reports its note and its cursor position in the confirmed text', async ({
   page,
   device,
