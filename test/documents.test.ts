@@ -1,23 +1,15 @@
-/** Checks that the README, the manual and the module READMEs refer only to things that exist. */
-import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { GFM, parser } from '@lezer/markdown'
 import { expect, test } from 'vitest'
+import { projectFiles } from './support/project-files.ts'
 
 const root = resolve(import.meta.dirname, '..')
 const markdown = parser.configure(GFM)
 
-function filesMatching(...patterns: string[]): string[] {
-  return execFileSync('git', ['ls-files', '-co', '--exclude-standard', ...patterns], {
-    cwd: root,
-    encoding: 'utf8',
-  })
-    .split('\n')
-    .filter((file) => file !== '' && existsSync(join(root, file)))
-}
+const filesMatching = (pattern: RegExp) => projectFiles().filter((file) => pattern.test(file))
 
-const documents = filesMatching('*README.md', 'docs/*.md', 'test/raft/*.md')
+const documents = filesMatching(/README\.md$|^(docs|test\/raft)\/.*\.md$/)
 
 function read(file: string): string {
   return readFileSync(join(root, file), 'utf8')
@@ -93,7 +85,7 @@ test('every invariant is stated once, and every cited one is stated', () => {
     [...read(file).matchAll(/^[-|] \**(\[[A-Z]\d+\])/gm)].map(([, id]) => id),
   )
   expect(stated.filter((id, at) => stated.indexOf(id) !== at)).toEqual([])
-  const unknown = filesMatching('*.ts', '*.tsx').flatMap((file) =>
+  const unknown = filesMatching(/\.tsx?$/).flatMap((file) =>
     [...read(file).matchAll(/(?<=[\s'"`(])\[[A-Z]\d+\]/g)]
       .filter(([id]) => !stated.includes(id))
       .map(([id]) => `${file}: ${id}`),

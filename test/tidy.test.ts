@@ -1,8 +1,7 @@
-/** Rules that neither compiler nor linter checks: which module may import which, and the limits for a file. */
-import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, posix, relative, resolve } from 'node:path'
 import { expect, test } from 'vitest'
+import { projectFiles } from './support/project-files.ts'
 
 const root = resolve(import.meta.dirname, '..')
 
@@ -357,12 +356,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-renderer/status': { modules: windowLayer, packages: windowPackages },
 }
 
-const tracked = execFileSync('git', ['ls-files', '-co', '--exclude-standard', 'src-*', 'test'], {
-  cwd: root,
-  encoding: 'utf8',
-})
-  .split('\n')
-  .filter((file) => /\.tsx?$/.test(file) && existsSync(join(root, file)))
+const tracked = projectFiles().filter((file) => /^(src-|test\/).*\.tsx?$/.test(file))
 const sources = tracked.filter((file) => file.startsWith('src-') && !file.endsWith('.config.ts'))
 
 function read(file: string): string {
@@ -561,10 +555,8 @@ test('clock, randomness and disk are accessed only in the host folder and the sh
 })
 
 test('every source file that a script or a document names exists', () => {
-  const pattern = 'src-(main|shared|renderer)/[A-Za-z0-9_/.-]+\\.(tsx?|css|md)'
-  const named = execFileSync('git', ['grep', '--untracked', '-hoE', pattern], {
-    cwd: root,
-    encoding: 'utf8',
-  })
-  expect(named.split('\n').filter((path) => !existsSync(join(root, path)))).toEqual([])
+  const pattern = /src-(main|shared|renderer)\/[\w/.-]+\.(tsx?|css|md)/g
+  const named = projectFiles().flatMap((file) => read(file).match(pattern) ?? [])
+  expect(named.length).toBeGreaterThan(0)
+  expect(named.filter((path) => !existsSync(join(root, path)))).toEqual([])
 })

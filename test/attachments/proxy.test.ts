@@ -12,7 +12,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { scopeOf } from '../../src-main/attachments/web/address-scope.ts'
 import { parseProxyList, systemTrust } from '../../src-main/attachments/web/proxy.ts'
 import { webPicture } from '../../src-main/attachments/web/web-image.ts'
-import { testIf } from '../support/skipping.ts'
+import { testWithOpenssl } from '../support/skipping.ts'
 
 const png = Buffer.concat([Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), Buffer.alloc(5_000, 7)])
 
@@ -73,7 +73,7 @@ test('a network address of this machine counts as local', () => {
   ])
 })
 
-testIf(spawnSync('openssl', ['version']).status === 0, 'it needs openssl')(
+testWithOpenssl(
   'a certificate is accepted, directly and through a tunnel, only if the system trusts it',
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'quire-proxy-'))

@@ -1,4 +1,4 @@
-import { spawn, spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -13,7 +13,7 @@ import {
   validatePassphrase,
 } from '../../src-shared/ipc/backup-passphrase.ts'
 import { errorOf, Household, textOf, until, value } from '../app/support/devices.ts'
-import { testIf } from '../support/skipping.ts'
+import { isInstalled, testIf } from '../support/skipping.ts'
 import {
   bytesOf,
   cheap,
@@ -228,7 +228,6 @@ test('a new passphrase is one line within the limits', () => {
 })
 
 // `age` reads a passphrase only from a terminal, which `script` provides.
-const isInstalled = (program: string) => spawnSync(program, ['--version']).status === 0
 testIf(isInstalled('age') && isInstalled('script'), 'it needs age, and script of util-linux')(
   'age decrypts a backup with the commands of the manual, at the full cost of the passphrase',
   async () => {

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { findDesktopApp } from '../../src-main/cli/desktop-app.ts'
 import { until } from '../support/headless-device.ts'
+import { testIf } from '../support/skipping.ts'
 import { quire } from './support.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'quire-service-'))
@@ -36,8 +37,8 @@ test('service install quotes its arguments, and replaces another unit only with 
   expect(readFileSync(path, 'utf8')).toContain('--api-port=4810')
 })
 
-test.skipIf(!existsSync('/usr/bin/systemd-analyze'))(
-  'systemd-analyze accepts the unit (needs systemd)',
+testIf(existsSync('/usr/bin/systemd-analyze'), 'it needs systemd')(
+  'systemd-analyze accepts the unit',
   async () => {
     const { path } = await install('b', ...awkward)
     const { status, stderr } = spawnSync('systemd-analyze', ['--user', 'verify', path], {

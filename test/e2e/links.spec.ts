@@ -1,28 +1,24 @@
-/** Links in the window, on a real device that holds a real Obsidian vault. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
-import { buffer } from 'node:stream/consumers'
-import { expect, type Page, test } from '@playwright/test'
-import { ZipFile } from 'yazl'
-import { type Device, Devices } from './support/real-members.ts'
+/** Links in the window, on a real device that has imported a vault. */
 
-const vault = resolve(import.meta.dirname, '../../../shared/import/obsidian/kepano')
+import { join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { expect, type Page } from '@playwright/test'
+import { ZipFile } from 'yazl'
+import { test } from './support/page-errors.ts'
+import { type Device, Devices } from './support/real-members.ts'
+import { sampleVault } from './support/sample-vault.ts'
+
 const devices = new Devices()
 let device: Device
 
 test.use({ actionTimeout: 30_000 })
 
-test.beforeEach(({ browserName: _ }, info) => info.skip(!existsSync(vault), `${vault} is missing`))
-
 test.beforeAll(async () => {
-  if (!existsSync(vault)) return
   device = await devices.start('Laptop')
   const zip = new ZipFile()
-  for (const path of readdirSync(vault, { recursive: true, encoding: 'utf8' })) {
-    if (/\.(md|jpg|base)$/.test(path)) zip.addBuffer(readFileSync(join(vault, path)), path)
-  }
+  for (const [path, text] of Object.entries(sampleVault)) zip.addBuffer(Buffer.from(text), path)
   zip.end()
-  await api('POST', '/v1/import?source=kepano', await buffer(zip.outputStream))
+  await api('POST', '/v1/import?source=Vault', await buffer(zip.outputStream))
 })
 
 test.afterAll(() => devices.end())
@@ -79,39 +75,41 @@ async function shot(page: Page, name: string): Promise<void> {
 }
 
 test('by mouse: preview, follow, go back, create, complete, rename and undo', async ({ page }) => {
-  const essay = 'Evergreen notes turn ideas into objects that you can manipulate'
+  const essay = 'Why walking helps me think'
   await open(page, essay)
-  await expect(link(page, 'Cross the chasm')).toHaveClass(/is-missing/)
+  await expect(link(page, 'Take the long way')).toHaveClass(/is-missing/)
   await expect(link(page, 'Published')).toHaveClass(/is-missing/)
-  await link(page, 'Steph Ango').hover()
-  await expect(page.getByRole('tooltip')).toContainText('Steph Ango')
+  await link(page, 'Walking club').hover()
+  await expect(page.getByRole('tooltip')).toContainText('Walking club')
   await shot(page, 'preview')
-  await link(page, 'Steph Ango').click()
-  await shows(page, 'Steph Ango')
+  await link(page, 'Walking club').click()
+  await shows(page, 'Walking club')
   await page.getByRole('button', { name: 'Go back' }).click()
-  await link(page, 'Cross the chasm').click()
-  await shows(page, 'Cross the chasm')
+  await link(page, 'Take the long way').click()
+  await shows(page, 'Take the long way')
   await expect(editor(page)).toHaveText('Start writing.')
   await expect(editor(page)).toBeFocused()
-  await page.keyboard.type('After [[kevin')
-  await bodyOf('Cross the chasm').toBe('After [[kevin')
-  await page.locator('.cm-tooltip-autocomplete li', { hasText: /^Kevin KellyReferences/ }).click()
-  await bodyOf('Cross the chasm').toBe('After [[Kevin Kelly]]')
+  await page.keyboard.type('After [[lighth')
+  await bodyOf('Take the long way').toBe('After [[lighth')
+  await page
+    .locator('.cm-tooltip-autocomplete li', { hasText: /^Lighthouse trailReferences/ })
+    .click()
+  await bodyOf('Take the long way').toBe('After [[Lighthouse trail]]')
 
   await titleField(page).click()
-  await titleField(page).fill('Minimal Theme')
+  await titleField(page).fill('Plain paper')
   await editor(page).click()
-  await expect(page.getByText('There is already a note named “Minimal Theme”')).toBeVisible()
+  await expect(page.getByText('There is already a note named “Plain paper”')).toBeVisible()
   await titleField(page).fill('Mind the gap')
   await editor(page).click()
   await expect(page.getByText('Updated links in 1 note.')).toBeVisible()
   await bodyOf(essay).toContain('- [[Mind the gap]]')
   await shot(page, 'renamed')
   await page.getByRole('button', { name: 'Undo' }).click()
-  await bodyOf(essay).toContain('- [[Cross the chasm]]')
-  await shows(page, 'Cross the chasm')
+  await bodyOf(essay).toContain('- [[Take the long way]]')
+  await shows(page, 'Take the long way')
   await page.getByRole('button', { name: 'Go back' }).click()
-  await expect(link(page, 'Cross the chasm')).not.toHaveClass(/is-missing/)
+  await expect(link(page, 'Take the long way')).not.toHaveClass(/is-missing/)
 })
 
 test('by keyboard: complete, follow, go back, rename and undo', async ({ page }) => {
@@ -161,19 +159,18 @@ test('by keyboard: complete, follow, go back, rename and undo', async ({ page })
   await page.keyboard.type('Films')
   await page.keyboard.press('Enter')
   await expect(page.getByText('Renamed to “Films”.')).toBeVisible()
-  await bodyOf('Blade Runner').toContain('  - "[[Films]]"')
+  await bodyOf('Metropolis').toContain('  - "[[Films]]"')
   await page.keyboard.press('Control+z')
-  await bodyOf('Blade Runner').toContain('  - "[[Movies]]"')
+  await bodyOf('Metropolis').toContain('  - "[[Movies]]"')
   await shows(page, 'Movies')
 })
 
 test('embeds follow their note and end at a cycle, and a copied link pastes as a link', async ({
   page,
 }) => {
-  const tart = await noteTitled('Brown butter nectarine tart')
+  const tart = await noteTitled('Plum tart')
   const list = await api('POST', '/v1/notes', { title: 'Shopping', body: '- pears\n\n![[Menu]]\n' })
-  const body =
-    'Sunday:\n\n![[Shopping]]\n\n![[Brown butter nectarine tart#ingredients]]\n\n![[Shopping#Gone]]\n\n'
+  const body = 'Sunday:\n\n![[Shopping]]\n\n![[Plum tart#ingredients]]\n\n![[Shopping#Gone]]\n\n'
   await api('POST', '/v1/notes', { title: 'Menu', body })
   await open(page, 'Menu')
   const embeds = editor(page).getByRole('group', { name: /^Embedded note/ })

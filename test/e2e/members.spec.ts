@@ -1,4 +1,5 @@
-import { type BrowserContext, expect, type Page, test } from '@playwright/test'
+import { type BrowserContext, expect, type Page } from '@playwright/test'
+import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
 
 /** The jobs of a person, with real devices: each a process of its own, each with a page in Chromium. */

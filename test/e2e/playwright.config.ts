@@ -11,7 +11,7 @@ export default defineConfig({
   // For a busy machine: real devices, real browsers, two at a time.
   timeout: 180_000,
   expect: { timeout: 20_000 },
-  reporter: [['list']],
+  reporter: [['list'], ['./support/skip-reporter.ts']],
   use: {
     viewport: { width: 1280, height: 800 },
     locale: 'en-GB',

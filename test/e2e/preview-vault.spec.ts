@@ -1,11 +1,15 @@
 /** A real Obsidian vault on a real device. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { rawZip } from '../export/raw-zip.ts'
+import { missingData } from '../support/expected-skips.ts'
 import { startGroup } from '../support/headless-device.ts'
+import { thirdParty } from '../support/third-party.ts'
+import { test } from './support/page-errors.ts'
 
-const vault = join(import.meta.dirname, '../../../shared/import/obsidian/kepano')
+const vault = thirdParty('import/obsidian/kepano')
 
 interface Note {
   readonly id: string
@@ -37,7 +41,7 @@ async function showInEveryMode(id: string): Promise<(string | undefined)[]> {
 test('every note of a real vault shows in all three modes without an error, and no byte changes', async ({
   page,
 }, testInfo) => {
-  testInfo.skip(!existsSync(vault), 'the sample vault is not beside the repository')
+  testInfo.skip(!existsSync(vault), missingData(vault))
   test.slow()
   const files = readdirSync(vault, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())

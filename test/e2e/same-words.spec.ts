@@ -1,13 +1,17 @@
 /** The reading view and a saved HTML file, side by side in one page without a device. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { build, type Rolldown } from 'vite'
 import { linksOf } from '../../src-shared/markdown/links.ts'
 import { examples } from '../support/commonmark-examples.ts'
+import { missingData } from '../support/expected-skips.ts'
+import { thirdParty } from '../support/third-party.ts'
+import { test } from './support/page-errors.ts'
 import type { WordsOf } from './support/words-page.ts'
 
-const vault = join(import.meta.dirname, '../../../shared/import/obsidian/kepano')
+const vault = thirdParty('import/obsidian/kepano')
 
 test.describe.configure({ mode: 'default' })
 
@@ -75,7 +79,7 @@ test('each example of CommonMark has the same words in the reading view and in s
 })
 
 test('each note of a real vault has the same words in the reading view and in saved HTML', async () => {
-  test.info().skip(!existsSync(vault), 'the sample vault is not beside the repository')
+  test.info().skip(!existsSync(vault), missingData(vault))
   const names = readdirSync(vault, { recursive: true, encoding: 'utf8' }).filter((name) =>
     name.endsWith('.md'),
   )

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { startGroup } from '../support/headless-device.ts'
+import { test } from './support/page-errors.ts'
 
 test('while the device starts the note can be read, and written in as soon as it has started', async ({
   page,

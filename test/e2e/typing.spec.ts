@@ -1,4 +1,4 @@
-import { type Browser, expect, type Page, test } from '@playwright/test'
+import { type Browser, expect, type Page } from '@playwright/test'
 import {
   type Group,
   type HeadlessDevice,
@@ -6,6 +6,7 @@ import {
   startGroup,
   until,
 } from '../support/headless-device.ts'
+import { test } from './support/page-errors.ts'
 
 /**
  * Two people in one paragraph, each before a device of their own, at ten keys a second. QUIRE_TYPING_SECONDS makes them

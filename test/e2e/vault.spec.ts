@@ -3,9 +3,10 @@ import { readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { crc32, deflateSync } from 'node:zlib'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { fromBufferPromise } from 'yauzl'
 import { rawZip } from '../export/raw-zip.ts'
+import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
 
 /** A vault of 60 notes and 150 pictures, on a real device. */

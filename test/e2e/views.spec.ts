@@ -1,5 +1,6 @@
 import AxeBuilder from '@axe-core/playwright'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
 
 /** Backlinks, the graph, today's note, templates and tasks, on a real device. */

@@ -6,6 +6,7 @@ import { diskFailure } from '../../src-main/host/disk-failure.ts'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { openFilesMax } from '../../src-main/host/open-files.ts'
 import { diskContract } from '../support/contracts/disk.ts'
+import { testOnLinux } from '../support/skipping.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-disk-'))
 let made = 0
@@ -53,7 +54,7 @@ test('a slow fsync is reported with its file and duration', async () => {
   expect(reported).toEqual([['slow', expect.any(Number)]])
 })
 
-test('no more files than the limit stay open', async () => {
+testOnLinux('no more files than the limit stay open', async () => {
   const path = await freshRoot()
   const disk = new NodeDisk(path)
   for (let n = 0; n < openFilesMax + 20; n++) await disk.write(`f${n}`, 0, new Uint8Array(1))

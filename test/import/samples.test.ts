@@ -1,4 +1,5 @@
 /** Real exports of other apps, and what each must give. They are not ours, so they lie beside the repository. */
+
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
@@ -9,6 +10,8 @@ import { parseMarkdown } from '../../src-shared/markdown/parse.ts'
 import { plainTextOf } from '../../src-shared/markdown/plain-text.ts'
 import { tasksOf } from '../../src-shared/markdown/structure.ts'
 import { Household, value } from '../app/support/devices.ts'
+import { missingData } from '../support/expected-skips.ts'
+import { thirdParty } from '../support/third-party.ts'
 import { filesIn, hashesOn, notesOn, upload, zipOf } from './exports.ts'
 
 type Count = number | [number, number | null]
@@ -36,7 +39,7 @@ interface Sample {
   expect: { notes: Count; files?: string[]; named?: string[]; each: Expected[] }
 }
 
-const root = join(import.meta.dirname, '../../../shared/import')
+const root = thirdParty('import')
 const list = join(root, 'expected.json')
 const samples: Sample[] = existsSync(list) ? JSON.parse(readFileSync(list, 'utf8')) : []
 
@@ -107,7 +110,7 @@ async function mismatchesOf(device: Device, note: Note, expected: Expected): Pro
 }
 
 test('the samples are there', (context) => {
-  if (!existsSync(list)) context.skip('../shared/import is missing')
+  if (!existsSync(list)) context.skip(missingData(list))
   expect(samples.length).toBeGreaterThan(0)
 })
 

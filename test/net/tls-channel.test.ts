@@ -7,6 +7,7 @@ import { afterEach, expect, test } from 'vitest'
 import { newCredential } from '../../src-main/identity/credential.ts'
 import { tlsChannel } from '../../src-main/net/tls-channel.ts'
 import { seededRandom } from '../support/seeded-random.ts'
+import { testWithOpenssl } from '../support/skipping.ts'
 import { ManualClock } from './manual-clock.ts'
 import { quiet, until } from './network-scene.ts'
 
@@ -112,13 +113,14 @@ test('a caller without a certificate receives no application data', async () => 
   expect(upgrades.every((isAccepted) => !isAccepted)).toBe(true)
 })
 
-test('openssl without a certificate gets no application byte', async () => {
+testWithOpenssl('openssl without a certificate gets no application byte', async () => {
   const { port } = await serving()
   const run = promisify(execFile)
   const args = ['s_client', '-connect', `127.0.0.1:${port}`, '-tls1_3', '-quiet', '-ign_eof']
   const running = run('openssl', args, { timeout: 10_000 })
   running.child.stdin?.end(get)
-  const { stdout } = await running.catch((error: { stdout: string }) => error)
+  const { stdout, stderr } = await running.catch((error) => error)
+  expect(stderr, 'it got as far as the certificate').toContain('depth=0')
   expect(stdout).toBe('')
 })
 

@@ -5,6 +5,7 @@ import { systemClock } from '../../src-main/host/system-clock.ts'
 import { windowMs } from '../../src-main/identity/pairing.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
+import { testWithLoopbackAddresses } from '../support/skipping.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -170,16 +171,19 @@ test('a device left behind by Recover rejoins by a member’s code and is asked 
   await until('its note came along', async () => (await textOf(a, id)) === 'of B')
 })
 
-test('a clone that types a member’s code joins as a new device, and its original stays', async () => {
-  const { a, b, backup } = await pairWithBackup()
-  applied(await a.notes.create({ body: 'after the copy' }, wait))
-  await house.settled([a, b])
-  const copy = await house.start('B', backup, { listen: { host: '127.0.0.2', port: 0 } })
-  await until('the copy knows', async () => (await copy.status()).trouble?.includes('copy'))
-  await letIn(a, copy, b)
-  const { id } = applied(await b.notes.create({ body: 'of the original' }, wait))
-  await until('it is on the copy', async () => (await textOf(copy, id)) === 'of the original')
-})
+testWithLoopbackAddresses(
+  'a clone that types a member’s code joins as a new device, and its original stays',
+  async () => {
+    const { a, b, backup } = await pairWithBackup()
+    applied(await a.notes.create({ body: 'after the copy' }, wait))
+    await house.settled([a, b])
+    const copy = await house.start('B', backup, { listen: { host: '127.0.0.2', port: 0 } })
+    await until('the copy knows', async () => (await copy.status()).trouble?.includes('copy'))
+    await letIn(a, copy, b)
+    const { id } = applied(await b.notes.create({ body: 'of the original' }, wait))
+    await until('it is on the copy', async () => (await textOf(copy, id)) === 'of the original')
+  },
+)
 
 test('typing a member’s code invalidates the device’s own code', async () => {
   const [a, n] = [await house.start('A'), await house.start('N')]

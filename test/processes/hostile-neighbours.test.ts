@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { HeadlessDevice, pair, type StatusBody, until } from '../support/headless-device.ts'
-import { testOnLinux } from '../support/skipping.ts'
+import { testOnLinux, testWithOpenssl } from '../support/skipping.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-hostile-'))
 const member = new HeadlessDevice('Laptop', join(folder, 'a'))
@@ -55,13 +55,14 @@ test('a wrong code is 403, the right one is 410 after three wrong tries, and a n
   expect(ids[0]).toHaveLength(2)
 })
 
-test('a connection without a member’s key gets no application data', async () => {
+testWithOpenssl('a connection without a member’s key gets no application data', async () => {
   const { peer } = member.apiFile()
   const run = promisify(execFile)
   const args = ['s_client', '-connect', peer, '-tls1_3', '-quiet', '-ign_eof']
   const running = run('openssl', args, { timeout: 10_000 })
   running.child.stdin?.end('GET / HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n')
-  const { stdout } = await running.catch((error: { stdout: string }) => error)
+  const { stdout, stderr } = await running.catch((error) => error)
+  expect(stderr, 'it got as far as the certificate').toContain('depth=0')
   expect(stdout).toBe('')
 })
 

@@ -3,6 +3,7 @@ import { basename, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { filesUnder, referenceData, rewriteFile, runFile } from '../support/conformance-files.ts'
+import { missingData } from '../support/expected-skips.ts'
 import { skipped } from '../support/skipping.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -30,7 +31,7 @@ if (existsSync(data)) {
     }
   })
 } else {
-  skipped("the reference library's own data", `there is no ${data}`)
+  skipped("the reference library's own data", missingData(data))
 }
 
 describe('scenarios of our own', () => {

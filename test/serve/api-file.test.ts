@@ -4,7 +4,13 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { readApiFile, removeApiFile, writeApiFile } from '../../src-main/serve/api-file.ts'
 import { HeadlessDevice, until } from '../support/headless-device.ts'
-import { clearDisk, fillDisk, mountSmallDisks } from '../support/small-disks.ts'
+import {
+  canMount,
+  cannotMount,
+  clearDisk,
+  fillDisk,
+  mountSmallDisks,
+} from '../support/small-disks.ts'
 
 const dir = mkdtempSync(join(tmpdir(), 'quire-api-file-'))
 afterAll(() => rmSync(dir, { recursive: true, force: true }))
@@ -34,12 +40,14 @@ test('an api.json of a newer version is rejected with a clear error', async () =
   await expect(readApiFile(dir)).rejects.toThrow(/api\.json was written by a newer version/)
 })
 
-test('a device that starts on a full disk is found by scripts as soon as there is space', async () => {
+test('a device that starts on a full disk is found by scripts as soon as there is space', async ({
+  skip,
+}) => {
+  skip(!canMount(), cannotMount)
   const folder = mkdtempSync(join(tmpdir(), 'quire-full-'))
   const disk = mountSmallDisks([folder])
   const device = new HeadlessDevice('Shoebox', join(folder, 'data'))
   try {
-    if (!disk.areThere) return console.log('not tried: no small disk can be mounted here')
     await device.start()
     await device.end('SIGKILL')
     fillDisk(folder)

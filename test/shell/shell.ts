@@ -70,6 +70,8 @@ export class Machine {
   async close(): Promise<void> {
     await Promise.all(this.#shells.map((shell) => shell.kill()))
     rmSync(this.home, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 })
+    const thrown = this.#shells.flatMap((shell) => shell.pageErrors)
+    if (thrown.length > 0) throw new Error(thrown.join('\n'))
   }
 }
 
@@ -88,6 +90,10 @@ export class Shell {
     child.stderr?.on('data', (bytes) => {
       this.#errors += bytes
     })
+  }
+
+  get pageErrors(): string[] {
+    return this.#errors.match(/^page error: .*/gm) ?? []
   }
 
   /** Runs a function in the main process, with the module `electron` as the app has it. It must be whole in itself. */

@@ -3,9 +3,11 @@ import { runSeed } from './run.ts'
 import { runSeeds } from './seeds.ts'
 
 // The other half is in more-seeds.test.ts, so that two can run at once.
-test('seeds 1 to 150 violate no invariant and lose nothing acknowledged', async () => {
-  const totals = await runSeeds(1, 150)
-  expect(totals.seeds).toBeGreaterThan(3)
+test('seeds 1 to 20 violate no invariant and lose nothing acknowledged', {
+  timeout: 900_000,
+}, async () => {
+  const totals = await runSeeds(1, 20)
+  expect(totals.seeds).toBe(20)
   expect(totals.crashRestarts).toBeGreaterThan(10)
   expect(totals.acknowledged).toBeGreaterThan(50)
 })

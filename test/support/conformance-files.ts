@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { newConfChangeRunner } from './confchange-runner.ts'
 import {
   type Case,
@@ -11,6 +11,7 @@ import {
 } from './datadriven.ts'
 import { interactionCommands, newInteractionRunner } from './interaction/runner.ts'
 import { newQuorumRunner } from './quorum-runner.ts'
+import { thirdParty } from './third-party.ts'
 
 /** What came of one file: its cases, or why it has none. */
 export interface FileReport {
@@ -44,8 +45,8 @@ export function rewriteFile({ file, results }: FileReport): void {
 }
 
 /** Where the reference's data are: what the environment says, else beside the project. */
-export function referenceData(projectRoot: string): string {
-  return process.env.QUIRE_RAFT_DATA ?? resolve(projectRoot, '../shared/raft')
+export function referenceData(_projectRoot: string): string {
+  return process.env.QUIRE_RAFT_DATA ?? thirdParty('raft')
 }
 
 const quorumCommands = new Set(['committed', 'vote'])

@@ -1,8 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { thirdParty } from './third-party.ts'
 import { judge, parseVectors } from './wire-vectors.ts'
 
-const root = resolve(import.meta.dirname, '../..')
+const _root = resolve(import.meta.dirname, '../..')
 
 interface Count {
   passed: number
@@ -41,7 +42,7 @@ function fromWhereThePersonStands(name: string): string {
 }
 
 function givenFiles(): readonly string[] {
-  const data = process.env.QUIRE_RAFT_DATA ?? join(root, '../shared/raft')
+  const data = process.env.QUIRE_RAFT_DATA ?? thirdParty('raft')
   const files = ['vectors.json', 'decode_vectors.json'].map((name) => join(data, 'wire', name))
   return files.filter((file) => existsSync(file))
 }

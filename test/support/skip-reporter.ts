@@ -1,15 +1,13 @@
 import type { Reporter } from 'vitest/node'
+import { reportSkips } from './expected-skips.ts'
 
-/** Lists the tests that were skipped with a reason, which the default reporter only counts. */
+/** Lists the skipped tests, which the default reporter only counts. Without a reason, a filter has usually left them out. */
 export const skipReporter: Reporter = {
   onTestRunEnd(modules) {
-    for (const module of modules) {
-      for (const test of module.children.allTests('skipped')) {
-        const result = test.result()
-        if (result.state === 'skipped' && result.note !== undefined) {
-          console.info(`skipped: ${test.fullName}: ${result.note}`)
-        }
-      }
-    }
+    const isStrict = process.env.QUIRE_STRICT_SKIPS === '1'
+    const skips = modules
+      .flatMap((module) => [...module.children.allTests('skipped')])
+      .map((test) => ({ title: test.fullName, reason: test.result().note ?? '' }))
+    if (!reportSkips(skips.filter(({ reason }) => isStrict || reason !== ''))) process.exitCode = 1
   },
 }

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { test } from 'vitest'
 
 /** Reports a test that cannot run here as skipped, with the reason. */
@@ -14,3 +15,15 @@ export function testIf(
 }
 
 export const testOnLinux = testIf(process.platform === 'linux', 'it needs Linux')
+
+export function isInstalled(program: string, argument = '--version'): boolean {
+  return spawnSync(program, [argument]).status === 0
+}
+
+export const testWithOpenssl = testIf(isInstalled('openssl', 'version'), 'it needs openssl')
+
+/** Other systems have 127.0.0.1 alone. */
+export const testWithLoopbackAddresses = testIf(
+  process.platform === 'linux',
+  'it needs more loopback addresses than one',
+)

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
-import { closeSync, openSync, rmSync, writeSync } from 'node:fs'
+import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 const size = '96m'
@@ -29,6 +30,16 @@ export function mountSmallDisks(folders: readonly string[]): SmallDisks {
     unmount()
     return { areThere: false, unmount }
   }
+}
+
+export const cannotMount = 'a small disk cannot be mounted here'
+
+export function canMount(): boolean {
+  const folder = mkdtempSync(join(tmpdir(), 'quire-mount-'))
+  const { areThere, unmount } = mountSmallDisks([folder])
+  unmount()
+  rmSync(folder, { recursive: true })
+  return areThere
 }
 
 const fillerName = 'filler'

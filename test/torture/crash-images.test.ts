@@ -2,13 +2,11 @@ import { expect, test } from 'vitest'
 import { tortureCrashImages } from './crash-images.ts'
 
 test('[scenarios 26 to 30] every disk state that a power cut may leave holds all acknowledged writes', async () => {
-  const printed: string[] = []
   const result = await tortureCrashImages({
     seed: 7,
     effort: 'short',
-    print: (line) => printed.push(line),
+    print: () => undefined,
   })
   expect(result.failures).toEqual([])
   expect(result.counts.lost).toBe(0)
-  for (const line of printed) if (line.includes('not tried')) console.log(line)
 })

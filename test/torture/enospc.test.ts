@@ -1,14 +1,18 @@
 import { expect, test } from 'vitest'
+import { canMount, cannotMount } from '../support/small-disks.ts'
 import { tortureEnospc } from './enospc.ts'
 
-test('[scenario 33] the space may run out at any byte: nothing is acknowledged, nothing is lost, it goes on', async () => {
-  const printed: string[] = []
+test('[scenario 33] the space may run out at any byte: nothing is acknowledged, nothing is lost, it goes on', async ({
+  skip,
+}) => {
   const result = await tortureEnospc({
     seed: 7,
     effort: 'short',
-    print: (line) => printed.push(line),
+    print: () => undefined,
   })
   expect(result.failures).toEqual([])
   expect(result.counts.lost).toBe(0)
-  for (const line of printed) if (line.includes('not tried')) console.log(line)
+  expect(result.counts.positions).toBeGreaterThanOrEqual(400)
+  skip(!canMount(), `only the simulated disk was filled: ${cannotMount}`)
+  expect(result.counts['tmpfs rounds']).toBe(3)
 })

@@ -1,14 +1,20 @@
-import { expect, test } from 'vitest'
+import { expect } from 'vitest'
+import { isInstalled, testIf } from '../support/skipping.ts'
 import { tortureKillPoints } from './kill-points.ts'
 
+const test = testIf(
+  process.platform === 'linux' && isInstalled('cc'),
+  'it needs Linux and a C compiler',
+)
+
 test('[scenarios 29 to 31] a process that is killed at any write, sync or rename loses nothing it acknowledged', async () => {
-  const printed: string[] = []
   const result = await tortureKillPoints({
     seed: 7,
     effort: 'short',
-    print: (line) => printed.push(line),
+    print: () => undefined,
   })
   expect(result.failures).toEqual([])
   expect(result.counts.lost).toBe(0)
-  for (const line of printed) if (line.includes('not tried')) console.log(line)
+  for (const deed of ['killed before', 'killed within', 'failed with EIO'])
+    expect(result.counts[deed], deed).toBeGreaterThan(0)
 })

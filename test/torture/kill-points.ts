@@ -39,7 +39,6 @@ export async function tortureKillPoints(options: TortureOptions): Promise<Tortur
   const directory = mkdtempSync(join(tmpdir(), 'quire-kill-'))
   try {
     const bench = await prepare(directory, options)
-    if (bench === null) return { counts: { ...counts, lost: 0 }, failures: [] }
     counts.points = await countCalls(bench)
     options.print(`${bench.ops.length} operations make ${counts.points} calls`)
     const random = seededRandom(options.seed)
@@ -67,15 +66,12 @@ export async function tortureKillPoints(options: TortureOptions): Promise<Tortur
   return { counts: { ...counts, lost: failures.count }, failures: failures.shown }
 }
 
-/** Null where there is no compiler. */
-async function prepare(directory: string, options: TortureOptions): Promise<Bench | null> {
+async function prepare(directory: string, options: TortureOptions): Promise<Bench> {
   const shim = join(directory, 'shim.so')
   const source = join(import.meta.dirname, 'kill-shim.c')
   const compiled = spawnSync('cc', ['-shared', '-fPIC', '-O1', '-o', shim, source, '-ldl'])
-  if (process.platform !== 'linux' || compiled.status !== 0) {
-    options.print('not tried: it needs Linux and a C compiler (cc), and one of them is not here')
-    return null
-  }
+  if (process.platform !== 'linux' || compiled.status !== 0)
+    throw new Error(`The shim needs Linux and a C compiler: ${compiled.error ?? compiled.stderr}`)
   await build({
     configFile: false,
     logLevel: 'silent',

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
+import { canMount, cannotMount } from '../support/small-disks.ts'
 import { tortureProcesses } from './processes.ts'
 
-test('[scenario 50] real devices that are killed, stopped, cut off and filled lose nothing, and their reads are linearizable', async () => {
+test('[scenario 50] real devices that are killed, stopped, cut off and filled lose nothing, and their reads are linearizable', async ({
+  skip,
+}) => {
   const printed: string[] = []
   const { counts, failures } = await tortureProcesses({
     seed: 1,
@@ -12,5 +15,5 @@ test('[scenario 50] real devices that are killed, stopped, cut off and filled lo
   expect(counts).toMatchObject({ lost: 0, linearizable: true })
   expect(counts['acknowledged writes']).toBeGreaterThan(10)
   expect(counts['linearizable reads']).toBeGreaterThan(10)
-  for (const line of printed) if (line.includes('not tried')) console.log(line)
+  skip(!canMount(), `no disk was filled: ${cannotMount}`)
 })

@@ -12,6 +12,7 @@ import { applied, Household, textOf, until, value, wait } from '../../app/suppor
 import { ManualClock } from '../../net/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { quiet } from '../../support/replica-world.ts'
+import { testWithLoopbackAddresses } from '../../support/skipping.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -75,39 +76,42 @@ test('an unreadable hints file only loses the hints', async () => {
   }
 })
 
-test('a device that changed address while a peer slept is found, though the log has only the old address', async () => {
-  const dirs = [await house.newDir(), await house.newDir()] as const
-  const a = await house.start('A')
-  const b = await house.start('B', dirs[0])
-  await house.pair(a, b)
-  await house.settled([a, b])
-  const c = await house.start('C', dirs[1])
-  await house.pair(a, c)
-  await house.settled([a, b, c])
-  const { id } = applied(await a.notes.create({ body: 'one' }, wait))
-  await until('C has it', async () => (await textOf(c, id)) === 'one')
-  await house.stop(c)
-  await house.stop(b)
-  // B comes back at another address; only A hears where.
-  const moved = await house.start('B', dirs[0], { listen: { host: '127.0.0.7', port: 0 } })
-  await until('A has met B', async () => {
-    const seen = (await a.status()).members.find((member) => member.id === moved.id)
-    return seen?.online === true
-  })
-  // C listens at a place that nobody dials: it has to find B by itself, from what A told it.
-  const back = await house.start('C', dirs[1], { listen: { host: '127.0.0.8', port: 0 } })
-  await until('C knows where B is', async () => {
-    const seen = (await back.status()).members.find((member) => member.id === moved.id)
-    return seen?.online === true && seen.addresses.some((text) => text.startsWith('127.0.0.7:'))
-  })
-  const address = moved.peerAddress
-  await house.stop(a)
-  await house.stop(back)
-  const again = await house.start('C', dirs[1], { listen: { host: '127.0.0.8', port: 0 } })
-  await until('two of three agree without A', async () => {
-    const { members, cluster } = await again.status()
-    const seen = members.find((member) => member.id === moved.id)
-    return cluster.leaderId !== null && seen?.addresses.includes(address)
-  })
-  value(await again.notes.putText(id, { body: 'two', baseRev: null }, wait))
-})
+testWithLoopbackAddresses(
+  'a device that changed address while a peer slept is found, though the log has only the old address',
+  async () => {
+    const dirs = [await house.newDir(), await house.newDir()] as const
+    const a = await house.start('A')
+    const b = await house.start('B', dirs[0])
+    await house.pair(a, b)
+    await house.settled([a, b])
+    const c = await house.start('C', dirs[1])
+    await house.pair(a, c)
+    await house.settled([a, b, c])
+    const { id } = applied(await a.notes.create({ body: 'one' }, wait))
+    await until('C has it', async () => (await textOf(c, id)) === 'one')
+    await house.stop(c)
+    await house.stop(b)
+    // B comes back at another address; only A hears where.
+    const moved = await house.start('B', dirs[0], { listen: { host: '127.0.0.7', port: 0 } })
+    await until('A has met B', async () => {
+      const seen = (await a.status()).members.find((member) => member.id === moved.id)
+      return seen?.online === true
+    })
+    // C listens at a place that nobody dials: it has to find B by itself, from what A told it.
+    const back = await house.start('C', dirs[1], { listen: { host: '127.0.0.8', port: 0 } })
+    await until('C knows where B is', async () => {
+      const seen = (await back.status()).members.find((member) => member.id === moved.id)
+      return seen?.online === true && seen.addresses.some((text) => text.startsWith('127.0.0.7:'))
+    })
+    const address = moved.peerAddress
+    await house.stop(a)
+    await house.stop(back)
+    const again = await house.start('C', dirs[1], { listen: { host: '127.0.0.8', port: 0 } })
+    await until('two of three agree without A', async () => {
+      const { members, cluster } = await again.status()
+      const seen = members.find((member) => member.id === moved.id)
+      return cluster.leaderId !== null && seen?.addresses.includes(address)
+    })
+    value(await again.notes.putText(id, { body: 'two', baseRev: null }, wait))
+  },
+)

@@ -1,23 +1,36 @@
 import { accessSync, constants } from 'node:fs'
 import { delimiter, join } from 'node:path'
+import { chromium } from '@playwright/test'
 
-const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome']
+const names = [
+  'chromium',
+  'chromium-browser',
+  'google-chrome',
+  'google-chrome-stable',
+  'chrome',
+  'microsoft-edge',
+]
 const paths = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
+  '/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
+  'C:/Program Files/Google/Chrome/Application/chrome.exe',
+  'C:/Program Files (x86)/Microsoft/Edge/Application/msedge.exe',
 ]
 
-/** The Chromium or Chrome of this machine; `QUIRE_CHROMIUM` names another. */
+/** The Chromium, Chrome or Edge of this machine, or else Playwright's own; `QUIRE_CHROMIUM` names another. */
 export function findChromium(): string {
   const named = process.env.QUIRE_CHROMIUM
-  if (named !== undefined && named !== '') return named
+  if (named && !isExecutable(named)) throw new Error(`QUIRE_CHROMIUM names no program: ${named}`)
+  if (named) return named
   const onPath = (process.env.PATH ?? '')
     .split(delimiter)
     .flatMap((dir) => names.map((name) => join(dir, name)))
-  const found = [...onPath, ...paths].find(isExecutable)
+  const found = [...onPath, ...paths, chromium.executablePath()].find(isExecutable)
   if (found === undefined) {
     throw new Error(
-      'No Chromium or Chrome was found. Install one, or name it: QUIRE_CHROMIUM=/path/to/chromium',
+      'The tests need Chromium, Chrome or Edge, and none was found. Install one, run `npx playwright install chromium`, ' +
+        'or name one: QUIRE_CHROMIUM=/path/to/chromium',
     )
   }
   return found

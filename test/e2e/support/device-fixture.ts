@@ -1,8 +1,8 @@
-import { test as base, expect } from '@playwright/test'
+import { test as base } from './page-errors.ts'
 import { TestDevice } from './test-device.ts'
 
 interface Fixtures {
-  /** A new, empty device named Laptop. The test fails if its page throws. */
+  /** A new, empty device named Laptop. */
   readonly device: TestDevice
   /** The errors in the page's console so far. */
   readonly consoleErrors: string[]
@@ -11,12 +11,9 @@ interface Fixtures {
 export const test = base.extend<Fixtures>({
   device: async ({ page }, use) => {
     const device = await TestDevice.start()
-    const thrown: string[] = []
-    page.on('pageerror', (error) => thrown.push(String(error)))
     await use(device)
     await page.close()
     await device.close()
-    expect(thrown).toEqual([])
   },
   consoleErrors: [
     async ({ page }, use) => {

@@ -6,8 +6,10 @@ import { expect, test } from 'vitest'
 import { filesLinkedFrom } from '../../../src-main/export/export-files.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
 import { type Files, ImportBench } from '../../app/support/import-bench.ts'
+import { missingData } from '../../support/expected-skips.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { testIf } from '../../support/skipping.ts'
+import { thirdParty } from '../../support/third-party.ts'
 import { withItems } from '../items.ts'
 
 /** What is in the zip besides the manifest, as hashes of the bytes. */
@@ -101,9 +103,9 @@ test('an added image is exported beside its note', async () => {
   ])
 })
 
-const joplin = join(import.meta.dirname, '../../../../shared/import/joplin/md_frontmatter')
+const joplin = thirdParty('import/joplin/md_frontmatter')
 
-testIf(existsSync(joplin), `there is no ${joplin}`)(
+testIf(existsSync(joplin), missingData(joplin))(
   'a Joplin export is imported with its attachments and exported unchanged',
   async () => {
     const all = readdirSync(joplin, { recursive: true, withFileTypes: true }).filter((each) =>

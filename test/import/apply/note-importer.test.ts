@@ -9,7 +9,9 @@ import { readManifest } from '../../../src-main/export/manifest.ts'
 import { displayPathLengthMax, rejectedFile } from '../../../src-main/import/rejected-file.ts'
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
 import { bytesOf, ImportBench } from '../../app/support/import-bench.ts'
+import { missingData } from '../../support/expected-skips.ts'
 import { testIf } from '../../support/skipping.ts'
+import { thirdParty } from '../../support/third-party.ts'
 
 test('two folders with a file of the same name give two notes', async () => {
   const bench = await ImportBench.open()
@@ -254,7 +256,7 @@ test('other apps’ trash and settings are skipped silently, and other unsupport
   ])
 })
 
-const joplin = join(import.meta.dirname, '../../../../shared/import/joplin/md_frontmatter')
+const joplin = thirdParty('import/joplin/md_frontmatter')
 
 function folder(root: string): Record<string, Uint8Array> {
   const files = readdirSync(root, { recursive: true, withFileTypes: true }).filter((each) =>
@@ -268,7 +270,7 @@ function folder(root: string): Record<string, Uint8Array> {
   )
 }
 
-testIf(existsSync(joplin), `there is no ${joplin}`)(
+testIf(existsSync(joplin), missingData(joplin))(
   'an export of Joplin: names, notebooks, tags and dates as in its files',
   async () => {
     const bench = await ImportBench.open()

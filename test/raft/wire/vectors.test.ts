@@ -1,23 +1,22 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { missingData } from '../../support/expected-skips.ts'
 import { testIf } from '../../support/skipping.ts'
+import { thirdParty } from '../../support/third-party.ts'
 import { judge, parseVectors, type VectorRow } from '../../support/wire-vectors.ts'
 
-const data = process.env.QUIRE_RAFT_DATA ?? resolve(import.meta.dirname, '../../../../shared/raft')
+const data = process.env.QUIRE_RAFT_DATA ?? thirdParty('raft')
 
 for (const name of ['vectors.json', 'decode_vectors.json']) {
   const file = join(data, 'wire', name)
-  testIf(existsSync(file), `there is no ${file}`)(
-    `every row of the reference's ${name} holds`,
-    () => {
-      const rows = parseVectors(readFileSync(file, 'utf8'))
-      if (!rows.ok) throw new Error(rows.error)
-      expect(rows.value.map((row) => [row.name, judge(row)])).toEqual(
-        rows.value.map((row) => [row.name, null]),
-      )
-    },
-  )
+  testIf(existsSync(file), missingData(file))(`every row of the reference's ${name} holds`, () => {
+    const rows = parseVectors(readFileSync(file, 'utf8'))
+    if (!rows.ok) throw new Error(rows.error)
+    expect(rows.value.map((row) => [row.name, judge(row)])).toEqual(
+      rows.value.map((row) => [row.name, null]),
+    )
+  })
 }
 
 const row: VectorRow = {

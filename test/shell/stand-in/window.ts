@@ -136,7 +136,7 @@ class WebContents extends EventEmitter {
     await page.addInitScript(sandboxed(readFileSync(this.#preload, 'utf8')))
     await this.#permit(page)
     await this.#paintBackground(page)
-    page.on('pageerror', (error) => stand.record(`page error: ${error.message}`))
+    page.on('pageerror', (error) => console.error(`page error: ${error.message}`))
     page.on('crash', () => {
       stand.record('page died')
       this.emit('render-process-gone', {}, { reason: 'crashed', exitCode: 5 })

@@ -1,0 +1,9 @@
+/** The first step of `npm test`, so that a missing browser does not show only after the other tests. */
+import { findChromium } from './support/chromium.ts'
+
+try {
+  console.log(`Browser: ${findChromium()}`)
+} catch (error) {
+  console.error(error.message)
+  process.exitCode = 1
+}
