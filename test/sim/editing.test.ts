@@ -60,6 +60,7 @@ test.each([
   ],
   [804501356, 'both tick in one day, and the next days have the unticked tasks'],
   [804501499, 'both tick the same task and put new days above it'],
+  [804594585, 'one puts the first words of a line above it, and the other edits the line'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

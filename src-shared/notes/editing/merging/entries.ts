@@ -104,7 +104,17 @@ function confined(
     )
     // Without twins of the strays here, a new first line was only put above them.
     const found = again.filter((each) => each.from >= (strays[0] as SegmentLink).from)
-    return 2 * found.length >= strays.length && found.every(areTwins) ? again : entryLinks
+    // A line's first words are no twin of it while the whole line stands further down.
+    const lengthOf = (each: SegmentLink) => other.segments[each.otherFrom]?.text.length ?? 0
+    const whole = new Set(
+      strays.flatMap((each) =>
+        one.segments[each.from]?.text === other.segments[each.otherFrom]?.text ? each.from : [],
+      ),
+    )
+    const isStub = (each: SegmentLink) =>
+      whole.has(each.from) && 2 * lengthOf(each) < (one.segments[each.from]?.text.length ?? 0)
+    const areFound = 2 * found.length >= strays.length && found.every(areTwins)
+    return areFound && !found.some(isStub) ? again : entryLinks
   }
   for (const [at, from] of one.starts.entries()) {
     found.push(consumeBefore(from), linksOfEntry(from, one.starts[at + 1] ?? one.segments.length))

@@ -205,4 +205,11 @@ export const entries: readonly Case[] = [
     other: 'Ann\n- tea\n\nBob\n- oat milk\n\nThat is all.\n',
     is: ['Ann\n- tea\n\nBob\n- oat milk\n\nThat is all.\n\nBob is away\n'],
   },
+  {
+    name: 'one puts the first word of an item and a new line above it, the other edits the item',
+    base: 'Monday\n- call the bank about the loan\n',
+    one: 'Monday\n- call\n\nTuesday\n- call the bank about the loan\n',
+    other: 'Monday\n- call the bank about the new loan\n',
+    is: ['Monday\n- call\n\nTuesday\n- call the bank about the new loan\n'],
+  },
 ]
