@@ -15,6 +15,8 @@ extraResources:
   - { from: dist/licences.txt, to: licences.txt }
   - { from: dist/icons/icon.png, to: icon.png }
 directories: { output: release, buildResources: src-main/shell/resources }
+# A placeholder: electron-builder makes no deb without a homepage.
+extraMetadata: { homepage: https://quire.example }
 asar: true
 npmRebuild: false
 afterPack: src-main/shell/resources/after-pack.mjs
@@ -36,6 +38,7 @@ toolsets: { appimage: 1.0.3 }
 linux:
   target: [AppImage, deb]
   executableName: quire
+  maintainer: The Quire authors
   # The menu entry is named as package.json's desktopName says: Wayland knows the app by it.
   syncDesktopName: true
   category: Office

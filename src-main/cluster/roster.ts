@@ -11,6 +11,7 @@ import {
   sortedMembers,
   voterLimitOf,
 } from '../../src-shared/members/table.ts'
+import type { Hello } from '../net/hello.ts'
 import type { HoursOn, StatusRow } from '../net/member-messages.ts'
 import type { ConfState, NodeId } from '../raft/entry.ts'
 import type { RaftStatus } from '../raft/raw-node.ts'
@@ -44,6 +45,8 @@ export class Roster {
   #reported: readonly MemberRecord[]
   /** Members that have not taken over their new membership yet. */
   readonly #joining = new Set<DeviceId>()
+  /** The app version in each member's last hello. */
+  readonly #versions = new Map<DeviceId, string>()
 
   constructor(ports: RosterPorts) {
     this.#ports = ports
@@ -51,9 +54,15 @@ export class Roster {
   }
 
   /** Call on a member's hello. */
-  onHello(id: DeviceId, isJoining: boolean): void {
+  onHello(id: DeviceId, { isJoining, version }: Pick<Hello, 'isJoining' | 'version'>): void {
+    this.#versions.set(id, version)
     if (isJoining) this.#joining.add(id)
     else this.#joining.delete(id)
+  }
+
+  /** Another member's app version. Null without a link, because it may have been updated since its last hello. */
+  versionOf(id: DeviceId): string | null {
+    return this.#ports.isLinked(id) ? (this.#versions.get(id) ?? null) : null
   }
 
   isJoining(id: DeviceId): boolean {

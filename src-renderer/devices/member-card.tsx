@@ -63,6 +63,9 @@ export function MemberCard({ member, notes }: MemberCardProps) {
           </p>
         )}
         <p className="member-card-state">{memberState(member, notes, now)}</p>
+        {member.version === undefined ? null : (
+          <p className="member-card-state">{t('Version {version}', { version: member.version })}</p>
+        )}
         {member.isSelf ? null : <MemberAddress member={member} />}
         {isBehind && member.holds !== null ? (
           <SyncProgress

@@ -30,6 +30,8 @@ export interface MemberStatus {
   readonly addresses: readonly string[]
   /** When this device last heard from the member, ISO 8601 UTC; null if not since startup. */
   readonly lastSeen: string | null
+  /** The version of Quire that it runs; absent unless it is this device or connected to it. */
+  readonly version?: string
 }
 
 export interface Voting extends Translatable<'sentence'> {

@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test'
+import { appVersion } from '../../src-main/app/version.ts'
 import { leftBehind } from '../../src-main/pairing/inviting.ts'
 import { upgradeMessage } from '../../src-main/upgrade/upgrade-notice.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
@@ -40,6 +41,20 @@ test('adding a device by code reports a wrong code and asks about its existing n
     code: '1234567890',
     bring: true,
   })
+})
+
+test('each device’s card shows its version, and none while it is unknown', async ({
+  page,
+  device,
+}) => {
+  await device.addDevice('Desktop')
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  const versions = page.locator('.member-card').getByText(/^Version/)
+  await expect(versions).toHaveText([`Version ${appVersion}`, `Version ${appVersion}`])
+  await device.proxy.setStatus(groups.fourDevices)
+  await expect(page.locator('.member-card')).toHaveCount(4)
+  await expect(versions).toHaveCount(0)
 })
 
 test('a fourth device is shown as a non-voting copy that is up to date', async ({

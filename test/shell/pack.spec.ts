@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { listPackage } from '@electron/asar'
 import { expect, test } from '@playwright/test'
+import { appVersion } from '../../src-main/app/version.ts'
 import { root } from './shell.ts'
 
 test.describe.configure({ mode: 'serial', timeout: 600_000 })
@@ -84,12 +85,12 @@ function entry(file: string): Record<string, string> {
 const desktopFiles: string[] = []
 
 test('the deb has its menu entry, icons, licences and nothing that only a terminal starts', () => {
-  const deb = join(release, 'quire_0.1.0_amd64.deb')
+  const deb = join(release, `quire_${appVersion}_amd64.deb`)
   const unpacked = join(folder, 'unpacked')
   execFileSync('dpkg-deb', ['-R', deb, unpacked])
   const control = readFileSync(join(unpacked, 'DEBIAN/control'), 'utf8')
   expect(control).toMatch(/^Package: quire$/m)
-  expect(control).toMatch(/^Maintainer: The Quire authors </m)
+  expect(control).toMatch(/^Maintainer: The Quire authors$/m)
   expect(control).toMatch(/^Homepage: https:/m)
 
   const desktop = join(unpacked, 'usr/share/applications/app.quire.Quire.desktop')

@@ -137,7 +137,8 @@ function roleOf(member: Membership): DeviceRole {
 }
 
 /** Everybody who is or was in the group, by id. */
-function memberStatuses({ member, isUnreachable }: GroupInput): readonly MemberStatus[] {
+function memberStatuses(input: StatusInput): readonly MemberStatus[] {
+  const { member, isUnreachable } = input
   const { roster, replication, network, selfId } = member
   const { leaderId } = member.self
   const learners = new Set(member.replica.confState.learners.map(String))
@@ -146,6 +147,7 @@ function memberStatuses({ member, isUnreachable }: GroupInput): readonly MemberS
     const isSelf = id === selfId
     const matchIndex = replication.held(id) ?? (isSelf ? member.machine.index : null)
     const knownAddresses = network.addressesOf(id)
+    const version = isSelf ? input.version : roster.versionOf(id)
     return {
       id,
       name: cleanName(name),
@@ -159,6 +161,7 @@ function memberStatuses({ member, isUnreachable }: GroupInput): readonly MemberS
       ...(isUnreachable(id) ? { isApart: true } : {}),
       addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),
       lastSeen: network.lastSeen(id),
+      ...(version === null ? {} : { version }),
     }
   })
 }

@@ -44,8 +44,9 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       receiveUptime(member, table)
     },
     onRequest: (from, name, body) => member.peers.handleFromPeer(from, name, body),
-    onHello: (from, { addresses, members, isJoining }) => {
-      member.roster.onHello(from, isJoining)
+    onHello: (from, hello) => {
+      const { addresses, members } = hello
+      member.roster.onHello(from, hello)
       member.conditions.check()
       member.memberAddresses.record(from, addresses)
       const others = members.filter(({ id }) => id !== from && id !== member.selfId)

@@ -166,7 +166,7 @@ export function statusOf(status: Status) {
 
 export function memberOf(member: MemberStatus) {
   const { id, name, role, online, matchIndex, holds, isLeader, isSelf, removed } = member
-  const { addresses, lastSeen, isApart } = member
+  const { addresses, lastSeen, version = null, isApart } = member
   const fields = { id, name, role, online, matchIndex, holds, isLeader, isSelf, removed }
-  return { ...fields, ...(isApart ? { isApart } : {}), addresses, lastSeen }
+  return { ...fields, ...(isApart ? { isApart } : {}), addresses, lastSeen, version }
 }
