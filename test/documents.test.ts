@@ -3,6 +3,7 @@ import { dirname, join, relative, resolve } from 'node:path'
 import { GFM, parser } from '@lezer/markdown'
 import { expect, test } from 'vitest'
 import { projectFiles } from './support/project-files.ts'
+import { releases } from './support/releases.ts'
 
 const root = resolve(import.meta.dirname, '..')
 const markdown = parser.configure(GFM)
@@ -68,6 +69,31 @@ test('every relative link and anchor in a document resolves', () => {
     brokenLinks(file, read(file)).map((link) => `${file}: ${link}`),
   )
   expect(broken).toEqual([])
+})
+
+/** Abbreviated or full. A word or a plain number is no hash, unless it is a release's. */
+function commitHashesIn(text: string): string[] {
+  return (text.match(/(?<![\w-])(?:[0-9a-f]{7,12}|[0-9a-f]{40})(?![\w-])/g) ?? []).filter(
+    (word) => releases.some((commit) => word === commit) || (/\d/.test(word) && /\D/.test(word)),
+  )
+}
+
+test('the hash check finds commits, and ignores words, numbers and longer names', () => {
+  const text = 'Since 7101224 and `2faa11167`, defaced: 1048576 bytes in quire-backups-1a2b3c4d.'
+  expect(commitHashesIn(text)).toEqual(['7101224', '2faa11167'])
+})
+
+test('the manual names commits only in the table of releases', () => {
+  const table = nodesOf(read('docs/formats.md'), /\/Table$/).find((text) =>
+    text.startsWith('| Release |'),
+  )
+  expect(commitHashesIn(table ?? '')).toEqual(releases)
+  const elsewhere = documents
+    .filter((file) => file === 'README.md' || file.startsWith('docs/'))
+    .flatMap((file) =>
+      commitHashesIn(read(file).replace(table ?? '', '')).map((hash) => `${file}: ${hash}`),
+    )
+  expect(elsewhere).toEqual([])
 })
 
 test('every npm script that a document names exists', () => {
