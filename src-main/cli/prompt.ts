@@ -32,7 +32,7 @@ export async function ask(
       stderr.write(`${question} `)
       answers.push((await lines.next()).value ?? '')
       if (isSecret) stderr.write('\n')
-      if (isInterrupted) throw new CommandError('Cancelled.', interruptedCode)
+      if (isInterrupted) throw new CommandError('Canceled.', interruptedCode)
     }
     return answers
   } finally {

@@ -58,7 +58,7 @@ test('a passphrase comes from a prompt that does not show it, a file or the envi
 test.each([
   ['no passphrase', [], {}, 1, '--passphrase-file'],
   ['a wrong one', [], { typed: ['Tee um fünf\r'] }, 1, 'Wrong passphrase.'],
-  ['Ctrl+C', [], { typed: ['Tee\x03'] }, 130, 'Cancelled'],
+  ['Ctrl+C', [], { typed: ['Tee\x03'] }, 130, 'Canceled'],
   ['a missing file', ['--passphrase-file', '/dev/null/secret'], {}, 1, 'Couldn’t read'],
   ['a stray space', [], { env: { QUIRE_BACKUP_PASSPHRASE: `${passphrase} ` } }, 1, 'with a space'],
   ['an empty file', ['--passphrase-file', '/dev/null'], {}, 1, 'is empty'],
