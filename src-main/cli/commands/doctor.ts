@@ -10,7 +10,7 @@ export const doctor: Command<{ repair?: boolean; export?: string }> = {
   details: 'Exit codes: 0 no problems, 1 repaired or repairable, 2 damaged, 3 not checked.',
   examples: ['doctor', 'doctor --export rescued.zip'],
   options: {
-    '--repair': 'make the repairs that the next start would make',
+    '--repair': 'repair the log and its snapshots, as the next start would',
     '--export <file>': 'write all readable notes to a new zip file, even from a damaged directory',
   },
   usageExitCode: notChecked,
