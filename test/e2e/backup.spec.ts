@@ -45,7 +45,7 @@ test('a daily backup restores a ruined note, and a mirror follows both ways; fai
   await page.keyboard.press('Escape')
 
   await text.click()
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('Ruined')
   await expect(page.getByRole('option', { name: /Ruined/ })).toBeVisible()
   await page.getByRole('button', { name: /Backed up and verified/ }).click()
@@ -62,7 +62,7 @@ test('a daily backup restores a ruined note, and a mirror follows both ways; fai
   await expect(dialog).toContainText('isn’t a complete Quire backup')
   await page.keyboard.press('Escape')
 
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('Mirror to')
   await page.keyboard.press('Enter')
   await page.getByLabel('Mirror folder').fill(join(root, 'mirror'))

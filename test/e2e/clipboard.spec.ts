@@ -1,9 +1,14 @@
 import { expect, type Page } from '@playwright/test'
+import { wordKey } from './support/keys.ts'
 import { press, test } from './support/open-note.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
-async function paste(page: Page, parts: Record<string, string>, keys = 'Control+v'): Promise<void> {
+async function paste(
+  page: Page,
+  parts: Record<string, string>,
+  keys = 'ControlOrMeta+v',
+): Promise<void> {
   await page.evaluate(async (all) => {
     const blobs = Object.entries(all).map(([type, text]) => [type, new Blob([text], { type })])
     await navigator.clipboard.write([new ClipboardItem(Object.fromEntries(blobs))])
@@ -25,8 +30,8 @@ test('formatted text is pasted as Markdown, and as plain text with Shift or into
   await press(page, 'End')
   await paste(page, article)
   await note.becomes('Intro\n\n## Plan\n\nA **bold** [step](https://example.org/a)\n\n- one')
-  await press(page, 'Control+z')
-  await paste(page, article, 'Control+Shift+V')
+  await press(page, 'ControlOrMeta+z')
+  await paste(page, article, 'ControlOrMeta+Shift+V')
   await note.becomes(`Intro${article['text/plain']}`)
   await note.open('```\n\n```')
   await press(page, 'ArrowDown')
@@ -58,7 +63,7 @@ test('pasted cells make or fill a table, and a URL pasted over text makes a link
   note,
 }) => {
   await note.open('see the map')
-  await press(page, 'End', 'Control+Shift+ArrowLeft')
+  await press(page, 'End', `${wordKey}+Shift+ArrowLeft`)
   await paste(page, { 'text/plain': 'https://example.org/a_(b)' })
   const linked = 'see the [map](https://example.org/a_%28b%29)'
   await note.becomes(linked)
@@ -74,7 +79,7 @@ test('pasted cells make or fill a table, and a URL pasted over text makes a link
 test('a copy has Markdown and HTML, and is pasted back unchanged', async ({ page, note }) => {
   const source = '# Plan\n\n* __bold__ [[Note|words]] %%secret%%\n* <script>alert(1)</script>\n'
   await note.open(source)
-  await press(page, 'Control+a', 'Control+x')
+  await press(page, 'ControlOrMeta+a', 'ControlOrMeta+x')
   await note.becomes('')
   const [plain, html] = await page.evaluate(async () => {
     const [item] = await navigator.clipboard.read()
@@ -85,6 +90,6 @@ test('a copy has Markdown and HTML, and is pasted back unchanged', async ({ page
   expect(plain).toBe(source)
   expect(html).toMatch(/<h1[^>]*>Plan<\/h1><ul[^>]*><li[^>]*><strong>bold<\/strong> <a>words<\/a>/)
   expect(html).not.toMatch(/secret|<script/)
-  await press(page, 'Control+v')
+  await press(page, 'ControlOrMeta+v')
   await note.becomes(source)
 })

@@ -25,16 +25,16 @@ for (const [name, body] of hard) {
     await page.goto(device.open)
     await expect(text(page)).toBeVisible()
     await text(page).click()
-    await page.keyboard.press('Control+Home')
+    await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.type('begin ')
     await expect.poll(async () => (await device.text()).startsWith('begin ')).toBe(true)
-    await page.keyboard.press('Control+End')
+    await page.keyboard.press('ControlOrMeta+End')
     await page.keyboard.type(' end')
     await expect.poll(async () => (await device.text()).endsWith(' end')).toBe(true)
     expect((await device.text()) === `begin ${body} end`).toBe(true)
     // However slow the machine is: at most one step back for each key.
     for (let n = 0; n < 'begin  end'.length && (await device.text()) !== body; n++) {
-      await page.keyboard.press('Control+z')
+      await page.keyboard.press('ControlOrMeta+z')
       await page.waitForTimeout(50)
     }
     await expect.poll(async () => (await device.text()) === body).toBe(true)
@@ -66,7 +66,7 @@ test('a very long line is shortened, and expands on request or when the cursor e
   expect(before).toBeLessThan(10_000)
   await page.getByRole('button', { name: 'more characters' }).first().click()
   await expect.poll(visible).toBeGreaterThan(before + 5_000)
-  await page.keyboard.press('Control+f')
+  await page.keyboard.press('ControlOrMeta+f')
   await page.keyboard.type('middle')
   await page.keyboard.press('Enter')
   await expect(text(page)).toContainText('middle')

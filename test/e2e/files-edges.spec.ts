@@ -48,7 +48,7 @@ test.beforeEach(async ({ page, device }) => {
   }
   await page.goto(device.open)
   await expect(text(page)).toContainText('Soup')
-  await text(page).press('Control+End')
+  await text(page).press('ControlOrMeta+End')
 })
 
 test('leaving prompts at once when the tab cannot store unconfirmed edits', async ({

@@ -116,7 +116,7 @@ test('dragging an image’s edge sets its width on all devices, and one undo rev
   await expect.poll(() => width(there)).toBe(220)
   await edge.press('ArrowRight')
   await expect.poll(() => width(there)).toBe(240)
-  await text(here).press('Control+z')
+  await text(here).press('ControlOrMeta+z')
   await expect.poll(() => width(there)).toBe(220)
   await expect(picture).toBeVisible()
 })
@@ -132,14 +132,14 @@ test('an image can be replaced by another', async () => {
   await (await choosing).setFiles({ name: 'bread.svg', mimeType: 'image/svg+xml', buffer })
   await expect(there.getByRole('img', { name: 'bread.svg' })).toBeVisible({ timeout: 60_000 })
   await expect(there.getByRole('img', { name: 'tomato soup.png' })).toHaveCount(0)
-  await text(here).press('Control+z')
+  await text(here).press('ControlOrMeta+z')
   await expect(there.getByRole('img', { name: 'tomato soup.png' })).toBeVisible({ timeout: 60_000 })
 })
 
 test('a web image is loaded only when the user asks for it', async () => {
   const requests: string[] = []
   context.on('request', (request) => requests.push(request.url()))
-  await text(here).press('Control+End')
+  await text(here).press('ControlOrMeta+End')
   await here.keyboard.type('\n![Harbour](https://pictures.invalid/harbour.png)\n')
   await expect(here.getByText('Loading this image connects to pictures.invalid.')).toBeVisible()
   expect(requests.filter((url) => url.includes('pictures.invalid'))).toEqual([])
@@ -160,7 +160,7 @@ test('a non-image file shows as a card that can be saved, and a missing file is 
   const saving = here.waitForEvent('download')
   await here.getByRole('button', { name: 'Save report.bin' }).click()
   expect((await saving).suggestedFilename()).toBe('report.bin')
-  await text(here).press('Control+End')
+  await text(here).press('ControlOrMeta+End')
   await here.keyboard.type('\n![](lost.png)\n')
   await expect(here.getByText('File not found')).toBeVisible()
   await shoot('note')
@@ -190,7 +190,7 @@ test('all files are listed, and one that is deleted comes back', async () => {
 
 test('purging a note can purge its files too, and they stay if the note stays', async () => {
   const choose = async (command: string): Promise<void> => {
-    await here.keyboard.press('Control+k')
+    await here.keyboard.press('ControlOrMeta+k')
     await here.keyboard.type(command)
     await here.keyboard.press('Enter')
   }

@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { value } from '../app/support/devices.ts'
 import { test } from './support/device-fixture.ts'
+import { wordKey } from './support/keys.ts'
 import { addTextConflict } from './support/sample-history.ts'
 
 /**
@@ -16,7 +17,7 @@ async function press(page: Page, name: string | RegExp): Promise<void> {
 }
 
 async function command(page: Page, name: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('combobox', { name: 'Commands' }).fill(name)
   await page.keyboard.press('Enter')
 }
@@ -31,7 +32,7 @@ test('focus is kept when notes are trashed, restored and purged, and when the tr
   await expect(page.locator('.cm-content')).toHaveText('two')
   await expect(button(page, 'Move to Trash')).toBeFocused()
   await page.getByRole('listbox').focus()
-  await page.keyboard.press('Control+Backspace')
+  await page.keyboard.press(`${wordKey}+Backspace`)
   await expect(page.locator('.cm-content')).toHaveText('three')
   await expect(page.getByRole('listbox')).toBeFocused()
   await press(page, 'Move to Trash')
@@ -74,7 +75,7 @@ test('notes trashed faster than the list updates are not reopened', async ({ pag
   await page.goto(device.open)
   await expect(page.locator('.cm-content')).toHaveText('one')
   await page.getByRole('listbox').focus()
-  for (let n = 0; n < 3; n++) await page.keyboard.press('Control+Backspace')
+  for (let n = 0; n < 3; n++) await page.keyboard.press(`${wordKey}+Backspace`)
   await expect(page.getByRole('option')).toHaveCount(0)
   await expect(page.getByText('No note selected')).toBeVisible()
 })

@@ -21,7 +21,7 @@ const versions = (page: Page) => page.getByRole('listbox', { name: 'Versions' })
 async function openHistory(page: Page, device: TestDevice): Promise<void> {
   await page.goto(device.open)
   await page.locator('.cm-content').first().click()
-  await page.keyboard.press('Control+Shift+h')
+  await page.keyboard.press('ControlOrMeta+Shift+h')
   await expect(versions(page)).toBeFocused()
   await expect(versions(page).getByRole('option').first()).toBeVisible()
 }
@@ -44,11 +44,11 @@ test('by keyboard: open the history, pick a version, restore it and undo that', 
   const before = await device.text()
   await page.goto(device.open)
   await page.locator('.cm-content').first().click()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type('early')
   await expect.poll(device.text).toBe(`${before}early`)
   await expect.poll(device.note).toMatchObject({ pending: 0 })
-  await page.keyboard.press('Control+Shift+h')
+  await page.keyboard.press('ControlOrMeta+Shift+h')
   await expect(versions(page).getByRole('option')).toHaveText([
     /^Current version.*Laptop, \d edits?$/,
     /^9 min ago.*Laptop, 1 edit$/,
@@ -67,9 +67,9 @@ test('by keyboard: open the history, pick a version, restore it and undo that', 
   await expect(versions(page)).toBeHidden()
   await expect.poll(device.text).toBe(shoppingHistory[2]?.text)
   await page.locator('.cm-content').focus()
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(device.text).toBe(`${before}early`)
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(device.text).toBe(before)
 })
 
@@ -103,7 +103,7 @@ test('the slider reaches each version of a group, compares it with the current o
     .toBe('# Saturday market\n\n- eggs\n- milk\n- bread, if there is rye\n')
   await page.keyboard.press('Escape')
   await page.locator('.cm-content').focus()
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(device.text).toBe('# Saturday market\n\n- eggs\n- candles\n')
 })
 
@@ -134,7 +134,7 @@ test('by keyboard: the history shows what is retained, and deletes older version
   await expect(page.getByText(/Deleted the versions from before .*\d\d:\d\d\./)).toBeVisible()
   expect(device.proxy.requests('notes/forget')).toEqual([{ id, before: 3 }])
   await expect(versions(page)).toBeHidden()
-  await page.keyboard.press('Control+Shift+h')
+  await page.keyboard.press('ControlOrMeta+Shift+h')
   await expect(versions(page).getByRole('option')).toHaveCount(2)
   await expect(page.getByText(/All versions since .*\d\d:\d\d are kept/)).toBeVisible()
   await page.keyboard.press('End')
@@ -221,7 +221,7 @@ test('resolving a conflict by hand focuses the text and ends with Done', async (
   await page.getByRole('button', { name: 'Review' }).click()
   await page.getByRole('button', { name: 'Edit manually' }).click()
   await expect(page.locator('.cm-content')).toBeFocused()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type(', my way')
   await page.getByRole('button', { name: 'Done' }).click()
   await expect(page.getByRole('button', { name: 'Done' })).toBeHidden()
@@ -262,7 +262,7 @@ test('typed text appears in the history', async ({ page, device }) => {
   await expect(page.getByRole('option', { name: 'One line.' })).toBeVisible()
   // The history is loaded once, and has only what is committed.
   await expect.poll(device.note).toMatchObject({ pending: 0 })
-  await page.keyboard.press('Control+Shift+h')
+  await page.keyboard.press('ControlOrMeta+Shift+h')
   await expect(versions(page).getByRole('option')).toHaveCount(1)
   await expect(versions(page)).toContainText('Current version')
   await expect(versions(page)).toContainText('Laptop, ')

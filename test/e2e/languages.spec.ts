@@ -17,7 +17,7 @@ const [wide, narrow] = [
 
 async function run(page: Page, command: CommandId, catalogue = {}) {
   const label = catalogue[labelOf(command)] || labelOf(command)
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.locator('dialog[open]').getByRole('combobox').fill(label)
   await page.getByRole('option', { name: label }).first().click()
 }
@@ -128,7 +128,7 @@ test('no text bypasses the catalogue, and no layout breaks with text that is 40 
   await expect(page.getByRole('option', { name: 'Ψωμί' })).toBeVisible()
   await check('a note')
 
-  await page.keyboard.press('Control+,')
+  await page.keyboard.press('ControlOrMeta+,')
   await page.locator('.settings-page').waitFor()
   for (const tab of await page.locator('.settings-tabs [role=tab]').all()) {
     await tab.click()
@@ -159,7 +159,7 @@ test('no text bypasses the catalogue, and no layout breaks with text that is 40 
     await check(command)
     await page.keyboard.press('Escape')
   }
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await check('the palette')
   expect([...problems].map(([problem, state]) => `${state}: ${problem}`)).toEqual([])
 })
@@ -196,7 +196,7 @@ for (const [locale, language, catalogue] of [
       await expect(page.getByRole('button', { name: translated('Import notes') })).toBeVisible()
       await expect(page.locator('html')).toHaveAttribute('lang', language)
       await checkState('first-run')
-      await page.keyboard.press('Control+,')
+      await page.keyboard.press('ControlOrMeta+,')
       await expect(page.getByRole('dialog', { name: translated('Settings') })).toBeVisible()
       await checkState('settings')
       await page.keyboard.press('Escape')

@@ -165,7 +165,7 @@ const jobs: Readonly<Record<string, Job>> = {
         .getByRole('option', { name: 'one' })
         .dragTo(sidebar.getByRole('button', { name: 'Letters' }))
     } else {
-      await page.keyboard.press('Control+k')
+      await page.keyboard.press('ControlOrMeta+k')
       await page.keyboard.type('move to a notebook')
       await page.keyboard.press('Enter')
       await page.keyboard.type('Letters')

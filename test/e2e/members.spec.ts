@@ -98,7 +98,7 @@ test('two more devices are added by their codes, and hold the notes', async () =
 
 test('typing on one device shows live on the others', async () => {
   await text(pageOf(laptop)).focus()
-  await pageOf(laptop).keyboard.press('Control+End')
+  await pageOf(laptop).keyboard.press('ControlOrMeta+End')
   await pageOf(laptop).keyboard.type(' and eggs')
   for (const device of [desktop, nas])
     await expect(text(pageOf(device))).toContainText('milk and eggs')
@@ -108,7 +108,7 @@ test('typing on one device shows live on the others', async () => {
 test('two people typing at the same position both keep their text', async () => {
   for (const device of [laptop, desktop]) {
     await text(pageOf(device)).focus()
-    await pageOf(device).keyboard.press('Control+End')
+    await pageOf(device).keyboard.press('ControlOrMeta+End')
   }
   await Promise.all([
     pageOf(laptop).keyboard.type(' [from the laptop]', { delay: 15 }),
@@ -140,7 +140,7 @@ test('killing the leader does not stop typing, shows in the sidebars, and the gr
   ]
   await leader.kill()
   await text(pageOf(one)).focus()
-  await pageOf(one).keyboard.press('Control+End')
+  await pageOf(one).keyboard.press('ControlOrMeta+End')
   await pageOf(one).keyboard.type(' written meanwhile')
   await expect(text(pageOf(other))).toContainText('written meanwhile', { timeout: 60_000 })
   await expect(pageOf(one).locator('.member', { hasText: leader.name })).toContainText('Offline', {
@@ -149,7 +149,7 @@ test('killing the leader does not stop typing, shows in the sidebars, and the gr
   await expect(pageOf(leader).getByText('Lost connection to Quire')).toBeVisible()
   // The page of the killed one keeps what is typed into it, and is opened again by the new address.
   await text(pageOf(leader)).focus()
-  await pageOf(leader).keyboard.press('Control+Home')
+  await pageOf(leader).keyboard.press('ControlOrMeta+Home')
   await pageOf(leader).keyboard.type('kept: ')
   await leader.start()
   await expect(pageOf(leader).getByRole('heading', { name: 'Reconnect to Quire' })).toBeVisible({
@@ -193,7 +193,7 @@ test('a device that is removed is out, and the others go on', async () => {
   await expect(here.locator('.member')).toHaveCount(2, { timeout: 15_000 })
   await showNotes(laptop)
   await text(here).focus()
-  await here.keyboard.press('Control+End')
+  await here.keyboard.press('ControlOrMeta+End')
   await here.keyboard.type(' without the NAS')
   await expect(text(pageOf(desktop))).toContainText('without the NAS')
   expect(complaints).toEqual([])
@@ -240,7 +240,7 @@ test('removing the unreachable one of two devices leads to Recover and keeps edi
   await expect(here.locator('.member', { hasText: 'Desktop' })).toContainText('Offline')
   await showNotes(laptop)
   await text(here).focus()
-  await here.keyboard.press('Control+End')
+  await here.keyboard.press('ControlOrMeta+End')
   await here.keyboard.type(' and alone')
   await here.getByRole('button', { name: 'Manage devices' }).click()
   await here.getByRole('button', { name: 'Remove Desktop…' }).click()

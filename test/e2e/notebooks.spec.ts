@@ -6,7 +6,7 @@ import { test } from './support/device-fixture.ts'
 const text = (page: Page) => page.locator('.cm-content')
 
 async function command(page: Page, name: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('combobox', { name: 'Commands' }).fill(name)
   await page.keyboard.press('Enter')
 }

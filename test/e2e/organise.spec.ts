@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/device-fixture.ts'
+import { wordKey } from './support/keys.ts'
 
 /** Notebooks, tags, and several notes at once. */
 
@@ -83,7 +84,7 @@ test('several selected notes are tagged, moved, pinned, trashed and restored tog
     .poll(async () => (await device.notes()).map(({ tags }) => tags.length))
     .toEqual([1, 0, 1, 0])
   await expect(page.getByText('Tagged 2 notes with “Plan”.')).toBeVisible()
-  await page.keyboard.press('Control+d')
+  await page.keyboard.press('ControlOrMeta+d')
   await expect
     .poll(async () => (await device.notes()).map(({ pinned }) => pinned))
     .toEqual([true, false, true, false])
@@ -155,12 +156,12 @@ test('by keyboard: Shift and the arrows select notes, and the menu key offers th
   await page.getByRole('listbox').focus()
   await page.keyboard.press('Shift+ArrowDown')
   await expect(page.getByRole('option', { selected: true })).toHaveCount(2)
-  await page.keyboard.press('Control+Backspace')
+  await page.keyboard.press(`${wordKey}+Backspace`)
   await expect
     .poll(async () => (await device.notes()).filter(({ trashed }) => trashed))
     .toHaveLength(2)
   await page.getByText('Moved 2 notes to Trash.').waitFor()
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(async () => (await device.notes()).some(({ trashed }) => trashed)).toBe(false)
 
   await sidebar(page).getByRole('button', { name: /^food/ }).focus()
@@ -181,17 +182,17 @@ test('the undo shortcut reverts the latest action, whether on notes or in the te
   await row(page, 'two').click()
   await text.click()
   await page.keyboard.type('!')
-  await page.keyboard.press('Control+d')
+  await page.keyboard.press('ControlOrMeta+d')
   await page.getByText('Pinned to the top.').waitFor()
   await page.getByRole('button', { name: 'Unpin', exact: true }).waitFor()
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(async () => (await device.note(1))?.pinned).toBe(false)
   await expect(text).toContainText('!')
   await page.getByRole('button', { name: 'Pin note', exact: true }).waitFor()
-  await page.keyboard.press('Control+d')
+  await page.keyboard.press('ControlOrMeta+d')
   await page.getByText('Pinned to the top.').waitFor()
   await page.keyboard.type('?')
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect(text).not.toContainText('?')
   expect((await device.note(1))?.pinned).toBe(true)
 })
@@ -224,6 +225,6 @@ test('a note gets an icon by keyboard: one of the list, any one character, or no
   await expect.poll(async () => (await device.note(0))?.icon).toBe(null)
   await expect(page.getByRole('button', { name: 'Add an icon' })).toBeFocused()
   await expect(page.getByText('Removed the icon.')).toBeVisible()
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(async () => (await device.note(0))?.icon).toBe('א')
 })

@@ -87,7 +87,7 @@ test('the window reports its note and its cursor position in the confirmed text'
   const id = await device.add({ body: 'one two' })
   await page.goto(device.open)
   await text(page).click()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type('!')
   const reports = () => device.proxy.requests('presence/tell')
   const length = async () => (await device.text()).length
@@ -128,7 +128,7 @@ test('a word that is being composed is not touched by a cursor that moves beside
   await device.synced()
   await page.goto(device.open)
   await text(page).click()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   const keyboard = await page.context().newCDPSession(page)
   await keyboard.send('Input.imeSetComposition', { text: 'に', selectionStart: 1, selectionEnd: 1 })
   for (let n = 0; n < 5; n++) {

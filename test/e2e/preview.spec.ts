@@ -241,7 +241,7 @@ test('formulas below the screen are drawn without scrolling, and a wide one scro
   expect(
     await formulas.first().evaluate((box) => box.scrollWidth / box.clientWidth),
   ).toBeGreaterThan(2)
-  await editor.content.press('Control+End')
+  await editor.content.press('ControlOrMeta+End')
   await expect(editor.line('End')).toBeInViewport()
 })
 
@@ -302,11 +302,11 @@ test('source mode and the reading view are one key away, and are remembered', as
   await editor.device.add({ title: 'Other', body: 'An *other* note', age: 9 })
   await editor.open(body)
   await editor.enter('End')
-  await editor.press('Control+Shift+E')
+  await editor.press('ControlOrMeta+Shift+E')
   await expect
     .poll(async () => (await page.locator('.cm-line').allTextContents()).join('\n'))
     .toBe(body)
-  await editor.press('Control+e')
+  await editor.press('ControlOrMeta+e')
   await expect(page.getByRole('button', { name: 'Reading view' })).toHaveAttribute(
     'aria-pressed',
     'true',
@@ -314,7 +314,7 @@ test('source mode and the reading view are one key away, and are remembered', as
   await editor.click('bold')
   await expect(editor.content).not.toContainText(/private|secret|\^id|\*/)
   await page.keyboard.type('typed')
-  await editor.press('Enter', 'Backspace', 'Control+b')
+  await editor.press('Enter', 'Backspace', 'ControlOrMeta+b')
   await page.getByRole('checkbox', { name: 'Milk' }).press('Space')
   await expect.poll(editor.saved).toBe(body.replace('[ ]', '[x]'))
   await expect(page.getByRole('checkbox', { name: 'Milk' })).toBeFocused()
@@ -328,7 +328,7 @@ test('source mode and the reading view are one key away, and are remembered', as
   await expect(editor.content).toHaveAttribute('aria-readonly', 'true')
   await page.getByRole('button', { name: 'Reading view' }).click()
   await editor.expectLine('note', 'An *other* note')
-  await editor.press('Control+Shift+E', 'Control+End')
+  await editor.press('ControlOrMeta+Shift+E', 'ControlOrMeta+End')
   await page.keyboard.type('!')
   await editor.expectLine('note', 'An other note!')
 })
@@ -353,7 +353,7 @@ test('axe finds no violation in any mode, light or dark', async ({ editor, page 
   await expect(page.getByRole('img', { name: /^Diagram/ })).toBeVisible()
   const rules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
   await editor.enter('End')
-  for (const key of ['Control+e', 'Control+Shift+E', 'Control+Shift+E']) {
+  for (const key of ['ControlOrMeta+e', 'ControlOrMeta+Shift+E', 'ControlOrMeta+Shift+E']) {
     await editor.press(key)
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })

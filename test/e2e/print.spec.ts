@@ -58,7 +58,7 @@ test('a note with pasted pictures is printed and saved as HTML, and a property i
         },
         [type, content] as const,
       )
-      await press(page, 'Control+End', 'Control+v')
+      await press(page, 'ControlOrMeta+End', 'ControlOrMeta+v')
     }
     await paste('image/png', dot)
     await expect.poll(text).toMatch(/\.png\)$/)
@@ -69,7 +69,7 @@ test('a note with pasted pictures is printed and saved as HTML, and a property i
     await page.evaluate(() => {
       window.print = () => document.body.setAttribute('data-printed', '')
     })
-    await press(page, 'Control+Alt+p')
+    await press(page, 'ControlOrMeta+Alt+p')
     await expect(page.locator('body')).toHaveAttribute('data-printed')
     await page.emulateMedia({ media: 'print' })
     await expect(page.locator('.window')).toBeHidden()
@@ -107,7 +107,7 @@ test('a note with pasted pictures is printed and saved as HTML, and a property i
     expect(requests.filter((url) => !url.startsWith('data:'))).toEqual([])
 
     await page.getByRole('button', { name: 'Edit guide' }).click()
-    await press(page, 'Control+a')
+    await press(page, 'ControlOrMeta+a')
     await page.keyboard.type('[[pac')
     await expect(page.getByRole('listbox', { name: 'Suggestions' })).toHaveText('Packing')
     await press(page, 'Enter')

@@ -48,7 +48,7 @@ test('each type of property is edited in its row, and only its value changes', a
     .replace('Ford]]"', 'Ford]]"\n  - "[[Sean Young]]"')
     .replace('[film, noir]', '[noir, "a, b"]')
   await note.becomes(edited)
-  await press(page, 'Control+z')
+  await press(page, 'ControlOrMeta+z')
   await note.becomes(edited.replace(', "a, b"', ''))
   await page.getByRole('button', { name: 'https://example.org/film' }).click()
   await expect(page.getByRole('dialog')).toContainText('example.org')
@@ -59,7 +59,7 @@ test('properties are added, renamed, retyped and removed by keyboard and menu', 
   note,
 }) => {
   await note.open('Notes')
-  await press(page, 'Control+;')
+  await press(page, 'ControlOrMeta+;')
   await page.keyboard.type('status\nto do: soon')
   await note.becomes('---\nstatus: "to do: soon"\n---\nNotes')
   await press(page, 'Enter', 'Enter')
@@ -85,7 +85,7 @@ test('properties are added, renamed, retyped and removed by keyboard and menu', 
 test('the text’s keys stay out of the panel, which folds', async ({ page, note }) => {
   await note.open('---\nrating: 7\n---')
   await page.keyboard.type('One')
-  await press(page, 'Control+Home', 'Backspace', 'ArrowLeft', 'Alt+ArrowUp', '>')
+  await press(page, 'ControlOrMeta+Home', 'Backspace', 'ArrowLeft', 'Alt+ArrowUp', '>')
   await note.becomes('---\nrating: 7\n---\n>One')
   await press(page, 'Backspace', 'ArrowUp', 'ArrowUp')
   await expect(field(page, 'rating')).toBeFocused()
@@ -109,7 +109,7 @@ test('invalid YAML stays as source until it is fixed and the cursor leaves it', 
   await page.locator('.cm-line', { hasText: 'up: [one' }).click()
   await press(page, 'End', ']')
   await expect(page.locator('.cm-line', { hasText: 'up: [one]' })).toBeVisible()
-  await press(page, 'Control+End')
+  await press(page, 'ControlOrMeta+End')
   await expect(page.locator('.property-chip')).toHaveText('one')
   await note.open('')
   await page.keyboard.type('---\nby: hand\n---\nText')

@@ -15,7 +15,7 @@ async function copyFrom(page: Page, body: string): Promise<void> {
   const source = await page.context().newPage()
   try {
     await source.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`)
-    await press(source, 'Control+a', 'Control+c')
+    await press(source, 'ControlOrMeta+a', 'ControlOrMeta+c')
   } finally {
     await source.close()
     server.close()
@@ -31,7 +31,7 @@ test('a copied page keeps its formulas, lines and gaps', async ({ page, note }) 
     <div class="lines">Room 12\n3 nights</div><div class="row"><span>4</span><span>5</span></div><p>End</p>`,
   )
   await note.open('')
-  await press(page, 'Control+v')
+  await press(page, 'ControlOrMeta+v')
   await note.becomes('Area $x^2$ or $\\frac{1}{2}$ here\n\nRoom 12\n3 nights\n4 5\n\nEnd')
 })
 
@@ -40,10 +40,10 @@ test('a copied column or range fills a table, with its formatting', async ({ pag
   await copyFrom(page, '<table><tr><td style="font-weight:bold">11<tr><td>22</table>')
   await note.open(`${head}| Fig | 10 |`)
   await page.getByRole('cell').last().click()
-  await press(page, 'Control+v')
+  await press(page, 'ControlOrMeta+v')
   await note.becomes(`${head}| Fig | **11** |\n|  | 22 |`)
   await copyFrom(page, '<table><tr><td><i>Nut</i><td>*1*</table>')
   await page.getByRole('cell', { name: 'Fig' }).click()
-  await press(page, 'Control+v')
+  await press(page, 'ControlOrMeta+v')
   await note.becomes(`${head}| *Nut* | \\*1\\* |\n|  | 22 |`)
 })

@@ -46,7 +46,7 @@ async function openNote(page: Page, body: string, on = device): Promise<string> 
   await page.getByRole('option', { name: body }).first().click()
   await expect(text(page)).toHaveText(body)
   await text(page).focus()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   return made.id
 }
 
@@ -281,7 +281,7 @@ test('reloading the page during IME composition keeps the composed text, once', 
   await expect.poll(() => bodyOf(id)).toBe('Composed:にほ')
   await expect(badge(page)).toHaveText('On all 3 devices')
   await text(page).focus()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   device.signal('SIGSTOP')
   await compose('へん')
   await expect(badge(page)).toContainText('Not saved yet')

@@ -5,7 +5,7 @@ import { fill, reveal, type State } from './state-actions.ts'
 const pages = ['appearance', 'editor', 'language', 'shortcuts', 'backups', 'mirror'] as const
 
 export async function openSettings(page: Page, name: (typeof pages)[number]): Promise<void> {
-  await page.keyboard.press('Control+,')
+  await page.keyboard.press('ControlOrMeta+,')
   await page.getByRole('dialog').getByRole('tab').nth(pages.indexOf(name)).click()
 }
 
@@ -33,7 +33,7 @@ export const settingsStates: readonly State[] = [
     go: async (page) => {
       await openSettings(page, 'shortcuts')
       await page.locator('.shortcut-keys').first().click()
-      await page.keyboard.press('Control+k')
+      await page.keyboard.press('ControlOrMeta+k')
       await page.locator('.shortcut-problem').waitFor()
     },
   },

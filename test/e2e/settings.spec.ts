@@ -58,7 +58,7 @@ test('commands open their page of Settings, and the palette skips disabled ones'
     await press(page, 'Escape')
     await expect(text(page)).toBeFocused()
   }
-  await press(page, 'Control+k')
+  await press(page, 'ControlOrMeta+k')
   const selected = page.getByRole('dialog').getByRole('option', { selected: true })
   await page.keyboard.type('tab')
   await expect(selected).toContainText('New tab')
@@ -77,16 +77,16 @@ test('changed, removed and reset shortcuts apply in the window and the editor', 
   await openSettings(page, 'shortcuts')
   await record(page, 'Bold', 'j')
   await expect(page.getByRole('alert')).toContainText('Include Ctrl or Alt')
-  await press(page, 'Control+c')
+  await press(page, 'ControlOrMeta+c')
   await expect(page.getByRole('alert')).toHaveText(
     'Ctrl+C is reserved for “Copy”. Try a different shortcut.',
   )
-  await press(page, 'Control+i')
+  await press(page, 'ControlOrMeta+i')
   await expect(page.getByRole('alert')).toHaveText('Ctrl+I is already used by “Italic”.')
   await button(page, 'Reassign').click()
   await expect(button(page, 'Change shortcut for “Italic”: Not set')).toBeVisible()
   await record(page, 'Redo', 'F4')
-  await record(page, 'Pin or unpin', 'Control+Alt+j')
+  await record(page, 'Pin or unpin', 'ControlOrMeta+Alt+j')
   await record(page, 'Add row below', 'F8')
   await record(page, 'Undo', 'Escape')
   await button(page, 'Remove shortcut for “Find in this note”').click()
@@ -96,19 +96,26 @@ test('changed, removed and reset shortcuts apply in the window and the editor', 
   await page.reload()
   await expect(text(page)).toHaveAttribute('contenteditable', 'true')
   await text(page).click()
-  await press(page, 'Control+a', 'Control+b', 'Control+f', 'Control+d', 'Control+i')
+  await press(
+    page,
+    'ControlOrMeta+a',
+    'ControlOrMeta+b',
+    'ControlOrMeta+f',
+    'ControlOrMeta+d',
+    'ControlOrMeta+i',
+  )
   await expect.poll(device.text).toBe('**Milk**')
   await expect(page.locator('.cm-panels')).toHaveCount(0)
   await expect(button(page, 'Bold')).toHaveAttribute('title', /Ctrl\+I$/)
-  await press(page, 'Control+z')
+  await press(page, 'ControlOrMeta+z')
   await expect.poll(device.text).toBe('Milk')
   await press(page, 'F4')
   await expect.poll(device.text).toBe('**Milk**')
-  await press(page, 'Control+Alt+j')
+  await press(page, 'ControlOrMeta+Alt+j')
   await expect(button(page, 'Unpin')).toHaveAttribute('title', /Ctrl\+Alt\+J$/)
   await page.getByRole('option').click({ button: 'right' })
   await expect(page.getByRole('menuitem', { name: 'Unpin note' })).toContainText('Ctrl+Alt+J')
-  await press(page, 'Escape', 'Control+k')
+  await press(page, 'Escape', 'ControlOrMeta+k')
   await expect(page.getByRole('option', { name: 'Unpin note' })).toContainText('Ctrl+Alt+J')
   await press(page, 'Escape')
   await text(page).click()
@@ -130,7 +137,7 @@ test('changed, removed and reset shortcuts apply in the window and the editor', 
   await button(page, 'Reset all…').click()
   await button(page, 'Reset all').click()
   await expect(button(page, 'Change shortcut for “Italic”: Ctrl+I')).toBeVisible()
-  await press(page, 'Escape', 'Control+d')
+  await press(page, 'Escape', 'ControlOrMeta+d')
   await expect(page.getByRole('button', { name: 'Unpin', exact: true })).toBeHidden()
 })
 
@@ -164,11 +171,11 @@ test('editor settings apply at once and at the next start', async ({ page, conte
 test('the formatting toolbar can be turned off', async ({ page, device }) => {
   await page.clock.install()
   await openWith(page, device, 'Milk')
-  await press(page, 'Control+a')
+  await press(page, 'ControlOrMeta+a')
   await expect(page.getByRole('toolbar')).toBeVisible()
   await openSettings(page, 'editor')
   await page.getByLabel('Formatting toolbar').uncheck()
-  await press(page, 'Escape', 'End', 'Control+a')
+  await press(page, 'Escape', 'End', 'ControlOrMeta+a')
   await expect(text(page)).toBeFocused()
   await page.clock.runFor(1_000)
   await expect(page.getByRole('toolbar')).toBeHidden()

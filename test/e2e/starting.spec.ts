@@ -31,7 +31,7 @@ test('while the device starts the note can be read, and written in as soon as it
     for (const send of held) send()
     held = null
     await expect(text).toHaveAttribute('contenteditable', 'true')
-    await page.keyboard.press('Control+End')
+    await page.keyboard.press('ControlOrMeta+End')
     await page.keyboard.type(' and eggs')
     const saved = async () => (await device.call('GET', `/v1/notes/${body.id}`)).body.body
     await expect.poll(saved).toBe('Milk and eggs')

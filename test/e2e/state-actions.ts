@@ -88,7 +88,7 @@ export const devices = async (page: Page): Promise<void> => {
 }
 
 export const command = async (page: Page, name: string): Promise<void> => {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('combobox', { name: 'Commands' }).fill(name)
   await page.keyboard.press('Enter')
 }

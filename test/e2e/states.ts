@@ -71,7 +71,7 @@ export const states: readonly State[] = [
     set: fill,
     go: async (page) => {
       await openNote(page, 'Garden, spring')
-      await page.keyboard.press('Control+s')
+      await page.keyboard.press('ControlOrMeta+s')
     },
   },
   {
@@ -248,12 +248,12 @@ export const states: readonly State[] = [
     set: fill,
   },
   { name: 'details', set: fill, go: (page) => command(page, 'details') },
-  { name: 'palette', set: fill, go: (page) => page.keyboard.press('Control+k') },
+  { name: 'palette', set: fill, go: (page) => page.keyboard.press('ControlOrMeta+k') },
   {
     name: 'switcher',
     set: fill,
     go: async (page) => {
-      await page.keyboard.press('Control+p')
+      await page.keyboard.press('ControlOrMeta+p')
       await page.getByRole('combobox').fill('re')
     },
   },
@@ -263,7 +263,7 @@ export const states: readonly State[] = [
     go: async (page) => {
       await openNote(page, 'Sourdough')
       await page.locator('.cm-content').click()
-      await page.keyboard.press('Control+f')
+      await page.keyboard.press('ControlOrMeta+f')
       await page.keyboard.type('flour')
     },
   },

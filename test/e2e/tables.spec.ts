@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { startGroup } from '../support/headless-device.ts'
+import { wordKey } from './support/keys.ts'
 import { expectAccessible, press, test } from './support/open-note.ts'
 
 const cell = (page: Page, text: string) => page.locator('.grid-cell', { hasText: text })
@@ -43,8 +44,8 @@ test('a table is a grid in which each key changes only its cell', async ({ page,
     'Backspace',
     'End',
     'Delete',
-    'Control+Backspace',
-    'Control+Backspace',
+    `${wordKey}+Backspace`,
+    `${wordKey}+Backspace`,
     '8',
   )
   await note.becomes(typed.replace('|7|', '|8|'))
@@ -136,7 +137,7 @@ test('rows and columns are added, moved, deleted and aligned by key and by menu'
   await note.becomes(
     lines('| Price | Fruit | Kg |', '| ---: | --- | --- |', '| 3 | Apple |  |', '|  |  |  |'),
   )
-  await press(page, ...Array(5).fill('Control+z'))
+  await press(page, ...Array(5).fill('ControlOrMeta+z'))
   await note.becomes(swapped)
 })
 
@@ -145,7 +146,7 @@ test('a table typed pipe by pipe is kept as typed, and a broken one says why', a
   note,
 }) => {
   await note.open('| a | b |\n| --- |\n\nText')
-  await press(page, 'Control+End', 'Enter', 'Enter')
+  await press(page, 'ControlOrMeta+End', 'Enter', 'Enter')
   await expect(page.locator('[data-problem]')).toHaveAttribute(
     'data-problem',
     /2 columns, .* has 1/,
@@ -171,9 +172,9 @@ test('a selection across cells empties them, and arrows follow wrapped lines', a
   const emptied = `| Fruit | Price |\n| --- | ---: |\n| x |  |\n|  | 12 |\n| ${long} | 1 |\n^stock`
   await note.becomes(emptied)
   await expect(page.getByRole('row')).toHaveCount(4)
-  await press(page, 'Control+Shift+E')
+  await press(page, 'ControlOrMeta+Shift+E')
   await expect(page.locator('.cm-line').nth(1)).toHaveText('| --- | ---: |')
-  await press(page, 'Control+e', 'Tab', 'Alt+Shift+ArrowDown')
+  await press(page, 'ControlOrMeta+e', 'Tab', 'Alt+Shift+ArrowDown')
   await expect(page.getByRole('row')).toHaveCount(4)
   expect(await note.text()).toBe(emptied)
 })
@@ -192,7 +193,7 @@ test('a wide table scrolls to the cursor, and a long one is a grid to its end', 
       ...body,
     ),
   )
-  await press(page, 'Control+End', '!')
+  await press(page, 'ControlOrMeta+End', '!')
   await expect(cell(page, 'cell 79.13!')).toBeInViewport({ ratio: 0.9 })
   expect(
     await page.locator('.cm-scroller').evaluate((box) => box.scrollWidth - box.clientWidth),

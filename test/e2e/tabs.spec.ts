@@ -1,6 +1,7 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/device-fixture.ts'
+import { wordKey } from './support/keys.ts'
 import type { TestDevice } from './support/test-device.ts'
 
 /** Back and Forward, tabs, the second pane, and the order of the list and the sidebar. */
@@ -35,7 +36,7 @@ test('Back and Forward work by keys, buttons and the mouse’s side buttons, and
   await page.keyboard.press('ArrowRight')
   await row(page, 'Birch').click()
   await row(page, 'Cedar').click()
-  await page.keyboard.press('Control+Alt+ArrowLeft')
+  await page.keyboard.press('ControlOrMeta+Alt+ArrowLeft')
   await expect(text(page)).toHaveText('Birch')
   await page.keyboard.press('Alt+ArrowLeft')
   await expect(text(page)).toHaveText('Apple')
@@ -68,7 +69,7 @@ test('tabs open, move, close and reopen, and each keeps its own draft', async ({
   const tabs = page.getByRole('tab')
   await expect(tabs).toHaveCount(0)
   await row(page, 'Birch').click({ button: 'middle' })
-  await pick(page, 'Control+p', 'cedar', 'Control+Enter')
+  await pick(page, 'ControlOrMeta+p', 'cedar', 'ControlOrMeta+Enter')
   await expect(tabs).toHaveText(['Apple', 'Birch', 'Cedar'])
   await page.keyboard.press('Alt+t')
   await page.keyboard.press('Alt+t')
@@ -98,7 +99,7 @@ test('one note is edited in both panes, and commands act on the active one', asy
 }) => {
   const [apple, birch] = await start(page, device)
   const texts = page.locator('.cm-content')
-  await page.keyboard.press('Control+\\')
+  await page.keyboard.press('ControlOrMeta+\\')
   await expect(texts.nth(1)).toBeFocused()
   await page.keyboard.press('End')
   await page.keyboard.type(' tree')
@@ -111,7 +112,7 @@ test('one note is edited in both panes, and commands act on the active one', asy
   await expect.poll(() => device.text(apple)).toBe('Old Apple tree')
   await expect(page.getByText('Being edited')).toHaveCount(0)
   await row(page, 'Birch').click()
-  await page.keyboard.press('Control+d')
+  await page.keyboard.press('ControlOrMeta+d')
   await expect.poll(async () => (await device.note(birch))?.pinned).toBe(true)
   await device.changeElsewhere(apple, 0, 3, 'New')
   await expect(texts).toHaveText(['Birch', 'New Apple tree'])
@@ -134,12 +135,12 @@ test('a start restores tabs, panes and scroll position, but not a deleted note o
   await device.add({ body: Array.from({ length: 300 }, (_, n) => `Line ${n}`).join('\n'), age: 9 })
   const [, birch] = await start(page, device)
   await row(page, 'Birch').click({ button: 'middle' })
-  await pick(page, 'Control+p', 'Line 0', 'Shift+Enter')
+  await pick(page, 'ControlOrMeta+p', 'Line 0', 'Shift+Enter')
   await expect(text(page)).toBeFocused()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   await expect(text(page).getByText('Line 299')).toBeInViewport()
   const opening = context.waitForEvent('page')
-  await pick(page, 'Control+k', 'in a new window')
+  await pick(page, 'ControlOrMeta+k', 'in a new window')
   const extra = await opening
   await expect(text(extra)).toContainText('Line')
   await expect(extra.getByRole('tab')).toHaveCount(0)
@@ -164,7 +165,7 @@ test('the switcher puts an exact title first, and the cursor below the heading o
   await device.add({ title: 'Movies', body: 'c', age: 90 })
   await page.goto(device.open)
   await expect(text(page)).toBeVisible()
-  await page.keyboard.press('Control+p')
+  await page.keyboard.press('ControlOrMeta+p')
   await page.keyboard.type('movies')
   await expect(page.locator('.picker-label')).toHaveText([
     'Movies',
@@ -173,7 +174,7 @@ test('the switcher puts an exact title first, and the cursor below the heading o
     'New note “movies”',
   ])
   await page.keyboard.press('Escape')
-  await pick(page, 'Control+p', 'Brand new idea')
+  await pick(page, 'ControlOrMeta+p', 'Brand new idea')
   await page.keyboard.type('first words')
   await expect.poll(() => device.text(3)).toBe('# Brand new idea\n\nfirst words')
 })
@@ -190,7 +191,7 @@ test('the list sorts by title and by creation, and a search is saved, renamed an
   await page.getByRole('button', { name: 'Sort' }).click()
   await page.getByRole('menuitemradio', { name: 'Title' }).click()
   await expect(titles).toHaveText(['apple part', 'Part 2', 'Part 10'])
-  await pick(page, 'Control+k', 'sort by date created')
+  await pick(page, 'ControlOrMeta+k', 'sort by date created')
   await page.getByRole('searchbox').fill('apple')
   await page.getByRole('button', { name: 'Save this search' }).click()
   await page.keyboard.press('Enter')
@@ -201,7 +202,7 @@ test('the list sorts by title and by creation, and a search is saved, renamed an
   await page.getByRole('menuitem', { name: 'Rename' }).click()
   await page.keyboard.type('Fruit')
   await page.keyboard.press('Enter')
-  await pick(page, 'Control+k', 'remove this saved')
+  await pick(page, 'ControlOrMeta+k', 'remove this saved')
   await expect(sidebarRow(page, 'Fruit')).toHaveCount(0)
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(sidebarRow(page, 'Fruit')).toHaveAttribute('aria-current', 'page')
@@ -252,17 +253,18 @@ test('a tab keeps its undo while many notes are read in another', async ({ page,
   await page.goto(device.open)
   await expect(text(page)).toHaveText('Keep these words')
   await text(page).click()
-  for (const key of ['End', 'Control+Shift+ArrowLeft', 'Control+x']) await page.keyboard.press(key)
+  for (const key of ['End', `${wordKey}+Shift+ArrowLeft`, 'ControlOrMeta+x'])
+    await page.keyboard.press(key)
   await expect.poll(() => device.text(id)).toBe('Keep these ')
   await row(page, others[0]).click({ button: 'middle' })
   await page.getByRole('tab').last().click()
   for (const name of others) {
-    await pick(page, 'Control+p', name)
+    await pick(page, 'ControlOrMeta+p', name)
     await expect(text(page)).toHaveText(name)
   }
   await page.getByRole('tab').first().click()
   await expect(text(page)).toHaveText('Keep these')
   await text(page).click()
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(() => device.text(id)).toBe('Keep these words')
 })

@@ -62,7 +62,7 @@ async function openOn(browser: Browser, device: HeadlessDevice, title: string): 
 /** Puts the cursor behind the words, by keyboard: at the end of the note, and back from there. */
 async function cursorBehind(page: Page, content: string): Promise<void> {
   await text(page).focus()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   const visible = await linesOn(page)
   const back = visible.length - visible.indexOf(content) - content.length
   for (let n = 0; n < back; n++) await page.keyboard.press('ArrowLeft')
@@ -142,14 +142,14 @@ test('two people type in one paragraph through a leader crash and a partition: n
   // Undo takes back all of one's own, and nothing of the other's, however often it is asked for.
   const without = `Typing: left <>, right <${right}?>.`
   for (let n = 0; n < count + 10; n++) {
-    await here.keyboard.press('Control+z')
+    await here.keyboard.press('ControlOrMeta+z')
     const visible = await linesOn(here)
     expect(visible).toContain(`right <${right}?>.`)
     if (visible === without) break
   }
-  await here.keyboard.press('Control+z')
+  await here.keyboard.press('ControlOrMeta+z')
   await committedText(id, without)
-  for (let n = 0; n < count + 10; n++) await here.keyboard.press('Control+Shift+Z')
+  for (let n = 0; n < count + 10; n++) await here.keyboard.press('ControlOrMeta+Shift+Z')
   await committedText(id, `Typing: left <${left}!>, right <${right}?>.`)
   for (const page of [here, there]) await page.context().close()
 })

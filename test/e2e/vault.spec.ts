@@ -65,7 +65,7 @@ async function request(method: string, path: string, body: Uint8Array | string):
 }
 
 async function openNote(page: Page, title: string): Promise<void> {
-  await page.keyboard.press('Control+p')
+  await page.keyboard.press('ControlOrMeta+p')
   await page.getByRole('dialog').locator('input').fill(title)
   // The whole label: until the window has heard of the note, the only choice is to create one with this title.
   await page.getByRole('dialog').getByText(title, { exact: true }).first().click()

@@ -73,7 +73,7 @@ test('an alias opens its note, whose backlinks show their sentences, and a menti
   await expect(
     page.getByRole('navigation').getByRole('button', { name: /^(fruit|tree)/ }),
   ).toHaveCount(2)
-  await page.keyboard.press('Control+p')
+  await page.keyboard.press('ControlOrMeta+p')
   await page.keyboard.type('cydon')
   await expect(page.locator('.picker-label').first()).toHaveText('Cydonia → Quince')
   await page.keyboard.press('Enter')
@@ -88,9 +88,9 @@ test('an alias opens its note, whose backlinks show their sentences, and a menti
     .poll(() => bodyOf(walk))
     .toMatch(/^We passed a \[\[(Quince\|)?quince\]\] by the wall/)
 
-  await page.keyboard.press('Control+Shift+B')
+  await page.keyboard.press('ControlOrMeta+Shift+B')
   await expect(text(page)).toBeFocused()
-  await page.keyboard.press('Control+Shift+B')
+  await page.keyboard.press('ControlOrMeta+Shift+B')
   await expect(page.locator('.backlink-sentence')).toHaveCount(2)
   for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
   await expect(text(page)).toContainText('Sugar first.')
@@ -138,13 +138,13 @@ test('one key opens today’s note from its template, and other templates are in
   const body = '---\ntype: meeting\n---\nAgenda of {{title}}: '
   await create({ title: 'Meeting', notebook: 'Templates', tags: ['work'], body })
   const date = await page.evaluate(() => new Date().toLocaleDateString('sv'))
-  await page.keyboard.press('Control+Shift+D')
+  await page.keyboard.press('ControlOrMeta+Shift+D')
   await expect(text(page)).toContainText(`Log of ${date}`)
   await page.keyboard.type('Early. ')
   const today = openId(page)
   await expect(page.getByRole('option', { name: /^Meeting/ })).toBeVisible()
   await expect(page.getByLabel('Title')).toHaveValue(date)
-  await pick(page, 'Control+k', 'insert a template')
+  await pick(page, 'ControlOrMeta+k', 'insert a template')
   await pick(page, null, 'meet')
   await expect(text(page)).toContainText('Agenda')
   await page.keyboard.type('rye')
@@ -152,7 +152,7 @@ test('one key opens today’s note from its template, and other templates are in
     .poll(() => bodyOf(today))
     .toBe(`---\ntype: meeting\n---\nLog of ${date}\n\nEarly. Agenda of ${date}: rye`)
 
-  await pick(page, 'Control+k', 'from a template')
+  await pick(page, 'ControlOrMeta+k', 'from a template')
   await pick(page, null, 'meet')
   await page.getByLabel('Note title').fill('Bakers')
   await page.keyboard.press('Enter')

@@ -26,6 +26,6 @@ export const writingStates: readonly State[] = [
     },
   },
   { name: 'writing-constructs', set: withText(everyConstruct) },
-  { name: 'writing-source', set: withText(everyConstruct), go: afterKey('Control+Shift+E') },
-  { name: 'writing-reading', set: withText(everyConstruct), go: afterKey('Control+e') },
+  { name: 'writing-source', set: withText(everyConstruct), go: afterKey('ControlOrMeta+Shift+E') },
+  { name: 'writing-reading', set: withText(everyConstruct), go: afterKey('ControlOrMeta+e') },
 ]

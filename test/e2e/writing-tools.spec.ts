@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test'
+import { wordKey } from './support/keys.ts'
 import { expectAccessible, press, runCommand, test } from './support/open-note.ts'
 
 const plan =
@@ -20,7 +21,7 @@ test('headings and lists fold by their arrow and by key, and the text stays', as
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Unfold', exact: true }).click()
   await line('Spade').click()
-  await press(page, 'Control+.')
+  await press(page, 'ControlOrMeta+.')
   await expect(line('Spade')).toHaveCount(0)
   await runCommand(page, 'Unfold all')
   await expect(line('north')).toBeVisible()
@@ -39,7 +40,7 @@ test('headings and lists fold by their arrow and by key, and the text stays', as
 test('the outline and the word count follow the text', async ({ page, note }) => {
   await note.open(`---\nkind: plan\n---\n${plan.replace('Spade', 'Spade\n\n'.repeat(60))}`)
   await expect(page.locator('.word-count')).toHaveText('69 words')
-  await press(page, 'Control+Shift+O')
+  await press(page, 'ControlOrMeta+Shift+O')
   const headings = page.getByRole('list', { name: 'Outline' }).getByRole('button')
   await expect(headings).toHaveText(['Plan', 'Spring', 'Tools', 'Autumn'])
   await headings.last().click()
@@ -75,7 +76,7 @@ test('the slash menu inserts blocks, and leaves paths alone', async ({ page, not
 
 test('the toolbar over a selection formats it', async ({ page, note }) => {
   await note.open('First line\n\nSow beans')
-  await press(page, 'Control+End', 'Control+Shift+ArrowLeft')
+  await press(page, 'ControlOrMeta+End', `${wordKey}+Shift+ArrowLeft`)
   const tool = (name: string) =>
     page.getByRole('toolbar', { name: 'Formatting' }).getByRole('button', { name })
   await tool('Bold').click()

@@ -73,7 +73,7 @@ export class EditorPage {
 
   /** Focuses the text, with the cursor at its start or its end. */
   async enter(where: 'Home' | 'End'): Promise<void> {
-    await this.content.press(`Control+${where}`)
+    await this.content.press(`ControlOrMeta+${where}`)
   }
 
   /** Types a bar, to show where the cursor is, and takes it back. */

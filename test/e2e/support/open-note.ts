@@ -44,7 +44,7 @@ export async function press(page: Page, ...keys: string[]): Promise<void> {
 }
 
 export async function runCommand(page: Page, label: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('dialog').getByRole('combobox').fill(label)
   await page.keyboard.press('Enter')
   await expect(page.getByRole('dialog', { name: 'Commands' })).toHaveCount(0)
