@@ -15,6 +15,7 @@ export default defineConfig({
     // Against what hangs for good. How long a sound test takes depends on what else the machine does.
     testTimeout: 300_000,
     hookTimeout: 300_000,
+    setupFiles: ['test/support/seed.ts'],
     pool: 'forks',
     // One more than the cores of a small machine: tests with real devices wait much of their time.
     maxWorkers: 3,

@@ -37,6 +37,11 @@ function mergeBody(...texts: Three<string>): MergedText {
   if (faults.length === 0) return merged
   // Often the fault lies only in which side's addition comes first at one place.
   const swapped = checked([versions[0], versions[2], versions[1]])
-  if (swapped.faults.length === 0 && swapped.merged.conflicts.length === 0) return swapped.merged
-  return withBothVersions(outline(merged.text), merged.conflicts, versions, faults)
+  if (swapped.faults.length > 0)
+    return withBothVersions(outline(merged.text), merged.conflicts, versions, faults)
+  const { text, conflicts } = swapped.merged
+  return {
+    text,
+    conflicts: conflicts.map((each) => ({ ...each, committed: each.ours, ours: each.committed })),
+  }
 }

@@ -70,6 +70,23 @@ test('the merged words do not depend on which side came first', () => {
   )
 })
 
+test('a fault of one order of the sides is avoided in both, and the conflict names the right sides', () => {
+  const [base, one, other] = ['```\n- to rain lamp\n', '``` north\n', 'south\n- to rain lamp\n']
+  const [there, here] = [merge(base, one, other), merge(base, other, one)]
+  expect(there.text).toBe(here.text)
+  const sides = ({ conflicts }, committed, ours) =>
+    conflicts.map((each) => [
+      committed.slice(each.committed.from, each.committed.to),
+      ours.slice(each.ours.from, each.ours.to),
+    ])
+  expect(sides(there, one, other)).toEqual([
+    [expect.stringContaining('north'), expect.stringContaining('south')],
+  ])
+  expect(sides(here, other, one)).toEqual([
+    [expect.stringContaining('south'), expect.stringContaining('north')],
+  ])
+})
+
 test('a change that both sides made is applied once', () => {
   fc.assert(
     fc.property(editedOffline, ({ base, one }) => {
