@@ -14,12 +14,12 @@ files:
 extraResources:
   - { from: dist/licences.txt, to: licences.txt }
   - { from: dist/icons/icon.png, to: icon.png }
-directories: { output: release, buildResources: src-main/shell/resources }
+directories: { output: release, buildResources: src-main/entry/shell/resources }
 # A placeholder: electron-builder makes no deb without a homepage.
 extraMetadata: { homepage: https://quire.example }
 asar: true
 npmRebuild: false
-afterPack: src-main/shell/resources/after-pack.mjs
+afterPack: src-main/entry/shell/resources/after-pack.mjs
 electronFuses:
   # Changing fuses breaks the signature, and Apple Silicon starts nothing unsigned. A certificate, if there is one, signs over this.
   resetAdHocDarwinSignature: true

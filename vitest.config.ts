@@ -2,12 +2,12 @@ import { defineConfig } from 'vitest/config'
 import { skipReporter } from './test/support/skip-reporter.ts'
 
 /** Files that start programs, or change what belongs to the whole process: each has one of its own. */
-const own = 'test/{lan,launch,processes,shell,sim,torture}/**/*.test.ts'
+const own = 'test/{entry/launch,entry/shell,lan,processes,sim,torture}/**/*.test.ts'
 /** `npm run test:unit`: logic that needs no build, no device and no browser. */
 const unit = [
   'test/{documents,tidy}.test.ts',
-  'test/{disk,raft,renderer,replica,serve,shared,store}/**/*.test.ts',
-  'test/attachments/storage/*.test.ts',
+  'test/{consensus,entry/serve,renderer,shared,storage/disk,storage/store}/**/*.test.ts',
+  'test/features/attachments/storage/*.test.ts',
 ]
 
 export default defineConfig({

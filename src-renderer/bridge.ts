@@ -41,7 +41,7 @@ export interface WindowBridge extends Bridge {
   unlock(pasted: string): string | null
   /** Exports these notes (null: all) as a zip of Markdown: through a save dialog on the desktop, as a download in a browser. */
   exportNotes(ids: readonly NoteId[] | null): Promise<Exported>
-  /** URL prefix of pictures, audio and video; see `serveInlineFile` in src-main/serve. */
+  /** URL prefix of pictures, audio and video; see `serveInlineFile` in src-main/entry/serve. */
   readonly filesAt: string
   /** Saves a copy: through a save dialog on the desktop, as a download in a browser. */
   saveFile(file: OutsideFile): Promise<Exported>

@@ -10,7 +10,7 @@ const markdown = parser.configure(GFM)
 
 const filesMatching = (pattern: RegExp) => projectFiles().filter((file) => pattern.test(file))
 
-const documents = filesMatching(/README\.md$|^(docs|test\/raft)\/.*\.md$/)
+const documents = filesMatching(/README\.md$|^(docs|test\/consensus\/raft)\/.*\.md$/)
 
 function read(file: string): string {
   return readFileSync(join(root, file), 'utf8')

@@ -13,8 +13,8 @@ interface Rule {
 }
 
 const base = ['src-shared/base', 'src-shared/i18n']
-const raftLayer = [...base, 'src-main/raft']
-const stores = [...base, 'src-shared/notes', 'src-main/disk']
+const raftLayer = [...base, 'src-main/consensus/raft']
+const stores = [...base, 'src-shared/notes', 'src-main/storage/disk']
 const windowLayer = ['src-shared', 'src-renderer/ui', 'src-renderer/bridge.ts']
 const windowPackages = [
   'react',
@@ -24,46 +24,55 @@ const windowPackages = [
   '@base-ui/react',
 ]
 
+/** The groups of src-main, from the bottom up. */
+const groups = ['consensus', 'storage', 'network', 'core', 'features', 'app', 'entry']
+
 /** The modules of src-main, from the bottom up. A module imports only from the layers below its own. */
 const layers = [
-  ['raft', 'disk'],
-  ['replica'],
-  ['host', 'journal', 'identity', 'store', 'outbox'],
-  ['net'],
-  ['state', 'requests', 'search', 'tasks', 'matching'],
-  ['cluster'],
-  ['notes'],
-  ['history'],
-  ['attachments', 'upgrade'],
-  ['export'],
-  ['links', 'import', 'data-dir'],
-  ['pairing', 'mirror', 'daily', 'threads'],
-  ['backup'],
+  ['consensus/raft'],
+  ['consensus/replica'],
+  ['storage/disk'],
+  ['storage/host', 'storage/journal', 'storage/store', 'storage/outbox'],
+  ['network/identity'],
+  ['network/net'],
+  ['core/state', 'core/requests', 'core/search'],
+  ['core/cluster'],
+  ['core/notes'],
+  ['features/history', 'features/tasks', 'features/matching'],
+  ['features/attachments', 'features/upgrade'],
+  ['features/export'],
+  ['features/links', 'features/import', 'features/data-dir'],
+  ['features/pairing', 'features/mirror', 'features/daily', 'features/threads'],
+  ['features/backup'],
   ['app'],
-  ['serve'],
-  ['shell', 'cli'],
-  ['launch'],
-]
+  ['entry/serve'],
+  ['entry/shell', 'entry/cli'],
+  ['entry/launch'],
+].map((names) => names.map((name) => `src-main/${name}`))
 
-function layerOf(name: string): number {
-  const layer = layers.findIndex((names) => names.includes(name))
-  if (layer < 0) throw new Error(`src-main/${name} is in no layer`)
+/** A module of src-main by its last name. */
+function named(name: string): string {
+  const module = layers.flat().find((each) => each.endsWith(`/${name}`))
+  if (module === undefined) throw new Error(`src-main has no module ${name}`)
+  return module
+}
+
+function layerOf(file: string): number {
+  const layer = layers.findIndex((modules) => modules.some((module) => lies(file, module)))
+  if (layer < 0) throw new Error(`${file} is in no layer`)
   return layer
 }
 
 function below(name: string): readonly string[] {
-  const names = layers.slice(0, layerOf(name)).flat()
-  return ['src-shared', ...names.map((each) => `src-main/${each}`)]
+  return ['src-shared', ...layers.slice(0, layerOf(named(name))).flat()]
 }
 
 function deviceModule(name: string, ...packages: string[]): Rule {
-  return { modules: [...below(name), `src-main/${name}`], packages: ['zod', 'node:*', ...packages] }
+  return { modules: [...below(name), named(name)], packages: ['zod', 'node:*', ...packages] }
 }
 
 /** The ways in call the device's API, whose requests and responses these modules define. */
-const apiModules = ['requests', 'cluster', 'notes', 'attachments', 'export', 'data-dir'].map(
-  (name) => `src-main/${name}`,
-)
+const apiModules = ['requests', 'cluster', 'notes', 'attachments', 'export', 'data-dir'].map(named)
 
 /** Everybody may import from the own folder. The most specific entry counts. */
 const rules: Readonly<Record<string, Rule>> = {
@@ -120,27 +129,27 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: ['zod'],
   },
-  'src-main/raft': { modules: base, packages: [] },
-  'src-main/raft/wire': { modules: raftLayer, packages: ['@bufbuild/protobuf'] },
-  'src-main/replica': { modules: raftLayer, packages: [] },
-  'src-main/disk': { modules: base, packages: [] },
-  'src-main/journal': {
+  'src-main/consensus/raft': { modules: base, packages: [] },
+  'src-main/consensus/raft/wire': { modules: raftLayer, packages: ['@bufbuild/protobuf'] },
+  'src-main/consensus/replica': { modules: raftLayer, packages: [] },
+  'src-main/storage/disk': { modules: base, packages: [] },
+  'src-main/storage/journal': {
     // Its own limits follow from what a note may be; of notes it knows nothing else.
     modules: [
       ...raftLayer,
-      'src-main/disk',
-      'src-main/replica/ports.ts',
+      'src-main/storage/disk',
+      'src-main/consensus/replica/ports.ts',
       'src-shared/notes/replicated/limits.ts',
     ],
     packages: ['node:zlib'],
   },
-  'src-main/net': {
+  'src-main/network/net': {
     modules: [
       ...raftLayer,
       'src-shared/members',
-      'src-main/replica/ports.ts',
-      'src-main/identity',
-      'src-main/disk',
+      'src-main/consensus/replica/ports.ts',
+      'src-main/network/identity',
+      'src-main/storage/disk',
     ],
     packages: [
       'ws',
@@ -157,35 +166,39 @@ const rules: Readonly<Record<string, Rule>> = {
       'node:zlib',
     ],
   },
-  'src-main/identity': {
-    modules: [...raftLayer, 'src-shared/members', 'src-main/disk', 'src-main/replica/ports.ts'],
+  'src-main/network/identity': {
+    modules: [
+      ...raftLayer,
+      'src-shared/members',
+      'src-main/storage/disk',
+      'src-main/consensus/replica/ports.ts',
+    ],
     packages: ['@noble/curves', '@noble/hashes', 'zod', 'node:crypto', 'node:zlib'],
   },
-  'src-main/store': { modules: stores, packages: ['lowdb', 'node:zlib'] },
-  'src-main/history/storage': { modules: stores, packages: ['zod', 'node:zlib'] },
-  'src-main/attachments/storage': {
-    modules: [...base, 'src-shared/files', 'src-main/disk'],
+  'src-main/storage/store': { modules: stores, packages: ['lowdb', 'node:zlib'] },
+  'src-main/features/history/storage': { modules: stores, packages: ['zod', 'node:zlib'] },
+  'src-main/features/attachments/storage': {
+    modules: [...base, 'src-shared/files', 'src-main/storage/disk'],
     packages: ['node:crypto'],
   },
-  'src-main/outbox': { modules: stores, packages: ['node:zlib'] },
-  'src-main/upgrade': {
+  'src-main/storage/outbox': { modules: stores, packages: ['node:zlib'] },
+  'src-main/features/upgrade': {
     modules: [
       ...stores,
       'src-shared/members',
       'src-shared/markdown/front-matter.ts',
-      'src-main/state/change-context.ts',
-      ...['raft', 'replica', 'journal', 'identity', 'outbox', 'history/storage'].map(
-        (name) => `src-main/${name}`,
-      ),
+      'src-main/core/state/change-context.ts',
+      ...['raft', 'replica', 'journal', 'identity', 'outbox'].map(named),
+      'src-main/features/history/storage',
     ],
     packages: ['zod'],
   },
-  'src-main/host': {
-    modules: [...base, 'src-main/disk', 'src-main/replica/ports.ts'],
+  'src-main/storage/host': {
+    modules: [...base, 'src-main/storage/disk', 'src-main/consensus/replica/ports.ts'],
     packages: ['node:*'],
   },
-  'src-main/import': {
-    modules: ['src-shared', 'src-main/disk'],
+  'src-main/features/import': {
+    modules: ['src-shared', 'src-main/storage/disk'],
     packages: [
       'chardet',
       'entities',
@@ -200,24 +213,24 @@ const rules: Readonly<Record<string, Rule>> = {
       'node:*',
     ],
   },
-  'src-main/requests': deviceModule('requests'),
-  'src-main/state': deviceModule('state'),
-  'src-main/search': { modules: ['src-shared'], packages: [] },
-  'src-main/cluster': deviceModule('cluster'),
-  'src-main/notes': deviceModule('notes'),
-  'src-main/history': deviceModule('history'),
-  'src-main/attachments': deviceModule('attachments'),
-  'src-main/export': deviceModule('export', 'yazl'),
-  'src-main/matching': { modules: ['src-shared'], packages: [] },
-  'src-main/tasks': { modules: ['src-shared'], packages: [] },
-  'src-main/links': deviceModule('links'),
-  'src-main/import/apply': deviceModule('import'),
-  'src-main/data-dir': deviceModule('data-dir'),
-  'src-main/pairing': deviceModule('pairing'),
-  'src-main/backup': deviceModule('backup', 'age-encryption', '@noble/ciphers'),
-  'src-main/mirror': deviceModule('mirror'),
-  'src-main/daily': deviceModule('daily'),
-  'src-main/threads': deviceModule('threads'),
+  'src-main/core/requests': deviceModule('requests'),
+  'src-main/core/state': deviceModule('state'),
+  'src-main/core/search': { modules: ['src-shared'], packages: [] },
+  'src-main/core/cluster': deviceModule('cluster'),
+  'src-main/core/notes': deviceModule('notes'),
+  'src-main/features/history': deviceModule('history'),
+  'src-main/features/attachments': deviceModule('attachments'),
+  'src-main/features/export': deviceModule('export', 'yazl'),
+  'src-main/features/matching': { modules: ['src-shared'], packages: [] },
+  'src-main/features/tasks': { modules: ['src-shared'], packages: [] },
+  'src-main/features/links': deviceModule('links'),
+  'src-main/features/import/apply': deviceModule('import'),
+  'src-main/features/data-dir': deviceModule('data-dir'),
+  'src-main/features/pairing': deviceModule('pairing'),
+  'src-main/features/backup': deviceModule('backup', 'age-encryption', '@noble/ciphers'),
+  'src-main/features/mirror': deviceModule('mirror'),
+  'src-main/features/daily': deviceModule('daily'),
+  'src-main/features/threads': deviceModule('threads'),
   'src-main/app': deviceModule('app'),
   'src-main/app/membership': {
     ...deviceModule('app'),
@@ -227,23 +240,23 @@ const rules: Readonly<Record<string, Rule>> = {
     ...deviceModule('app'),
     modules: [...below('app'), 'src-main/app/membership'],
   },
-  'src-main/serve': {
+  'src-main/entry/serve': {
     modules: [
-      'src-main/import/limits.ts',
-      'src-main/threads',
+      'src-main/features/import/limits.ts',
+      'src-main/features/threads',
       'src-shared/notes/query.ts',
       ...base,
       'src-shared/files',
       'src-shared/ipc',
       'src-main/app',
       ...apiModules,
-      'src-main/disk',
-      'src-main/host',
-      'src-main/replica/ports.ts',
+      'src-main/storage/disk',
+      'src-main/storage/host',
+      'src-main/consensus/replica/ports.ts',
     ],
     packages: ['hono', '@hono/node-server', 'ws', 'zod', 'node:*'],
   },
-  'src-main/shell': {
+  'src-main/entry/shell': {
     modules: [
       ...base,
       'src-shared/files',
@@ -251,47 +264,47 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/notes/replicated/limits.ts',
       'src-main/app',
       ...apiModules,
-      'src-main/host/busy-retry.ts',
-      'src-main/host/system-random.ts',
-      'src-main/identity/vault.ts',
+      'src-main/storage/host/busy-retry.ts',
+      'src-main/storage/host/system-random.ts',
+      'src-main/network/identity/vault.ts',
       // Both shells take the same options, serve the same page and take in what was left for them.
-      'src-main/serve/assets.ts',
-      'src-main/serve/file-response.ts',
-      'src-main/serve/inbox.ts',
-      'src-main/serve/options.ts',
-      'src-main/serve/private-channel.ts',
+      'src-main/entry/serve/assets.ts',
+      'src-main/entry/serve/file-response.ts',
+      'src-main/entry/serve/inbox.ts',
+      'src-main/entry/serve/options.ts',
+      'src-main/entry/serve/private-channel.ts',
     ],
     packages: ['electron', 'zod', 'node:*'],
   },
   // Every command loads these files, so they reach a device only through the API or `loadEngine`.
-  'src-main/cli': {
+  'src-main/entry/cli': {
     modules: [
       'src-shared',
       'src-main/app/version.ts',
-      'src-main/import/archive-names.ts',
-      'src-main/import/limits.ts',
-      'src-main/serve/api-client.ts',
-      'src-main/serve/note-lookup.ts',
-      'src-main/serve/options.ts',
+      'src-main/features/import/archive-names.ts',
+      'src-main/features/import/limits.ts',
+      'src-main/entry/serve/api-client.ts',
+      'src-main/entry/serve/note-lookup.ts',
+      'src-main/entry/serve/options.ts',
     ],
     packages: ['commander', 'tar-stream', 'yauzl', 'node:*'],
   },
-  'src-main/cli/engine': {
+  'src-main/entry/cli/engine': {
     modules: [
       ...base,
       'src-main/app',
       ...apiModules,
-      ...['cli', 'serve', 'disk', 'journal', 'host'].map((name) => `src-main/${name}`),
+      ...['cli', 'serve', 'disk', 'journal', 'host'].map(named),
     ],
     packages: ['node:*'],
   },
-  'src-main/launch': {
+  'src-main/entry/launch': {
     modules: [
-      'src-main/cli',
-      'src-main/serve',
-      'src-main/disk',
-      'src-main/journal',
-      'src-main/host',
+      'src-main/entry/cli',
+      'src-main/entry/serve',
+      'src-main/storage/disk',
+      'src-main/storage/journal',
+      'src-main/storage/host',
       'src-main/app',
       ...apiModules,
       ...base,
@@ -417,9 +430,10 @@ const dependencies = new Map(
   ]),
 )
 
-/** A folder directly under src-main, src-shared or src-renderer, or a file that lies there. */
+/** A module of src-main, or a folder or file directly under src-shared or src-renderer. */
 function moduleOf(file: string): string {
-  return file.split('/').slice(0, 2).join('/')
+  const module = layers.flat().find((each) => lies(file, each))
+  return module ?? file.split('/').slice(0, 2).join('/')
 }
 
 /** One path for each edge that closes a cycle. */
@@ -459,15 +473,19 @@ test('no modules import each other in a cycle', () => {
 
 test('a module of src-main imports only from lower layers', () => {
   const upward: string[] = []
-  const nameOf = (file: string) => file.split('/')[1] ?? ''
   for (const [file, targets] of dependencies) {
     if (!lies(file, 'src-main')) continue
     for (const target of targets) {
       if (!lies(target, 'src-main') || moduleOf(target) === moduleOf(file)) continue
-      if (layerOf(nameOf(target)) >= layerOf(nameOf(file))) upward.push(`${file} imports ${target}`)
+      if (layerOf(target) >= layerOf(file)) upward.push(`${file} imports ${target}`)
     }
   }
   expect(upward).toEqual([])
+})
+
+test('the layers of src-main lie group upon group, so no group imports from a higher one', () => {
+  const order = layers.flat().map((module) => module.split('/')[1])
+  expect(order.filter((group, index) => group !== order[index - 1])).toEqual(groups)
 })
 
 test('app holds only composition, lifetimes and the API, in under 5,000 lines', () => {
@@ -488,7 +506,7 @@ test('every import of a file of ours names its ending and exists', () => {
 })
 
 test('only the shell imports electron', () => {
-  const others = tracked.filter((file) => !file.startsWith('src-main/shell/'))
+  const others = tracked.filter((file) => !file.startsWith('src-main/entry/shell/'))
   const importing = others.filter(
     (file) =>
       importsOf(file).some((name) => name === 'electron') &&
@@ -535,16 +553,19 @@ test('no file has to-do markers, skipped or focused tests, or suppressed type ch
 
 test('files are written only through the durable operations', () => {
   // Each with its reason beside the call: one write must not be continued, and a read-only disk holds what it has.
-  const journalFiles = ['src-main/journal/journal-writer.ts', 'src-main/journal/repair.ts']
+  const journalFiles = [
+    'src-main/storage/journal/journal-writer.ts',
+    'src-main/storage/journal/repair.ts',
+  ]
   const others = sources.filter(
-    (file) => !/^src-main\/(disk|host)\//.test(file) && !journalFiles.includes(file),
+    (file) => !/^src-main\/storage\/(disk|host)\//.test(file) && !journalFiles.includes(file),
   )
   expect(others.filter((file) => /[dD]isk\.(sync|syncDir|write)\(/.test(read(file)))).toEqual([])
 })
 
 test('clock, randomness and disk are accessed only in the host folder and the shells', () => {
   const pure = sources.filter((file) =>
-    /^src-(shared|main\/(raft|replica|disk|journal|net|identity|store|outbox))\//.test(file),
+    /^src-(shared|main\/(consensus|network|storage\/(disk|journal|store|outbox)))\//.test(file),
   )
   const impure =
     /\bDate\.now\(|\bnew Date\(\)|\bMath\.random\(|\bset(Timeout|Interval|Immediate)\(|\bprocess\.hrtime/

@@ -70,10 +70,10 @@ jobs:
         run: |
           # Ubuntu forbids the user namespaces that Chromium's sandbox needs.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-          xvfb-run --auto-servernum npx vitest run test/shell/electron.test.ts
+          xvfb-run --auto-servernum npx vitest run test/entry/shell/electron.test.ts
       - name: Test in Electron
         if: runner.os != 'Linux'
-        run: npx vitest run test/shell/electron.test.ts
+        run: npx vitest run test/entry/shell/electron.test.ts
 
       - name: Build the installers
         run: npm run pack -- --publish never
@@ -83,7 +83,7 @@ jobs:
         if: runner.os == 'macOS'
         run: codesign --verify --deep --strict release/mac*/Quire.app
       - name: Start the packaged app
-        run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} npx vitest run test/shell/packaged.test.ts
+        run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} npx vitest run test/entry/shell/packaged.test.ts
         env:
           QUIRE_PACKAGED_APP: ${{ matrix.app }}
       - uses: actions/upload-artifact@v4

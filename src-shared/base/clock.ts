@@ -1,4 +1,4 @@
-/** Injected so that tests control time. The real clock is in src-main/host. */
+/** Injected so that tests control time. The real clock is in src-main/storage/host. */
 export interface Clock {
   /** Monotonic milliseconds since some fixed moment. */
   now(): number

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { DeviceEvent } from '../../src-main/app/api/device-events.ts'
 import { DeviceEvents, listGapMs } from '../../src-main/app/api/device-events.ts'
-import { ManualClock } from '../net/manual-clock.ts'
+import { ManualClock } from '../network/net/manual-clock.ts'
 
 function events() {
   const clock = new ManualClock()

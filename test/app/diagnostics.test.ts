@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import { diagnosticLines } from '../../src-main/app/api/diagnostics.ts'
-import { snapshotEntries } from '../../src-main/replica/snapshots.ts'
+import { snapshotEntries } from '../../src-main/consensus/replica/snapshots.ts'
 import { applied, Household, until, wait } from './support/devices.ts'
 
 const household = new Household()

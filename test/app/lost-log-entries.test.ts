@@ -4,12 +4,12 @@ import type {
   MemberNetwork,
   NetworkWiring,
 } from '../../src-main/app/membership/membership-options.ts'
-import { Contents } from '../../src-main/attachments/storage/contents.ts'
-import { outdatedRequest } from '../../src-main/cluster/outdated-members.ts'
-import { soloIdentity } from '../../src-main/identity/identity.ts'
-import { newMessage } from '../../src-main/raft/message.ts'
+import { newMessage } from '../../src-main/consensus/raft/message.ts'
+import { outdatedRequest } from '../../src-main/core/cluster/outdated-members.ts'
+import { Contents } from '../../src-main/features/attachments/storage/contents.ts'
+import { soloIdentity } from '../../src-main/network/identity/identity.ts'
 import { noOffload } from '../../src-shared/base/offload.ts'
-import { ManualClock } from '../net/manual-clock.ts'
+import { ManualClock } from '../network/net/manual-clock.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { value } from './support/devices.ts'

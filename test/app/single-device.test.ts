@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import type { ListNotes, NotePage } from '../../src-main/notes/reading/note-list.ts'
+import type { ListNotes, NotePage } from '../../src-main/core/notes/reading/note-list.ts'
 import { applied, errorOf, Household, until, value, wait } from './support/devices.ts'
 
 let house = new Household()

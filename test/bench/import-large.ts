@@ -1,6 +1,6 @@
 /** The memory that a large ENEX needs: 2 GiB, or `ENEX_MIB`. It takes twice that on the disk for a while. */
 import { randomBytes } from 'node:crypto'
-import { enexHead, enexNote, enexResource, md5 } from '../import/exports.ts'
+import { enexHead, enexNote, enexResource, md5 } from '../features/import/exports.ts'
 import { measureImport } from './speed/import-formats.ts'
 
 export async function benchImportLarge(print: (line: object) => void): Promise<void> {

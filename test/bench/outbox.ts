@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { NodeDisk } from '../../src-main/host/node-disk.ts'
-import { type Outbox, openOutbox } from '../../src-main/outbox/outbox.ts'
+import { NodeDisk } from '../../src-main/storage/host/node-disk.ts'
+import { type Outbox, openOutbox } from '../../src-main/storage/outbox/outbox.ts'
 import { type Changes, splice } from '../../src-shared/notes/replicated/splice.ts'
-import { noteId, nothingOf, pendingNote, typed } from '../outbox/examples.ts'
+import { noteId, nothingOf, pendingNote, typed } from '../storage/outbox/examples.ts'
 
 /** The outbox on a real disk, fsync on: how fast edits are safe, and what a burst in a long note costs. */
 export async function benchOutbox(print: (line: object) => void): Promise<void> {

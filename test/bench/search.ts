@@ -9,7 +9,7 @@ import {
   tokenProtocolPrefix,
   windowPath,
   windowProtocol,
-} from '../../src-main/serve/window-socket.ts'
+} from '../../src-main/entry/serve/window-socket.ts'
 import { searchHits } from '../../src-renderer/notes/list/browse-store.ts'
 import type { SearchResult } from '../../src-shared/ipc/contract.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'

@@ -1,15 +1,15 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { NodeDisk } from '../../src-main/host/node-disk.ts'
-import { systemClock } from '../../src-main/host/system-clock.ts'
-import type { Entry } from '../../src-main/raft/entry.ts'
-import { StateMachine } from '../../src-main/state/machine.ts'
-import { NoteStore } from '../../src-main/store/note-store.ts'
+import type { Entry } from '../../src-main/consensus/raft/entry.ts'
+import { StateMachine } from '../../src-main/core/state/machine.ts'
+import { NodeDisk } from '../../src-main/storage/host/node-disk.ts'
+import { systemClock } from '../../src-main/storage/host/system-clock.ts'
+import { NoteStore } from '../../src-main/storage/store/note-store.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
-import { note, noteId } from '../store/examples.ts'
+import { note, noteId } from '../storage/store/examples.ts'
 
 /** About 2.3 KB of text each, as in a store of 10,000 notes and 23 MB. */
 const body = 'Some words of a note of middling length, a line of it.\n'.repeat(42)

@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks'
-import type { Entry } from '../../src-main/raft/entry.ts'
-import { type Message, newMessage } from '../../src-main/raft/message.ts'
-import { decodeMessage, encodeMessage } from '../../src-main/raft/wire/message.ts'
+import type { Entry } from '../../src-main/consensus/raft/entry.ts'
+import { type Message, newMessage } from '../../src-main/consensus/raft/message.ts'
+import { decodeMessage, encodeMessage } from '../../src-main/consensus/raft/wire/message.ts'
 
 const entriesPerAppend = 64
 const entryBytes = 256

@@ -1,6 +1,6 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page } from '@playwright/test'
-import { reviewedElsewhere } from '../../src-main/notes/writes/write-requests.ts'
+import { reviewedElsewhere } from '../../src-main/core/notes/writes/write-requests.ts'
 import { fail } from '../../src-shared/base/outcome.ts'
 import { test } from './support/device-fixture.ts'
 import {

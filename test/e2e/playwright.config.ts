@@ -3,7 +3,7 @@ import { findChromium } from './support/chromium.ts'
 
 export default defineConfig({
   testDir: '..',
-  testMatch: ['e2e/*.spec.ts', 'shell/*.spec.ts'],
+  testMatch: ['e2e/*.spec.ts', 'entry/shell/*.spec.ts'],
   outputDir: '../../test-results',
   globalSetup: './support/build.ts',
   fullyParallel: true,

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { expect } from '@playwright/test'
-import { rawZip } from '../export/raw-zip.ts'
+import { rawZip } from '../features/export/raw-zip.ts'
 import { missingData } from '../support/expected-skips.ts'
 import { startGroup } from '../support/headless-device.ts'
 import { thirdParty } from '../support/third-party.ts'

@@ -3,8 +3,8 @@ import {
   divergenceFailure,
   failureText,
   outdated,
-} from '../../src-main/cluster/failure.ts'
-import { keyLiesOpen } from '../../src-main/shell/key-ring.ts'
+} from '../../src-main/core/cluster/failure.ts'
+import { keyLiesOpen } from '../../src-main/entry/shell/key-ring.ts'
 import { textField } from '../../src-shared/i18n/fields.ts'
 import { value } from '../app/support/devices.ts'
 import { deviceStates } from './device-states.ts'

@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers'
 import { crc32, deflateSync } from 'node:zlib'
 import { expect, type Page } from '@playwright/test'
 import { fromBufferPromise } from 'yauzl'
-import { rawZip } from '../export/raw-zip.ts'
+import { rawZip } from '../features/export/raw-zip.ts'
 import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
 

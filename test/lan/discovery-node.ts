@@ -2,11 +2,12 @@
  * A device that does nothing but look around: discovery-node.ts NAME LISTEN PORT. Prints what it finds as one
  * line of JSON whenever that changes. Its clock runs ten times as fast as ours, so that what takes minutes takes seconds.
  */
-import { localInterfaces } from '../../src-main/host/local-hosts.ts'
-import { systemClock } from '../../src-main/host/system-clock.ts'
-import { systemRandom } from '../../src-main/host/system-random.ts'
-import { bonjourMulticast } from '../../src-main/net/bonjour.ts'
-import { Discovery } from '../../src-main/net/discovery.ts'
+
+import { bonjourMulticast } from '../../src-main/network/net/bonjour.ts'
+import { Discovery } from '../../src-main/network/net/discovery.ts'
+import { localInterfaces } from '../../src-main/storage/host/local-hosts.ts'
+import { systemClock } from '../../src-main/storage/host/system-clock.ts'
+import { systemRandom } from '../../src-main/storage/host/system-random.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 
 const haste = 10

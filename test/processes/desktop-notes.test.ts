@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { openDevice } from '../../src-main/app/device/open-device.ts'
-import { exitCodes } from '../../src-main/cli/command.ts'
-import { addFromTerminal } from '../../src-main/serve/inbox.ts'
-import { quire } from '../cli/support.ts'
+import { exitCodes } from '../../src-main/entry/cli/command.ts'
+import { addFromTerminal } from '../../src-main/entry/serve/inbox.ts'
+import { quire } from '../entry/cli/support.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
 
 let folder: string

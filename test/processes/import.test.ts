@@ -3,10 +3,10 @@ import { readdirSync, writeFileSync } from 'node:fs'
 import { request } from 'node:http'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { uploadBytesMax } from '../../src-main/import/limits.ts'
+import { uploadBytesMax } from '../../src-main/features/import/limits.ts'
 import { fileBytesMax } from '../../src-shared/files/file.ts'
-import { quire } from '../cli/support.ts'
-import { enexNote, enexOf, enexResource, md5, sha256 } from '../import/exports.ts'
+import { quire } from '../entry/cli/support.ts'
+import { enexNote, enexOf, enexResource, md5, sha256 } from '../features/import/exports.ts'
 import { type Group, type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
 
 let group: Group

@@ -6,7 +6,7 @@ afterEach(() => vi.useRealTimers())
 test('intervals of whole seconds are due together on one timer, whenever they began', async () => {
   vi.useFakeTimers()
   vi.resetModules() // without the intervals of other tests
-  const { every } = await import('../../src-main/host/intervals.ts')
+  const { every } = await import('../../src-main/storage/host/intervals.ts')
   const calls: string[] = []
   const stops = [1_000, 2_000].map((ms) => {
     vi.advanceTimersByTime(300)
@@ -20,7 +20,7 @@ test('intervals of whole seconds are due together on one timer, whenever they be
 })
 
 test('a process lives as long as an interval that keeps it alive, and no longer', () => {
-  const file = new URL('../../src-main/host/intervals.ts', import.meta.url)
+  const file = new URL('../../src-main/storage/host/intervals.ts', import.meta.url)
   const code = `import(${JSON.stringify(file)}).then(({ every }) => {
     every(10, () => {}, false)
     const stop = every(100, () => { console.log('called'); stop() })

@@ -3,7 +3,7 @@ import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { connectionsMax } from '../../src-main/serve/connections.ts'
+import { connectionsMax } from '../../src-main/entry/serve/connections.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-many-'))

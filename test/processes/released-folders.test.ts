@@ -4,10 +4,17 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { fixtureReleases, readFixture } from '../features/upgrade/fixture.ts'
+import { readFolder, unpackFolders } from '../features/upgrade/folders.ts'
+import {
+  edit,
+  get,
+  observe,
+  observeAttachments,
+  send,
+  settled,
+} from '../features/upgrade/observe.ts'
 import { HeadlessDevice, until } from '../support/headless-device.ts'
-import { fixtureReleases, readFixture } from '../upgrade/fixture.ts'
-import { readFolder, unpackFolders } from '../upgrade/folders.ts'
-import { edit, get, observe, observeAttachments, send, settled } from '../upgrade/observe.ts'
 
 let root = ''
 let device: HeadlessDevice

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join as joinPath } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { get, join, send, settled } from '../features/upgrade/observe.ts'
 import { HeadlessDevice, until } from '../support/headless-device.ts'
 import { releaseOrSkip } from '../support/releases.ts'
-import { get, join, send, settled } from '../upgrade/observe.ts'
 
 let folder = ''
 let devices: HeadlessDevice[] = []

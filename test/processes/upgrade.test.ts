@@ -4,9 +4,12 @@ import { tmpdir } from 'node:os'
 import { join as joinPath } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { HeadlessDevice, until } from '../support/headless-device.ts'
-import { releaseOrSkip, releases } from '../support/releases.ts'
-import { fixtureReleases, readFixture, type StoredDevice, unpack } from '../upgrade/fixture.ts'
+import {
+  fixtureReleases,
+  readFixture,
+  type StoredDevice,
+  unpack,
+} from '../features/upgrade/fixture.ts'
 import {
   create,
   edit,
@@ -17,7 +20,9 @@ import {
   send,
   settled,
   versionsOf,
-} from '../upgrade/observe.ts'
+} from '../features/upgrade/observe.ts'
+import { HeadlessDevice, until } from '../support/headless-device.ts'
+import { releaseOrSkip, releases } from '../support/releases.ts'
 
 let folder = ''
 let devices: HeadlessDevice[] = []

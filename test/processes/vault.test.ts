@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { fromBufferPromise } from 'yauzl'
-import { rawZip } from '../export/raw-zip.ts'
+import { rawZip } from '../features/export/raw-zip.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
 
 const notes = 5_000

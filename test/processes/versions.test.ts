@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join as joinPath } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { appVersion } from '../../src-main/app/version.ts'
+import { get, join, settled } from '../features/upgrade/observe.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
 import { releaseOrSkip } from '../support/releases.ts'
-import { get, join, settled } from '../upgrade/observe.ts'
 
 test('a member’s version is unknown while it is offline, and follows its update', async (context) => {
   const program = await releaseOrSkip(context, '1b9a311')

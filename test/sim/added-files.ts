@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { fileOf } from '../../src-main/attachments/storage/content-file.ts'
-import { DiskFailed } from '../../src-main/disk/disk.ts'
+import { fileOf } from '../../src-main/features/attachments/storage/content-file.ts'
+import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
 import { type FileRecord, fileKey } from '../../src-shared/files/file.ts'
 import type { Incarnation } from './agenda.ts'

@@ -1,5 +1,5 @@
 /** Who belongs to the group changes: because people ask for it, or straight away. */
-import type { ConfChangeSingle, ConfChangeV2 } from '../../src-main/raft/entry.ts'
+import type { ConfChangeSingle, ConfChangeV2 } from '../../src-main/consensus/raft/entry.ts'
 import { identityFor, memberContext } from './devices.ts'
 import type { Member } from './member.ts'
 import type { World } from './world.ts'

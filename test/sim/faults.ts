@@ -1,5 +1,5 @@
 /** What befalls a world of itself: each trouble comes at its own pace, as the profile has it. */
-import { dayHours } from '../../src-main/cluster/roles.ts'
+import { dayHours } from '../../src-main/core/cluster/roles.ts'
 import { addFileAt, markFileAt } from './added-files.ts'
 import { changeBare, requestChange } from './churn.ts'
 import { copySomebody } from './copies.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { logTruncated } from '../../src-main/cluster/failure.ts'
+import { logTruncated } from '../../src-main/core/cluster/failure.ts'
 import type { Machine } from './joining/machine.ts'
 import { rejoin, stepsNamed } from './joining/rejoin.ts'
 import { reunite } from './joining/reunion.ts'

@@ -1,21 +1,21 @@
 import type { MemberNetwork } from '../../src-main/app/membership/membership-options.ts'
+import type { Message } from '../../src-main/consensus/raft/message.ts'
+import { decodeMessage, encodeMessage } from '../../src-main/consensus/raft/wire/message.ts'
+import type { SnapshotReader } from '../../src-main/consensus/replica/ports.ts'
 import {
   decodeFrame,
   encodeFrame,
   type PeerFrame,
   type PeerResponse,
-} from '../../src-main/net/frame.ts'
-import type { Bye, Hello } from '../../src-main/net/hello.ts'
-import { judgeHello, judgeMessage, removedBye } from '../../src-main/net/hello-verdict.ts'
-import { redialMsMin, suspectMs } from '../../src-main/net/limits.ts'
-import type { StatusTable } from '../../src-main/net/member-messages.ts'
-import type { PeerNetworkOptions, RequestFailure } from '../../src-main/net/network.ts'
-import { PendingRequests } from '../../src-main/net/pending-requests.ts'
-import type { Probed } from '../../src-main/net/probe.ts'
-import { SnapshotTraffic } from '../../src-main/net/snapshot-traffic.ts'
-import type { Message } from '../../src-main/raft/message.ts'
-import { decodeMessage, encodeMessage } from '../../src-main/raft/wire/message.ts'
-import type { SnapshotReader } from '../../src-main/replica/ports.ts'
+} from '../../src-main/network/net/frame.ts'
+import type { Bye, Hello } from '../../src-main/network/net/hello.ts'
+import { judgeHello, judgeMessage, removedBye } from '../../src-main/network/net/hello-verdict.ts'
+import { redialMsMin, suspectMs } from '../../src-main/network/net/limits.ts'
+import type { StatusTable } from '../../src-main/network/net/member-messages.ts'
+import type { PeerNetworkOptions, RequestFailure } from '../../src-main/network/net/network.ts'
+import { PendingRequests } from '../../src-main/network/net/pending-requests.ts'
+import type { Probed } from '../../src-main/network/net/probe.ts'
+import { SnapshotTraffic } from '../../src-main/network/net/snapshot-traffic.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Incarnation } from './agenda.ts'

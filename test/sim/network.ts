@@ -1,5 +1,5 @@
-import type { Message } from '../../src-main/raft/message.ts'
-import type { SnapshotReader } from '../../src-main/replica/ports.ts'
+import type { Message } from '../../src-main/consensus/raft/message.ts'
+import type { SnapshotReader } from '../../src-main/consensus/replica/ports.ts'
 import type { Dice } from './editing/dice.ts'
 import type { Links, Transport } from './links.ts'
 import type { Profile } from './profile.ts'

@@ -1,6 +1,6 @@
 /** What people do at their devices, and what they must never be told. */
 
-import { DiskFailed } from '../../src-main/disk/disk.ts'
+import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
 import { asLoaded, isLoaded } from '../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { removedBy, replacing } from '../../src-shared/notes/replicated/splice.ts'

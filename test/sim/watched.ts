@@ -1,5 +1,5 @@
-import type { RawNode } from '../../src-main/raft/raw-node.ts'
-import type { StateMachine } from '../../src-main/state/machine.ts'
+import type { RawNode } from '../../src-main/consensus/raft/raw-node.ts'
+import type { StateMachine } from '../../src-main/core/state/machine.ts'
 import { digestHex } from '../../src-shared/notes/replicated/digest.ts'
 import type { Member } from './member.ts'
 

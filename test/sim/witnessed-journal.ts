@@ -1,6 +1,10 @@
-import { isTransient } from '../../src-main/disk/durable.ts'
-import type { SnapshotMetadata } from '../../src-main/raft/entry.ts'
-import type { Journal, SnapshotReader, StagedSnapshot } from '../../src-main/replica/ports.ts'
+import type { SnapshotMetadata } from '../../src-main/consensus/raft/entry.ts'
+import type {
+  Journal,
+  SnapshotReader,
+  StagedSnapshot,
+} from '../../src-main/consensus/replica/ports.ts'
+import { isTransient } from '../../src-main/storage/disk/durable.ts'
 import type { Saving } from './checkers/witness.ts'
 
 export interface JournalWitness {

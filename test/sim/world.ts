@@ -3,10 +3,10 @@
  * scenarios/ drive the same world by hand.
  */
 
-import type { Contents } from '../../src-main/attachments/storage/contents.ts'
-import { DiskFailed } from '../../src-main/disk/disk.ts'
-import type { ByeReason } from '../../src-main/net/hello.ts'
-import type { Message } from '../../src-main/raft/message.ts'
+import type { Message } from '../../src-main/consensus/raft/message.ts'
+import type { Contents } from '../../src-main/features/attachments/storage/contents.ts'
+import type { ByeReason } from '../../src-main/network/net/hello.ts'
+import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
 import { InvariantBroken } from '../../src-shared/base/assert.ts'
 import { fail } from '../../src-shared/base/outcome.ts'
 import { flipBit, type LyingDisk, luck, misdirect } from '../support/lying-disk.ts'

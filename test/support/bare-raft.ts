@@ -1,8 +1,12 @@
-import { becomeCandidate, becomeLeader, becomePreCandidate } from '../../src-main/raft/become.ts'
-import { type Config, settingsOf } from '../../src-main/raft/config.ts'
-import { MemoryStorage } from '../../src-main/raft/log/memory-storage.ts'
-import type { Raft } from '../../src-main/raft/raft.ts'
-import { newRaft } from '../../src-main/raft/start.ts'
+import {
+  becomeCandidate,
+  becomeLeader,
+  becomePreCandidate,
+} from '../../src-main/consensus/raft/become.ts'
+import { type Config, settingsOf } from '../../src-main/consensus/raft/config.ts'
+import { MemoryStorage } from '../../src-main/consensus/raft/log/memory-storage.ts'
+import type { Raft } from '../../src-main/consensus/raft/raft.ts'
+import { newRaft } from '../../src-main/consensus/raft/start.ts'
 import { snapshotOf } from './entries.ts'
 import { RecordingLogger } from './recording-logger.ts'
 

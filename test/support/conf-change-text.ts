@@ -1,4 +1,4 @@
-import type { ConfChangeSingle, ConfChangeType } from '../../src-main/raft/entry.ts'
+import type { ConfChangeSingle, ConfChangeType } from '../../src-main/consensus/raft/entry.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 
 const typeOfLetter: ReadonlyMap<string, ConfChangeType> = new Map([

@@ -3,11 +3,14 @@ import {
   changeSimply,
   enterJoint,
   leaveJoint,
-} from '../../src-main/raft/confchange/changer.ts'
-import type { ChangeBasis } from '../../src-main/raft/confchange/draft.ts'
-import { describeConfChangeError } from '../../src-main/raft/confchange/errors.ts'
-import { emptyMembership } from '../../src-main/raft/tracker/configuration.ts'
-import { describeConfiguration, describeProgressMap } from '../../src-main/raft/tracker/describe.ts'
+} from '../../src-main/consensus/raft/confchange/changer.ts'
+import type { ChangeBasis } from '../../src-main/consensus/raft/confchange/draft.ts'
+import { describeConfChangeError } from '../../src-main/consensus/raft/confchange/errors.ts'
+import { emptyMembership } from '../../src-main/consensus/raft/tracker/configuration.ts'
+import {
+  describeConfiguration,
+  describeProgressMap,
+} from '../../src-main/consensus/raft/tracker/describe.ts'
 import { argumentOf, parseBoolean, singleValue } from './arguments.ts'
 import { parseChanges } from './conf-change-text.ts'
 import type { Directive, Handler } from './datadriven.ts'

@@ -15,7 +15,7 @@ import {
  */
 function main(): void {
   const root = fileURLToPath(new URL('../../', import.meta.url))
-  const ourScripts = resolve(root, 'test/raft/scripts')
+  const ourScripts = resolve(root, 'test/consensus/raft/scripts')
   const named = process.argv.slice(2)
   const from = process.env.INIT_CWD ?? process.cwd()
   const paths =

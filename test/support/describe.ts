@@ -1,4 +1,4 @@
-import { asV2 } from '../../src-main/raft/confchange/transition.ts'
+import { asV2 } from '../../src-main/consensus/raft/confchange/transition.ts'
 import {
   appendThread,
   applyThread,
@@ -7,12 +7,15 @@ import {
   type HardState,
   type NodeId,
   type Snapshot,
-} from '../../src-main/raft/entry.ts'
-import type { Message } from '../../src-main/raft/message.ts'
-import type { ReadState } from '../../src-main/raft/read-only.ts'
-import type { Ready, SoftState } from '../../src-main/raft/ready.ts'
-import { decodeConfChange, decodeConfChangeV2 } from '../../src-main/raft/wire/conf-change.ts'
-import { describeWireError } from '../../src-main/raft/wire/errors.ts'
+} from '../../src-main/consensus/raft/entry.ts'
+import type { Message } from '../../src-main/consensus/raft/message.ts'
+import type { ReadState } from '../../src-main/consensus/raft/read-only.ts'
+import type { Ready, SoftState } from '../../src-main/consensus/raft/ready.ts'
+import {
+  decodeConfChange,
+  decodeConfChangeV2,
+} from '../../src-main/consensus/raft/wire/conf-change.ts'
+import { describeWireError } from '../../src-main/consensus/raft/wire/errors.ts'
 import { describeChanges } from './conf-change-text.ts'
 import { quote } from './quote.ts'
 

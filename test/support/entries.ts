@@ -4,7 +4,7 @@ import {
   type NodeId,
   nobody,
   type Snapshot,
-} from '../../src-main/raft/entry.ts'
+} from '../../src-main/consensus/raft/entry.ts'
 
 /** An entry with the text as its data; no text, no data. */
 export function entryOf(term: number, index: number, text?: string): Entry {

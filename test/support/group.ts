@@ -1,6 +1,6 @@
-import type { Config } from '../../src-main/raft/config.ts'
-import type { ConfState, NodeId } from '../../src-main/raft/entry.ts'
-import type { Message } from '../../src-main/raft/message.ts'
+import type { Config } from '../../src-main/consensus/raft/config.ts'
+import type { ConfState, NodeId } from '../../src-main/consensus/raft/entry.ts'
+import type { Message } from '../../src-main/consensus/raft/message.ts'
 import { votersAlone } from './entries.ts'
 import { Member, type MemberOptions } from './member.ts'
 

@@ -7,7 +7,7 @@
  * every file has a visible and a durable content and a list of what lies between the two, every
  * directory likewise with its names.
  */
-import { type Disk, type DiskEntry, DiskFailed } from '../../src-main/disk/disk.ts'
+import { type Disk, type DiskEntry, DiskFailed } from '../../src-main/storage/disk/disk.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 
 export type Verb =

@@ -1,11 +1,24 @@
-import type { Config } from '../../src-main/raft/config.ts'
-import type { ConfState, Entry, HardState, NodeId, Snapshot } from '../../src-main/raft/entry.ts'
-import { MemoryStorage } from '../../src-main/raft/log/memory-storage.ts'
-import { type Message, type MessageFields, newMessage } from '../../src-main/raft/message.ts'
-import { RawNode, type StepError } from '../../src-main/raft/raw-node.ts'
-import type { ReadState } from '../../src-main/raft/read-only.ts'
-import type { Ready } from '../../src-main/raft/ready.ts'
-import { decodeConfChange, decodeConfChangeV2 } from '../../src-main/raft/wire/conf-change.ts'
+import type { Config } from '../../src-main/consensus/raft/config.ts'
+import type {
+  ConfState,
+  Entry,
+  HardState,
+  NodeId,
+  Snapshot,
+} from '../../src-main/consensus/raft/entry.ts'
+import { MemoryStorage } from '../../src-main/consensus/raft/log/memory-storage.ts'
+import {
+  type Message,
+  type MessageFields,
+  newMessage,
+} from '../../src-main/consensus/raft/message.ts'
+import { RawNode, type StepError } from '../../src-main/consensus/raft/raw-node.ts'
+import type { ReadState } from '../../src-main/consensus/raft/read-only.ts'
+import type { Ready } from '../../src-main/consensus/raft/ready.ts'
+import {
+  decodeConfChange,
+  decodeConfChangeV2,
+} from '../../src-main/consensus/raft/wire/conf-change.ts'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import { emptyHardState, snapshotOf, votersAlone } from './entries.ts'
 import { RecordingLogger } from './recording-logger.ts'

@@ -1,12 +1,12 @@
-import type { NodeId } from '../../src-main/raft/entry.ts'
-import { describeIndex, describeMajority } from '../../src-main/raft/quorum/describe.ts'
+import type { NodeId } from '../../src-main/consensus/raft/entry.ts'
+import { describeIndex, describeMajority } from '../../src-main/consensus/raft/quorum/describe.ts'
 import {
   allVoters,
   ascending,
   committedByJoint,
   type JointMajority,
   voteOfJoint,
-} from '../../src-main/raft/quorum/joint.ts'
+} from '../../src-main/consensus/raft/quorum/joint.ts'
 import {
   type AckedBy,
   committedByMajority,
@@ -14,7 +14,7 @@ import {
   type VoteOf,
   type VoteResult,
   voteOfMajority,
-} from '../../src-main/raft/quorum/majority.ts'
+} from '../../src-main/consensus/raft/quorum/majority.ts'
 import { parseId, parseIndex } from './arguments.ts'
 import type { Directive, Handler } from './datadriven.ts'
 

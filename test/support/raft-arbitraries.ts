@@ -9,13 +9,13 @@ import {
   nobody,
   type Snapshot,
   type SnapshotMetadata,
-} from '../../src-main/raft/entry.ts'
-import { type Message, messageTypes } from '../../src-main/raft/message.ts'
+} from '../../src-main/consensus/raft/entry.ts'
+import { type Message, messageTypes } from '../../src-main/consensus/raft/message.ts'
 import {
   confChangeTransitions,
   confChangeTypes,
   entryTypes,
-} from '../../src-main/raft/wire/names.ts'
+} from '../../src-main/consensus/raft/wire/names.ts'
 
 /**
  * Every width that a number on the wire can have, its edges more often than chance would give them.

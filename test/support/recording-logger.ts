@@ -1,4 +1,4 @@
-import type { Logger } from '../../src-main/raft/logger.ts'
+import type { Logger } from '../../src-main/consensus/raft/logger.ts'
 
 /** Keeps what is said, `LEVEL text`. */
 export class RecordingLogger implements Logger {

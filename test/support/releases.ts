@@ -71,7 +71,9 @@ async function build(commit: string, folder: string): Promise<void> {
       join(source, 'src-renderer/vite.config.ts'),
       'export default { root: import.meta.dirname }',
     )
-    await run(process.execPath, ['--import', 'tsx', 'src-main/launch/build.ts'], { cwd: source })
+    const { scripts } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'))
+    const script = scripts.build.replace(/^tsx /, '')
+    await run(process.execPath, ['--import', 'tsx', script], { cwd: source })
     const built = join(work, 'built')
     await mkdir(built)
     await rename(join(source, 'dist'), join(built, 'dist'))

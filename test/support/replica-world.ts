@@ -1,10 +1,14 @@
 /** Replicas over a journal in memory and a network that is a list: everything happens when the test says so. */
 
-import { DiskFailed } from '../../src-main/disk/disk.ts'
-import type { ConfState, Entry, HardState, SnapshotMetadata } from '../../src-main/raft/entry.ts'
-import { MemoryStorage } from '../../src-main/raft/log/memory-storage.ts'
-import type { Message } from '../../src-main/raft/message.ts'
-import { RawNode } from '../../src-main/raft/raw-node.ts'
+import type {
+  ConfState,
+  Entry,
+  HardState,
+  SnapshotMetadata,
+} from '../../src-main/consensus/raft/entry.ts'
+import { MemoryStorage } from '../../src-main/consensus/raft/log/memory-storage.ts'
+import type { Message } from '../../src-main/consensus/raft/message.ts'
+import { RawNode } from '../../src-main/consensus/raft/raw-node.ts'
 import type {
   FrozenState,
   Journal,
@@ -16,9 +20,10 @@ import type {
   StagedSnapshot,
   StateRecord,
   Transport,
-} from '../../src-main/replica/ports.ts'
-import { Replica } from '../../src-main/replica/replica.ts'
-import type { SnapshotLimits } from '../../src-main/replica/snapshots.ts'
+} from '../../src-main/consensus/replica/ports.ts'
+import { Replica } from '../../src-main/consensus/replica/replica.ts'
+import type { SnapshotLimits } from '../../src-main/consensus/replica/snapshots.ts'
+import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
 import { assert } from '../../src-shared/base/assert.ts'
 
 export const quiet: Log = {

@@ -1,4 +1,4 @@
-import { packed, unpacked } from '../../src-main/threads/parcel.ts'
+import { packed, unpacked } from '../../src-main/features/threads/parcel.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { Offload } from '../../src-shared/base/offload.ts'
 

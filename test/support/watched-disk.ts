@@ -1,4 +1,4 @@
-import type { Disk, DiskEntry, DiskFailure } from '../../src-main/disk/disk.ts'
+import type { Disk, DiskEntry, DiskFailure } from '../../src-main/storage/disk/disk.ts'
 import { LyingDisk } from './lying-disk.ts'
 
 /** A lying disk that writes down what it was asked, dies or fails where a test wants it, and can be looked into. */

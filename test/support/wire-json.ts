@@ -1,11 +1,16 @@
-import type { ConfState, HardState, Snapshot, SnapshotMetadata } from '../../src-main/raft/entry.ts'
+import type {
+  ConfState,
+  HardState,
+  Snapshot,
+  SnapshotMetadata,
+} from '../../src-main/consensus/raft/entry.ts'
 import type {
   AnyConfChange,
   AnyConfChangeSingle,
   AnyConfChangeV2,
-} from '../../src-main/raft/wire/conf-change.ts'
-import type { AnyEntry } from '../../src-main/raft/wire/entry.ts'
-import type { AnyMessage } from '../../src-main/raft/wire/message.ts'
+} from '../../src-main/consensus/raft/wire/conf-change.ts'
+import type { AnyEntry } from '../../src-main/consensus/raft/wire/entry.ts'
+import type { AnyMessage } from '../../src-main/consensus/raft/wire/message.ts'
 
 /**
  * A value as the vector files show it: the reference's field names, numbers as decimal text, bytes

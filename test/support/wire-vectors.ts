@@ -5,19 +5,19 @@ import {
   readConfChange,
   readConfChangeSingle,
   readConfChangeV2,
-} from '../../src-main/raft/wire/conf-change.ts'
-import { decodeConfState, encodeConfState } from '../../src-main/raft/wire/conf-state.ts'
-import { encodeEntry, readEntry } from '../../src-main/raft/wire/entry.ts'
-import { describeWireError, type WireError } from '../../src-main/raft/wire/errors.ts'
-import { decodeHardState, encodeHardState } from '../../src-main/raft/wire/hard-state.ts'
-import { encodeMessage, readMessage } from '../../src-main/raft/wire/message.ts'
-import { decode, type Reader } from '../../src-main/raft/wire/reader.ts'
+} from '../../src-main/consensus/raft/wire/conf-change.ts'
+import { decodeConfState, encodeConfState } from '../../src-main/consensus/raft/wire/conf-state.ts'
+import { encodeEntry, readEntry } from '../../src-main/consensus/raft/wire/entry.ts'
+import { describeWireError, type WireError } from '../../src-main/consensus/raft/wire/errors.ts'
+import { decodeHardState, encodeHardState } from '../../src-main/consensus/raft/wire/hard-state.ts'
+import { encodeMessage, readMessage } from '../../src-main/consensus/raft/wire/message.ts'
+import { decode, type Reader } from '../../src-main/consensus/raft/wire/reader.ts'
 import {
   decodeSnapshot,
   decodeSnapshotMetadata,
   encodeSnapshot,
   encodeSnapshotMetadata,
-} from '../../src-main/raft/wire/snapshot.ts'
+} from '../../src-main/consensus/raft/wire/snapshot.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import * as json from './wire-json.ts'
 

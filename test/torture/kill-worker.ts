@@ -1,7 +1,7 @@
 /** A member's disk work in a process of its own: says what was acknowledged, line by line, until it is killed. */
 import { writeSync } from 'node:fs'
-import { DiskFailed } from '../../src-main/disk/disk.ts'
-import { NodeDisk } from '../../src-main/host/node-disk.ts'
+import { DiskFailed } from '../../src-main/storage/disk/disk.ts'
+import { NodeDisk } from '../../src-main/storage/host/node-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { afterOp, type Model, type Op } from './model.ts'
 import { beginIncarnation, type Incarnation, nextOp, passTime, perform } from './workload.ts'

@@ -1,4 +1,4 @@
-import type { Disk, DiskEntry } from '../../src-main/disk/disk.ts'
+import type { Disk, DiskEntry } from '../../src-main/storage/disk/disk.ts'
 
 /** One thing that was asked of a disk, or a mark that the one who asks leaves between. */
 export type Recorded =

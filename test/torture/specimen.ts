@@ -1,8 +1,15 @@
-import type { Disk } from '../../src-main/disk/disk.ts'
-import { examineJournal } from '../../src-main/journal/examine.ts'
-import type { Entry, HardState } from '../../src-main/raft/entry.ts'
-import { FrozenClock } from '../journal/support/frozen-clock.ts'
-import { contentOf, entry, hardState, metadata, open, opened } from '../journal/support/opening.ts'
+import type { Entry, HardState } from '../../src-main/consensus/raft/entry.ts'
+import type { Disk } from '../../src-main/storage/disk/disk.ts'
+import { examineJournal } from '../../src-main/storage/journal/examine.ts'
+import { FrozenClock } from '../storage/journal/support/frozen-clock.ts'
+import {
+  contentOf,
+  entry,
+  hardState,
+  metadata,
+  open,
+  opened,
+} from '../storage/journal/support/opening.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 
 /** A directory that nobody uses, and all that it must still say. */

@@ -1,7 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { ensureLoaded } from '../../notes/writes/writes.ts'
-import type { ApiError } from '../../requests/errors.ts'
+import { ensureLoaded } from '../../core/notes/writes/writes.ts'
+import type { ApiError } from '../../core/requests/errors.ts'
 import type { Membership } from '../membership/membership.ts'
 
 /** What the API classes need. */

@@ -2,8 +2,8 @@ import { textField } from '../../../src-shared/i18n/fields.ts'
 import { msg } from '../../../src-shared/i18n/translate.ts'
 import type { Diagnostics } from '../../../src-shared/ipc/status.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
-import { storeFailureMessage } from '../../cluster/failure.ts'
-import { snapshotEntries } from '../../replica/snapshots.ts'
+import { snapshotEntries } from '../../consensus/replica/snapshots.ts'
+import { storeFailureMessage } from '../../core/cluster/failure.ts'
 import type { Membership } from '../membership/membership.ts'
 
 /** The first facts needed for troubleshooting. */

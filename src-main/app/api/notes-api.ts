@@ -14,19 +14,24 @@ import { toStoredFields } from '../../../src-shared/notes/fields.ts'
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
-import type { FileApi } from '../../attachments/file-api.ts'
-import { namesTag, withInlineTags } from '../../links/inline-tags.ts'
-import { movesAmong, withLinksRepaired } from '../../links/moving.ts'
-import { renameAll } from '../../links/rename-all.ts'
-import type { ListNotes, NoteDetail, NotePage } from '../../notes/reading/note-list.ts'
-import type { RenamedNames } from '../../notes/renaming/renames.ts'
-import { tooLarge } from '../../notes/writes/based-edit.ts'
-import { withPropertyTags } from '../../notes/writes/tag-edits.ts'
-import type { TextMerge } from '../../notes/writes/text-edits.ts'
-import type { ChangeText, EditNote, PutText, Written } from '../../notes/writes/write-requests.ts'
-import type { Writes } from '../../notes/writes/writes.ts'
-import { type ApiError, noSuchNote } from '../../requests/errors.ts'
-import type { Wait } from '../../requests/wait.ts'
+import type { ListNotes, NoteDetail, NotePage } from '../../core/notes/reading/note-list.ts'
+import type { RenamedNames } from '../../core/notes/renaming/renames.ts'
+import { tooLarge } from '../../core/notes/writes/based-edit.ts'
+import { withPropertyTags } from '../../core/notes/writes/tag-edits.ts'
+import type { TextMerge } from '../../core/notes/writes/text-edits.ts'
+import type {
+  ChangeText,
+  EditNote,
+  PutText,
+  Written,
+} from '../../core/notes/writes/write-requests.ts'
+import type { Writes } from '../../core/notes/writes/writes.ts'
+import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
+import type { Wait } from '../../core/requests/wait.ts'
+import type { FileApi } from '../../features/attachments/file-api.ts'
+import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
+import { movesAmong, withLinksRepaired } from '../../features/links/moving.ts'
+import { renameAll } from '../../features/links/rename-all.ts'
 import { type Access, loadText } from './access.ts'
 
 export interface ReadNote {

@@ -10,12 +10,12 @@ import type {
   Status,
 } from '../../../src-shared/ipc/status.ts'
 import { currentMembers, sortedMembers, voterLimitOf } from '../../../src-shared/members/table.ts'
-import { failureText } from '../../cluster/failure.ts'
-import { type GroupView, sentence } from '../../cluster/status-sentence.ts'
-import { votingOf } from '../../cluster/voting.ts'
-import type { Parent } from '../../data-dir/parent-file.ts'
-import { cleanName } from '../../identity/name.ts'
-import { type UpgradeNotice, upgradeMessage } from '../../upgrade/upgrade-notice.ts'
+import { failureText } from '../../core/cluster/failure.ts'
+import { type GroupView, sentence } from '../../core/cluster/status-sentence.ts'
+import { votingOf } from '../../core/cluster/voting.ts'
+import type { Parent } from '../../features/data-dir/parent-file.ts'
+import { type UpgradeNotice, upgradeMessage } from '../../features/upgrade/upgrade-notice.ts'
+import { cleanName } from '../../network/identity/name.ts'
 import type { Membership } from '../membership/membership.ts'
 import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
 

@@ -4,14 +4,14 @@ import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { ImportReport, ImportRun } from '../../../src-shared/ipc/imports.ts'
-import type { Disk } from '../../disk/disk.ts'
-import { filesLinkedFrom } from '../../export/export-files.ts'
-import { exportedNotes, outlinesOf } from '../../export/note-outlines.ts'
-import { zipOfNotes } from '../../export/write-zip.ts'
-import type { Importing, UploadFrom } from '../../import/apply/import.ts'
-import type { SourceFile } from '../../import/importer.ts'
-import type { ApiError } from '../../requests/errors.ts'
-import { type UploadChunk, Uploads } from '../../requests/uploads.ts'
+import type { ApiError } from '../../core/requests/errors.ts'
+import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
+import { filesLinkedFrom } from '../../features/export/export-files.ts'
+import { exportedNotes, outlinesOf } from '../../features/export/note-outlines.ts'
+import { zipOfNotes } from '../../features/export/write-zip.ts'
+import type { Importing, UploadFrom } from '../../features/import/apply/import.ts'
+import type { SourceFile } from '../../features/import/importer.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
 import type { Access } from './access.ts'
 
 /** A chunk of a zip or of an attachment. */
@@ -51,7 +51,7 @@ export class TransferApi {
 
   /** Loaded on first use, because the importers and their libraries would slow every start. */
   importing(): Promise<Importing> {
-    this.#importing ??= import('../../import/apply/import.ts').then(
+    this.#importing ??= import('../../features/import/apply/import.ts').then(
       ({ Importing }) => new Importing(this.#access.member, this.#disk, this.#hasMirroredFile),
     )
     return this.#importing

@@ -8,19 +8,18 @@ import type { Random } from '../../../src-shared/base/random.ts'
 import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
-import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../backup/restore.ts'
-import { convertDirectory } from '../../data-dir/convert.ts'
-import { type DeviceSettings, readSettings, writeSettings } from '../../data-dir/device-settings.ts'
-import { archiveMembership, settleLayout } from '../../data-dir/layout.ts'
-import { newerFile, notesDir } from '../../data-dir/recover.ts'
-import { removeStaleFiles } from '../../data-dir/stale-files.ts'
-import { DiskFailed, type HostDisk } from '../../disk/disk.ts'
-import { lockDirectory } from '../../host/directory-lock.ts'
-import { openFileLog } from '../../host/file-log.ts'
-import { NodeDisk, slowSyncMs } from '../../host/node-disk.ts'
-import type { DirectoryLock } from '../../host/ownership.ts'
-import { systemClock } from '../../host/system-clock.ts'
-import { systemRandom } from '../../host/system-random.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import { backupsMeantBy, type RestoreOptions, restoreInto } from '../../features/backup/restore.ts'
+import { convertDirectory } from '../../features/data-dir/convert.ts'
+import {
+  type DeviceSettings,
+  readSettings,
+  writeSettings,
+} from '../../features/data-dir/device-settings.ts'
+import { archiveMembership, settleLayout } from '../../features/data-dir/layout.ts'
+import { newerFile, notesDir } from '../../features/data-dir/recover.ts'
+import { removeStaleFiles } from '../../features/data-dir/stale-files.ts'
+import { threads } from '../../features/threads/threads.ts'
 import {
   createIdentity,
   type Identity,
@@ -31,16 +30,21 @@ import {
   openIdentity,
   readIdentity,
   soloIdentity,
-} from '../../identity/identity.ts'
-import { cleanName } from '../../identity/name.ts'
-import { fileVault, type Vault } from '../../identity/vault.ts'
-import { withRoom } from '../../journal/reserve.ts'
-import type { ChannelOf } from '../../net/channel.ts'
-import { offlineChannel } from '../../net/offline-channel.ts'
-import { tlsChannel } from '../../net/tls-channel.ts'
-import type { Log } from '../../replica/ports.ts'
-import { readListFile } from '../../store/list-file.ts'
-import { threads } from '../../threads/threads.ts'
+} from '../../network/identity/identity.ts'
+import { cleanName } from '../../network/identity/name.ts'
+import { fileVault, type Vault } from '../../network/identity/vault.ts'
+import type { ChannelOf } from '../../network/net/channel.ts'
+import { offlineChannel } from '../../network/net/offline-channel.ts'
+import { tlsChannel } from '../../network/net/tls-channel.ts'
+import { DiskFailed, type HostDisk } from '../../storage/disk/disk.ts'
+import { lockDirectory } from '../../storage/host/directory-lock.ts'
+import { openFileLog } from '../../storage/host/file-log.ts'
+import { NodeDisk, slowSyncMs } from '../../storage/host/node-disk.ts'
+import type { DirectoryLock } from '../../storage/host/ownership.ts'
+import { systemClock } from '../../storage/host/system-clock.ts'
+import { systemRandom } from '../../storage/host/system-random.ts'
+import { withRoom } from '../../storage/journal/reserve.ts'
+import { readListFile } from '../../storage/store/list-file.ts'
 import { Device } from './device.ts'
 import {
   type DeviceOpenError,

@@ -2,8 +2,8 @@
 
 import { causeOf, type Translatable, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { newerFile } from '../../data-dir/recover.ts'
-import type { IdentityError } from '../../identity/identity.ts'
+import { newerFile } from '../../features/data-dir/recover.ts'
+import type { IdentityError } from '../../network/identity/identity.ts'
 
 /**
  * in-use: another process uses the directory. locked: the vault does not release the key. The other kinds say what is wrong with

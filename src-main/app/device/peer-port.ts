@@ -1,9 +1,9 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { isLocalAddress, localHosts, localInterfaces } from '../../host/local-hosts.ts'
-import type { SecureChannel } from '../../net/channel.ts'
-import { type ListenerOptions, PeerListener } from '../../net/listener.ts'
+import type { SecureChannel } from '../../network/net/channel.ts'
+import { type ListenerOptions, PeerListener } from '../../network/net/listener.ts'
+import { isLocalAddress, localHosts, localInterfaces } from '../../storage/host/local-hosts.ts'
 import type { DeviceOpenError } from './open-errors.ts'
 
 /** Host null: all addresses. Port 0: the previous port if it is free, else any. */

@@ -1,7 +1,7 @@
-import { type DeviceSettings, writeSettings } from '../../data-dir/device-settings.ts'
-import type { Disk } from '../../disk/disk.ts'
-import { RewrittenFile } from '../../disk/rewritten-file.ts'
-import type { Log } from '../../replica/ports.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import { type DeviceSettings, writeSettings } from '../../features/data-dir/device-settings.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 
 /** The settings of a running device. A change takes effect at once, and is written in the background. */
 export class StoredSettings {

@@ -5,8 +5,8 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { type CallName, type Calls, calls } from '../../../src-shared/ipc/calls.ts'
 import { bulkConfirmMin, type WindowId } from '../../../src-shared/ipc/contract.ts'
 import { describeIssues } from '../../../src-shared/ipc/schemas.ts'
-import { historyPageVersions } from '../../history/history-view.ts'
-import { type ApiError, failWith } from '../../requests/errors.ts'
+import { type ApiError, failWith } from '../../core/requests/errors.ts'
+import { historyPageVersions } from '../../features/history/history-view.ts'
 import type { Device } from './open-device.ts'
 
 /** Thrown for a malformed request whose response type has no error. It means a bug in the window, or an attack. */

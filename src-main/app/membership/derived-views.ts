@@ -3,8 +3,8 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { asLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
-import { allOf, type NoteObserver } from '../../notes/note-observer.ts'
-import type { StateMachine } from '../../state/machine.ts'
+import { allOf, type NoteObserver } from '../../core/notes/note-observer.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
 import type { FeatureParts } from './feature-parts.ts'
 
 export function derivedViews(member: FeatureParts): NoteObserver {

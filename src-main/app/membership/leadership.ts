@@ -1,7 +1,7 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { isDifference } from '../../cluster/failure.ts'
-import { electionTicks } from '../../cluster/timing/raft-settings.ts'
-import type { HashesVerdict } from '../../state/state-hashes.ts'
+import { isDifference } from '../../core/cluster/failure.ts'
+import { electionTicks } from '../../core/cluster/timing/raft-settings.ts'
+import type { HashesVerdict } from '../../core/state/state-hashes.ts'
 import type { EditingParts } from './editing-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 

@@ -1,18 +1,18 @@
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
+import { isPlainHeartbeat, type Message } from '../../consensus/raft/message.ts'
 import {
   forkedMs,
   forkedRequest,
   provesLeadersFork,
   provesLocalFork,
   provesLocalLoss,
-} from '../../cluster/forked-log.ts'
-import { outdatedRequest } from '../../cluster/outdated-members.ts'
-import { isTransient } from '../../disk/durable.ts'
-import type { StatusTable } from '../../net/member-messages.ts'
-import type { NetworkEvents } from '../../net/network.ts'
-import { isPlainHeartbeat, type Message } from '../../raft/message.ts'
+} from '../../core/cluster/forked-log.ts'
+import { outdatedRequest } from '../../core/cluster/outdated-members.ts'
+import type { StatusTable } from '../../network/net/member-messages.ts'
+import type { NetworkEvents } from '../../network/net/network.ts'
+import { isTransient } from '../../storage/disk/durable.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Lifecycle } from './lifecycle.ts'

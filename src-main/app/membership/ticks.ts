@@ -1,8 +1,8 @@
 /** What a member does at each tick, and when it counts as idle. */
 
-import { FormatNotice } from '../../cluster/format-notice.ts'
-import { ElectionPace } from '../../cluster/timing/election-pace.ts'
-import { electionTicks } from '../../cluster/timing/raft-settings.ts'
+import { FormatNotice } from '../../core/cluster/format-notice.ts'
+import { ElectionPace } from '../../core/cluster/timing/election-pace.ts'
+import { electionTicks } from '../../core/cluster/timing/raft-settings.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Ticks } from './replication-parts.ts'

@@ -6,7 +6,7 @@ import {
   type DeviceOptions,
   openDevice,
 } from '../../../src-main/app/device/open-device.ts'
-import type { Written } from '../../../src-main/notes/writes/write-requests.ts'
+import type { Written } from '../../../src-main/core/notes/writes/write-requests.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 

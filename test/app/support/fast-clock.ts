@@ -1,4 +1,4 @@
-import { systemClock } from '../../../src-main/host/system-clock.ts'
+import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
 /** The real time, which a test can make pass faster from some moment on: what was already waited for included. */

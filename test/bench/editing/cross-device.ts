@@ -1,8 +1,8 @@
 import type { Browser, Page } from '@playwright/test'
-import { NodeDisk } from '../../../src-main/host/node-disk.ts'
-import { systemClock } from '../../../src-main/host/system-clock.ts'
-import { systemRandom } from '../../../src-main/host/system-random.ts'
-import { openJournal } from '../../../src-main/journal/open.ts'
+import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
+import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
+import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
+import { openJournal } from '../../../src-main/storage/journal/open.ts'
 import { decodeEntry } from '../../../src-shared/notes/replicated/command-codec.ts'
 import {
   type Group,

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { join, resolve } from 'node:path'
 import type { Browser, Page } from '@playwright/test'
 import { build } from 'vite'
-import { serveAsset } from '../../../src-main/serve/assets.ts'
+import { serveAsset } from '../../../src-main/entry/serve/assets.ts'
 import { until } from '../../support/headless-device.ts'
 
 const folder = resolve(import.meta.dirname, '../../rival')

@@ -8,8 +8,8 @@ import { fdatasync, openSync, writeSync } from 'node:fs'
 import { createServer as httpServer } from 'node:http'
 import { join } from 'node:path'
 import { connect, createServer as tlsServer } from 'node:tls'
-import { systemRandom } from '../../../src-main/host/system-random.ts'
-import { newCredential } from '../../../src-main/identity/credential.ts'
+import { newCredential } from '../../../src-main/network/identity/credential.ts'
+import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
 
 const [dir = '', port = '', ...followers] = process.argv.slice(2)
 const host = '127.0.0.1'

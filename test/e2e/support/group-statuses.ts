@@ -1,6 +1,6 @@
 /** Statuses of groups that are costly to set up or pass too quickly, for `WindowProxy.setStatus`. The sentences are the device's own. */
-import { type GroupView, sentence } from '../../../src-main/cluster/status-sentence.ts'
-import { votingOf } from '../../../src-main/cluster/voting.ts'
+import { type GroupView, sentence } from '../../../src-main/core/cluster/status-sentence.ts'
+import { votingOf } from '../../../src-main/core/cluster/voting.ts'
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { minutesAgo } from './test-device.ts'

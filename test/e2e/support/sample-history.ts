@@ -1,5 +1,5 @@
 /** Notes with versions and conflicts, written on the devices of a group. */
-import { liveMs } from '../../../src-main/notes/editing/group-contact.ts'
+import { liveMs } from '../../../src-main/core/notes/editing/group-contact.ts'
 import { applied, value, wait } from '../../app/support/devices.ts'
 import type { SampleNote, TestDevice } from './test-device.ts'
 

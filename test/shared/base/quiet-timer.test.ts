@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { floodChangesPerSecond, QuietTimer } from '../../../src-shared/base/quiet-timer.ts'
-import { ManualClock } from '../../net/manual-clock.ts'
+import { ManualClock } from '../../network/net/manual-clock.ts'
 
 function started(work = async () => undefined) {
   const clock = new ManualClock()

@@ -1,8 +1,8 @@
 /** Automatic rewrites of links and tags, merged with what people wrote. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { remerged } from '../../../src-main/history/remerge.ts'
-import { withRewrites } from '../../../src-main/notes/writes/rewrites.ts'
+import { withRewrites } from '../../../src-main/core/notes/writes/rewrites.ts'
+import { remerged } from '../../../src-main/features/history/remerge.ts'
 import {
   planTagRename,
   propertyRenameEdits,

@@ -1,4 +1,4 @@
-import type { ConfState } from '../../../src-main/raft/entry.ts'
+import type { ConfState } from '../../../src-main/consensus/raft/entry.ts'
 import type { Accuse, Checker } from './witness.ts'
 
 /** At one index all members have the same configuration, whether they came to it by changes or by a snapshot. */

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
-import { NoteStore } from '../../../src-main/store/note-store.ts'
-import { scan } from '../../../src-main/store/scan.ts'
+import { NoteStore } from '../../../src-main/storage/store/note-store.ts'
+import { scan } from '../../../src-main/storage/store/scan.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { ManualClock } from '../../net/manual-clock.ts'
+import { ManualClock } from '../../network/net/manual-clock.ts'
 import type { LyingDisk } from '../../support/lying-disk.ts'
 import type { Accuse, Checker } from './witness.ts'
 

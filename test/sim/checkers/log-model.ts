@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import type { Entry } from '../../../src-main/raft/entry.ts'
+import type { Entry } from '../../../src-main/consensus/raft/entry.ts'
 
 /** What a log says, in numbers: the checkers' own copy, built from what passes by. */
 export class LogModel {

@@ -1,4 +1,4 @@
-import type { ConfState } from '../../../src-main/raft/entry.ts'
+import type { ConfState } from '../../../src-main/consensus/raft/entry.ts'
 import type { Accuse, Checker, Witnessed } from './witness.ts'
 
 interface ReportedState {

@@ -1,4 +1,4 @@
-import type { ConfState } from '../../../src-main/raft/entry.ts'
+import type { ConfState } from '../../../src-main/consensus/raft/entry.ts'
 import { formatConfState } from './configurations.ts'
 import type { Accuse, Checker } from './witness.ts'
 

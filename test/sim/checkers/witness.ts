@@ -1,9 +1,14 @@
 /** What checkers see of a member, and when they are called. */
-import type { ConfState, Entry, HardState, SnapshotMetadata } from '../../../src-main/raft/entry.ts'
-import type { Message } from '../../../src-main/raft/message.ts'
-import type { BasicStatus } from '../../../src-main/raft/raw-node.ts'
-import type { Ready } from '../../../src-main/raft/ready.ts'
-import type { Recovered } from '../../../src-main/replica/ports.ts'
+import type {
+  ConfState,
+  Entry,
+  HardState,
+  SnapshotMetadata,
+} from '../../../src-main/consensus/raft/entry.ts'
+import type { Message } from '../../../src-main/consensus/raft/message.ts'
+import type { BasicStatus } from '../../../src-main/consensus/raft/raw-node.ts'
+import type { Ready } from '../../../src-main/consensus/raft/ready.ts'
+import type { Recovered } from '../../../src-main/consensus/replica/ports.ts'
 import type { LogModel } from './log-model.ts'
 
 /** What was asked of the journal and is not durable for sure. */

@@ -1,5 +1,5 @@
 /** From every state there is a way back that the window names: here somebody reads it, and takes it. */
-import { joiningMs } from '../../../src-main/identity/pairing.ts'
+import { joiningMs } from '../../../src-main/network/identity/pairing.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { Machine } from './machine.ts'
 import type { JoiningWorld } from './world.ts'

@@ -1,5 +1,5 @@
-import type { OwnerRecord } from '../../../src-main/host/owner-record.ts'
-import type { SharedDirectory } from '../../../src-main/host/ownership.ts'
+import type { OwnerRecord } from '../../../src-main/storage/host/owner-record.ts'
+import type { SharedDirectory } from '../../../src-main/storage/host/ownership.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Machine } from './machine.ts'
 

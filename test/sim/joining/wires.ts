@@ -4,8 +4,12 @@
  */
 import { createServer, type Server } from 'node:http'
 import { Duplex } from 'node:stream'
-import type { Credential } from '../../../src-main/identity/credential.ts'
-import type { ChannelProof, Connected, SecureChannel } from '../../../src-main/net/channel.ts'
+import type { Credential } from '../../../src-main/network/identity/credential.ts'
+import type {
+  ChannelProof,
+  Connected,
+  SecureChannel,
+} from '../../../src-main/network/net/channel.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Incarnation } from '../agenda.ts'
 import type { Dice } from '../editing/dice.ts'

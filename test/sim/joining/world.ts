@@ -3,8 +3,8 @@
  * that are made up. What is asked of them is what a window can ask.
  */
 import { checkedClock, openLocked } from '../../../src-main/app/device/open-device.ts'
-import { acquireOwnership } from '../../../src-main/host/ownership.ts'
-import type { Log } from '../../../src-main/replica/ports.ts'
+import type { Log } from '../../../src-main/consensus/replica/ports.ts'
+import { acquireOwnership } from '../../../src-main/storage/host/ownership.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Call, Fault } from '../../support/lying-disk.ts'
 import { luck } from '../../support/lying-disk.ts'

@@ -1,8 +1,8 @@
 import type { Mutant } from './mutant.ts'
 
-const contents = 'src-main/attachments/storage/contents.ts'
+const contents = 'src-main/features/attachments/storage/contents.ts'
 const apply = 'src-shared/files/apply.ts'
-const naming = 'src-main/attachments/naming.ts'
+const naming = 'src-main/features/attachments/naming.ts'
 
 /** Bugs in how pictures and attachments are kept, named and deleted. */
 export const filesMutants: readonly Mutant[] = [
@@ -11,42 +11,42 @@ export const filesMutants: readonly Mutant[] = [
     file: contents,
     from: '    await this.#synced(syncOrFail(this.#disk, temporary))\n',
     to: '',
-    tests: ['test/attachments/storage/contents.test.ts'],
+    tests: ['test/features/attachments/storage/contents.test.ts'],
   },
   {
     name: 'the name of a content is not synced',
     file: contents,
     from: '    await this.#synced(syncDirOrFail(this.#disk, contentsDir))\n',
     to: '',
-    tests: ['test/attachments/storage/contents.test.ts'],
+    tests: ['test/features/attachments/storage/contents.test.ts'],
   },
   {
     name: 'what was cut off is left for the next addition',
     file: contents,
     from: '      names.push(nameIn(name))\n',
     to: '      names.push(nameIn(name))\n      continue\n',
-    tests: ['test/attachments/storage/contents.test.ts'],
+    tests: ['test/features/attachments/storage/contents.test.ts'],
   },
   {
     name: 'bytes go while somebody gives them a name',
     file: contents,
     from: '    if (this.#unnamed.has(hash)) return\n',
     to: '',
-    tests: ['test/attachments/storage/contents.test.ts'],
+    tests: ['test/features/attachments/storage/contents.test.ts'],
   },
   {
     name: 'what another device sends is not compared with its hash',
-    file: 'src-main/attachments/storage/arriving.ts',
+    file: 'src-main/features/attachments/storage/arriving.ts',
     from: ' || this.#file.hash() !== hash',
     to: '',
-    tests: ['test/attachments/storage/contents.test.ts'],
+    tests: ['test/features/attachments/storage/contents.test.ts'],
   },
   {
     name: 'bytes go though another name has them',
-    file: 'src-main/attachments/purges.ts',
+    file: 'src-main/features/attachments/purges.ts',
     from: '    for (const { hash } of records()) this.#purged.delete(hash)\n',
     to: '',
-    tests: ['test/attachments/devices.test.ts'],
+    tests: ['test/features/attachments/devices.test.ts'],
   },
   {
     name: 'a name takes other content',
@@ -74,13 +74,13 @@ export const filesMutants: readonly Mutant[] = [
     file: naming,
     from: '        await this.#assign([next])\n      }\n',
     to: '      }\n',
-    tests: ['test/attachments/naming.test.ts'],
+    tests: ['test/features/attachments/naming.test.ts'],
   },
   {
     name: 'a name that nobody has agreed to is forgotten at a start',
     file: naming,
     from: "if (command?.kind === 'files.add') this.#save(file, command)",
     to: "if (command?.kind === 'files.add') void file",
-    tests: ['test/attachments/naming.test.ts'],
+    tests: ['test/features/attachments/naming.test.ts'],
   },
 ]

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts'
 
-const layout = 'src-main/data-dir/layout.ts'
+const layout = 'src-main/features/data-dir/layout.ts'
 const memberships = 'src-main/app/membership/current-membership.ts'
 const tests = ['test/sim/joining.test.ts']
 
@@ -18,7 +18,7 @@ export const joiningMutants: readonly Mutant[] = [
     file: layout,
     from: '  await writeIntent(disk, intent)\n  await exchange',
     to: '  await exchange',
-    tests: ['test/data-dir/layout.test.ts'],
+    tests: ['test/features/data-dir/layout.test.ts'],
   },
   {
     name: 'an exchange that is done again moves the new files aside',
@@ -43,7 +43,7 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'what only the lost leader knew to be agreed is left behind',
-    file: 'src-main/pairing/migration/last-state.ts',
+    file: 'src-main/features/pairing/migration/last-state.ts',
     from: '(!isToLogEnd || applyRest(',
     to: '(isToLogEnd || applyRest(',
     tests,
@@ -57,21 +57,21 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'what a copy of a directory agreed with itself counts as known to the group',
-    file: 'src-main/pairing/migration/migrate-notes.ts',
+    file: 'src-main/features/pairing/migration/migrate-notes.ts',
     from: 'if (theirs === undefined) return false',
     to: 'if (theirs === undefined) return true',
     tests,
   },
   {
     name: 'a member is let into its own group under a second name',
-    file: 'src-main/pairing/joiner.ts',
+    file: 'src-main/features/pairing/joiner.ts',
     from: 'if (!isOurs || isRemoved || isFenced) return false',
     to: "if (hostId !== '') return false",
     tests,
   },
   {
     name: 'the port closes before a refusal is said',
-    file: 'src-main/identity/pairing-window.ts',
+    file: 'src-main/network/identity/pairing-window.ts',
     from: "    this.#reject(session, 'failed'",
     to: "    this.#become({ kind: 'failed', reason: joined.error })\n    this.#reject(session, 'failed'",
     tests,
@@ -85,14 +85,14 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'a newcomer votes before it has taken over',
-    file: 'src-main/cluster/roles.ts',
+    file: 'src-main/core/cluster/roles.ts',
     from: "  if (learner.joined !== 'complete') return false\n",
     to: '',
     world: 'joining',
   },
   {
     name: 'two devices add each other at once',
-    file: 'src-main/pairing/joiner.ts',
+    file: 'src-main/features/pairing/joiner.ts',
     from: 'if (!isAdding()) return this.#pairingBlocker()',
     to: "if (name() !== '') return this.#pairingBlocker()",
     also: [
@@ -106,7 +106,7 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'an owner that was paused goes on beside its successor',
-    file: 'src-main/host/ownership.ts',
+    file: 'src-main/storage/host/ownership.ts',
     from: 'const isHeld = record === null ? seenAt - readAt < signMsMax : isOurs(record)',
     to: 'const isHeld = true',
     world: 'joining',

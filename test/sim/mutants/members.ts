@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts'
 
-const judge = 'src-main/net/hello-verdict.ts'
+const judge = 'src-main/network/net/hello-verdict.ts'
 const copies = ['test/sim/scenarios/cloned-devices.test.ts']
 
 /** Bugs in who belongs to the group and who may speak in it. */
@@ -21,16 +21,16 @@ export const memberMutants: readonly Mutant[] = [
   },
   {
     name: 'a leader that has just started says who belongs to the group',
-    file: 'src-main/cluster/group-changes.ts',
+    file: 'src-main/core/cluster/group-changes.ts',
     from: '      const confirmed = await this.#confirm()\n      if (!confirmed.ok) return confirmed\n      if (!this.#isMember(id)) return ok(null)\n',
     to: '      if (!this.#isMember(id)) return ok(null)\n',
-    tests: ['test/cluster/group-changes.test.ts'],
+    tests: ['test/core/cluster/group-changes.test.ts'],
   },
   {
     name: 'a copy votes before the others know of it',
-    file: 'src-main/cluster/roles.ts',
+    file: 'src-main/core/cluster/roles.ts',
     from: '  if (!after.every((voter) => voter.match >= learner.addedAt)) return false\n',
     to: '',
-    tests: ['test/cluster/roles.test.ts'],
+    tests: ['test/core/cluster/roles.test.ts'],
   },
 ]

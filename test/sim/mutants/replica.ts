@@ -1,8 +1,8 @@
 import type { Mutant } from './mutant.ts'
 
-const replica = 'src-main/replica/replica.ts'
-const applier = 'src-main/replica/applier.ts'
-const logWriter = 'src-main/replica/log-writer.ts'
+const replica = 'src-main/consensus/replica/replica.ts'
+const applier = 'src-main/consensus/replica/applier.ts'
+const logWriter = 'src-main/consensus/replica/log-writer.ts'
 
 export const replicaMutants: readonly Mutant[] = [
   {
@@ -26,24 +26,24 @@ export const replicaMutants: readonly Mutant[] = [
   },
   {
     name: 'a start calls saved what a killed process had not synced',
-    file: 'src-main/data-dir/recover.ts',
+    file: 'src-main/features/data-dir/recover.ts',
     from: 'isSynced: true',
     to: 'isSynced: false',
     tests: ['test/sim/regressions.test.ts'],
   },
   {
     name: 'a founding that a crash cut short is not completed',
-    file: 'src-main/raft/raw-node.ts',
+    file: 'src-main/consensus/raft/raw-node.ts',
     from: 'stored > 0 && !isFoundingCutShort(raft, peers)',
     to: 'stored > 0',
-    tests: ['test/data-dir/first-write.test.ts'],
+    tests: ['test/features/data-dir/first-write.test.ts'],
   },
   {
     name: 'an answer to the last life of a device is taken for a new one',
-    file: 'src-main/net/request-numbers.ts',
+    file: 'src-main/network/net/request-numbers.ts',
     from: 'boot * numbersPerIncarnation',
     to: '0',
-    tests: ['test/net/peer-network.test.ts'],
+    tests: ['test/network/net/peer-network.test.ts'],
   },
   {
     name: 'an entry is acknowledged before it is on disk',
@@ -53,24 +53,33 @@ export const replicaMutants: readonly Mutant[] = [
   },
   {
     name: 'a vote in a term that is known is not written',
-    file: 'src-main/replica/hard-state.ts',
+    file: 'src-main/consensus/replica/hard-state.ts',
     from: 'return hardState.term !== saved.term || hardState.vote !== saved.vote',
     to: 'return hardState.term !== saved.term',
-    tests: ['test/replica/replica.test.ts', 'test/replica/replica-restarts.test.ts'],
+    tests: [
+      'test/consensus/replica/replica.test.ts',
+      'test/consensus/replica/replica-restarts.test.ts',
+    ],
   },
   {
     name: 'a vote that a full disk refused counts as written',
     file: logWriter,
     from: '    const hardStates = batch.map((append) => this.#hardStateFor(append))\n',
     to: '    const hardStates = batch.map((append) => this.#hardStateFor(append))\n    for (const hardState of hardStates) this.#saved = hardState ?? this.#saved\n',
-    tests: ['test/replica/replica.test.ts', 'test/replica/replica-restarts.test.ts'],
+    tests: [
+      'test/consensus/replica/replica.test.ts',
+      'test/consensus/replica/replica-restarts.test.ts',
+    ],
   },
   {
     name: 'only the last hard state of a batch is written',
     file: logWriter,
     from: 'journal.save(hardStates[at] ?? null, append.entries)',
     to: 'journal.save(at === batch.length - 1 ? (hardStates[at] ?? null) : null, append.entries)',
-    tests: ['test/replica/replica.test.ts', 'test/replica/replica-restarts.test.ts'],
+    tests: [
+      'test/consensus/replica/replica.test.ts',
+      'test/consensus/replica/replica-restarts.test.ts',
+    ],
   },
   {
     name: 'a batch is written without its last append',
@@ -90,14 +99,17 @@ export const replicaMutants: readonly Mutant[] = [
     file: applier,
     from: '    await this.#appliesAreDone()\n',
     to: '',
-    tests: ['test/replica/replica.test.ts', 'test/replica/replica-restarts.test.ts'],
+    tests: [
+      'test/consensus/replica/replica.test.ts',
+      'test/consensus/replica/replica-restarts.test.ts',
+    ],
   },
   {
     name: 'a change of the configuration counts before its commit is durable',
     file: applier,
     from: '    if (confChange > this.#host.writer.saved.commit) {',
     to: '    if (confChange > Number.MAX_SAFE_INTEGER) {',
-    tests: ['test/replica/changes.test.ts'],
+    tests: ['test/consensus/replica/changes.test.ts'],
   },
   {
     name: 'a snapshot replaces the log and not the state',
@@ -113,33 +125,36 @@ export const replicaMutants: readonly Mutant[] = [
   },
   {
     name: 'a snapshot names the configuration of the one before it',
-    file: 'src-main/replica/snapshots.ts',
+    file: 'src-main/consensus/replica/snapshots.ts',
     from: 'const metadata: SnapshotMetadata = { index: applied, term: term.value, confState }',
     to: 'const older = storage.snapshotMetadata().confState\n    const metadata: SnapshotMetadata = { index: applied, term: term.value, confState: older.voters.length > 0 ? older : confState }',
-    tests: ['test/replica/snapshots.test.ts', 'test/replica/snapshot-install.test.ts'],
+    tests: [
+      'test/consensus/replica/snapshots.test.ts',
+      'test/consensus/replica/snapshot-install.test.ts',
+    ],
   },
   {
     name: 'a snapshot says that it ends one entry earlier',
-    file: 'src-main/replica/snapshots.ts',
+    file: 'src-main/consensus/replica/snapshots.ts',
     from: 'const term = storage.term(applied)\n',
     to: 'applied -= 1\n    const term = storage.term(applied)\n',
   },
   {
     name: 'a read is answered before what it waits for is applied',
-    file: 'src-main/replica/reads.ts',
+    file: 'src-main/consensus/replica/reads.ts',
     from: 'const due = this.#confirmed.filter((read) => read.index <= index)',
     to: 'const due = this.#confirmed',
   },
   {
     name: 'a read that is asked again has the name of the first (etcd#20418)',
-    file: 'src-main/replica/reads.ts',
+    file: 'src-main/consensus/replica/reads.ts',
     from: 'BigInt(++this.#requested)',
     to: 'BigInt(1)',
-    tests: ['test/replica/reads.test.ts'],
+    tests: ['test/consensus/replica/reads.test.ts'],
   },
   {
     name: 'who asks while a round is out is answered by it',
-    file: 'src-main/replica/reads.ts',
+    file: 'src-main/consensus/replica/reads.ts',
     from: 'this.#waiting.push(reader)\n',
     to: 'if (this.#round === null) this.#waiting.push(reader)\n      else (this.#round.readers as Reader[]).push(reader)\n',
   },

@@ -1,28 +1,28 @@
 import type { Mutant } from './mutant.ts'
 
-const core = ['test/raft/election-tick.test.ts']
-const pace = ['test/cluster/timing/election-pace.test.ts']
-const paceFile = 'src-main/cluster/timing/election-pace.ts'
+const core = ['test/consensus/raft/election-tick.test.ts']
+const pace = ['test/core/cluster/timing/election-pace.test.ts']
+const paceFile = 'src-main/core/cluster/timing/election-pace.ts'
 
 /** Bugs in how long a leader is waited for where messages take long. */
 export const slowMutants: readonly Mutant[] = [
   {
     name: 'a leader is to be heard as soon as on a quiet network',
-    file: 'src-main/raft/tick.ts',
+    file: 'src-main/consensus/raft/tick.ts',
     from: 'if (raft.electionElapsed >= raft.electionTick) {',
     to: 'if (raft.electionElapsed >= raft.settings.electionTick) {',
     tests: core,
   },
   {
     name: 'a new term forgets how slow the network is',
-    file: 'src-main/raft/become.ts',
+    file: 'src-main/consensus/raft/become.ts',
     from: '  stretchElection(raft, raft.electionTick)\n',
     to: '  stretchElection(raft, raft.settings.electionTick)\n',
     tests: core,
   },
   {
     name: 'members that were drawn apart campaign together once the ticks change',
-    file: 'src-main/raft/become.ts',
+    file: 'src-main/consensus/raft/become.ts',
     from: 'Math.floor((raft.electionDraw * electionTick) / usual)',
     to: 'Math.floor((0 * electionTick) / usual)',
     tests: core,

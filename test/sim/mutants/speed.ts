@@ -1,42 +1,42 @@
 import type { Mutant } from './mutant.ts'
 
 const rest = ['test/sim/scenarios/idle-group.test.ts']
-const batching = ['test/replica/batching.test.ts']
-const index = ['test/search/search-index.test.ts']
+const batching = ['test/consensus/replica/batching.test.ts']
+const index = ['test/core/search/search-index.test.ts']
 
 /** Bugs in what saves work: a group at rest, messages in batches, the search index. */
 export const speedMutants: readonly Mutant[] = [
   {
     name: 'a follower does not rest with its leader',
-    file: 'src-main/cluster/timing/ticker.ts',
+    file: 'src-main/core/cluster/timing/ticker.ts',
     from: 'this.#quiet >= followerQuietTicks && isIdle()',
     to: 'false',
     tests: rest,
   },
   {
     name: 'a follower with work lets its leader rest',
-    file: 'src-main/cluster/timing/ticker.ts',
+    file: 'src-main/core/cluster/timing/ticker.ts',
     from: '      else announce()\n',
     to: '',
     tests: rest,
   },
   {
     name: 'one member wakes and the others rest on',
-    file: 'src-main/cluster/timing/ticker.ts',
+    file: 'src-main/core/cluster/timing/ticker.ts',
     from: 'if (this.#isIdle) this.wake()',
     to: '',
     tests: rest,
   },
   {
     name: 'a leader that is silent at rest is not missed',
-    file: 'src-main/cluster/timing/ticker.ts',
+    file: 'src-main/core/cluster/timing/ticker.ts',
     from: '(isMissed && !isLeader())',
     to: 'false',
     tests: rest,
   },
   {
     name: 'a leader at rest leaves out every second heartbeat',
-    file: 'src-main/cluster/timing/ticker.ts',
+    file: 'src-main/core/cluster/timing/ticker.ts',
     from: 'ticks < heartbeatTicks;',
     to: 'ticks < 1;',
     tests: rest,
@@ -64,28 +64,28 @@ export const speedMutants: readonly Mutant[] = [
   },
   {
     name: 'an acknowledgement is never repeated',
-    file: 'src-main/replica/replica.ts',
+    file: 'src-main/consensus/replica/replica.ts',
     from: "if (message.type !== 'MsgApp') this.#repetitions.forget()",
     to: '',
     tests: rest,
   },
   {
     name: 'appends are joined over a gap',
-    file: 'src-main/replica/batching.ts',
+    file: 'src-main/consensus/replica/batching.ts',
     from: 'next.index === before.index + before.entries.length',
     to: 'next.index >= before.index',
     tests: batching,
   },
   {
     name: 'a refusal is dropped for the answer behind it',
-    file: 'src-main/replica/batching.ts',
+    file: 'src-main/consensus/replica/batching.ts',
     from: '!before.reject && ',
     to: '',
     tests: batching,
   },
   {
     name: 'a note that changed keeps its signature',
-    file: 'src-main/search/search-index.ts',
+    file: 'src-main/core/search/search-index.ts',
     from: 'if (this.#rows !== null) this.#changed.add(id)',
     to: 'if (this.#rows?.every((row) => row.id !== id)) this.#changed.add(id)',
     tests: index,
@@ -99,7 +99,7 @@ export const speedMutants: readonly Mutant[] = [
   },
   {
     name: 'a changed note is judged by its old signature',
-    file: 'src-main/search/search-index.ts',
+    file: 'src-main/core/search/search-index.ts',
     from: 'return this.#rows\n    this.#candidates = null\n',
     to: 'return this.#rows\n',
     tests: index,
@@ -116,20 +116,20 @@ export const speedMutants: readonly Mutant[] = [
     file: 'src-main/app/membership/replication-parts.ts',
     from: '() => history.hasBacklog',
     to: '() => false',
-    tests: ['test/history/history.test.ts'],
+    tests: ['test/features/history/history.test.ts'],
   },
   {
     name: 'a sound disk that is behind loses history',
-    file: 'src-main/history/storage/history-writer.ts',
+    file: 'src-main/features/history/storage/history-writer.ts',
     from: 'this.#isDiskUnwritable && this.#waitingLength',
     to: 'this.#waitingLength',
-    tests: ['test/history/storage/history.test.ts'],
+    tests: ['test/features/history/storage/history.test.ts'],
   },
   {
     name: 'a note is written over the rest of a refused write',
-    file: 'src-main/store/store-directory.ts',
+    file: 'src-main/storage/store/store-directory.ts',
     from: 'this.#fileOf(id) + temporarySuffix',
     to: 'id + temporarySuffix',
-    tests: ['test/store/damaged-files.test.ts'],
+    tests: ['test/storage/store/damaged-files.test.ts'],
   },
 ]

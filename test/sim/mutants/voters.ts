@@ -1,8 +1,8 @@
 import type { Mutant } from './mutant.ts'
 
-const roles = 'src-main/cluster/roles.ts'
-const hours = 'src-main/cluster/uptime.ts'
-const changes = 'src-main/cluster/group-changes.ts'
+const roles = 'src-main/core/cluster/roles.ts'
+const hours = 'src-main/core/cluster/uptime.ts'
+const changes = 'src-main/core/cluster/group-changes.ts'
 const stories = ['test/sim/scenarios/voters.test.ts']
 
 /** Bugs in who votes, and in how one takes the place of another. */
@@ -47,14 +47,14 @@ export const votersMutants: readonly Mutant[] = [
     file: roles,
     from: '  if (staying.filter((voter) => voter.active).length < majority(voters.length)) return null\n',
     to: '',
-    tests: ['test/cluster/roles.test.ts'],
+    tests: ['test/core/cluster/roles.test.ts'],
   },
   {
     name: 'a weekend in which all slept counts as one that a voter missed',
     file: hours,
     from: 'return noticed < noticedHoursMin ? 0 : (this.silence(id) ?? 0)',
     to: 'return noticed < 0 ? 0 : (this.silence(id) ?? 0)',
-    tests: ['test/cluster/uptime.test.ts'],
+    tests: ['test/core/cluster/uptime.test.ts'],
   },
   {
     name: 'one voter too many votes for ever',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Message } from '../../../src-main/raft/message.ts'
+import type { Message } from '../../../src-main/consensus/raft/message.ts'
 import { readAt } from '../people.ts'
 import {
   endWell,

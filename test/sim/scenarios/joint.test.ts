@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { decodeConfChangeV2 } from '../../../src-main/raft/wire/conf-change.ts'
+import { decodeConfChangeV2 } from '../../../src-main/consensus/raft/wire/conf-change.ts'
 import type { Member } from '../member.ts'
 import type { World } from '../world.ts'
 import {

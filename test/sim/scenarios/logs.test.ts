@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Message } from '../../../src-main/raft/message.ts'
+import type { Message } from '../../../src-main/consensus/raft/message.ts'
 import type { Member } from '../member.ts'
 import { writeAt } from '../people.ts'
 import type { World } from '../world.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { tickMs } from '../../../src-main/cluster/timing/raft-settings.ts'
-import type { Message } from '../../../src-main/raft/message.ts'
+import type { Message } from '../../../src-main/consensus/raft/message.ts'
+import { tickMs } from '../../../src-main/core/cluster/timing/raft-settings.ts'
 import type { Member } from '../member.ts'
 import { readAt } from '../people.ts'
 import type { World } from '../world.ts'

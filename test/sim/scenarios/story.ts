@@ -1,6 +1,9 @@
 import { expect } from 'vitest'
-import type { ConfChangeTransition, ConfChangeType } from '../../../src-main/raft/entry.ts'
-import type { Message } from '../../../src-main/raft/message.ts'
+import type {
+  ConfChangeTransition,
+  ConfChangeType,
+} from '../../../src-main/consensus/raft/entry.ts'
+import type { Message } from '../../../src-main/consensus/raft/message.ts'
 import type { Fault } from '../../support/lying-disk.ts'
 import { memberContext } from '../devices.ts'
 import type { Member } from '../member.ts'

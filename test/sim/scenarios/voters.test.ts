@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { dayHours } from '../../../src-main/cluster/roles.ts'
-import type { ApiError } from '../../../src-main/requests/errors.ts'
+import { dayHours } from '../../../src-main/core/cluster/roles.ts'
+import type { ApiError } from '../../../src-main/core/requests/errors.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Member } from '../member.ts'
 import type { World } from '../world.ts'

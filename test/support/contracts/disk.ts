@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Disk, DiskFailed } from '../../../src-main/disk/disk.ts'
+import { type Disk, DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text)
 const text = (from: Uint8Array): string => new TextDecoder().decode(from)

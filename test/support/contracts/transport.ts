@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { SnapshotMetadata } from '../../../src-main/raft/entry.ts'
-import { type Message, newMessage } from '../../../src-main/raft/message.ts'
-import type { SnapshotReader, Transport } from '../../../src-main/replica/ports.ts'
+import type { SnapshotMetadata } from '../../../src-main/consensus/raft/entry.ts'
+import { type Message, newMessage } from '../../../src-main/consensus/raft/message.ts'
+import type { SnapshotReader, Transport } from '../../../src-main/consensus/replica/ports.ts'
 
 /** Members 1, 2 and 3, connected with one another. */
 export interface TransportGroup {

@@ -1,5 +1,5 @@
-import type { ConfState, Snapshot } from '../../../src-main/raft/entry.ts'
-import { emptyConfState } from '../../../src-main/raft/log/memory-storage.ts'
+import type { ConfState, Snapshot } from '../../../src-main/consensus/raft/entry.ts'
+import { emptyConfState } from '../../../src-main/consensus/raft/log/memory-storage.ts'
 import { parseBoolean, parseId, parseIndex, parseLimit } from '../arguments.ts'
 import type { Directive } from '../datadriven.ts'
 import type { Environment } from './environment.ts'

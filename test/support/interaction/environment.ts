@@ -1,5 +1,9 @@
-import type { HardState, NodeId, Snapshot } from '../../../src-main/raft/entry.ts'
-import { isStorageThread, type Message, type MessageType } from '../../../src-main/raft/message.ts'
+import type { HardState, NodeId, Snapshot } from '../../../src-main/consensus/raft/entry.ts'
+import {
+  isStorageThread,
+  type Message,
+  type MessageType,
+} from '../../../src-main/consensus/raft/message.ts'
 import { describeEntries, describeMessage, describeReady } from '../describe.ts'
 import { Output } from './output.ts'
 import { describeStepError, orError, ScriptError } from './script-error.ts'

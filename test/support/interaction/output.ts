@@ -1,4 +1,4 @@
-import type { Logger } from '../../../src-main/raft/logger.ts'
+import type { Logger } from '../../../src-main/consensus/raft/logger.ts'
 import { indented } from '../describe.ts'
 import { ScriptError } from './script-error.ts'
 

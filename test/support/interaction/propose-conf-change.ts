@@ -3,7 +3,7 @@ import type {
   ConfChangeSingle,
   ConfChangeTransition,
   ConfChangeV2,
-} from '../../../src-main/raft/entry.ts'
+} from '../../../src-main/consensus/raft/entry.ts'
 import { parseBoolean, parseIndex } from '../arguments.ts'
 import { parseChanges } from '../conf-change-text.ts'
 import type { Directive } from '../datadriven.ts'

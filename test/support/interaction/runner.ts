@@ -1,6 +1,10 @@
-import { type MessageType, messageTypes, newMessage } from '../../../src-main/raft/message.ts'
-import { isVoter } from '../../../src-main/raft/quorum/joint.ts'
-import { describeProgressMap } from '../../../src-main/raft/tracker/describe.ts'
+import {
+  type MessageType,
+  messageTypes,
+  newMessage,
+} from '../../../src-main/consensus/raft/message.ts'
+import { isVoter } from '../../../src-main/consensus/raft/quorum/joint.ts'
+import { describeProgressMap } from '../../../src-main/consensus/raft/tracker/describe.ts'
 import { argumentOf, parseId, parseIndex, singleValue } from '../arguments.ts'
 import type { Directive, Handler } from '../datadriven.ts'
 import { describeMessage } from '../describe.ts'

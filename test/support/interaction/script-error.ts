@@ -1,4 +1,4 @@
-import type { StepError } from '../../../src-main/raft/raw-node.ts'
+import type { StepError } from '../../../src-main/consensus/raft/raw-node.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 
 /** What a command answers instead of doing its work: part of the expected output, not a failure. */

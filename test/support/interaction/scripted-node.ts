@@ -1,5 +1,5 @@
-import { asV2 } from '../../../src-main/raft/confchange/transition.ts'
-import type { Config } from '../../../src-main/raft/config.ts'
+import { asV2 } from '../../../src-main/consensus/raft/confchange/transition.ts'
+import type { Config } from '../../../src-main/consensus/raft/config.ts'
 import type {
   ConfChange,
   ConfChangeV2,
@@ -7,12 +7,15 @@ import type {
   HardState,
   NodeId,
   Snapshot,
-} from '../../../src-main/raft/entry.ts'
-import { MemoryStorage } from '../../../src-main/raft/log/memory-storage.ts'
-import type { MessageOf } from '../../../src-main/raft/message.ts'
-import { RawNode } from '../../../src-main/raft/raw-node.ts'
-import { decodeConfChange, decodeConfChangeV2 } from '../../../src-main/raft/wire/conf-change.ts'
-import { describeWireError } from '../../../src-main/raft/wire/errors.ts'
+} from '../../../src-main/consensus/raft/entry.ts'
+import { MemoryStorage } from '../../../src-main/consensus/raft/log/memory-storage.ts'
+import type { MessageOf } from '../../../src-main/consensus/raft/message.ts'
+import { RawNode } from '../../../src-main/consensus/raft/raw-node.ts'
+import {
+  decodeConfChange,
+  decodeConfChangeV2,
+} from '../../../src-main/consensus/raft/wire/conf-change.ts'
+import { describeWireError } from '../../../src-main/consensus/raft/wire/errors.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { orError, ScriptError } from './script-error.ts'
 

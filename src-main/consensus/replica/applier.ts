@@ -1,0 +1,195 @@
+/** The queue of raft's applies and its one worker. Whatever else reads or replaces the state machine takes its turn here. */
+import { assert } from '../../../src-shared/base/assert.ts'
+import type { ConfState, Entry, Snapshot } from '../raft/entry.ts'
+import type { MemoryStorage } from '../raft/log/memory-storage.ts'
+import type { Message } from '../raft/message.ts'
+import { decodedConfChange } from './conf-change.ts'
+import type { Append } from './hard-state.ts'
+import type { LogWriter } from './log-writer.ts'
+import type { Node } from './node.ts'
+import type { ReplicaOptions, ReplicaPorts } from './options.ts'
+import type { Snapshots } from './snapshots.ts'
+import type { StagedSnapshots } from './staged-snapshots.ts'
+
+type Apply = Extract<Message, { type: 'MsgStorageApply' }>
+
+export interface ApplierHost {
+  readonly node: Pick<Node, 'applyConfChange'>
+  readonly writer: LogWriter
+  readonly snapshots: Snapshots
+  readonly staged: StagedSnapshots
+  isStopped(): boolean
+  respond(responses: readonly Message[]): void
+  /** The state is applied up to this index. */
+  advanced(index: number): void
+  failed(error: unknown): void
+}
+
+export class Applier {
+  readonly #ports: ReplicaPorts
+  readonly #storage: MemoryStorage
+  readonly #host: ApplierHost
+  readonly #applies: Apply[] = []
+  #applying: Promise<void> | null = null
+  #confState: ConfState
+  #applied: number
+  /** The state machine may be ahead of `#applied`. */
+  #isAhead = false
+
+  constructor({ ports, storage, confState, applied }: ReplicaOptions, host: ApplierHost) {
+    this.#ports = ports
+    this.#storage = storage
+    this.#host = host
+    this.#confState = confState
+    this.#applied = applied
+  }
+
+  get confState(): ConfState {
+    return this.#confState
+  }
+
+  get applied(): number {
+    return this.#applied
+  }
+
+  /** The work in progress. It never rejects. */
+  get applying(): Promise<void> | null {
+    return this.#applying
+  }
+
+  /** Queues an apply; `kick` starts the worker. */
+  add(apply: Apply): void {
+    this.#applies.push(apply)
+  }
+
+  kick(): void {
+    if (this.#applying !== null || this.#host.isStopped()) return
+    const confChange = this.#nextConfChange()
+    if (confChange > this.#host.writer.saved.commit) {
+      this.#host.writer.flushCommit(confChange)
+      return
+    }
+    const apply = this.#applies.shift()
+    if (apply === undefined) return
+    this.#applying = this.#apply(apply)
+      .catch((error) => this.#host.failed(error))
+      .finally(() => {
+        this.#applying = null
+        this.kick()
+      })
+  }
+
+  /**
+   * Index of the last configuration change in the next apply batch; 0: none. Its commit index must be durable first [R1].
+   * Otherwise a restarted member could wait forever for the votes of removed members.
+   */
+  #nextConfChange(): number {
+    const change = this.#applies[0]?.entries.findLast(({ type }) => type !== 'EntryNormal')
+    return change?.index ?? 0
+  }
+
+  /** The caller occupies the append worker, so a commit index that an apply needs is saved here. */
+  async #appliesAreDone(): Promise<void> {
+    while (!this.#host.isStopped() && (this.#applying !== null || this.#applies.length > 0)) {
+      const confChange = this.#nextConfChange()
+      if (this.#applying === null && confChange > this.#host.writer.saved.commit)
+        await this.#host.writer.saveCommit(confChange)
+      this.kick()
+      await this.#applying
+    }
+  }
+
+  async #apply(apply: Apply): Promise<void> {
+    this.#isAhead = true
+    await this.#applyEntries(apply.entries)
+    if (this.#host.isStopped()) return
+    this.#host.respond(apply.responses)
+    const last = apply.entries.at(-1)
+    if (last !== undefined) this.#moveApplied(last.index)
+    this.#isAhead = false
+    this.#host.snapshots.applied(apply.entries)
+    this.snapshotIfDue()
+  }
+
+  snapshotIfDue(): void {
+    this.#host.snapshots.maybeTake(this.#applied, this.#confState, this.#ports.machine)
+  }
+
+  async #applyEntries(entries: readonly Entry[]): Promise<void> {
+    let run: Entry[] = []
+    for (const entry of entries) {
+      if (entry.type === 'EntryNormal') {
+        run.push(entry)
+        continue
+      }
+      if (run.length > 0) await this.#ports.machine.apply(run)
+      run = []
+      const change = decodedConfChange(entry)
+      this.#confState = this.#host.node.applyConfChange(change, entry.index)
+      await this.#ports.machine.applyConfChange(entry, change, this.#confState)
+    }
+    if (run.length > 0) await this.#ports.machine.apply(run)
+  }
+
+  #moveApplied(index: number): void {
+    this.#applied = index
+    this.#host.advanced(index)
+  }
+
+  /** Installs a received snapshot: first its file, then the new start of the log, then the hard state. */
+  async install(append: Append): Promise<void> {
+    const { snapshot } = append
+    assert(snapshot !== null, 'only an append with a snapshot is installed')
+    await this.#appliesAreDone()
+    const replacing = this.#replaceState(append, snapshot)
+    // Counts as an apply, so that a local snapshot requested meanwhile waits.
+    this.#applying = replacing.catch(() => undefined)
+    try {
+      await replacing
+    } finally {
+      this.#applying = null
+    }
+  }
+
+  async #replaceState(append: Append, snapshot: Snapshot): Promise<void> {
+    const { journal, machine } = this.#ports
+    const { metadata } = snapshot
+    await this.#host.snapshots.settled()
+    const staged = this.#host.staged.get(metadata.index)
+    // No staged snapshot means a retry: the first attempt installed the file and then found the disk full.
+    const reader =
+      staged === undefined ? await journal.openSnapshot() : await journal.installSnapshot(staged)
+    const isExpected = reader !== null && reader.metadata.index === metadata.index
+    assert(isExpected, 'raft accepts only a snapshot that has arrived whole')
+    this.#host.staged.installed(metadata.index)
+    await this.#host.writer.save([append])
+    // Set before the restore: listeners to membership changes read the outgoing voters from it.
+    this.#confState = metadata.confState
+    await machine.restore(reader.metadata, reader.records())
+    await reader.close()
+    const applied = this.#storage.applySnapshot(snapshot)
+    assert(applied.ok, 'an accepted snapshot is newer than the log')
+    this.#storage.append(append.entries)
+    this.#host.snapshots.installed(metadata)
+    this.#moveApplied(metadata.index)
+  }
+
+  async snapshot(): Promise<void> {
+    // During an apply, the state may be ahead of the applied index.
+    while (this.#applying !== null) await this.#applying
+    if (this.#host.isStopped()) return
+    await this.#takeSnapshot()
+  }
+
+  /** At a stop: takes a due snapshot, or the next start would replay all these entries. */
+  async takeLastSnapshot(): Promise<void> {
+    if (!this.#host.snapshots.isDue || this.#isAhead) return
+    await this.#takeSnapshot().catch((error: unknown) =>
+      this.#ports.log.warn(`replica: no snapshot at the end: ${String(error)}`),
+    )
+  }
+
+  #takeSnapshot(): Promise<void> {
+    return this.#host.snapshots.take(this.#applied, this.#confState, this.#ports.machine.freeze())
+  }
+}

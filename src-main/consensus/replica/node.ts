@@ -1,0 +1,253 @@
+/**
+ * The asynchronous wrapper of RawNode. Calls reach raft at once, and the resulting work comes out as a stream of Readys for one
+ * reader. The reader is woken in a microtask, so that calls made together produce one Ready.
+ */
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import {
+  type ConfChange,
+  type ConfChangeV2,
+  type ConfState,
+  type NodeId,
+  nobody,
+} from '../raft/entry.ts'
+import { isLocal, isStorageThread, type Message } from '../raft/message.ts'
+import type { BasicStatus, RaftStatus, RawNode, StepError } from '../raft/raw-node.ts'
+import type { Ready } from '../raft/ready.ts'
+import type { Log } from './ports.ts'
+
+/** Further queued ticks are dropped, so that a machine that slept does not run them all in a burst. */
+export const ticksWaitingMax = 128
+/** Limit on proposals that wait for a leader, to bound memory. */
+export const proposalsWaitingMax = 4_096
+
+export type NodeError =
+  | StepError
+  | { readonly kind: 'stopped' }
+  | { readonly kind: 'cancelled' }
+  | { readonly kind: 'too-many-waiting' }
+
+interface WaitingProposal {
+  go(): void
+  stop(): void
+}
+
+export class Node {
+  readonly #raw: RawNode
+  readonly #log: Log
+  readonly #waiting = new Set<WaitingProposal>()
+  #ticks = 0
+  #isTurnScheduled = false
+  #leader: NodeId = nobody
+  /** False while this member is not in the active configuration. */
+  #mayPropose = true
+  #stopped = false
+  #reader: ((next: IteratorResult<Ready>) => void) | null = null
+
+  constructor(raw: RawNode, log: Log) {
+    this.#raw = raw
+    this.#log = log
+  }
+
+  /** Called every 100 ms. Beyond `ticksWaitingMax` queued ticks, ticks are dropped with a warning. */
+  tick(): void {
+    if (this.#stopped) return
+    if (this.#ticks >= ticksWaitingMax) {
+      this.#log.warn(`raft.node: ${this.#name()} A tick missed to fire. Node blocks too long!`)
+      return
+    }
+    this.#ticks++
+    this.#scheduleTurn()
+  }
+
+  campaign(): Outcome<void, NodeError> {
+    return this.#do(() => this.#raw.campaign())
+  }
+
+  /**
+   * Proposes data for the log. While no leader is known it waits; it fails when the proposal was dropped, when `signal`
+   * aborts and when the node stops. Success means "handed over", not "committed": proposals can be lost without notice.
+   */
+  async propose(data: Uint8Array, signal?: AbortSignal): Promise<Outcome<void, NodeError>> {
+    const waited = await this.#untilLeaderKnown(signal)
+    return waited.ok ? this.#do(() => this.#raw.propose(data)) : waited
+  }
+
+  async proposeConfChange(
+    change: ConfChange | ConfChangeV2,
+    signal?: AbortSignal,
+  ): Promise<Outcome<void, NodeError>> {
+    const waited = await this.#untilLeaderKnown(signal)
+    return waited.ok ? this.#do(() => this.#raw.proposeConfChange(change)) : waited
+  }
+
+  /** Like `propose`, but fails with `proposal-dropped` instead of waiting for a leader. */
+  proposeNow(data: Uint8Array): Outcome<void, NodeError> {
+    if (!this.#mayPropose) return fail({ kind: 'proposal-dropped' })
+    return this.#do(() => this.#raw.propose(data))
+  }
+
+  /** Handles a message from a peer. Ignores local message types, and responses from peers outside the configuration. */
+  step(message: Message): Outcome<void, NodeError> {
+    if (isLocal(message.type) && !isStorageThread(message.from)) return ok(undefined)
+    const stepped = this.#do(() => this.#raw.step(message))
+    return !stepped.ok && stepped.error.kind === 'peer-not-found' ? ok(undefined) : stepped
+  }
+
+  /** Readys in order, for one reader. Ends when the node stops. */
+  ready(): AsyncIterable<Ready> {
+    return { [Symbol.asyncIterator]: () => ({ next: () => this.#next() }) }
+  }
+
+  /** Reports that the last Ready was processed (synchronous storage writes only). */
+  advance(): void {
+    if (this.#stopped) return
+    this.#raw.advance()
+    this.#scheduleTurn()
+  }
+
+  /** `index` is the entry's index. A change that a snapshot includes is not applied twice. Returns the configuration at `index`. */
+  applyConfChange(change: ConfChange | ConfChangeV2, index?: number): ConfState {
+    const confState = this.#raw.applyConfChange(change, index)
+    this.#onConfiguration()
+    this.#scheduleTurn()
+    return confState
+  }
+
+  learnCommitted(term: number, index: number, reporterTerm: number): void {
+    this.#do(() => {
+      this.#raw.learnCommitted(term, index, reporterTerm)
+      return ok(undefined)
+    })
+  }
+
+  transferLeadership(transferee: NodeId): void {
+    this.#do(() => ok(this.#raw.transferLeader(transferee)))
+  }
+
+  /** See RawNode. */
+  setElectionTick(ticks: number): void {
+    if (!this.#stopped) this.#raw.setElectionTick(ticks)
+  }
+
+  forgetLeader(): Outcome<void, NodeError> {
+    return this.#do(() => this.#raw.forgetLeader())
+  }
+
+  readIndex(context: Uint8Array): void {
+    this.#do(() => ok(this.#raw.readIndex(context)))
+  }
+
+  reportUnreachable(id: NodeId): void {
+    this.#do(() => ok(this.#raw.reportUnreachable(id)))
+  }
+
+  reportSnapshot(id: NodeId, arrived: boolean): void {
+    this.#do(() => ok(this.#raw.reportSnapshot(id, arrived)))
+  }
+
+  /** Null after the node has stopped. */
+  status(): RaftStatus | null {
+    return this.#stopped ? null : this.#raw.status()
+  }
+
+  basicStatus(): BasicStatus | null {
+    return this.#stopped ? null : this.#raw.basicStatus()
+  }
+
+  /** Fails waiting proposals with `stopped` and ends the stream. Idempotent. */
+  stop(): void {
+    if (this.#stopped) return
+    this.#stopped = true
+    for (const proposal of [...this.#waiting]) proposal.stop()
+    this.#reader?.({ done: true, value: undefined })
+    this.#reader = null
+  }
+
+  #do(call: () => Outcome<void, StepError>): Outcome<void, NodeError> {
+    if (this.#stopped) return fail({ kind: 'stopped' })
+    const outcome = call()
+    this.#scheduleTurn()
+    return outcome
+  }
+
+  #next(): Promise<IteratorResult<Ready>> {
+    return new Promise((resolve) => {
+      if (this.#stopped) return resolve({ done: true, value: undefined })
+      this.#reader = resolve
+      this.#scheduleTurn()
+    })
+  }
+
+  /** Everything that happens in this turn of the event loop ends up in one Ready. */
+  #scheduleTurn(): void {
+    if (this.#isTurnScheduled || this.#stopped) return
+    this.#isTurnScheduled = true
+    queueMicrotask(() => {
+      this.#isTurnScheduled = false
+      this.#turn()
+    })
+  }
+
+  #turn(): void {
+    if (this.#stopped) return
+    for (; this.#ticks > 0; this.#ticks--) this.#raw.tick()
+    if (this.#reader === null || !this.#raw.hasReady()) return
+    const ready = this.#raw.ready()
+    if (ready.snapshot !== null) this.#onConfiguration()
+    if (ready.softState !== null) this.#onLeader(ready.softState.lead)
+    const reader = this.#reader
+    this.#reader = null
+    reader({ done: false, value: ready })
+  }
+
+  #onConfiguration(): void {
+    const { basic, configuration } = this.#raw.status()
+    const { voters, learners } = configuration
+    const members = [...voters.incoming, ...voters.outgoing, ...learners]
+    this.#mayPropose = members.includes(basic.id)
+  }
+
+  #onLeader(leader: NodeId): void {
+    if (leader === this.#leader) return
+    const { hardState } = this.#raw.basicStatus()
+    const at = `at term ${hardState.term}`
+    const [before, after] = [this.#leader.toString(16), leader.toString(16)]
+    if (this.#leader === nobody) {
+      this.#log.info(`raft.node: ${this.#name()} elected leader ${after} ${at}`)
+    } else if (leader === nobody) {
+      this.#log.info(`raft.node: ${this.#name()} lost leader ${before} ${at}`)
+    } else {
+      this.#log.info(`raft.node: ${this.#name()} changed leader from ${before} to ${after} ${at}`)
+    }
+    this.#leader = leader
+    if (leader !== nobody) for (const proposal of [...this.#waiting]) proposal.go()
+  }
+
+  #untilLeaderKnown(signal: AbortSignal | undefined): Promise<Outcome<void, NodeError>> {
+    return new Promise((resolve) => {
+      if (this.#stopped) return resolve(fail({ kind: 'stopped' }))
+      if (signal?.aborted) return resolve(fail({ kind: 'cancelled' }))
+      if (!this.#mayPropose) return resolve(fail({ kind: 'proposal-dropped' }))
+      if (this.#leader !== nobody) return resolve(ok(undefined))
+      if (this.#waiting.size >= proposalsWaitingMax) {
+        return resolve(fail({ kind: 'too-many-waiting' }))
+      }
+      const settle = (outcome: Outcome<void, NodeError>): void => {
+        this.#waiting.delete(waiting)
+        signal?.removeEventListener('abort', cancel)
+        resolve(outcome)
+      }
+      const cancel = (): void => settle(fail({ kind: 'cancelled' }))
+      const waiting: WaitingProposal = {
+        go: () => settle(ok(undefined)),
+        stop: () => settle(fail({ kind: 'stopped' })),
+      }
+      this.#waiting.add(waiting)
+      signal?.addEventListener('abort', cancel)
+    })
+  }
+
+  #name(): string {
+    return this.#raw.basicStatus().id.toString(16)
+  }
+}

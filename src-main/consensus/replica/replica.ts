@@ -1,0 +1,328 @@
+/**
+ * Processes raft's Readys. Disk, network and state machine work independently (asynchronous storage writes, thesis §10.2.1).
+ * Messages are sent at once, except votes and acknowledgements: raft attaches those to the append as responses, so that they wait
+ * for the disk (thesis §3.8). Requests for votes wait for it too [R3].
+ *
+ * Appends (log-writer.ts) and applies (applier.ts) each have a queue and one worker.
+ */
+
+import { assert } from '../../../src-shared/base/assert.ts'
+import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import {
+  type ConfChangeV2,
+  type ConfState,
+  type Entry,
+  type NodeId,
+  nobody,
+} from '../raft/entry.ts'
+import type { MemoryStorage } from '../raft/log/memory-storage.ts'
+import { isPlainHeartbeat, type Message, newMessage } from '../raft/message.ts'
+import type { BasicStatus, RaftStatus } from '../raft/raw-node.ts'
+import type { Ready } from '../raft/ready.ts'
+import { Applier } from './applier.ts'
+import { batched, Repetitions } from './batching.ts'
+import { LogWriter } from './log-writer.ts'
+import { Node, type NodeError } from './node.ts'
+import type { CommittedEntryId, ReplicaEvents, ReplicaOptions, ReplicaPorts } from './options.ts'
+import type { StagedSnapshot } from './ports.ts'
+import { type ReadError, Reads } from './reads.ts'
+import { Snapshots } from './snapshots.ts'
+import { StagedSnapshots } from './staged-snapshots.ts'
+import { entriesAfter, logEndOf } from './stored-log.ts'
+import { successor } from './successor.ts'
+
+export class Replica {
+  readonly #node: Node
+  readonly #storage: MemoryStorage
+  readonly #ports: ReplicaPorts
+  readonly #events: ReplicaEvents
+  readonly #reads: Reads
+  readonly #snapshots: Snapshots
+  readonly #writer: LogWriter
+  readonly #applier: Applier
+  readonly #repetitions = new Repetitions()
+  readonly #staged = new StagedSnapshots((error) => this.#halt(error))
+  /** They wait until their term is durable. */
+  #voteRequests: Message[] = []
+  #term: number
+  #stopped = false
+  #isHolding = false
+  /** A write has failed, and no successor was found for this leader yet. */
+  #isHandOverDue = false
+  #running: Promise<void> | null = null
+
+  constructor(options: ReplicaOptions) {
+    this.#node = new Node(options.raw, options.ports.log)
+    this.#storage = options.storage
+    this.#ports = options.ports
+    this.#events = options.events
+    this.#writer = new LogWriter(options.ports.journal, options.storage, {
+      isStopped: () => this.#stopped,
+      install: (append) => this.#applier.install(append),
+      written: (responses) => {
+        this.#sendVoteRequests()
+        this.#respond(responses)
+      },
+      idle: () => this.#applier.kick(),
+      blocked: (failure) => {
+        if (failure === null) this.#isHandOverDue = false
+        this.#events.blocked(failure)
+      },
+      postponed: () => this.#handOver(),
+      failed: (error) => this.#halt(error),
+    })
+    this.#term = this.#writer.saved.term
+    this.#reads = new Reads(options.nonce, options.applied, (context) =>
+      this.#node.readIndex(context),
+    )
+    this.#snapshots = new Snapshots({
+      ...options.ports,
+      storage: options.storage,
+      limits: options.snapshotLimits,
+      fresh: () => this.snapshot(),
+      report: (id, arrived) => this.#node.reportSnapshot(id, arrived),
+      failed: (error) => this.#halt(error),
+    })
+    this.#applier = new Applier(options, {
+      node: this.#node,
+      writer: this.#writer,
+      snapshots: this.#snapshots,
+      staged: this.#staged,
+      isStopped: () => this.#stopped,
+      respond: (responses) => this.#respond(responses),
+      advanced: (index) => {
+        this.#reads.applied(index)
+        this.#events.changed()
+      },
+      failed: (error) => this.#halt(error),
+    })
+  }
+
+  /** Starts processing Readys. Call once. */
+  start(): void {
+    assert(this.#running === null, 'a replica is started once')
+    // A torn write can keep entries and lose the commit index after them [R4].
+    const changes = this.logAfter(this.applied).filter(({ type }) => type !== 'EntryNormal')
+    const committed = changes.at(-2)
+    if (committed !== undefined) this.learnCommitted(committed)
+    this.#running = this.#run()
+  }
+
+  /** 100 ms have passed. */
+  tick(): void {
+    if (this.#stopped) return
+    this.#node.tick()
+    this.#reads.tick()
+    this.#writer.tick()
+    if (this.#isHandOverDue) this.#handOver()
+    if (this.confState.autoLeave) this.#leaveJoint()
+    this.#writer.kick()
+    if (this.#applier.applying === null) this.#applier.snapshotIfDue()
+  }
+
+  /** The caller must have authenticated the sender. */
+  receive(message: Message): void {
+    if (this.#isHolding && message.type === 'MsgApp') return
+    if (message.type !== 'MsgApp') this.#repetitions.forget()
+    const stepped = this.#node.step(message)
+    if (!stepped.ok && stepped.error.kind !== 'stopped') {
+      this.#ports.log.debug(`replica: rejected ${message.type}: ${stepped.error.kind}`)
+    }
+  }
+
+  /** While true, appends from the leader are dropped as if lost. Snapshots are still accepted. */
+  holdAppends(isHolding: boolean): void {
+    this.#isHolding = isHolding
+  }
+
+  /** Leader only: sends a fresh snapshot to a member that asked for it. The member installs it if it is ahead of its log. */
+  async sendState(to: NodeId): Promise<void> {
+    await this.snapshot()
+    const status = this.#node.basicStatus()
+    if (status === null || status.softState.raftState !== 'StateLeader') return
+    const { id: from, hardState } = status
+    this.#snapshots.send(newMessage('MsgSnap', { to, from, term: hardState.term }))
+  }
+
+  /** Passes a fully received snapshot to raft. It is installed if raft accepts it, and discarded otherwise. */
+  receiveSnapshot(message: Message, staged: StagedSnapshot): void {
+    // Raft decides on a snapshot at once, so an earlier one that is not queued for installation was rejected.
+    this.#staged.discardAllBut(this.#writer.queuedSnapshots())
+    this.#staged.add(staged)
+    this.receive(message)
+  }
+
+  /** Fails with `proposal-dropped` while there is no leader. Success does not mean that the entry will be committed. */
+  propose(data: Uint8Array): Outcome<void, NodeError> {
+    return this.#node.proposeNow(data)
+  }
+
+  /** The last applied entry, which is certainly committed. Null if there is none. */
+  lastCommitted(): CommittedEntryId | null {
+    const term = this.#storage.term(this.applied)
+    if (this.applied === 0 || !term.ok) return null
+    return { index: this.applied, term: term.value, reporterTerm: this.#term }
+  }
+
+  /** The current term, durable or not. No applied entry was committed in a later one. */
+  get term(): number {
+    return this.#term
+  }
+
+  /** The last entry on disk, committed or not. */
+  get logEnd(): CommittedEntryId {
+    return logEndOf(this.#storage)
+  }
+
+  /** The entries on disk after an applied index, committed or not. */
+  logAfter(index: number): readonly Entry[] {
+    return entriesAfter(this.#storage, index)
+  }
+
+  /** Tells raft that this entry is committed, as reported by any member or by a local file [R2]. */
+  learnCommitted({ index, term, reporterTerm = term }: CommittedEntryId): void {
+    this.#node.learnCommitted(term, index, reporterTerm)
+  }
+
+  proposeConfChange(change: ConfChangeV2): Promise<Outcome<void, NodeError>> {
+    return this.#node.proposeConfChange(change)
+  }
+
+  /** See Reads.read. */
+  read(ticksMax: number): Promise<Outcome<number, ReadError>> {
+    return this.#stopped ? Promise.resolve(fail({ kind: 'stopped' })) : this.#reads.read(ticksMax)
+  }
+
+  campaign(): void {
+    this.#node.campaign()
+  }
+
+  /** Sets this member's base election timeout. */
+  setElectionTick(ticks: number): void {
+    this.#node.setElectionTick(ticks)
+  }
+
+  /** For use when the leader is silent. The next message from a leader sets it again. */
+  forgetLeader(): void {
+    this.#node.forgetLeader()
+  }
+
+  transferLeadership(to: NodeId): void {
+    this.#node.transferLeadership(to)
+  }
+
+  reportUnreachable(id: NodeId): void {
+    this.#node.reportUnreachable(id)
+  }
+
+  /** Null once stopped. */
+  status(): RaftStatus | null {
+    return this.#node.status()
+  }
+
+  /** Cheaper than `status`: without the others' progress. */
+  basicStatus(): BasicStatus | null {
+    return this.#node.basicStatus()
+  }
+
+  get confState(): ConfState {
+    return this.#applier.confState
+  }
+
+  get applied(): number {
+    return this.#applier.applied
+  }
+
+  /** A restart applies the log up to this index without hearing from anybody. */
+  get savedCommit(): number {
+    return this.#writer.saved.commit
+  }
+
+  /** Takes a snapshot now if anything was applied since the last one. Resolves when it is durable. */
+  snapshot(): Promise<void> {
+    return this.#applier.snapshot()
+  }
+
+  /** Accepts no more work, and waits for running writes and applies. */
+  async stop(): Promise<void> {
+    const isSound = !this.#stopped
+    this.#stopped = true
+    this.#node.stop()
+    this.#reads.stop()
+    await Promise.allSettled([this.#running, this.#writer.writing, this.#applier.applying])
+    // The newest commit index may still be queued. Applied entries are committed, so save at least that index.
+    if (this.#writer.flushCommit(isSound ? this.applied : 0)) await this.#writer.writing
+    await this.#snapshots.settled()
+    if (isSound) await this.#applier.takeLastSnapshot()
+    this.#staged.discardAllBut(new Set())
+  }
+
+  async #run(): Promise<void> {
+    try {
+      for await (const ready of this.#node.ready()) this.#route(ready)
+    } catch (error) {
+      this.#halt(error)
+    }
+  }
+
+  #route(ready: Ready): void {
+    this.#term = ready.hardState?.term ?? this.#term
+    for (const message of batched(ready.messages)) {
+      if (message.type === 'MsgStorageAppend') this.#writer.add(message)
+      else if (message.type === 'MsgStorageApply') this.#applier.add(message)
+      else if (message.type === 'MsgSnap') this.#snapshots.send(message)
+      else if (message.type === 'MsgVote') this.#voteRequests.push(message)
+      else this.#ports.transport.send(message)
+    }
+    this.#sendVoteRequests()
+    for (const read of ready.readStates) this.#reads.confirm(read.requestContext, read.index)
+    this.#writer.kick()
+    this.#applier.kick()
+    if (ready.softState !== null || ready.hardState !== null) this.#events.changed()
+    if (!ready.messages.every(isPlainHeartbeat)) this.#events.working?.()
+  }
+
+  /** Appends are saved in order, so with the term the log that a request names is durable as well. */
+  #sendVoteRequests(): void {
+    const term = this.#voteRequests.at(-1)?.term
+    if (term === undefined) return
+    this.#voteRequests = this.#voteRequests.filter((request) => request.term === term)
+    if (term > this.#writer.saved.term) return
+    for (const request of this.#voteRequests.splice(0)) this.#ports.transport.send(request)
+  }
+
+  /** Right after a quorum check nobody counts as active, so the following ticks look again. */
+  #handOver(): void {
+    const status = this.#node.status()
+    const isLeader = status?.basic.softState.raftState === 'StateLeader'
+    const best = isLeader ? successor(status) : null
+    this.#isHandOverDue = isLeader && best === null
+    if (best !== null) this.#node.transferLeadership(best)
+  }
+
+  /** Raft drops its proposal to leave a joint configuration during a transfer, and tries again only when it applies an entry. */
+  #leaveJoint(): void {
+    const status = this.#node.basicStatus()
+    if (status?.softState.raftState !== 'StateLeader' || status.applied < status.lastIndex) return
+    if (status.leadTransferee === nobody) this.#node.proposeNow(new Uint8Array(0))
+  }
+
+  /** Delivers the responses of a finished write or apply: to this member directly, to others over the network. */
+  #respond(responses: readonly Message[]): void {
+    const self = this.#node.basicStatus()?.id
+    if (self === undefined) return
+    for (const response of responses) {
+      if (response.to === self) this.#node.step(response)
+      else if (!this.#repetitions.isOne(response)) this.#ports.transport.send(response)
+    }
+  }
+
+  /** Stops permanently after a fatal error, because a stale state is better than a wrong one. */
+  #halt(error: unknown): void {
+    if (this.#stopped) return
+    this.#stopped = true
+    this.#node.stop()
+    this.#reads.stop()
+    this.#events.halted(error instanceof Error ? error : new Error(String(error)))
+  }
+}

@@ -1,0 +1,55 @@
+import { z } from 'zod'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
+import type { Replica } from '../../consensus/replica/replica.ts'
+import { logIndexMax, termLeapMax } from '../../network/net/limits.ts'
+import type { Peers } from '../../network/net/peer-requests.ts'
+
+/** Request by which a member sends its commit index and term to a peer. */
+export const commitRequest = 'group/agreed'
+export const commitRequestTimeoutMs = 5_000
+/** Ticks between repeats while there is no leader, in case a message was lost. */
+export const commitRepeatTicks = 50
+
+const schema = z.strictObject({
+  index: z.int().min(1).max(logIndexMax),
+  term: z.int().min(1).max(logIndexMax),
+  reporterTerm: z.int().min(1).max(logIndexMax).optional(),
+})
+
+export interface CommitExchangePorts {
+  readonly replica: Pick<Replica, 'lastCommitted' | 'learnCommitted' | 'term'>
+  readonly peers: Peers
+}
+
+/**
+ * Members exchange their commit index when they connect [R2]. Normally the leader spreads it, but after a removal the remaining
+ * members may be unable to elect a leader until they learn that the removal is committed.
+ */
+export class CommitExchange {
+  readonly #ports: CommitExchangePorts
+  #ticksAlone = 0
+
+  constructor(ports: CommitExchangePorts) {
+    this.#ports = ports
+    ports.peers.on(commitRequest, schema, (committed) => {
+      const isPossible = (committed.reporterTerm ?? 0) <= ports.replica.term + termLeapMax
+      if (isPossible) ports.replica.learnCommitted(committed)
+      return ok(null)
+    })
+  }
+
+  onConnected(id: DeviceId): void {
+    const committed = this.#ports.replica.lastCommitted()
+    // The reply is ignored: the message is repeated at every new connection.
+    if (committed !== null)
+      void this.#ports.peers.request(id, commitRequest, committed, commitRequestTimeoutMs)
+  }
+
+  /** Call once per tick. */
+  tick(isLed: boolean, others: () => readonly DeviceId[]): void {
+    this.#ticksAlone = isLed ? 0 : this.#ticksAlone + 1
+    if (isLed || this.#ticksAlone % commitRepeatTicks !== 0) return
+    for (const id of others()) this.onConnected(id)
+  }
+}

@@ -1,0 +1,222 @@
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { Random } from '../../../../src-shared/base/random.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import type { Nearby } from '../../../../src-shared/ipc/devices.ts'
+import type { MemberRecord } from '../../../../src-shared/members/member.ts'
+import type { Log } from '../../../consensus/replica/ports.ts'
+import type { Identity } from '../../../network/identity/identity.ts'
+import { onOurLinks, parseAddress } from '../../../network/net/address.ts'
+import { bonjourMulticast } from '../../../network/net/bonjour.ts'
+import { type Announcement, Discovery, isJoinable } from '../../../network/net/discovery.ts'
+import type { PeerListener } from '../../../network/net/listener.ts'
+import type { PeerNetwork } from '../../../network/net/peer-network.ts'
+import { localFirewall } from '../../../storage/host/local-firewall.ts'
+import { localInterfaces, localNetworks, nearHosts } from '../../../storage/host/local-hosts.ts'
+import { type ApiError, failWith } from '../../requests/errors.ts'
+import type { Roster } from '../roster.ts'
+import { DiscoverySwitch } from './discovery-switch.ts'
+import type { FirewallInfo } from './doctor.ts'
+import { firewallNames, openingCommand } from './firewall-messages.ts'
+import type { DiagnosisInput } from './network-diagnosis.ts'
+import { watchNetworks } from './network-watcher.ts'
+import { UnreachedMembers } from './unreached-members.ts'
+
+/** What discovery needs of the current membership. */
+export interface DiscoveringMember {
+  readonly identity: Pick<Identity, 'clusterId'>
+  readonly roster: Pick<Roster, 'otherRecords'>
+  readonly network: Pick<PeerNetwork, 'isOnline' | 'moved' | 'hint'>
+}
+
+export interface DiscoveryStatePorts {
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  readonly listener: PeerListener
+  /** Whether multicast discovery is enabled. */
+  readonly isDiscovering: boolean
+  member(): DiscoveringMember
+  /** Whether this device may join another group without leaving its own first. */
+  mayJoin(): boolean
+  /** The group has other members, or a code is shown. */
+  expectsPeers(): boolean
+  /** What this device announces by multicast; null while its port is closed. */
+  announced(): Pick<Announcement, 'name' | 'state'> | null
+  /** Called when a nearby device appears, disappears or becomes unreachable. */
+  changed(): void
+}
+
+/** This device's view of its local networks: discovered devices, its own announcement, and its own addresses. */
+export class DiscoveryState {
+  readonly #ports: DiscoveryStatePorts
+  readonly #discovery: Discovery | null
+  readonly #switch: DiscoverySwitch | null
+  readonly #unreachable: UnreachedMembers
+  #stopWatching: () => void = () => undefined
+
+  constructor(ports: DiscoveryStatePorts) {
+    this.#ports = ports
+    const { clock, changed } = ports
+    const discovery = ports.isDiscovering ? this.#makeDiscovery() : null
+    this.#discovery = discovery
+    this.#switch =
+      discovery &&
+      new DiscoverySwitch({ clock, start: () => discovery.start(), stop: () => discovery.close() })
+    this.#unreachable = new UnreachedMembers({ clock, unlinked: () => this.#unlinked(), changed })
+  }
+
+  start(): void {
+    this.#unreachable.start()
+    const { clock, log, member } = this.#ports
+    const fingerprint = () => JSON.stringify(localNetworks())
+    this.#stopWatching = watchNetworks(clock, fingerprint, () => {
+      log.info('app: the networks of this machine have changed')
+      member().network.moved()
+      this.renew()
+      this.announce()
+    })
+    this.announce()
+  }
+
+  async close(): Promise<void> {
+    this.#stopWatching()
+    this.#unreachable.close()
+    await this.#switch?.close()
+  }
+
+  get isDiscovering(): boolean {
+    return this.#discovery !== null
+  }
+
+  /** Call before reading what was discovered: a device that is alone looks for others only on request. */
+  async search(): Promise<void> {
+    await this.#switch?.search()
+  }
+
+  /** Call after sleep or a network change, when earlier discovery results are stale. */
+  renew(): void {
+    this.#discovery?.renew()
+  }
+
+  /** Call whenever this device's announcement may have changed. */
+  announce(): void {
+    this.#switch?.setNeeded(this.#ports.expectsPeers())
+    const address = parseAddress(this.#ports.listener.addresses[0] ?? '')
+    const reported = this.#ports.announced()
+    if (!address.ok || reported === null) return this.#discovery?.announce(null)
+    const { clusterId } = this.#ports.member().identity
+    const { host, port } = address.value
+    this.#discovery?.announce({ clusterId, ...reported, host, port })
+  }
+
+  /** Devices that could be added; for a device that is out of its group, also the members that offer to let it in. */
+  joinableDevices(): readonly Nearby[] {
+    const { clusterId } = this.#ports.member().identity
+    return this.#discovered()
+      .filter((found) => isJoinable(found, clusterId, this.#ports.mayJoin()))
+      .map(({ ref, name, addresses: [address = ''], state }) => {
+        return { ref, name, state: state === 'other' ? 'other' : 'waiting', address }
+      })
+  }
+
+  /** The announced name of the device at one of these addresses; null if none was discovered there. */
+  nameAt(addresses: readonly string[]): string | null {
+    const isThere = (text: string) => addresses.includes(text)
+    return this.#discovered().find((found) => found.addresses.some(isThere))?.name ?? null
+  }
+
+  /** The addresses of the device that the user selected or typed. */
+  addressesOf(ref: string | null, address: string | null): Outcome<readonly string[], ApiError> {
+    if (ref !== null) {
+      const found = this.#discovered().find((each) => each.ref === ref)
+      if (found !== undefined) return ok(found.addresses)
+      return failWith(
+        'unknown-device',
+        message('pairing.not-nearby', 'That device is no longer nearby.'),
+      )
+    }
+    const typed = address ?? ''
+    const parsed = parseAddress(typed)
+    if (!parsed.ok) return failWith('malformed', parsed.error)
+    const found = this.#discovered().find(({ addresses }) => addresses.includes(typed))
+    if (found !== undefined) return ok([...new Set([typed, ...found.addresses])])
+    return ok(onOurLinks(typed, this.#ports.listener.zones))
+  }
+
+  /** True if discovery sees the member but no link can be established. */
+  readonly isUnreachable = (id: DeviceId): boolean =>
+    this.#unreachable.has(id) && !this.#ports.member().network.isOnline(id)
+
+  /** "HOST:PORT" where a neighbour can reach this device, best first. */
+  localAddresses(): readonly string[] {
+    const near = nearHosts()
+    const { addresses } = this.#ports.listener
+    const usable = addresses.filter((text) => near.some((host) => text.includes(host)))
+    return usable.length > 0 ? usable : addresses
+  }
+
+  /** This machine's firewall; null if no active one was detected. */
+  firewall(): FirewallInfo | null {
+    const firewall = localFirewall()
+    if (firewall === null) return null
+    const { port } = this.#ports.listener
+    return {
+      name: firewallNames[firewall],
+      command: openingCommand(firewall, port, process.execPath),
+    }
+  }
+
+  /** For the doctor. */
+  findings(): Pick<DiagnosisInput, 'firewall' | 'isDiscovered' | 'multicast'> {
+    return {
+      firewall: this.firewall(),
+      isDiscovered: (record) => this.#isDiscovered(record),
+      multicast: {
+        isOn: this.#discovery !== null,
+        receivesOwnPackets: this.#discovery?.receivesOwnPackets ?? false,
+        others: this.#discovered().length,
+        failures: this.#discovery?.failures ?? [],
+      },
+    }
+  }
+
+  #discovered() {
+    return this.#switch?.isOn ? (this.#discovery?.list() ?? []) : []
+  }
+
+  /** Whether discovery sees the member. Announcements carry no member id, so match by group plus name or address. */
+  #isDiscovered({ name, addresses }: MemberRecord): boolean {
+    const { clusterId } = this.#ports.member().identity
+    return this.#discovered().some(
+      (found) =>
+        found.clusterId === clusterId &&
+        (found.name === name || found.addresses.some((text) => addresses.includes(text))),
+    )
+  }
+
+  #unlinked(): readonly DeviceId[] {
+    const { roster, network } = this.#ports.member()
+    return roster
+      .otherRecords()
+      .filter((record) => !network.isOnline(record.id) && this.#isDiscovered(record))
+      .map(({ id }) => id)
+  }
+
+  #makeDiscovery(): Discovery {
+    const { clock, random, log, changed } = this.#ports
+    return new Discovery({
+      multicast: bonjourMulticast(() => localInterfaces(), clock),
+      clock,
+      random,
+      log,
+      found: ({ clusterId, addresses }) => {
+        const { identity, network } = this.#ports.member()
+        if (clusterId !== identity.clusterId) return
+        for (const address of addresses) network.hint(address)
+      },
+      changed,
+    })
+  }
+}

@@ -1,0 +1,64 @@
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { Message } from '../../../../src-shared/i18n/message.ts'
+import type { DoctorReport } from '../../../../src-shared/ipc/devices.ts'
+import type { MemberRecord } from '../../../../src-shared/members/member.ts'
+import type { ClocksRead } from '../../../network/net/network.ts'
+import type { PeerNetwork } from '../../../network/net/peer-network.ts'
+import { localNetworks } from '../../../storage/host/local-hosts.ts'
+import { failureText } from '../failure.ts'
+import type { LocalMember } from '../local-member.ts'
+import type { Roster } from '../roster.ts'
+import { type DoctorInput, doctorReport, type MemberInfo } from './doctor.ts'
+
+/** What the diagnosis needs of the membership. */
+export interface DiagnosedMember {
+  readonly self: Pick<LocalMember, 'failure'>
+  readonly roster: Pick<Roster, 'otherRecords'>
+  readonly network: Pick<PeerNetwork, 'isOnline' | 'addressesOf' | 'clocksRead' | 'probe'>
+}
+
+/** Most addresses probed per member. The probes run in parallel; each takes up to a few seconds. */
+export const triedMax = 8
+
+export interface DiagnosisInput
+  extends Pick<DoctorInput, 'port' | 'firewall' | 'multicast' | 'notices'> {
+  readonly clock: Clock
+  /** About pending edits that were unreadable at this start. */
+  readonly loss: Message | null
+
+  isDiscovered(record: MemberRecord): boolean
+}
+
+/** Probes the offline members and gathers the facts for the connection report. */
+export async function diagnose(
+  { self, roster, network }: DiagnosedMember,
+  { clock, loss, isDiscovered, ...device }: DiagnosisInput,
+): Promise<DoctorReport> {
+  const probing = roster.otherRecords().map(async (record): Promise<MemberInfo> => {
+    const { id, name, pin } = record
+    const clockAheadMs = ahead(network.clocksRead(id))
+    const isOnline = network.isOnline(id)
+    const known = [...new Set([...network.addressesOf(id), ...record.addresses])].slice(0, triedMax)
+    const probe = async (address: string) => ({
+      address,
+      result: await network.probe(address, pin),
+    })
+    const tried = isOnline ? [] : await Promise.all(known.map(probe))
+    return { name, isOnline, tried, clockAheadMs, isDiscovered: isDiscovered(record) }
+  })
+  const members = await Promise.all(probing)
+  return doctorReport({
+    ...device,
+    at: clock.wall(),
+    platform: process.platform,
+    networks: localNetworks(),
+    members,
+    failure: failureText(self.failure) ?? loss,
+  })
+}
+
+function ahead(clocks: ClocksRead | null): number | null {
+  if (clocks === null) return null
+  const ms = Date.parse(clocks.theirs) - Date.parse(clocks.ours)
+  return Number.isFinite(ms) ? ms : null
+}

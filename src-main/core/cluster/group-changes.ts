@@ -1,0 +1,364 @@
+/** The leader's side of all membership changes. Over 300 lines, to keep each change together with its preconditions. */
+
+import { z } from 'zod'
+import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import {
+  encodeMemberContext,
+  isDeviceName,
+  type MemberContext,
+} from '../../../src-shared/members/context.ts'
+import {
+  addressesMax,
+  addressLengthMax,
+  type MemberEntry,
+} from '../../../src-shared/members/member.ts'
+import type { ConfChangeSingle, ConfChangeType, ConfChangeV2 } from '../../consensus/raft/entry.ts'
+import { deviceIdSchema } from '../../network/identity/schemas.ts'
+import type { PeerError } from '../../network/net/member-messages.ts'
+import type { PeerReply, Peers } from '../../network/net/peer-requests.ts'
+import { failWith } from '../requests/errors.ts'
+import { AwaitedMembers } from './awaited-members.ts'
+import { removalBlocker } from './removal.ts'
+import { changeToVote, type GroupRoles, nextRoleChange, type RoleChange, stepsIn } from './roles.ts'
+import type { MemberView } from './status-sentence.ts'
+
+/** What both sides of a group change need. */
+export interface GroupAccess {
+  readonly selfId: DeviceId
+  /** Null: none is known now. */
+  leaderId(): DeviceId | null
+  /** Present members with their roles, as the last applied configuration has them. */
+  members(): readonly MemberView[]
+  record(id: DeviceId): MemberEntry | undefined
+  /** Members send their change requests to the leader through this. */
+  readonly peers: Peers
+  /** Notified when the leader, the configuration or the member table changes. */
+  readonly conditions: ConditionWaiter
+}
+
+export interface GroupChangesPorts extends GroupAccess {
+  /** Only while this member leads. */
+  roles(): GroupRoles | null
+  /** Resolves ok once a majority has confirmed that this member leads, and all it committed is applied. */
+  read(ticksMax: number): Promise<Outcome<unknown, unknown>>
+  propose(change: ConfChangeV2): Promise<Outcome<unknown, { readonly kind: string }>>
+  transferTo(id: DeviceId): void
+}
+
+/** How long a majority may take to confirm that a change can commit, in ticks. */
+export const confirmTicks = 20
+/** Timeout from proposing a change until it is applied. */
+export const changeMs = 5_000
+export const transferMs = 3_000
+/** Attempts at a leadership transfer, and the wait for each. The wait exceeds the leader's election timeout. */
+export const transferTries = 3
+export const transferTryMs = 1_200
+/** A learner that was chosen to vote, and seems not ready, is looked at again so often, after so long. */
+const readinessChecksMax = 4
+export const readinessCheckMs = 400
+/** Devices in one group: messages, tables and quorums are all made for a household, not for a data centre. */
+export const membersMax = 31
+
+const joinerSchema = z.strictObject({
+  id: deviceIdSchema,
+  name: z.string().refine(isDeviceName),
+  addresses: z.array(z.string().max(addressLengthMax)).max(addressesMax),
+  pin: z.string(),
+})
+
+const memberSchema = z.strictObject({ id: deviceIdSchema })
+const removalSchema = z.strictObject({
+  id: deviceIdSchema,
+  /** The learner that replaces the member as voter; null: the leader chooses. */
+  successor: deviceIdSchema.nullable().default(null),
+})
+
+export type NewMember = z.infer<typeof joinerSchema>
+
+/** The device that a change is about, and the one that asked for it. */
+type Subject = Pick<MemberContext, 'id' | 'by'> & Partial<NewMember>
+
+/** `next` replaces `id` as voter, at the request of `by`. */
+interface Exchange {
+  readonly id: DeviceId
+  readonly next: DeviceId
+  readonly by: DeviceId
+}
+
+/**
+ * Runs membership changes on the leader, one at a time (thesis §4.1). Only the leader proposes them, because only the leader has
+ * the facts to check their preconditions.
+ */
+export class GroupChanges {
+  readonly #ports: GroupChangesPorts
+  readonly #awaited = new AwaitedMembers()
+  #changing: Promise<unknown> = Promise.resolve()
+  /** Changes queued or in progress. A role change decided meanwhile would be out of date when its turn came. */
+  #pending = 0
+
+  constructor(ports: GroupChangesPorts) {
+    this.#ports = ports
+    this.#on('group/can-change', z.null(), () => this.#confirm())
+    this.#on('group/add', joinerSchema, (member, from) => this.#add(member, from))
+    this.#on('group/remove', removalSchema, (going, from) => this.#remove(going, from))
+    this.#on('group/vote', memberSchema, ({ id }, from) => this.#letVote(id, from))
+    this.#on('group/lead', memberSchema, async ({ id }) => {
+      if (await this.#handedTo(id)) return ok(null)
+      return failWith(
+        'not-now',
+        message(
+          'group.transfer-timeout',
+          'That device didn’t take over as leader in time. Try again.',
+        ),
+      )
+    })
+  }
+
+  /** Registers a request handler that refuses unless this member is the leader. */
+  #on<Body>(
+    name: string,
+    schema: z.ZodType<Body>,
+    handler: (body: Body, from: DeviceId) => Promise<PeerReply>,
+  ): void {
+    const { peers, leaderId, selfId } = this.#ports
+    peers.on(name, schema, (body, from) =>
+      leaderId() === selfId ? handler(body, from) : fail(notLeader),
+    )
+  }
+
+  /**
+   * Promotes, demotes or swaps members to reach the wanted roles, and removes added devices that stay silent. Called once per
+   * tick; does nothing while a change is in progress.
+   */
+  settleRoles(): void {
+    const roles = this.#ports.roles()
+    if (roles === null || this.#pending > 0) return
+    const { selfId } = this.#ports
+    const silent = this.#awaited.tick(roles.members)
+    if (silent !== null) return void this.#oneAtATime(() => this.#removeMember(silent, selfId))
+    const change = nextRoleChange(roles)
+    if (change !== null) void this.#oneAtATime(() => this.#changeRole(change, selfId))
+  }
+
+  #changeRole(change: RoleChange, by: DeviceId): Promise<PeerReply> {
+    const { id, kind } = change
+    if (kind === 'exchange') return this.#exchange({ id, next: change.by, by })
+    const isPromoted = kind === 'promote'
+    const type = isPromoted ? 'ConfChangeAddNode' : 'ConfChangeAddLearnerNode'
+    const isDone = () => this.#isMember(id) && this.#votes(id) === isPromoted
+    return this.#propose([step(type, id)], { id, by }, isDone)
+  }
+
+  #add(member: NewMember, by: DeviceId): Promise<PeerReply> {
+    return this.#oneAtATime(async () => {
+      const confirmed = await this.#confirm()
+      if (!confirmed.ok) return confirmed
+      if (this.#isMember(member.id)) return ok(null)
+      if (this.#ports.record(member.id) !== undefined) {
+        return failWith(
+          'removed',
+          message('group.rejoin', 'That device was removed. Add it again with a new code.'),
+        )
+      }
+      if (this.#ports.members().length >= membersMax) {
+        return failWith(
+          'not-now',
+          message('group.full', 'A group can have at most {max} devices.', { max: membersMax }),
+        )
+      }
+      const steps = [step('ConfChangeAddLearnerNode', member.id)]
+      return this.#propose(steps, { ...member, by }, () => this.#isMember(member.id))
+    })
+  }
+
+  #remove({ id, successor }: z.infer<typeof removalSchema>, by: DeviceId): Promise<PeerReply> {
+    return this.#oneAtATime(async () => {
+      const { selfId } = this.#ports
+      // Checked twice: first for a message that names the offline devices, then against the confirmed state.
+      const before = this.#removalBlocker(id)
+      if (before !== null) return failWith('not-now', before)
+      const confirmed = await this.#confirm()
+      if (!confirmed.ok) return confirmed
+      if (!this.#isMember(id)) return ok(null)
+      const reason = this.#removalBlocker(id)
+      if (reason !== null) return failWith('not-now', reason)
+      const members = this.#ports.members()
+      if (members.length === 1)
+        return failWith('not-now', message('group.only-device', 'This is the only device.'))
+      if (id === selfId) return this.#handOver()
+      const next = await this.#whenReady(successor, (roles) => stepsIn(roles, id, successor))
+      if (successor !== null && next === null && !this.#votes(successor)) {
+        return failWith('not-now', this.#promotionBlocker(successor))
+      }
+      return next === null ? this.#removeMember(id, by) : this.#replace({ id, next, by })
+    })
+  }
+
+  /** Promotes at the user's request: the user may know better than the uptime record which device will be on. */
+  #letVote(id: DeviceId, by: DeviceId): Promise<PeerReply> {
+    return this.#oneAtATime(async () => {
+      const confirmed = await this.#confirm()
+      if (!confirmed.ok || this.#votes(id)) return confirmed
+      const change = await this.#whenReady(id, (roles) => changeToVote(roles, id))
+      if (change !== null) return this.#changeRole(change, by)
+      return failWith('not-now', this.#promotionBlocker(id))
+    })
+  }
+
+  /**
+   * What `choose` finds. Raft forgets at every quorum check who is active, until each member has answered again. So a learner
+   * that is online is not passed over at the first look.
+   */
+  async #whenReady<T>(
+    chosen: DeviceId | null,
+    choose: (roles: GroupRoles) => T | null,
+  ): Promise<T | null> {
+    const { roles, members, conditions } = this.#ports
+    for (let checks = 0; ; checks++) {
+      const now = roles()
+      const found = now === null ? null : choose(now)
+      if (now === null || found !== null || checks === readinessChecksMax) return found
+      const online = members().filter((member) => member.online === true)
+      const learners = online.filter(({ role }) => role === 'learner')
+      const isInactive = ({ id }: { readonly id: DeviceId }): boolean =>
+        now.members.some((member) => member.id === id && !member.active)
+      const mayChange =
+        chosen === null
+          ? learners.length > 0 && online.some(isInactive)
+          : learners.some(({ id }) => id === chosen)
+      if (!mayChange) return null
+      await conditions.until(() => false, readinessCheckMs)
+    }
+  }
+
+  #removalBlocker(id: DeviceId): Message | null {
+    const members = this.#ports.members()
+    const target = members.find((member) => member.id === id)
+    if (target === undefined) return null
+    return removalBlocker({ members, leaderId: this.#ports.selfId }, target)
+  }
+
+  #removeMember(id: DeviceId, by: DeviceId): Promise<PeerReply> {
+    return this.#propose([step('ConfChangeRemoveNode', id)], { id, by }, () => !this.#isMember(id))
+  }
+
+  #replace(how: Exchange): Promise<PeerReply> {
+    return this.#replaceVoter(how, 'ConfChangeRemoveNode', () => !this.#isMember(how.id))
+  }
+
+  /** The replaced voter stays in the group as a learner. */
+  #exchange(how: Exchange): Promise<PeerReply> {
+    return this.#replaceVoter(how, 'ConfChangeAddLearnerNode', () => !this.#votes(how.id))
+  }
+
+  /** One joint change (thesis §4.3): at no moment are there fewer voters than before. */
+  #replaceVoter(
+    { id, next, by }: Exchange,
+    type: ConfChangeType,
+    isRemoved: () => boolean,
+  ): Promise<PeerReply> {
+    // Done when the joint configuration is left again: until then nothing else can be changed.
+    const isDone = () => isRemoved() && this.#votes(next) && this.#ports.roles() !== null
+    return this.#propose([step('ConfChangeAddNode', next), step(type, id)], { id, by }, isDone)
+  }
+
+  #votes(id: DeviceId): boolean {
+    return this.#ports.members().some((member) => member.id === id && member.role === 'voter')
+  }
+
+  #promotionBlocker(id: DeviceId): Message {
+    const member = this.#ports.members().find((each) => each.id === id)
+    if (member === undefined)
+      return message('group.replacement-unknown', 'The replacement device isn’t in this group.')
+    const { name, online } = member
+    if (online === false)
+      return message('group.replacement-offline', '{name} is offline. Try again when it is back.', {
+        name,
+      })
+    return message(
+      'group.replacement-behind',
+      '{name} is still catching up. Try again when it is up to date.',
+      { name },
+    )
+  }
+
+  /** A leader that is to be removed transfers leadership first, to avoid an election timeout. The new leader removes it. */
+  async #handOver(): Promise<PeerReply> {
+    const roles = this.#ports.roles()
+    const best = roles?.members
+      .filter((each) => each.role === 'voter' && each.active && each.id !== this.#ports.selfId)
+      .sort((a, b) => b.match - a.match)[0]
+    if (best === undefined)
+      return failWith(
+        'not-now',
+        message('group.no-successor', 'No other device can take over as leader right now.'),
+      )
+    if (await this.#handedTo(best.id)) return fail(notLeader)
+    return failWith(
+      'not-now',
+      message('group.successor-timeout', 'No other device took over as leader in time. Try again.'),
+    )
+  }
+
+  /** Retries, because Raft aborts a transfer after an election timeout and a new voter may not know its role yet. */
+  async #handedTo(id: DeviceId): Promise<boolean> {
+    const moved = () => this.#ports.leaderId() !== this.#ports.selfId
+    for (let tries = 0; tries < transferTries; tries++) {
+      this.#ports.transferTo(id)
+      if (await this.#ports.conditions.until(moved, transferTryMs)) return true
+    }
+    return false
+  }
+
+  /**
+   * A linearizable read proves that a majority is reachable, so a proposal can commit. It also ensures that all committed
+   * entries are applied: the member table of a leader that has just started may still be empty.
+   */
+  async #confirm(): Promise<PeerReply> {
+    const read = await this.#ports.read(confirmTicks)
+    return read.ok ? ok(null) : failWith('not-now', tooFewOnline)
+  }
+
+  async #propose(
+    changes: ConfChangeSingle[],
+    subject: Subject,
+    isDone: () => boolean,
+  ): Promise<PeerReply> {
+    // The proposal must not be forwarded to another leader, which has not made these checks.
+    if (this.#ports.leaderId() !== this.#ports.selfId) return fail(notLeader)
+    const context = encodeMemberContext({ name: null, addresses: null, pin: null, ...subject })
+    const transition = 'ConfChangeTransitionAuto'
+    const proposed = await this.#ports.propose({ kind: 'v2', transition, changes, context })
+    if (!proposed.ok) return fail(notLeader)
+    if (await this.#ports.conditions.until(isDone, changeMs)) return ok(null)
+    return failWith(
+      'not-now',
+      message('group.change-timeout', 'Your devices didn’t confirm the change in time. Try again.'),
+    )
+  }
+
+  #oneAtATime(change: () => Promise<PeerReply>): Promise<PeerReply> {
+    this.#pending++
+    const turn = this.#changing.then(change).finally(() => this.#pending--)
+    this.#changing = turn
+    return turn
+  }
+
+  #isMember(id: DeviceId): boolean {
+    return this.#ports.members().some((member) => member.id === id)
+  }
+}
+
+export const notLeader: PeerError = { kind: 'not-leader', message: 'This device isn’t the leader.' }
+
+export const tooFewOnline = message(
+  'group.too-few-online',
+  'Not enough devices are online to make this change. Try again when more of them are back.',
+)
+
+function step(type: ConfChangeType, id: DeviceId): ConfChangeSingle {
+  return { type, nodeId: BigInt(id) }
+}

@@ -1,0 +1,65 @@
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { ApiError } from '../requests/errors.ts'
+import type { Removal } from './conf-state.ts'
+import { type DeviceFailure, rejectionOf } from './failure.ts'
+import { Health } from './health.ts'
+
+/** What this device knows of itself as a member: who leads it, whether it still belongs, and whether it takes writes. */
+export class LocalMember {
+  readonly health = new Health()
+  leaderId: DeviceId | null = null
+  /** Null while this device is a member. */
+  removal: Removal | null = null
+  /** Whether pending edits may be proposed. */
+  mayPropose = false
+  /** The note store has been reconciled with the state, and now gets each change. */
+  isStoreBased = false
+  /** Another membership is taking over, so writes are refused. */
+  isLeaving = false
+  /** Stays offline: a member confirmed this device's removal [E8], or it must not take part for another reason. */
+  isSilent = false
+  isClosed = false
+
+  get failure(): DeviceFailure | null {
+    return this.health.failure
+  }
+
+  get isRemoved(): boolean {
+    return this.removal !== null
+  }
+
+  /** The group rejects this identity: its files are a copy, or have lost data. It can still recover with its copy. */
+  get isFenced(): boolean {
+    return this.failure?.kind === 'clone' || this.failure?.kind === 'forgetful'
+  }
+
+  /** Why this device refuses writes now; null: they are allowed. */
+  writeBlocker(): ApiError | null {
+    if (this.isLeaving) {
+      return userError(
+        'not-now',
+        message(
+          'device.switching',
+          'This device is switching to another group. Try again, or restart Quire if this continues.',
+        ),
+      )
+    }
+    if (this.isRemoved) {
+      return userError(
+        'removed',
+        message(
+          'device.removed-read-only',
+          'This device was removed from its group. To edit notes here, add it again with a new code.',
+        ),
+      )
+    }
+    // A write that waited for a thread may go on after the end, when nothing is saved any more.
+    if (this.isClosed) return userError('stopped', message('device.closing', 'Quire is closing.'))
+    const { failure } = this
+    // An outdated app still accepts edits: they wait in the outbox.
+    if (failure === null || failure.kind === 'outdated') return null
+    return userError('stopped', rejectionOf(failure))
+  }
+}

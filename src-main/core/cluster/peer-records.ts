@@ -1,0 +1,127 @@
+import { crc32 } from 'node:zlib'
+import { z } from 'zod'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { countSchema, deviceIdSchema } from '../../network/identity/schemas.ts'
+import type { KnownIncarnation } from '../../network/net/hello-verdict.ts'
+import type { StatusTable } from '../../network/net/member-messages.ts'
+import { readSmallFile, replaceFile, syncDirOrFail } from '../../storage/disk/durable.ts'
+import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
+import type { FilePorts } from './file-ports.ts'
+
+/** Stored with the identity, so that both move together. */
+const file = 'identity/met.json'
+const version = 1
+/** Interval for saving acknowledged indices. A peer's restart is saved at once. */
+export const acknowledgedEveryMs = 10_000
+
+/**
+ * Persists each peer's boot count and the highest committed index that it acknowledged. A peer that returns with less (restored
+ * from a backup, or cloned) is thus detected, even after this device has restarted.
+ *
+ * {"version": 1, "met": {ID: [boot, session, acknowledged, true if it is fenced]}, "crc32": of the JSON of `met`}
+ */
+export class PeerRecords {
+  readonly #ports: FilePorts
+  readonly #incarnations: Map<DeviceId, KnownIncarnation>
+  readonly #file: RewrittenFile
+  #isChanged = false
+  #stopClock: (() => void) | null = null
+
+  private constructor(ports: FilePorts, incarnations: Map<DeviceId, KnownIncarnation>) {
+    this.#ports = ports
+    this.#incarnations = incarnations
+    this.#file = new RewrittenFile(
+      () => replaceFile(ports.disk, file, encode(incarnations)),
+      (error) => ports.log.warn(`app: ${file}: ${String(error)}`),
+    )
+  }
+
+  /** Fails if a newer version wrote the file. A damaged file is quarantined, and its content is learned again from the peers. */
+  static async open(ports: FilePorts): Promise<Outcome<PeerRecords, 'newer'>> {
+    const { disk, log } = ports
+    const bytes = await readSmallFile(disk, file)
+    if (bytes === null) return ok(new PeerRecords(ports, new Map()))
+    if (parseJson(bytes, newerSchema) !== null) return fail('newer')
+    const peers = parseJson(bytes, fileSchema)
+    if (peers !== null) return ok(new PeerRecords(ports, new Map(Object.entries(peers))))
+    log.warn(`app: ${file} cannot be read; it is set aside as ${file}.unreadable`)
+    await disk.rename(file, `${file}.unreadable`)
+    await syncDirOrFail(disk, 'identity')
+    return ok(new PeerRecords(ports, new Map()))
+  }
+
+  get(id: DeviceId): KnownIncarnation | undefined {
+    return this.#incarnations.get(id)
+  }
+
+  set(id: DeviceId, incarnation: KnownIncarnation): void {
+    const before = this.#incarnations.get(id)
+    this.#incarnations.set(id, incarnation)
+    if (before?.boot !== incarnation.boot || before.session !== incarnation.session) this.#write()
+  }
+
+  /** An older copy of the member was refused, and the member has not connected since. Its next accepted hello ends that. */
+  fence(id: DeviceId): void {
+    const incarnation = this.#incarnations.get(id)
+    if (incarnation === undefined || incarnation.isFenced) return
+    this.#incarnations.set(id, { ...incarnation, isFenced: true })
+    this.#write()
+  }
+
+  /** Records the leader's match indices, capped at the commit index: uncommitted entries may legally be truncated. */
+  record({ commit, rows }: StatusTable): void {
+    for (const { id, match, boot } of rows) {
+      const incarnation = this.#incarnations.get(id)
+      const acknowledged = Math.min(match, commit)
+      if (incarnation === undefined || acknowledged <= incarnation.acknowledged) continue
+      // Skip a boot that we have not seen yet: its first hello may still be in flight, with a lower index.
+      if (boot !== null && boot > incarnation.boot) continue
+      this.#incarnations.set(id, { ...incarnation, acknowledged })
+      this.#isChanged = true
+    }
+    if (!this.#isChanged || this.#stopClock !== null) return
+    this.#stopClock = this.#ports.clock.after(acknowledgedEveryMs, () => {
+      this.#stopClock = null
+      this.#write()
+    })
+  }
+
+  /** Resolves when the last write has finished or failed. */
+  async close(): Promise<void> {
+    this.#stopClock?.()
+    if (this.#isChanged) this.#write()
+    await this.#file.settled()
+  }
+
+  #write(): void {
+    this.#isChanged = false
+    this.#file.changed()
+  }
+}
+
+function encode(incarnations: ReadonlyMap<DeviceId, KnownIncarnation>): Uint8Array {
+  const peers = Object.fromEntries(
+    [...incarnations].map(([id, { boot, session, acknowledged, isFenced }]) => [
+      id,
+      [boot, session, acknowledged, ...(isFenced ? [true] : [])],
+    ]),
+  )
+  return writeJson({ version, met: peers, crc32: crc32(writeJson(peers)) })
+}
+
+const incarnationSchema = z.tuple([countSchema, z.string(), countSchema], z.unknown()).transform(
+  ([boot, session, acknowledged, isFenced]): KnownIncarnation => ({
+    boot,
+    session,
+    acknowledged,
+    ...(isFenced === true && { isFenced }),
+  }),
+)
+const newerSchema = z.object({ version: z.int().gt(version) })
+const fileSchema = z
+  .object({ version: countSchema, met: z.looseObject({}), crc32: z.number() })
+  .refine((stored) => crc32(writeJson(stored.met)) === stored.crc32)
+  .transform(({ met }) => met)
+  .pipe(z.record(deviceIdSchema, incarnationSchema))

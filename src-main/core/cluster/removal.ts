@@ -1,0 +1,157 @@
+/** Whether a device can be removed, and what that would mean for the user. */
+import { englishOf, listOf, quoted, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { Consequences } from '../../../src-shared/ipc/devices.ts'
+import {
+  type MemberView,
+  majority,
+  named,
+  nameList,
+  offlineSentence,
+  unsyncedSentence,
+} from './status-sentence.ts'
+
+export interface RemovalView {
+  readonly members: readonly MemberView[]
+  readonly targetId: string
+  readonly leaderId: string | null
+  /** Number of notes whose last change only the target is known to hold. */
+  readonly heldNowhereElse: number
+  readonly pending: number
+  /** Names of files whose bytes no other device is known to have. */
+  readonly filesNowhereElse: readonly string[]
+}
+
+/** Most file names listed in one sentence. */
+const filesNamedMax = 5
+
+const onlyDevice = message(
+  'removal.only-device',
+  'This is the only device, so there is no group to leave.',
+)
+
+/** Null lines are left out. */
+export function consequences(allowed: boolean, lines: readonly (Text | null)[]): Consequences {
+  const linesI18n = lines.filter((line) => line !== null)
+  return { allowed, lines: linesI18n.map(englishOf), linesI18n }
+}
+
+/** What removing a device would mean. Not allowed if too few voters would remain to commit. */
+export function removalConsequences(view: RemovalView): Consequences {
+  const target = view.members.find((member) => member.id === view.targetId)
+  if (target === undefined) {
+    return consequences(false, [
+      message('removal.not-member', 'That device is no longer in the group.'),
+    ])
+  }
+  const others = view.members.filter((member) => member !== target)
+  const error = others.length === 0 ? onlyDevice : removalBlocker(view, target)
+  if (error !== null) return consequences(false, [error])
+  const learners = others.filter(({ role, online }) => role === 'learner' && online === true)
+  const replacement = message(
+    'removal.replacement',
+    '{count, plural, one {{names}} other {One of {names}}} will vote in its place.',
+    named(learners),
+  )
+  const oneRemains = message('removal.one-remains', 'Your notes will then be on one device only.')
+  return consequences(true, [
+    ...(target.isSelf ? leaveLines(view) : removeLines(target)),
+    target.role === 'voter' && learners.length > 0 ? replacement : null,
+    others.length === 1 ? oneRemains : null,
+    lostNotesLine(view.heldNowhereElse),
+    lostFilesLine(view.filesNowhereElse),
+  ])
+}
+
+function lostNotesLine(count: number): Message | null {
+  if (count === 0) return null
+  return message(
+    'removal.lost-notes',
+    'The latest changes to {count, plural, one {# note} other {# notes}} are only on that device and would be lost.',
+    { count },
+  )
+}
+
+function lostFilesLine(names: readonly string[]): Message | null {
+  if (names.length === 0) return null
+  return message(
+    'removal.lost-files',
+    'No other device is known to have {files}, so {count, plural, one {it} other {they}} would be lost.',
+    { files: listOf(names.map(quoted), filesNamedMax), count: names.length },
+  )
+}
+
+function leaveLines({ pending }: RemovalView): Message[] {
+  const leaves = message(
+    'removal.leaves',
+    'This device will stop syncing with the group. You can still read its notes.',
+  )
+  return pending > 0 ? [leaves, unsyncedSentence(pending)] : [leaves]
+}
+
+function removeLines({ name, online }: MemberView): Message[] {
+  return [
+    message(
+      'removal.removes',
+      '{name} will stop syncing with all your devices. To use it again, add it with a new code.',
+      { name },
+    ),
+    online === true
+      ? message('removal.keeps-notes', 'Notes already on it are not erased.')
+      : message(
+          'removal.offline',
+          'It is offline, so edits made on it since it last synced won’t be included. Notes already on it are not erased.',
+        ),
+  ]
+}
+
+/** Null when it may be removed: the remaining voters that can be reached are a majority, before the change and after it. */
+export function removalBlocker(
+  { members, leaderId }: Pick<RemovalView, 'members' | 'leaderId'>,
+  target: MemberView,
+): Message | null {
+  const { name } = target
+  const voters = members.filter((member) => member.role === 'voter')
+  const missing = voters.filter((member) => !isOnline(member))
+  if (leaderId === null || voters.length - missing.length < majority(voters.length)) {
+    if (voters.length === 2 && members.length === 2 && !target.isSelf) {
+      return message(
+        'removal.needs-both',
+        '{name} is offline, and a group of two needs both devices for this. If it is lost for good, choose “Recover with this copy”.',
+        { name },
+      )
+    }
+    if (missing.length === 0)
+      return message(
+        'removal.no-leader',
+        'Your devices are choosing a leader. Try again in a moment.',
+      )
+    return sentences(
+      offlineSentence(missing),
+      message(
+        'removal.no-majority',
+        'Try again when more devices are online, or choose “Recover with this copy” if they are lost for good.',
+      ),
+    )
+  }
+  const left = voters.filter((member) => member !== target)
+  if (members.length === 1) return onlyDevice
+  if (left.length === 0) {
+    return message(
+      'removal.only-voter',
+      '{name} is the only voting device. Wait until another device votes, or remove the others first.',
+      { name },
+    )
+  }
+  if (left.filter(isOnline).length >= majority(left.length)) return null
+  const away = left.filter((member) => !isOnline(member))
+  return message(
+    'removal.would-stall',
+    'Without {name}, too few devices would be online to sync. Bring {count, plural, one {{names}} other {one of {names}}} online first.',
+    { name, names: nameList(away), count: away.length },
+  )
+}
+
+function isOnline(member: MemberView): boolean {
+  return member.isSelf || member.online === true
+}

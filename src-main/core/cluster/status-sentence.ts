@@ -1,0 +1,224 @@
+/** The status sentences, as pure functions. They avoid "quorum", "term" and "learner". */
+import { listOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+
+export interface MemberView {
+  readonly id: string
+  readonly name: string
+  readonly role: 'voter' | 'learner'
+  readonly isSelf: boolean
+  /** Null: unknown. */
+  readonly online: boolean | null
+  /** The member holds the last change of every note; null if unknown. */
+  readonly holdsAll: boolean | null
+  /** The member returned with an older copy of its files, so its id no longer counts. */
+  readonly isFenced?: boolean
+  /** Discovery sees the member, but no link can be established. */
+  readonly isUnreachable?: boolean
+  /** Whole hours without contact. */
+  readonly awayHours?: number
+}
+
+export interface GroupView {
+  readonly members: readonly MemberView[]
+  readonly leaderId: string | null
+  /** Edits that only this device has. */
+  readonly pending: number
+  /** Reports pending edits without their count, which would flicker while the user types. */
+  readonly isWaiting?: boolean
+  /** Some device lacks the bytes of a picture or another file. */
+  readonly isFileReplicating?: boolean
+  /** Why the new content of an attachment cannot sync until the user acts. */
+  readonly fileBlocker?: Text | null
+  /** It is not known of some device which files it has. */
+  readonly isFileInDoubt?: boolean
+  readonly failure: Text | null
+  /** Set once this device is removed. `by`: name of the device that removed it, if known. `hasLeft`: it removed itself. */
+  readonly removed: { readonly by: string | null; readonly hasLeft?: boolean } | null
+}
+
+/** The sidebar suggests recovery only after this many hours without a majority: recovering too early splits a group. */
+export const recoverAfterHours = 24
+
+/** The one sentence of the sidebar. */
+export function sentence(group: GroupView): Text {
+  if (group.failure !== null) return group.failure
+  if (group.removed !== null) return removedSentence(group.removed, group.pending)
+  if (group.members.length <= 1) return savedHere
+  if (group.leaderId === null) return leaderlessSentence(group)
+  const away = group.members.filter((member) => !member.isSelf && member.online === false)
+  const offline = away.filter(({ isUnreachable }) => !isUnreachable)
+  return sentences(
+    safetySentence(group),
+    group.isFileReplicating
+      ? (group.fileBlocker ?? message('status.files-syncing', 'Attachments are still syncing.'))
+      : null,
+    offline.length === 0
+      ? null
+      : message(
+          'status.will-sync',
+          '{names} {count, plural, one {is} other {are}} offline and will sync later.',
+          named(offline),
+        ),
+    firewallSentence(away),
+  )
+}
+
+const savedHere = message('status.saved-here', 'All notes are saved on this device.')
+
+/** About members that are running but unreachable; null if there are none. */
+function firewallSentence(members: readonly MemberView[]): Message | null {
+  const blocked = members.filter(({ isUnreachable }) => isUnreachable)
+  if (blocked.length === 0) return null
+  return message(
+    'status.firewall',
+    'A firewall is blocking {names}. See Devices to troubleshoot.',
+    { names: nameList(blocked) },
+  )
+}
+
+function safetySentence(group: GroupView): Message {
+  const { members, pending, isWaiting, isFileReplicating, isFileInDoubt } = group
+  if (isWaiting)
+    return message('status.syncing', 'Your latest edits are saved on this device and are syncing.')
+  if (pending > 0) {
+    return message(
+      'status.syncing-count',
+      '{pending, plural, one {# edit is} other {# edits are}} saved on this device and syncing.',
+      { pending },
+    )
+  }
+  const total = members.length
+  const holding = members.filter((member) => member.holdsAll === true).length
+  const isTextOnly = isFileReplicating || isFileInDoubt
+  if (holding === total) {
+    return isTextOnly
+      ? message('status.text-on-all', 'The text of all notes is on all {total} devices.', { total })
+      : message('status.on-all', 'All notes are on all {total} devices.', { total })
+  }
+  if (holding >= 2) {
+    return isTextOnly
+      ? message('status.text-safe', 'The text of all notes is safe ({holding} of {total}).', {
+          holding,
+          total,
+        })
+      : message('status.safe', 'All notes are safe ({holding} of {total}).', { holding, total })
+  }
+  const behind = members.filter((member) => member.holdsAll === false && member.online !== false)
+  if (behind.length === 0) return savedHere
+  return message(
+    'status.catching-up',
+    'All notes are saved here. {names} {count, plural, one {is} other {are}} catching up.',
+    named(behind),
+  )
+}
+
+/** Mentions only voters, because learners have no effect on an election. */
+function leaderlessSentence({ members, pending }: GroupView): Message {
+  const voters = members.filter(({ role }) => role === 'voter')
+  const missing = voters.filter((member) => !member.isSelf && member.online !== true)
+  const needed = majority(voters.length) - (voters.length - missing.length)
+  const fenced = missing.filter(({ isFenced }) => isFenced)
+  const awaited = missing.filter(({ isFenced }) => !isFenced)
+  const offline = awaited.filter(({ isUnreachable }) => !isUnreachable)
+  const recent = awaited.filter(({ awayHours = 0 }) => awayHours < recoverAfterHours)
+  const [first, ...others] = [
+    fenced.length === 0
+      ? null
+      : message(
+          'status.older-copy',
+          '{names} reconnected with an older copy of the notes and can no longer sync.',
+          { names: nameList(fenced) },
+        ),
+    offline.length === 0 ? null : offlineSentence(offline),
+    firewallSentence(awaited),
+  ].filter((part) => part !== null)
+  const outlook = outlookSentence(pending, needed, awaited.length)
+  if (first === undefined) return outlook
+  const isRecoverOffered = recent.length < needed && awaited.length >= needed
+  const offer = message(
+    'status.recover-offer',
+    'If a device is lost for good, choose “Recover with this copy” under Devices, Advanced.',
+  )
+  return sentences(first, ...others, outlook, isRecoverOffered ? offer : null)
+}
+
+/** What happens to the user's edits while `needed` of the `awaited` voters are missing for a majority. */
+function outlookSentence(pending: number, needed: number, awaited: number): Message {
+  const saved = message(
+    'status.edits-saved',
+    '{pending, plural, =0 {Your edits are} one {# edit is} other {# edits are}} saved here.',
+    { pending },
+  )
+  return sentences(saved, resumeSentence(needed, awaited))
+}
+
+function resumeSentence(needed: number, awaited: number): Message {
+  if (needed <= 0) return message('status.electing', 'Syncing resumes in a moment.')
+  if (awaited < needed)
+    return message(
+      'status.recover-needed',
+      'To sync again, choose “Recover with this copy” under Devices, Advanced, then add your other devices again.',
+    )
+  if (awaited === 1) return message('status.resumes-with-it', 'Syncing resumes when it is back.')
+  return message(
+    'status.resumes-with-some',
+    'Syncing resumes when {needed, plural, one {one of them is} other {# of them are}} back.',
+    { needed },
+  )
+}
+
+function removedSentence(
+  { by, hasLeft = false }: NonNullable<GroupView['removed']>,
+  pending: number,
+): Message {
+  const removed =
+    by === null
+      ? message('status.removed', 'This device was removed from its group.')
+      : message('status.removed-by', '{by} removed this device.', { by })
+  return sentences(
+    hasLeft ? message('status.left', 'This device left its group.') : removed,
+    message('status.still-readable', 'You can still read its notes.'),
+    pending === 0 ? null : unsyncedSentence(pending),
+  )
+}
+
+export function unsyncedSentence(pending: number): Message {
+  return message(
+    'status.never-synced',
+    '{pending, plural, one {# edit was} other {# edits were}} never synced to your other devices.',
+    { pending },
+  )
+}
+
+/** Warning on quit about edits that only this device has; null if none is needed. */
+export function quitWarning(pending: number, members: number): string | null {
+  if (pending === 0 || members <= 1) return null
+  return `${pending} ${pending === 1 ? 'edit is' : 'edits are'} only on this device.`
+}
+
+/** Shown after `quitWarning`. */
+export const leavingDetail =
+  'They are saved here and will sync the next time Quire connects to another device.'
+
+export function majority(voters: number): number {
+  return Math.floor(voters / 2) + 1
+}
+
+export function offlineSentence(members: readonly { readonly name: string }[]): Message {
+  return message(
+    'status.offline',
+    '{names} {count, plural, one {is} other {are}} offline.',
+    named(members),
+  )
+}
+
+/** The parameters of a sentence whose subject is these members. */
+export function named(members: readonly { readonly name: string }[]) {
+  return { names: nameList(members), count: members.length }
+}
+
+/** "Desktop", "Desktop and ThinkPad", "Desktop, NAS and ThinkPad". */
+export function nameList(members: readonly { readonly name: string }[]): Text {
+  return listOf(members.map((member) => member.name).sort())
+}

@@ -1,0 +1,163 @@
+import { z } from 'zod'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
+import type { HoursOn } from '../../network/net/member-messages.ts'
+import { readSmallFile, replaceFile } from '../../storage/disk/durable.ts'
+import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
+import type { FilePorts } from './file-ports.ts'
+import { dayHours } from './roles.ts'
+
+/** Stored with the identity, so that both move together. */
+export const hoursFile = 'identity/hours.json'
+/** One week, so that the record covers both workdays and the weekend. */
+export const hoursRetained = 7 * 24
+/** A peer counts as away only after this device has run for this many hours without it: after a weekend, peers may wake later. */
+export const noticedHoursMin = 3
+export const hourMs = 3_600_000
+
+const hour = z.int()
+const schema = z.object({
+  version: z.literal(1),
+  began: hour,
+  on: z.array(hour).max(hoursRetained),
+  heard: z.record(z.string(), hour),
+  voters: z.array(z.string()),
+  since: hour,
+})
+
+/** The file's fields, without its version. `lastContact` is stored as `heard`. */
+type UptimeRecord = Omit<z.infer<typeof schema>, 'version' | 'heard'> & {
+  readonly lastContact: Record<DeviceId, number>
+}
+
+export interface UptimePorts extends FilePorts {
+  /** Shorter only in tests. */
+  readonly hourMs: number
+}
+
+/** Members and voters as they are now. */
+export interface UptimeView {
+  readonly members: readonly DeviceId[]
+  readonly voters: readonly DeviceId[]
+  isHere(id: DeviceId): boolean
+}
+
+/**
+ * Uptime record: the hours in which this device ran, its last contact with each peer, and since when the voters are unchanged.
+ * Uses only the local clock; peers report durations. It only selects voters, so a wrong clock at worst swaps a voter too early
+ * or too late, and a lost file costs a day of counting.
+ *
+ * {"version": 1, "began": HOUR, "on": [HOURs of the last week], "heard": {ID: last HOUR}, "voters": [IDs], "since": HOUR}
+ * HOUR counts hours since 1970.
+ */
+export class Uptime {
+  readonly #ports: UptimePorts
+  /** Each peer's uptime, as last reported by that peer or by the leader. */
+  readonly #reported = new Map<DeviceId, HoursOn>()
+  #counted: UptimeRecord
+  readonly #file: RewrittenFile
+
+  private constructor(ports: UptimePorts, counted: UptimeRecord | null) {
+    this.#ports = ports
+    this.#file = new RewrittenFile(
+      () => replaceFile(ports.disk, hoursFile, encode(this.#counted)),
+      (error) => ports.log.warn(`app: hours are not kept: ${String(error)}`),
+    )
+    const now = this.#now()
+    this.#counted = counted ?? { began: now, on: [], lastContact: {}, voters: [], since: now }
+  }
+
+  static async open(ports: UptimePorts): Promise<Uptime> {
+    return new Uptime(ports, decode(await readSmallFile(ports.disk, hoursFile)))
+  }
+
+  /** Call periodically while this device is an active member. */
+  sample({ members, voters, isHere }: UptimeView): void {
+    const now = this.#now()
+    const { began, on, lastContact, since } = this.#counted
+    // Times in the future were recorded before the clock was set back.
+    const clamp = (at: number): number => Math.min(at, now)
+    const sorted = [...voters].sort()
+    const next: UptimeRecord = {
+      began: clamp(began),
+      on: [...on.filter((at) => at < now && at > now - hoursRetained), now],
+      lastContact: Object.fromEntries(
+        members.map((id) => [id, isHere(id) ? now : clamp(lastContact[id] ?? now)]),
+      ),
+      voters: sorted,
+      since: sorted.join() === this.#counted.voters.join() ? clamp(since) : now,
+    }
+    if (JSON.stringify(next) === JSON.stringify(this.#counted)) return
+    this.#counted = next
+    this.#file.changed()
+  }
+
+  get local(): HoursOn {
+    const { began, on } = this.#counted
+    return {
+      on: on.length,
+      of: Math.min(hoursRetained, Math.max(on.length, this.#now() - began + 1)),
+    }
+  }
+
+  /** Records a member's reported uptime. */
+  recordReported(id: DeviceId, hours: HoursOn): void {
+    this.#reported.set(id, hours)
+  }
+
+  /** Null: no report yet. */
+  of(id: DeviceId): HoursOn | null {
+    return this.#reported.get(id) ?? null
+  }
+
+  /** Records that another member heard from `id` this many hours ago. */
+  recordSilence(id: DeviceId, hours: number): void {
+    const { lastContact } = this.#counted
+    const at = this.#now() - hours - 1
+    const known = lastContact[id]
+    if (known !== undefined && known < at) lastContact[id] = at
+  }
+
+  /** Whole hours since the last direct or reported contact with `id`; null for an unknown member. */
+  silence(id: DeviceId): number | null {
+    const last = this.#counted.lastContact[id]
+    return last === undefined ? null : Math.max(0, this.#now() - last - 1)
+  }
+
+  /** Like `silence`, but 0 until this device has run for `noticedHoursMin` hours since the last contact. */
+  away(id: DeviceId): number {
+    const { lastContact, on } = this.#counted
+    const last = lastContact[id] ?? Number.POSITIVE_INFINITY
+    const noticed = on.filter((at) => at > last).length
+    return noticed < noticedHoursMin ? 0 : (this.silence(id) ?? 0)
+  }
+
+  /** The voters have not changed for a day. */
+  get isSettled(): boolean {
+    return this.#now() - this.#counted.since > dayHours
+  }
+
+  async close(): Promise<void> {
+    await this.#file.settled()
+  }
+
+  #now(): number {
+    return Math.floor(Date.parse(this.#ports.clock.wall()) / this.#ports.hourMs)
+  }
+}
+
+/** Tolerates short outages, such as an hour without power in a week. */
+export function isAlwaysOn({ on, of }: HoursOn): boolean {
+  return of >= dayHours && on >= 0.95 * of
+}
+
+function encode({ began, on, lastContact, voters, since }: UptimeRecord): Uint8Array {
+  return writeJson({ version: 1, began, on, heard: lastContact, voters, since })
+}
+
+function decode(bytes: Uint8Array | null): UptimeRecord | null {
+  const file = parseJson(bytes, schema)
+  if (file === null) return null
+  const { began, on, heard, voters, since } = file
+  return { began, on, lastContact: heard, voters, since }
+}

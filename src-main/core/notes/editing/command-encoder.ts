@@ -1,0 +1,39 @@
+import type { Offload } from '../../../../src-shared/base/offload.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { encodeCommand, inFormat2 } from '../../../../src-shared/notes/replicated/command-codec.ts'
+import { commandLength } from '../../../storage/outbox/update.ts'
+
+/** Turns commands into log entries; long ones in a thread. */
+export class CommandEncoder {
+  readonly #offload: Offload
+  readonly #failed: (error: unknown) => void
+  /** The entries of long commands; null while a thread encodes them. */
+  readonly #encoded = new WeakMap<NoteCommand, ReturnType<typeof encodeCommand> | null>()
+
+  constructor(offload: Offload, failed: (error: unknown) => void) {
+    this.#offload = offload
+    this.#failed = failed
+  }
+
+  /** False while a long command is being encoded; the first caller's `ready` is called afterwards. */
+  isReady(command: NoteCommand, ready: () => void): boolean {
+    if (commandLength(command) < this.#offload.lengthMin) return true
+    if (this.#encoded.has(command)) return this.#encoded.get(command) !== null
+    this.#encoded.set(command, null)
+    this.#offload
+      .run(encodeCommand, command)
+      .then((entries) => {
+        this.#encoded.set(command, entries)
+        ready()
+      })
+      .catch(this.#failed)
+    return false
+  }
+
+  /** In format 2 if `seen` is given. Null: the command is too long, which validation should have refused. */
+  entries(command: NoteCommand, seen: number | null): readonly Uint8Array[] | null {
+    const entries = this.#encoded.get(command) ?? encodeCommand(command)
+    if (!entries.ok) return null
+    return seen === null ? entries.value : entries.value.map((entry) => inFormat2(entry, seen))
+  }
+}

@@ -1,0 +1,56 @@
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { TransientFailure } from '../../../storage/disk/disk.ts'
+
+/** How often a full disk is tried again. */
+export const diskRetryMs = 1_000
+
+/** Tracks a period in which the disk refuses writes. */
+export class DiskRetry {
+  readonly #clock: Clock
+  readonly #onFailure: (failure: TransientFailure | null) => void
+  /** Time of the last attempt; null: the disk accepts writes. */
+  #triedAt: number | null = null
+  readonly #waiting = new Set<() => void>()
+
+  /** `onFailure` is called when the blockage begins and ends. */
+  constructor(clock: Clock, onFailure: (failure: TransientFailure | null) => void) {
+    this.#clock = clock
+    this.#onFailure = onFailure
+  }
+
+  get isOn(): boolean {
+    return this.#triedAt !== null
+  }
+
+  recordFailure(failure: TransientFailure): void {
+    const isNew = !this.isOn
+    this.#triedAt = this.#clock.now()
+    if (isNew) this.#onFailure(failure)
+  }
+
+  /** True when it is time for the next attempt. */
+  isDue(): boolean {
+    const now = this.#clock.now()
+    if (this.#triedAt === null || now - this.#triedAt < diskRetryMs) return false
+    this.#triedAt = now
+    return true
+  }
+
+  end(): void {
+    this.#triedAt = null
+    this.#onFailure(null)
+  }
+
+  /** Resolves when the blockage ends, or the proposer stops. */
+  over(): Promise<void> {
+    if (!this.isOn) return Promise.resolve()
+    return new Promise((resolve) => this.#waiting.add(resolve))
+  }
+
+  /** Resolves the promises of `over`. */
+  release(): void {
+    const waiting = [...this.#waiting]
+    this.#waiting.clear()
+    for (const goOn of waiting) goOn()
+  }
+}

@@ -1,0 +1,86 @@
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+
+/** An edit that was pending longer, or a change that arrived longer ago, does not count as live typing. */
+export const liveMs = 5_000
+/** A longer gap between ticks means that the process slept or was suspended. */
+export const sleptMs = 1_000
+/** For this long after contact returns, incoming changes count as backlog. */
+export const catchingUpMs = 1_000
+/** How many arrivals are remembered; older ones count as not live. */
+export const arrivalsMax = 4_096
+
+interface Arrival {
+  readonly noteId: NoteId
+  readonly rev: number
+  readonly at: number
+  readonly isLate: boolean
+}
+
+/**
+ * Tells live typing from offline edits, by whether this device was in contact with its group. Only offline edits
+ * get a conflict record when they change the same line. Members cannot disagree about it, because the record is part of the command.
+ */
+export class GroupContact {
+  readonly #clock: Clock
+  /** Start of the current unbroken contact; null: no contact. */
+  #since: number | null = null
+  #seenAt: number
+  #gapMs = 0
+  #arrivals: Arrival[] = []
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+    this.#seenAt = clock.now()
+  }
+
+  led(isLed: boolean): void {
+    this.#refresh()
+    if (!isLed) this.#since = null
+    else this.#since ??= this.#clock.now()
+  }
+
+  /** Called after system sleep, which breaks the contact. */
+  woke(): void {
+    if (this.#since !== null) this.#since = this.#clock.now()
+  }
+
+  /** Must be called regularly: a gap counts as sleep. */
+  tick(): void {
+    this.#refresh()
+  }
+
+  /** Ticks are now `ms` apart on purpose, because the group is idle. */
+  allowGap(ms: number): void {
+    this.#refresh()
+    this.#gapMs = ms
+  }
+
+  /** Whether a pending edit made at `at` counts as made apart from the changes that arrive now. */
+  madeOffline(at: number): boolean {
+    const now = this.#refresh()
+    return now - at > liveMs || this.#since === null || at < this.#since + catchingUpMs
+  }
+
+  /** A change of another device was applied. */
+  arrived(noteId: NoteId, rev: number): void {
+    const at = this.#refresh()
+    const isLate = this.#since === null || at < this.#since + catchingUpMs
+    this.#arrivals.push({ noteId, rev, at, isLate })
+    if (this.#arrivals.length > 2 * arrivalsMax) this.#arrivals.splice(0, arrivalsMax)
+  }
+
+  /** Whether the change arrived recently and not as backlog. An edit that does not include it then counts as live typing. */
+  isLive(noteId: NoteId, rev: number): boolean {
+    const now = this.#refresh()
+    const arrival = this.#arrivals.findLast((each) => each.noteId === noteId && each.rev === rev)
+    return arrival !== undefined && !arrival.isLate && now - arrival.at <= liveMs
+  }
+
+  #refresh(): number {
+    const now = this.#clock.now()
+    if (this.#since !== null && now - this.#seenAt > sleptMs + this.#gapMs) this.#since = now
+    this.#seenAt = now
+    return now
+  }
+}

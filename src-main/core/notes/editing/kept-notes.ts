@@ -1,0 +1,60 @@
+import { z } from 'zod'
+import type { KeptNote } from '../../../../src-shared/ipc/status.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
+import { headOf } from '../../../../src-shared/notes/title.ts'
+import { StoredList, type StoredListPorts } from '../stored-list.ts'
+
+/** The oldest are dropped; their notes stay. */
+export const keptNotesMax = 200
+
+const schema = z.object({ id: z.string(), title: z.string(), trashed: z.boolean() })
+
+/** Notes that this device wanted to delete permanently, and that stayed. Listed, across restarts, until the user dismisses them. */
+export class KeptNotes {
+  readonly #stored: StoredList<KeptNote>
+  readonly #changed: () => void
+  /** Added in this run; shown even if the disk refuses them. */
+  #added: readonly KeptNote[] = []
+  #isDismissed = false
+  #isQueued = false
+
+  constructor(ports: StoredListPorts, changed: () => void) {
+    this.#stored = new StoredList(ports, 'kept-notes.json', schema)
+    this.#changed = changed
+  }
+
+  open(): Promise<void> {
+    return this.#stored.open()
+  }
+
+  get all(): readonly KeptNote[] {
+    const notes = [...(this.#isDismissed ? [] : this.#stored.items), ...this.#added]
+    return [...new Map(notes.map((note) => [note.id, note])).values()].slice(-keptNotesMax)
+  }
+
+  add(note: Note): void {
+    const entry = { id: note.id, title: headOf(note).title, trashed: note.trashed }
+    this.#added = [...this.#added, entry].slice(-keptNotesMax)
+    this.#save()
+  }
+
+  dismiss(): void {
+    this.#added = []
+    this.#isDismissed = true
+    this.#save()
+  }
+
+  settled(): Promise<void> {
+    return this.#stored.settled()
+  }
+
+  #save(): void {
+    this.#changed()
+    if (this.#isQueued) return
+    this.#isQueued = true
+    void this.#stored.update(() => {
+      this.#isQueued = false
+      return this.all
+    })
+  }
+}

@@ -1,0 +1,81 @@
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NotesByIndex } from '../../cluster/replication/notes-by-index.ts'
+import { type OpenNote, waitingSince } from '../editing/open-note.ts'
+
+/** The displayed durability ignores changes younger than this. */
+export const debounceMs = 1_000
+
+export interface DebouncedStatusPorts {
+  readonly clock: Clock
+  readonly byIndex: NotesByIndex
+  applied(): number
+  /** Notes with something pending here. */
+  pending(): Iterable<OpenNote>
+  /** The badges of these notes may have changed. */
+  notes(ids: Iterable<NoteId>): void
+  status(): void
+}
+
+/**
+ * Keeps badges and the status sentence from flickering. Within milliseconds each keystroke is on one device, then on two, then
+ * on all. So windows show only the durability of changes that are at least a second old; scripts get the current values.
+ */
+export class DebouncedStatus {
+  readonly #ports: DebouncedStatusPorts
+  /** Samples of the applied index, back to one that is at least a second old. */
+  #passed: { readonly at: number; readonly index: number }[] = []
+  #sampledAt = Number.NEGATIVE_INFINITY
+
+  constructor(ports: DebouncedStatusPorts) {
+    this.#ports = ports
+  }
+
+  /** The applied index a second ago; infinite during the first second. */
+  get index(): number {
+    const [oldest] = this.#passed
+    if (oldest === undefined || oldest.at > this.#before) return Number.POSITIVE_INFINITY
+    return oldest.index
+  }
+
+  /** Whether a command of the note has been pending for a second. */
+  isWaiting(open: OpenNote): boolean {
+    const since = waitingSince(open)
+    return since !== null && since <= this.#before
+  }
+
+  /** The number of notes for which `isWaiting` is true. */
+  get waiting(): number {
+    let notes = 0
+    for (const open of this.#ports.pending()) if (this.isWaiting(open)) notes++
+    return notes
+  }
+
+  /** Reports the notes whose changes became a second old since the last tick. */
+  tick(): void {
+    const { byIndex, clock, applied, notes, status } = this.#ports
+    const before = this.index
+    const index = applied()
+    if (this.#passed.at(-1)?.index !== index) this.#passed.push({ at: clock.now(), index })
+    while ((this.#passed[1]?.at ?? Number.POSITIVE_INFINITY) <= this.#before) this.#passed.shift()
+    const aged = [...byIndex.between(before, this.index), ...this.#agedPending()]
+    this.#sampledAt = clock.now()
+    if (aged.length === 0) return
+    notes(aged)
+    status()
+  }
+
+  #agedPending(): NoteId[] {
+    const aged: NoteId[] = []
+    for (const open of this.#ports.pending()) {
+      const since = waitingSince(open)
+      const isNews = since !== null && since > this.#sampledAt - debounceMs && since <= this.#before
+      if (isNews) aged.push(open.document.noteId)
+    }
+    return aged
+  }
+
+  get #before(): number {
+    return this.#ports.clock.now() - debounceMs
+  }
+}

@@ -1,0 +1,39 @@
+/** Requests for notes, and their responses. */
+
+import type { NoteSummary } from '../../../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
+
+export interface ListNotes {
+  readonly query: string | null
+  readonly tag: string | null
+  /** Absent or null: no filter by notebook. */
+  readonly notebook?: string | null
+  /** Null is the same as false. */
+  readonly trashed: boolean | null
+  /** 1 to `listLimitMax`. */
+  readonly limit: number
+  /** From an earlier page; null starts. */
+  readonly cursor: string | null
+}
+
+export const listLimitDefault = 1_000
+
+export const listLimitMax = 10_000
+
+export interface NotePage {
+  /** Newest first by `updatedAt`, then by id. */
+  readonly notes: readonly NoteSummary[]
+  /** Null: this was the last page. */
+  readonly cursor: string | null
+}
+
+export interface NoteDetail {
+  readonly summary: NoteSummary
+  /** Exactly the text at `summary.rev`. */
+  readonly body: string
+  /** What the screen shows while edits are pending here; null when none are. */
+  readonly draft: string | null
+  readonly pending: number
+  /** The attachments that the text on the screen links to. */
+  readonly files: readonly FileInfo[]
+}

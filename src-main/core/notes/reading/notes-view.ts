@@ -1,0 +1,309 @@
+/** The notes as this device shows them: the applied state with the pending commands on top. */
+
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import { type DeviceId, isNoteId, type NoteId } from '../../../../src-shared/base/ids.ts'
+import { isWallTime } from '../../../../src-shared/base/json.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import type { Calls } from '../../../../src-shared/ipc/calls.ts'
+import type {
+  Durability,
+  FirstRow,
+  NoteSummary,
+  SearchResult,
+} from '../../../../src-shared/ipc/contract.ts'
+import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import { copyString, type HeldNote, isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
+import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
+import { type Age, byAge, topOf } from '../../../../src-shared/notes/list-order.ts'
+import { queryLengthMax, readQuery } from '../../../../src-shared/notes/query.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
+import { loadedNote, type NotesState } from '../../../../src-shared/notes/replicated/state.ts'
+import { hasTag, isInNotebook, tagsOf, tagUnion } from '../../../../src-shared/notes/scope.ts'
+import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
+import { type Head, headOf } from '../../../../src-shared/notes/title.ts'
+import {
+  durabilityOf,
+  type ReplicationStatus,
+} from '../../cluster/replication/replication-status.ts'
+import type { ApiError } from '../../requests/errors.ts'
+import { search } from '../../search/search.ts'
+import { SearchIndex } from '../../search/search-index.ts'
+import type { Documents } from '../editing/documents.ts'
+import { AgeOrder } from './age-order.ts'
+import type { DebouncedStatus } from './debounced-status.ts'
+import type { ListNotes, NoteDetail, NotePage } from './note-list.ts'
+
+export interface NotesViewPorts {
+  readonly state: () => NotesState
+  readonly documents: Documents
+  readonly replication: ReplicationStatus
+  readonly clock: Clock
+  readonly group: () => NotesGroup
+  readonly debounced: DebouncedStatus
+  /** Whether a member has the files that the note shows; null: it shows none. */
+  readonly hasFiles: (note: NoteId) => ((member: DeviceId) => boolean) | null
+  /** As far as the link index knows them. */
+  readonly inlineTags: (note: NoteId) => readonly string[]
+  /** The same, for a note whose text is not in memory. */
+  readonly propertyTags: (note: NoteId) => readonly string[]
+}
+
+/** Other work gets a turn this often while many texts are looked at. */
+const sliceMs = 8
+
+/** Present members, and the last index that is applied here. */
+export interface NotesGroup {
+  readonly members: readonly DeviceId[]
+  readonly applied: number
+  /** If given, durability is reported as of a second ago, for display. */
+  readonly debounced?: DebouncedStatus
+}
+
+export type NoteMetadata = Pick<Note, 'title' | 'tags' | 'fields' | 'trashed' | 'updatedAt'>
+
+export class NotesView {
+  readonly #ports: NotesViewPorts
+  /** Cache of titles and previews. */
+  readonly #heads = new WeakMap<Note, Head>()
+  readonly #propertyTags = new WeakMap<Note, readonly string[]>()
+  readonly #byAge = new AgeOrder()
+  readonly searchIndex: SearchIndex
+
+  constructor(ports: NotesViewPorts) {
+    this.#ports = ports
+    this.searchIndex = new SearchIndex({
+      clock: ports.clock,
+      ids: () => this.#ids(),
+      prepare: () => this.warmCache(),
+      summary: (id) => {
+        const note = this.summary(id, { members: [], applied: 0 })
+        return note?.inlineTags === undefined ? note : { ...note, tags: tagsOf(note) }
+      },
+      text: (id) => {
+        const text = ports.documents.get(id)?.text ?? ports.state().notes.get(id)?.body
+        return typeof text === 'string' ? text : null
+      },
+    })
+  }
+
+  get total(): number {
+    let total = this.#ports.state().notes.size
+    for (const _ of this.#ports.documents.uncreated()) total++
+    return total
+  }
+
+  /** Null: there is no such note (any more). */
+  summary(id: NoteId, group = this.#ports.group()): NoteSummary | null {
+    const note = this.#ports.state().notes.get(id) ?? null
+    const document = this.#ports.documents.pending(id)
+    const summary =
+      document === null
+        ? note && this.#noteSummary(note, group)
+        : this.#draftSummary(document, group)
+    const inlineTags = this.#ports.inlineTags(id)
+    return summary === null || inlineTags.length === 0 ? summary : { ...summary, inlineTags }
+  }
+
+  /** What was set on a note, with pending edits. Unlike a summary, it does not parse the text. Null: there is no such note. */
+  metadata(id: NoteId): NoteMetadata | null {
+    const document = this.#ports.documents.pending(id)
+    if (document === null) return this.#ports.state().notes.get(id) ?? null
+    const draft = draftOfDocument(document)
+    return draft?.purged ? null : draft
+  }
+
+  /** As a window shows it. */
+  displaySummary(id: NoteId): NoteSummary | null {
+    return this.summary(id, { ...this.#ports.group(), debounced: this.#ports.debounced })
+  }
+
+  /** As a window shows them, newest first by `updatedAt`, then by id. */
+  all(): NoteSummary[] {
+    const group = { ...this.#ports.group(), debounced: this.#ports.debounced }
+    return [...this.#ids()].flatMap((id) => this.summary(id, group) ?? []).sort(byAge)
+  }
+
+  /** The top of the list as a window shows it first, of these notes or of all: pinned ones, then the newest. */
+  first(among: Iterable<NoteId> = this.#ids()): FirstRow[] {
+    const group = this.#ports.group()
+    return topOf(this.#listKeys(among)).flatMap(({ id }) => {
+      const { durability: _, inlineTags: _tags, ...row } = this.summary(id, group) ?? {}
+      return 'id' in row ? [row] : []
+    })
+  }
+
+  /** Fills the cache of titles and previews in time slices, so that `all` does not block for long. */
+  async warmCache(): Promise<void> {
+    const { state, clock } = this.#ports
+    let began = clock.now()
+    for (const id of [...state().notes.keys()]) {
+      const note = state().notes.get(id)
+      if (note !== undefined) this.#head(note)
+      if (clock.now() - began < sliceMs) continue
+      await new Promise<void>((resume) => clock.after(0, resume))
+      began = clock.now()
+    }
+  }
+
+  page(request: ListNotes): Outcome<NotePage, ApiError> {
+    const after = request.cursor === null ? null : readCursor(request.cursor)
+    if (request.cursor !== null && after === null) {
+      return fail({ kind: 'malformed', message: 'cursor: invalid' })
+    }
+    if ((request.query ?? '').length > queryLengthMax) {
+      return fail({ kind: 'malformed', message: `query: longer than ${queryLengthMax} characters` })
+    }
+    const conditions = readQuery(request.query ?? '')
+    const { tag, notebook = null } = request
+    const matches = (key: ListKey) =>
+      key.trashed === (request.trashed ?? false) &&
+      (tag === null ||
+        hasTag(
+          { tags: this.#tags(key.id, key.tags), inlineTags: this.#ports.inlineTags(key.id) },
+          tag,
+        )) &&
+      (notebook === null || isInNotebook(key.notebook, notebook))
+    // Title, preview and durability are worked out for the notes of this page alone: there may be ten thousand others.
+    const group = this.#ports.group()
+    const notes: NoteSummary[] = []
+    const keys =
+      conditions.length > 0
+        ? this.searchIndex.matches(conditions, after, matches)
+        : this.#listKeysAfter(after, matches)
+    for (const { id } of keys) {
+      const note = this.summary(id, group)
+      if (note === null) continue
+      if (notes.length === request.limit) return ok({ notes, cursor: cursorAfter(notes) })
+      notes.push(note)
+    }
+    return ok({ notes, cursor: null })
+  }
+
+  /** The note's text must be in memory. */
+  detail(id: NoteId): Omit<NoteDetail, 'files'> | null {
+    const summary = this.summary(id)
+    if (summary === null) return null
+    const body = loadedNote(this.#ports.state(), id)?.body ?? ''
+    const draft = this.#ports.documents.pending(id)?.text ?? null
+    return { summary, body, draft, pending: summary.pending }
+  }
+
+  /** All texts must be in memory, as for `page` with a query. */
+  search(request: Calls['notes/search']['params']): Promise<SearchResult> {
+    return search(this.searchIndex.candidates(), request, this.#ports.clock)
+  }
+
+  *#ids(): Iterable<NoteId> {
+    yield* this.#ports.state().notes.keys()
+    for (const { noteId } of this.#ports.documents.uncreated()) yield noteId
+  }
+
+  /** Unsorted; includes pending edits. */
+  *#listKeys(among = this.#ids()): Iterable<ListKey> {
+    for (const id of among) {
+      const key = this.metadata(id)
+      if (key === null) continue
+      const { trashed, tags, fields, updatedAt } = key
+      const { notebook, pinned } = fieldsWithDefaults(fields)
+      yield { id, trashed, tags, notebook, pinned, updatedAt }
+    }
+  }
+
+  /** Newest first. */
+  *#listKeysAfter(after: Age | null, matches: (key: ListKey) => boolean): Iterable<ListKey> {
+    const { state, documents, group } = this.#ports
+    const drafts = [...this.#listKeys(Array.from(documents.withPending(), ({ noteId }) => noteId))]
+    for (const { id } of this.#byAge.after(after, state(), group().applied, drafts)) {
+      yield* [...this.#listKeys([id])].filter(matches)
+    }
+  }
+
+  #noteSummary(note: HeldNote, group: NotesGroup): NoteSummary {
+    const { id, rev, index, title, tags, trashed, fields, createdAt, updatedAt } = note
+    const head = this.#head(note)
+    const durability = this.#durability(id, { index, pending: 0 }, group)
+    const filing = { tags: this.#tags(id, tags), trashed, ...fieldsWithDefaults(fields) }
+    const metadata = { id, rev, index, ...filing, createdAt, updatedAt, durability }
+    return {
+      ...metadata,
+      ...head,
+      titleDerived: title === null,
+      pending: 0,
+      reviews: note.conflicts.length,
+    }
+  }
+
+  /** With those of the `tags` property. */
+  #tags(id: NoteId, own: readonly string[]): readonly string[] {
+    const draft = this.#ports.documents.pending(id)?.text
+    if (draft !== undefined) return tagUnion(own, propertyTagsOf(draft).map(copyString))
+    const note = this.#ports.state().notes.get(id)
+    if (note === undefined || !isLoaded(note)) return tagUnion(own, this.#ports.propertyTags(id))
+    if (!note.body.startsWith('---')) return own
+    const tags = this.#propertyTags.get(note) ?? propertyTagsOf(note.body).map(copyString)
+    this.#propertyTags.set(note, tags)
+    return tagUnion(own, tags)
+  }
+
+  #head(note: HeldNote): Head {
+    if (!isLoaded(note)) return note.body.head
+    const known = this.#heads.get(note)
+    if (known !== undefined) return known
+    const head = headOf(note)
+    this.#heads.set(note, head)
+    return head
+  }
+
+  #draftSummary(document: Document, group: NotesGroup): NoteSummary | null {
+    const draft = draftOfDocument(document)
+    if (draft === null || draft.purged) return null
+    const { noteId: id, note, pending: queue, text } = document
+    const head = headOf({ title: draft.title, body: text, origin: draft.origin })
+    const { title, tags, trashed, fields, createdAt, updatedAt } = draft
+    const pending = queue.commands.length
+    const index = note?.index ?? 0
+    const { documents } = this.#ports
+    const isUnsaved = documents.isUnsaved(id)
+    const isYoung = group.debounced !== undefined && !documents.isWaiting(id, group.debounced)
+    const waiting = isYoung && note !== null ? 0 : pending
+    return {
+      id,
+      ...head,
+      titleDerived: title === null,
+      rev: note?.rev ?? 0,
+      index,
+      tags: this.#tags(id, tags),
+      trashed,
+      ...fieldsWithDefaults(fields),
+      createdAt: note?.createdAt ?? createdAt,
+      updatedAt,
+      pending,
+      reviews: note?.conflicts.length ?? 0,
+      durability: this.#durability(id, { index, pending: waiting, isUnsaved }, group),
+    }
+  }
+
+  #durability(id: NoteId, last: Parameters<typeof durabilityOf>[1], group: NotesGroup): Durability {
+    const index = Math.min(last.index, group.debounced?.index ?? Number.POSITIVE_INFINITY)
+    const hasFiles = this.#ports.hasFiles(id)
+    const note = { ...last, index, ...(hasFiles === null ? {} : { hasFiles }) }
+    return durabilityOf(this.#ports.replication, note, group)
+  }
+}
+
+/** The fields that a page is filtered and sorted by. */
+type ListKey = Pick<NoteSummary, 'id' | 'trashed' | 'tags' | 'notebook' | 'pinned' | 'updatedAt'>
+
+/** Where the next page begins; null after an empty one. */
+function cursorAfter(notes: readonly NoteSummary[]): string | null {
+  const last = notes.at(-1)
+  if (last === undefined) return null
+  const { updatedAt, id } = last
+  return Buffer.from(`${updatedAt} ${id}`).toString('base64url')
+}
+
+function readCursor(cursor: string): Age | null {
+  const [updatedAt, id, ...rest] = Buffer.from(cursor, 'base64url').toString('latin1').split(' ')
+  if (!isWallTime(updatedAt) || id === undefined || !isNoteId(id)) return null
+  return rest.length === 0 ? { updatedAt, id } : null
+}

@@ -1,0 +1,238 @@
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import { ok } from '../../../../src-shared/base/outcome.ts'
+import { currentMembers } from '../../../../src-shared/members/table.ts'
+import { applyMetadataEdit } from '../../../../src-shared/notes/editing/metadata-edits.ts'
+import { namesOf, withMoves } from '../../../../src-shared/notes/editing/moves.ts'
+import { isMove, usesNames } from '../../../../src-shared/notes/editing/preconditions.ts'
+import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { validateTag } from '../../../../src-shared/notes/replicated/command-check.ts'
+import { type NameChange, renamedName } from '../../../../src-shared/notes/replicated/renaming.ts'
+import type { NotesState } from '../../../../src-shared/notes/replicated/state.ts'
+import { isSameName } from '../../../../src-shared/notes/scope.ts'
+import type { Documents } from '../editing/documents.ts'
+import type { StoredList } from '../stored-list.ts'
+import type { Writes } from '../writes/writes.ts'
+import type { RenameJob } from './rename-job.ts'
+
+/** How far other members have come. */
+export interface MemberProgress {
+  isLinked(id: DeviceId): boolean
+  /** Asks a linked member for its applied index; null: no answer. */
+  applied(id: DeviceId): Promise<number | null>
+  /** The end of the member's log, as the leader reports it; null: unknown. */
+  held(id: DeviceId): number | null
+  clockAheadMs(id: DeviceId): number
+}
+
+export interface LateArrivalsPorts {
+  readonly selfId: DeviceId
+  readonly clock: Clock
+  readonly documents: Pick<Documents, 'withPending'>
+  readonly writes: Pick<Writes, 'change'>
+  readonly progress: MemberProgress
+  state(): NotesState
+  applied(): number
+}
+
+/** Names that another device has given to a note, or taken from it. */
+interface Arrival {
+  readonly noteId: NoteId
+  readonly client: DeviceId
+  readonly at: string
+  readonly index: number
+  readonly notebook: readonly string[]
+  readonly tag: readonly string[]
+  readonly removedTags: readonly string[]
+}
+
+/** A slower answer was probably held up on its way there, so it tells of the time of its arrival. */
+const promptResponseMs = 200
+
+/**
+ * In format 1 the log knows nothing of renames, so the device that renamed moves what arrives later under the old name. A command
+ * is late if it was made before its device had seen the rename; after that, the name is in use again. An older app does not say
+ * what it has seen, so this device finds out when each member caught up, and compares that with the command's time.
+ */
+export class LateArrivals {
+  readonly #ports: LateArrivalsPorts
+  readonly #jobs: StoredList<RenameJob>
+  #arrivals: Arrival[] = []
+  /** For each member and rename (`keyOf`): the wall time (ms) when it last lacked the rename, if it has been reachable since. */
+  readonly #behindAt = new Map<string, number>()
+  readonly #inFlight = new Set<DeviceId>()
+  #isMoving = false
+  #isMarking = false
+
+  constructor(ports: LateArrivalsPorts, jobs: StoredList<RenameJob>) {
+    this.#ports = ports
+    this.#jobs = jobs
+  }
+
+  /** Call for each applied command. */
+  applied(command: NoteCommand, index: number): void {
+    if (command.client === this.#ports.selfId || !usesNames(command) || this.#isIdle) return
+    const { noteId, client, at } = command
+    const arrival = { noteId, client, at, index, notebook: [], tag: [], removedTags: [] }
+    if (command.kind === 'note.create') {
+      this.#arrivals.push({ ...arrival, notebook: namesOf(command, 'notebook'), tag: command.tags })
+    } else if (command.kind === 'note.tags') {
+      this.#arrivals.push({ ...arrival, tag: command.add, removedTags: command.remove })
+    } else if (command.kind === 'note.set') {
+      this.#arrivals.push({ ...arrival, notebook: [String(command.value)] })
+    }
+  }
+
+  /** Call when a snapshot has replaced the state. It shows only each device's last command on a note, which stands for all. */
+  restored(): void {
+    if (this.#isIdle) return
+    const checked = Math.min(...this.#jobs.items.map((job) => job.checked))
+    for (const note of this.#ports.state().notes.values()) {
+      const known = Math.max(checked, note.seqs[this.#ports.selfId]?.index ?? 0)
+      for (const [client, { at, index }] of Object.entries(note.seqs)) {
+        if (index <= known) continue
+        const names = { notebook: namesOf(note, 'notebook'), tag: note.tags, removedTags: [] }
+        this.#arrivals.push({ noteId: note.id, client, at, index, ...names })
+      }
+    }
+    this.#arrivals.sort((one, other) => one.index - other.index)
+  }
+
+  /** Call once per tick, and after each batch of applied entries. */
+  tick(): void {
+    if (this.#isIdle) this.#arrivals = []
+    if (this.#jobs.items.length === 0) return
+    void this.#markVisible()
+    for (const { id } of currentMembers(this.#ports.state().members)) void this.#request(id)
+    void this.#moveArrivals()
+  }
+
+  /** Until the jobs are read, the log that a start replays may hold arrivals. */
+  get #isIdle(): boolean {
+    return this.#jobs.isOpen && this.#jobs.items.length === 0
+  }
+
+  async #markVisible(): Promise<void> {
+    const { documents, applied } = this.#ports
+    const ids = this.#jobs.items
+      .filter(({ stage, visibleAt }) => stage === 'watching' && visibleAt === null)
+      .map(({ id }) => id)
+    if (this.#isMarking || ids.length === 0) return
+    for (const { pending } of documents.withPending()) if (pending.commands.some(isMove)) return
+    const visibleAt = applied()
+    // Members that are linked now see the moves now, whenever the answer to the first question comes.
+    const now = Date.parse(this.#ports.clock.wall())
+    for (const { id } of currentMembers(this.#ports.state().members)) {
+      if (!this.#ports.progress.isLinked(id)) continue
+      for (const job of ids) this.#behindAt.set(keyOf(id, job), now)
+    }
+    this.#isMarking = true
+    await this.#jobs.update((jobs) =>
+      jobs.map((job) => (ids.includes(job.id) ? { ...job, visibleAt } : job)),
+    )
+    this.#isMarking = false
+  }
+
+  /** The renames that the member is not known to have seen, although it could. */
+  #unseenBy(id: DeviceId): readonly RenameJob[] {
+    const addedAt = this.#ports.state().members.get(id)?.addedAt ?? 0
+    return this.#jobs.items.filter(
+      ({ visibleAt, knownSince }) =>
+        visibleAt !== null && addedAt <= visibleAt && !(id in knownSince),
+    )
+  }
+
+  async #request(id: DeviceId): Promise<void> {
+    const { selfId, progress, clock } = this.#ports
+    const unseen = this.#unseenBy(id)
+    if (id === selfId || unseen.length === 0 || this.#inFlight.has(id)) return
+    this.#inFlight.add(id)
+    const requestedAt = Date.parse(clock.wall())
+    const isLinked = progress.isLinked(id)
+    const index = isLinked ? await progress.applied(id) : progress.held(id)
+    const respondedAt = Date.parse(clock.wall())
+    const at = respondedAt - requestedAt <= promptResponseMs ? requestedAt : respondedAt
+    const known = new Map<string, string>()
+    for (const job of unseen) {
+      const key = keyOf(id, job.id)
+      const hasSeen = index !== null && index >= (job.visibleAt ?? 0)
+      const since = (this.#behindAt.get(key) ?? at) + progress.clockAheadMs(id)
+      if (hasSeen) known.set(job.id, new Date(since).toISOString())
+      if (isLinked && index !== null && !hasSeen) this.#behindAt.set(key, at)
+      else this.#behindAt.delete(key)
+    }
+    const withKnown = (job: RenameJob): RenameJob => {
+      const since = known.get(job.id)
+      return since === undefined ? job : { ...job, knownSince: { ...job.knownSince, [id]: since } }
+    }
+    if (known.size > 0) await this.#jobs.update((jobs) => jobs.map(withKnown))
+    this.#inFlight.delete(id)
+  }
+
+  async #moveArrivals(): Promise<void> {
+    if (this.#isMoving || this.#isMarking) return
+    // A linked member is about to say whether it has seen the rename.
+    const undecided = this.#arrivals.findIndex(
+      ({ client }) => this.#ports.progress.isLinked(client) && this.#unseenBy(client).length > 0,
+    )
+    const arrivals = this.#arrivals.splice(0, undecided < 0 ? this.#arrivals.length : undecided)
+    const moving = arrivals.flatMap((arrival) => this.#move(arrival) ?? [])
+    if (moving.length === 0) return
+    this.#isMoving = true
+    await Promise.all(moving)
+    const index = arrivals.at(-1)?.index ?? 0
+    await this.#jobs.update((jobs) =>
+      jobs.map((job) => ({ ...job, checked: Math.max(job.checked, index) })),
+    )
+    this.#isMoving = false
+  }
+
+  /** Null: the arrival has no old name, or uses it knowingly. */
+  #move(arrival: Arrival): Promise<unknown> | null {
+    const missed = this.#jobs.items.filter((job) => this.#isLate(arrival, job))
+    const changes = [
+      ...changesOf('notebook', arrival.notebook, missed),
+      ...changesOf('tag', arrival.tag, missed),
+    ]
+    const remove = changesOf('tag', arrival.removedTags, missed)
+      .map(({ to }) => to)
+      .filter((tag) => !arrival.tag.includes(tag) && !changes.some(({ to }) => to === tag))
+    if (changes.length + remove.length === 0) return null
+    return this.#ports.writes.change(
+      arrival.noteId,
+      (document, at) => {
+        const moved = withMoves(document, changes, at)
+        const untagged = applyMetadataEdit(moved, { kind: 'tags', add: [], remove }, at)
+        return untagged.ok ? untagged : ok(moved)
+      },
+      { ms: 0 },
+    )
+  }
+
+  #isLate({ client, at, index }: Arrival, job: RenameJob): boolean {
+    const { renames, members } = this.#ports.state()
+    if (index <= job.checked || renames.some(({ id }) => id === job.id)) return false
+    if (job.visibleAt === null || index <= job.visibleAt) return true
+    if ((members.get(client)?.addedAt ?? 0) > job.visibleAt) return false
+    const since = job.knownSince[client]
+    return since === undefined || at < since
+  }
+}
+
+function keyOf(member: DeviceId, job: string): string {
+  return `${member} ${job}`
+}
+
+function changesOf(
+  what: NameChange['what'],
+  names: readonly string[],
+  renames: readonly NameChange[],
+): readonly NameChange[] {
+  const validate = what === 'tag' ? validateTag : validateNotebook
+  const follow = (name: string, rename: NameChange) =>
+    rename.what === what ? renamedName(name, rename, isSameName) : name
+  return names
+    .map((from) => ({ what, from, to: renames.reduce(follow, from) }))
+    .filter(({ from, to }) => from !== to && validate(to) === null)
+}

@@ -1,0 +1,108 @@
+import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import { ok } from '../../../../src-shared/base/outcome.ts'
+import { isInlineTag, renamedTag } from '../../../../src-shared/links/inline-tags.ts'
+import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
+import { tagsOf } from '../../../../src-shared/markdown/tags.ts'
+import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import type { NameChange, Rename } from '../../../../src-shared/notes/replicated/renaming.ts'
+import type { NotesState } from '../../../../src-shared/notes/replicated/state.ts'
+import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
+import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
+import type { Documents } from '../editing/documents.ts'
+import type { Edit } from '../writes/planned-edit.ts'
+import { withRewrites } from '../writes/rewrites.ts'
+import type { Writes } from '../writes/writes.ts'
+
+export interface LateTextsPorts {
+  readonly selfId: DeviceId
+  readonly documents: Pick<Documents, 'withPending'>
+  readonly writes: Pick<Writes, 'change'>
+  state(): NotesState
+}
+
+/**
+ * The device that renames a tag rewrites the texts that it has. This rewrites those that it could not have, when the rename is
+ * applied: on the renaming device, what others committed while the rename waited; on the others, their pending edits.
+ */
+export class LateTexts {
+  readonly #ports: LateTextsPorts
+  /** For each rename of this device that is not applied yet: the log index up to which the device had the notes. */
+  readonly #madeAt = new Map<string, number>()
+  /** The log index of the newest rename that was looked at. */
+  #last = 0
+
+  constructor(ports: LateTextsPorts) {
+    this.#ports = ports
+  }
+
+  made(renameId: string, applied: number): void {
+    this.#madeAt.set(renameId, applied)
+  }
+
+  /** Call when a rename is applied or a snapshot has replaced the state, before the documents catch up. */
+  check(): void {
+    for (const rename of this.#ports.state().renames) {
+      if (rename.index <= this.#last) continue
+      this.#last = rename.index
+      const ids = this.#missed(rename)
+      this.#madeAt.delete(rename.id)
+      // If the write is refused, the note keeps the old name beside the new one, which loses nothing.
+      queueMicrotask(() => {
+        for (const id of ids) void this.#ports.writes.change(id, following(rename), { ms: 0 })
+      })
+    }
+  }
+
+  #missed(rename: Rename): readonly NoteId[] {
+    if (rename.what !== 'tag') return []
+    return rename.client === this.#ports.selfId ? this.#arrived(rename) : this.#held(rename)
+  }
+
+  #arrived({ id, client }: Rename): readonly NoteId[] {
+    const madeAt = this.#madeAt.get(id)
+    if (madeAt === undefined) return []
+    return [...this.#ports.state().notes.values()]
+      .filter(({ seqs }) =>
+        Object.entries(seqs).some(([author, { index }]) => author !== client && index > madeAt),
+      )
+      .map((note) => note.id)
+  }
+
+  /** Where the base has the tag too, the renaming device rewrites it, and the merge carries that over to the pending edits. */
+  #held(rename: Rename): readonly NoteId[] {
+    const hasTag = (text: string) => editsFor(text, rename, true).length > 0
+    return [...this.#ports.documents.withPending()]
+      .filter(({ text, pending }) => hasTag(text) && !hasTag(pending.baseText))
+      .map(({ noteId }) => noteId)
+  }
+}
+
+function following(rename: NameChange): Edit {
+  return (document, at) => {
+    const draft = draftOfDocument(document)
+    if (draft === null || draft.purged) return ok(document)
+    const edits = editsFor(document.text, rename, !draft.trashed)
+    return withRewrites(document, edits, at, (tag) => renamedOnce(tag, rename))
+  }
+}
+
+function editsFor(text: string, rename: NameChange, withInline: boolean): readonly TextEdit[] {
+  const inline = withInline && isInlineTag(rename.to) ? tagsOf(text) : []
+  return [
+    ...tagsPropertyEdits(text, (tag) => renamedOnce(tag, rename)),
+    ...inline
+      .map(({ name, from, to }) => ({
+        name,
+        from: from + 1,
+        to,
+        insert: renamedOnce(name, rename),
+      }))
+      .filter(({ name, insert }) => name !== insert),
+  ]
+}
+
+/** After a rename of `a` to `a/b`, an `a/b` in a text may be its result, and so stays. */
+function renamedOnce(tag: string, { from, to }: NameChange): string {
+  const isNested = isUnderTag(to, from) && !isSameName(to, from)
+  return isNested && isUnderTag(tag, to) ? tag : renamedTag(tag, from, to)
+}

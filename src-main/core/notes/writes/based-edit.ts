@@ -1,0 +1,170 @@
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { fitsInBytes } from '../../../../src-shared/base/utf8.ts'
+import { userError } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import { diff } from '../../../../src-shared/notes/editing/diff.ts'
+import {
+  type Document,
+  rewritesOf,
+  scriptAuthor,
+} from '../../../../src-shared/notes/editing/document.ts'
+import {
+  type Rebased,
+  rebased,
+  type SinceBase,
+} from '../../../../src-shared/notes/editing/rebase.ts'
+import { spliceAll } from '../../../../src-shared/notes/editing/text.ts'
+import { push } from '../../../../src-shared/notes/editing/window-steps.ts'
+import { validateText } from '../../../../src-shared/notes/replicated/command-check.ts'
+import {
+  bodyMaxLabel,
+  mergedBodyBytesMax,
+  mergedBodyMaxLabel,
+} from '../../../../src-shared/notes/replicated/limits.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
+import {
+  invert,
+  isIdle,
+  misfit,
+  readChanges,
+  replacing,
+  weightOf,
+} from '../../../../src-shared/notes/replicated/splice.ts'
+import type { ApiError } from '../../requests/errors.ts'
+import { doesNotFit } from './metadata-edit.ts'
+import type { Edited, PlannedEdit } from './planned-edit.ts'
+
+/**
+ * A script makes its edits against a revision, not against the screen. They are rebased over the later committed changes and the
+ * pending ones, so that they merge and never overwrite.
+ */
+
+export const tooLarge: ApiError = userError(
+  'too-large',
+  message(
+    'note.too-large',
+    'One edit can add at most {editMax}, and a note can hold at most {noteMax}.',
+    { editMax: bodyMaxLabel, noteMax: mergedBodyMaxLabel },
+  ),
+)
+
+/** Whether the revision has only just arrived, so that an edit without it counts as live typing, not as an offline edit. */
+export type IsLive = (rev: number) => boolean
+
+/** The text at an earlier revision; null when the note does not remember it. */
+export function textAt(note: Note | null, rev: number): string | null {
+  if (rev === 0) return note === null ? '' : null
+  if (note === null || rev > note.rev) return null
+  const undoing = changesSince(note, rev)?.map(({ changes, removed }) => invert(changes, removed))
+  return undoing === undefined ? null : spliceAll(note.body, undoing.reverse())
+}
+
+function changesSince(note: Note, rev: number): Note['recent'] | null {
+  if (rev > note.rev) return null
+  const since = note.recent.filter((change) => change.rev > rev)
+  return since.length === note.rev - rev ? since : null
+}
+
+type Planned = Outcome<PlannedEdit<Parameters<typeof rebased>, Rebased>, ApiError>
+
+/** Plans a change set that was made at `baseRev`. */
+export function planChanges(
+  document: Document,
+  request: { readonly baseRev: number; readonly changes: unknown; readonly isLive: IsLive },
+): Planned {
+  const changes = readChanges(request.changes)
+  if (changes === null) return reject('does-not-fit', 'The changes are not a valid change set.')
+  const base = textAt(document.note, request.baseRev)
+  if (base === null) return baseUnknown(document, request.baseRev)
+  const error = misfit(changes, base)
+  if (error !== null) {
+    return reject(
+      'does-not-fit',
+      `The changes do not fit the text at ${request.baseRev}: ${error}.`,
+    )
+  }
+  const since = sinceBase(document, base, request)
+  // Mapping costs by the changes; only a merge reads the whole text.
+  const mapped = since === null ? [] : [changes, ...since.changes]
+  const weight = mapped.reduce((sum, each) => sum + weightOf(each), 0)
+  const isMerged = since !== null && (since.kind === 'apart' || since.rewrites.length > 0)
+  const length = isMerged ? weight + base.length : weight
+  return ok({ work: rebased, args: [document.text, changes, since], length, finish: pushed })
+}
+
+/** Plans to replace the text by its diff against the text at `baseRev`, or against the screen if that is null. */
+export function planText(
+  document: Document,
+  request: { readonly baseRev: number | null; readonly body: string; readonly isLive: IsLive },
+): Planned {
+  const { baseRev, body, isLive } = request
+  const error = validateBody(body)
+  if (error !== null) return fail(error)
+  let since: SinceBase | null = null
+  if (baseRev !== null) {
+    const base = textAt(document.note, baseRev)
+    if (base === null) return baseUnknown(document, baseRev)
+    since = sinceBase(document, base, { baseRev, isLive })
+  }
+  const length = Math.max(body.length, document.text.length)
+  return ok({ work: rebased, args: [document.text, body, since], length, finish: pushed })
+}
+
+export function validateBody(body: string): ApiError | null {
+  if (!fitsInBytes(body, mergedBodyBytesMax)) return tooLarge
+  const error = validateText(body)
+  return error === null ? null : doesNotFit(error)
+}
+
+/** Null if the screen shows the base. */
+function sinceBase(
+  document: Document,
+  base: string,
+  { baseRev, isLive }: { readonly baseRev: number; readonly isLive: IsLive },
+): SinceBase | null {
+  const { note, client, pending } = document
+  const committed = (note === null ? null : changesSince(note, baseRev)) ?? []
+  const over = committed.map((each) => each.changes)
+  // After an offline restart, the pending commands may be based on a revision that is not applied yet.
+  if (note !== null && note.rev < pending.base) over.push(diff(note.body, pending.baseText))
+  for (const command of pending.commands) {
+    if (command.kind === 'note.create') over.push(replacing(0, 0, 0, command.body))
+    if (command.kind === 'note.change') over.push(command.changes)
+  }
+  const [first, ...rest] = over
+  if (first === undefined) return null
+  const isOffline = committed.some((each) => each.client !== client && !isLive(each.rev))
+  const isLocal = committed.length === 0 && pending.commands.length > 0
+  return {
+    base,
+    changes: [first, ...rest],
+    kind: isOffline ? 'apart' : isLocal ? 'own' : 'live',
+    revs: { base: baseRev, over: [baseRev + 1, note?.rev ?? 0] },
+    rewrites: rewritesOf(document),
+  }
+}
+
+export function pushed(document: Document, edit: Rebased, at: string): Edited {
+  const { changes, merged } = edit
+  if (isIdle(changes)) return ok(document)
+  const after = push(document, document.version, [{ author: scriptAuthor, changes }], at, merged)
+  if (after.ok) return after
+  if (after.error.kind === 'too-large') return fail(tooLarge)
+  const reason = after.error.kind === 'refused' ? after.error.reason : after.error.kind
+  return fail(doesNotFit(reason))
+}
+
+function baseUnknown(document: Document, baseRev: number): Outcome<never, ApiError> {
+  const rev = document.note?.rev ?? 0
+  if (baseRev > rev) {
+    return reject('does-not-fit', `There is no revision ${baseRev} yet; the newest is ${rev}.`)
+  }
+  return reject(
+    'rev-too-old',
+    `Revision ${baseRev} is no longer known; read revision ${rev} and try again.`,
+  )
+}
+
+function reject(kind: ApiError['kind'], text: string): Outcome<never, ApiError> {
+  return fail(userError(kind, text))
+}

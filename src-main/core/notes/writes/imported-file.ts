@@ -1,0 +1,48 @@
+import { type Document, rewritesOf } from '../../../../src-shared/notes/editing/document.ts'
+import { revAfter } from '../../../../src-shared/notes/editing/queue.ts'
+import { type RebasedFile, rebasedFile } from '../../../../src-shared/notes/editing/rebase.ts'
+import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
+import { settingEdit, withMetadataEdits } from './metadata-edit.ts'
+import type { PlannedEdit } from './planned-edit.ts'
+import { pushingMerge } from './text-edits.ts'
+
+/** The current content of a file that a note was imported from. */
+export interface ImportedFile {
+  readonly source: string
+  readonly path: string
+  readonly bom: boolean
+  readonly text: string
+  /** `textHash` of the text. */
+  readonly hash: string
+  /** The file's text at the previous import; null: unknown. */
+  readonly base: string | null
+  /** Fields to set with it, because the file has moved. */
+  readonly settings?: readonly FieldSetting[]
+}
+
+/** Plans to merge what changed in the file with what the screen shows, and to record the file as the note's origin. */
+export function planFile(
+  planned: Document,
+  { source, path, bom, base, text, hash, settings = [] }: ImportedFile,
+  baseRev: number | null,
+): PlannedEdit<Parameters<typeof rebasedFile>, RebasedFile> {
+  const { text: screen, note } = planned
+  const committed = note?.body === screen ? undefined : note?.body
+  return {
+    work: rebasedFile,
+    args: [screen, { base: base ?? '', text }, rewritesOf(planned), committed],
+    length: Math.max(text.length, screen.length),
+    finish(document, edit, at) {
+      const after = pushingMerge(baseRev)(document, edit, at)
+      if (!after.ok) return after
+      // How to rebuild the file's text from the note's history. `note` is the one that `toFile` was computed for.
+      const reverse =
+        after.value.text === text
+          ? { rev: Math.max(1, revAfter(after.value.pending)) }
+          : { rev: note?.rev ?? 1, changes: note === null ? null : edit.toFile }
+      const origin = { path, bom, imported: { source, text: hash, ...reverse } }
+      const edits = [{ kind: 'origin', origin } as const, ...settings.map(settingEdit)]
+      return withMetadataEdits(after.value, edits, at)
+    },
+  }
+}

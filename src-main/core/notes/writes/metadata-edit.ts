@@ -1,0 +1,68 @@
+/** Edits of everything but a note's text. */
+
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { userError } from '../../../../src-shared/i18n/fields.ts'
+import type { TagsEdit } from '../../../../src-shared/ipc/contract.ts'
+import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import {
+  applyMetadataEdit,
+  type MetadataEdit,
+} from '../../../../src-shared/notes/editing/metadata-edits.ts'
+import { settingsOf } from '../../../../src-shared/notes/fields.ts'
+import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
+import { type ApiError, noSuchNote } from '../../requests/errors.ts'
+import { validationMessage } from '../../requests/validation-message.ts'
+import type { Edited } from './planned-edit.ts'
+import type { EditNote } from './write-requests.ts'
+
+/** Atomic: if one edit is refused, none is applied. */
+export function withMetadataEdits(
+  document: Document,
+  edits: readonly MetadataEdit[],
+  at: string,
+): Edited {
+  let next = document
+  for (const edit of edits) {
+    const result = applyMetadataEdit(next, edit, at)
+    if (!result.ok)
+      return fail(draftOfDocument(next) === null ? noSuchNote : doesNotFit(result.error.reason))
+    next = result.value
+  }
+  return ok(next)
+}
+
+export function metadataEditsOf(document: Document, request: EditNote): readonly MetadataEdit[] {
+  const edits: MetadataEdit[] = []
+  if (request.title !== undefined) edits.push({ kind: 'title', title: request.title })
+  edits.push(...settingsOf(request).map(settingEdit))
+  if (request.tags !== undefined) {
+    const edit = 'add' in request.tags ? request.tags : retagged(document, request.tags)
+    edits.push({ kind: 'tags', ...edit })
+  }
+  // Dates come last, because every other edit sets `updatedAt` to now.
+  const { createdAt, updatedAt } = request
+  if ((createdAt ?? updatedAt) !== undefined) {
+    const dates = {
+      ...(createdAt === undefined ? {} : { createdAt }),
+      ...(updatedAt === undefined ? {} : { updatedAt }),
+    }
+    edits.push({ kind: 'dates', ...dates })
+  }
+  return edits
+}
+
+export function settingEdit(setting: FieldSetting): MetadataEdit & { kind: 'set' } {
+  return { kind: 'set', ...setting }
+}
+
+function retagged(document: Document, after: readonly string[]): TagsEdit {
+  const before = draftOfDocument(document)?.tags ?? []
+  return {
+    add: after.filter((tag) => !before.includes(tag)),
+    remove: before.filter((tag) => !after.includes(tag)),
+  }
+}
+
+export function doesNotFit(reason: string): ApiError {
+  return userError('does-not-fit', validationMessage(reason))
+}

@@ -1,0 +1,71 @@
+/** A note's own tags and its `tags` property are one set, which the device that writes keeps so. */
+import type { TagsEdit } from '../../../../src-shared/ipc/contract.ts'
+import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
+import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
+import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import { hasName, tagUnion } from '../../../../src-shared/notes/scope.ts'
+import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
+import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
+import { metadataEditsOf, withMetadataEdits } from './metadata-edit.ts'
+import type { Edited } from './planned-edit.ts'
+import { withTextEdits } from './replacements.ts'
+import type { EditNote } from './write-requests.ts'
+
+/** Applies the request to `document`. A whole list of tags counts as its difference to the tags of `seen`. */
+export function withNoteEdit(
+  seen: Document,
+  document: Document,
+  request: EditNote,
+  at: string,
+): Edited {
+  if (request.tags === undefined || request.keepsText) {
+    return withMetadataEdits(document, metadataEditsOf(seen, request), at)
+  }
+  const { add, remove } = 'add' in request.tags ? request.tags : difference(seen, request.tags)
+  // A tag that takes another's place in the set takes its place in the text.
+  const successors = add.filter((tag) => !propertyTagsOf(document.text).includes(tag))
+  const renamed = (tag: string) => {
+    const place = remove.findIndex((each) => hasName([each], tag))
+    return place < 0 || add.includes(tag) ? tag : (successors[place] ?? null)
+  }
+  const edited = withTextEdits(document, tagsPropertyEdits(document.text, renamed, add), at)
+  if (!edited.ok) return edited
+  const edits = metadataEditsOf(seen, { ...request, tags: { add, remove } })
+  return withMetadataEdits(edited.value, edits, at)
+}
+
+/** The text of a new note with these tags. */
+export function withPropertyTags(text: string, tags: readonly string[]): string {
+  if (tags.length === 0) return text
+  return applyEdits(
+    text,
+    tagsPropertyEdits(text, (tag) => tag, tags),
+  )
+}
+
+function difference(document: Document, after: readonly string[]): TagsEdit {
+  const before = tagUnion(draftOfDocument(document)?.tags ?? [], propertyTagsOf(document.text))
+  return {
+    add: after.filter((tag) => !before.includes(tag)),
+    remove: before.filter((tag) => !after.includes(tag)),
+  }
+}
+
+/** A tag that an edit took out of the property leaves the note's own tags too. Deleting all front matter untags nothing. */
+export function droppedTags(before: Document, after: Document): readonly string[] {
+  const end = frontMatterOf(before.text)?.end ?? 0
+  if (after.text.startsWith(before.text.slice(0, end)) || frontMatterOf(after.text) === null)
+    return []
+  const [was, is] = [propertyTagsOf(before.text), propertyTagsOf(after.text)]
+  const own = draftOfDocument(after)?.tags ?? []
+  return own.filter((tag) => hasName(was, tag) && !hasName(is, tag))
+}
+
+export function withoutDroppedTags(before: Document, after: Document, at: string): Document {
+  const remove = droppedTags(before, after)
+  const draft = remove.length === 0 ? null : draftOfDocument(after)
+  if (draft === null) return after
+  const dates = { kind: 'dates', updatedAt: draft.updatedAt } as const
+  const untagged = withMetadataEdits(after, [{ kind: 'tags', add: [], remove }, dates], at)
+  return untagged.ok ? untagged.value : after
+}

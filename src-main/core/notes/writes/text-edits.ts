@@ -1,0 +1,69 @@
+/** Edits that name no revision, and so also work on a note with pending edits or after many changes. */
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { type Document, rewritesOf } from '../../../../src-shared/notes/editing/document.ts'
+import { trimConflictRecord } from '../../../../src-shared/notes/editing/merge-offline.ts'
+import { revAfter, withoutSides } from '../../../../src-shared/notes/editing/queue.ts'
+import { type RebasedFile, rebasedFile } from '../../../../src-shared/notes/editing/rebase.ts'
+import { removalFrom, removedPassages } from '../../../../src-shared/notes/editing/removal.ts'
+import { validateText } from '../../../../src-shared/notes/replicated/command-check.ts'
+import { replacing, splice } from '../../../../src-shared/notes/replicated/splice.ts'
+import { pushed, validateBody } from './based-edit.ts'
+import { doesNotFit } from './metadata-edit.ts'
+import type { Edited } from './planned-edit.ts'
+
+export interface TextMerge {
+  /** The text that the edit started from. */
+  readonly base: string
+  readonly body: string
+  /** The writer may not have seen all of the base, so a conflict holds the words that the edit removes. */
+  readonly listsRemoved?: boolean
+}
+
+/** Plans a three-way merge of `body` into the current text. Where both changed one passage, both versions are kept. */
+export function planMerge(
+  document: Document,
+  { base, body, listsRemoved }: TextMerge,
+  baseRev: number | null,
+) {
+  const error = validateBody(body)
+  if (error !== null) return fail(error)
+  const args: Parameters<typeof rebasedFile> = [
+    document.text,
+    { base, text: body },
+    rewritesOf(document),
+  ]
+  const length = Math.max(body.length, document.text.length)
+  const finish = (now: Document, merge: RebasedFile, at: string): Edited => {
+    const { changes } = merge
+    if (!listsRemoved || removedPassages(now.text, splice(now.text, changes)).length === 0)
+      return pushingMerge(baseRev)(now, merge, at)
+    return pushed(now, { changes, merged: removalFrom(revAfter(now.pending)) }, at)
+  }
+  return ok({ work: rebasedFile, args, length, finish })
+}
+
+/** Lists a conflict for review, as for an offline edit. `baseRev`: the revision that has the merge's base text; null: none is known. */
+export function pushingMerge(baseRev: number | null) {
+  return (document: Document, { changes, conflicting }: RebasedFile, at: string): Edited => {
+    if (conflicting === null) return pushed(document, { changes }, at)
+    const last = revAfter(document.pending)
+    const merged =
+      baseRev === null || baseRev >= last
+        ? withoutSides(last)
+        : trimConflictRecord({ base: baseRev, changes: conflicting, over: [baseRev + 1, last] })
+    return pushed(document, { changes, merged }, at)
+  }
+}
+
+/** Adds `text` on a new line. A note that ended with a line break still does. */
+export function appended(document: Document, text: string, at: string): Edited {
+  const error = validateText(text)
+  if (error !== null) return fail(doesNotFit(error))
+  const before = document.text
+  const lineBreak = /\r?\n/.exec(before)?.[0] ?? '\n'
+  const isLineOpen = before !== '' && !before.endsWith('\n')
+  const end = before.endsWith('\n') && !text.endsWith('\n') ? lineBreak : ''
+  const added = (isLineOpen ? lineBreak : '') + text + end
+  const { length } = before
+  return pushed(document, { changes: replacing(length, length, length, added) }, at)
+}

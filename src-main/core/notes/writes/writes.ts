@@ -1,0 +1,285 @@
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../../src-shared/base/offload.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { userError } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
+import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import type { MetadataEdit } from '../../../../src-shared/notes/editing/metadata-edits.ts'
+import type { Creation } from '../../../../src-shared/notes/editing/opening.ts'
+import { reviewedAlready } from '../../../../src-shared/notes/replicated/apply.ts'
+import { changedSinceSeen } from '../../../../src-shared/notes/replicated/purging.ts'
+import { DiskFailed } from '../../../storage/disk/disk.ts'
+import { type ApiError, noSuchNote } from '../../requests/errors.ts'
+import type { Wait } from '../../requests/wait.ts'
+import type { Documents } from '../editing/documents.ts'
+import { type Fate, lastSeqOf, type OpenNote, type Waiter } from '../editing/open-note.ts'
+import { type IsLive, planChanges, planText } from './based-edit.ts'
+import { type ImportedFile, planFile } from './imported-file.ts'
+import { doesNotFit, withMetadataEdits } from './metadata-edit.ts'
+import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
+import { withNoteEdit, withoutDroppedTags } from './tag-edits.ts'
+import { appended, planMerge, type TextMerge } from './text-edits.ts'
+import { notPurged, notSaved, unreadable } from './write-errors.ts'
+import {
+  type ChangeText,
+  type EditNote,
+  type PutText,
+  reviewedElsewhere,
+  type Written,
+} from './write-requests.ts'
+
+export interface WritesPorts {
+  readonly documents: Documents
+  readonly clock: Clock
+  readonly offload: Offload
+  /** Loads the note's text; null: already loaded. Rejects with `DiskFailed` if no copy is readable. */
+  load(id: NoteId): Promise<void> | null
+  /** Why writes are refused now; null: they are allowed. */
+  writeBlocker(): ApiError | null
+  /** The newest revision that has this text; null: none is known here. */
+  revisionOf?(id: NoteId, text: string): Promise<number | null>
+  /** The requesting window. The steps carry its id, so that it can undo them. */
+  readonly by?: WindowId
+  /** Adds what must be saved together with an edit of a text or a title. */
+  amend?(before: Document, after: Document, at: string): Document
+}
+
+type Result = Outcome<Written, ApiError>
+
+/**
+ * Writes from a script or a menu, addressed by note id: each becomes a command in the note's queue. Saved means durable in this
+ * device's outbox; applied means committed and in this device's state.
+ */
+export class Writes {
+  readonly #ports: WritesPorts
+
+  constructor(ports: WritesPorts) {
+    this.#ports = ports
+  }
+
+  /** `id`: the preferred id, used if it is free. */
+  async create(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId | null = null): Promise<Result> {
+    const error = this.#ports.writeBlocker()
+    if (error !== null) return fail(error)
+    const created = this.#ports.documents.create(note, id)
+    if (!created.ok) return fail(doesNotFit(created.error))
+    return this.#submit(created.value, created.value.document, wait)
+  }
+
+  /** Idempotent: the caller chooses the id, so a retry creates no second note. */
+  async createOnce(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId): Promise<Result> {
+    return this.#ports.documents.isGiven(id) ? this.#again(id, wait) : this.create(note, wait, id)
+  }
+
+  /** Answers a retry by a caller that missed the first response. */
+  async #again(id: NoteId, wait: Wait): Promise<Result> {
+    const { documents } = this.#ports
+    const committed = documents.committed(id)
+    if (committed !== null) return ok({ state: 'applied', id, ...committed, isRepeat: true })
+    const open = documents.find(id)
+    if (open === null) return fail(noSuchNote)
+    const written = await this.#submit(open, open.document, wait)
+    return written.ok && written.value.state === 'applied'
+      ? ok({ ...written.value, isRepeat: true })
+      : written
+  }
+
+  putText(id: NoteId, request: PutText, wait: Wait): Promise<Result> {
+    const isLive = this.#isLive(id)
+    const text = offloaded(this.#ports.offload, (now) => planText(now, { ...request, isLive }))
+    return this.#edit(id, wait, (document, at) => {
+      const after = text(document, at)
+      if (after instanceof Promise || !after.ok) return after
+      return withNoteEdit(document, after.value, request, at)
+    })
+  }
+
+  mergeText(id: NoteId, merge: TextMerge, wait: Wait): Promise<Result> {
+    return this.#merge(id, merge.base, wait, (document, rev) => planMerge(document, merge, rev))
+  }
+
+  appendText(id: NoteId, text: string, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, (document, at) => appended(document, text, at))
+  }
+
+  changeText(id: NoteId, request: ChangeText, wait: Wait): Promise<Result> {
+    const isLive = this.#isLive(id)
+    const plan = (document: Document) => planChanges(document, { isLive, ...request })
+    return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
+  }
+
+  /** Merges the changes in an imported file with the edits made to its note. */
+  importFile(id: NoteId, file: ImportedFile, wait: Wait): Promise<Result> {
+    return this.#merge(id, file.base, wait, (document, rev) => ok(planFile(document, file, rev)))
+  }
+
+  edit(id: NoteId, request: EditNote, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, (document, at) => withNoteEdit(document, document, request, at))
+  }
+
+  /** Trash, restore, purge, or forget older versions everywhere. */
+  editMetadata(id: NoteId, edit: MetadataEdit, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, (document, at) => withMetadataEdits(document, [edit], at))
+  }
+
+  /** Any edit, as it is: `amend` adds nothing to it. */
+  change(id: NoteId, edit: Edit, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, edit, false)
+  }
+
+  /** Any edit, with what `amend` adds to it. */
+  changeAmended(id: NoteId, edit: Edit, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, edit)
+  }
+
+  #isLive(id: NoteId): IsLive {
+    return (rev) => this.#ports.documents.isLive(id, rev)
+  }
+
+  /** A merge is given its base as a text. The revision of that text is looked up only if the note has changed since. */
+  #merge<A extends readonly unknown[], R>(
+    id: NoteId,
+    base: string | null,
+    wait: Wait,
+    plan: (document: Document, baseRev: number | null) => Outcome<PlannedEdit<A, R>, ApiError>,
+  ): Promise<Result> {
+    const { offload, revisionOf } = this.#ports
+    // Without a base, the merge starts from the empty text before the creation.
+    let baseRev: number | null | undefined = base ? undefined : 0
+    const edit = offloaded(offload, (document) => plan(document, baseRev ?? null))
+    return this.#edit(id, wait, (document, at) => {
+      if (baseRev !== undefined || document.text === base || !revisionOf) return edit(document, at)
+      return revisionOf(id, base ?? '').then((rev) => {
+        baseRev = rev
+      })
+    })
+  }
+
+  async #edit(id: NoteId, wait: Wait, change: Edit, amends = true): Promise<Result> {
+    const { documents, clock } = this.#ports
+    const earlier = documents.writeOrder.enter(id)
+    if (earlier !== null) await earlier
+    try {
+      for (;;) {
+        const error = this.#ports.writeBlocker()
+        if (error !== null) return fail(error)
+        const loading = ensureLoaded(this.#ports, id)
+        const unread = loading === null ? null : ((await loading) ?? this.#ports.writeBlocker())
+        if (unread !== null) return fail(unread)
+        const open = documents.find(id)
+        if (open === null) return fail(noSuchNote)
+        const at = clock.wall()
+        const changed = change(open.document, at)
+        if (!(changed instanceof Promise) && changed.ok) {
+          const amended = amends ? this.#amended(open.document, changed.value, at) : changed.value
+          // Not awaited: the document has the edit at once, and the next write need not wait for the group.
+          return this.#submit(open, this.#signed(open.document, amended), wait)
+        }
+        documents.release(open)
+        if (!(changed instanceof Promise)) return changed
+        await changed
+      }
+    } finally {
+      documents.writeOrder.leave(id)
+    }
+  }
+
+  #amended(before: Document, after: Document, at: string): Document {
+    const untagged = withoutDroppedTags(before, after, at)
+    return this.#ports.amend?.(before, untagged, at) ?? untagged
+  }
+
+  #signed(before: Document, after: Document): Document {
+    const { by } = this.#ports
+    const first = after.steps.length - (after.version - before.version)
+    if (by === undefined || first === after.steps.length) return after
+    const steps = after.steps.map((step, at) => (at < first ? step : { ...step, author: by }))
+    return { ...after, steps }
+  }
+
+  async #submit(open: OpenNote, document: Document, wait: Wait): Promise<Result> {
+    const { documents } = this.#ports
+    const isSame = document.pending === open.document.pending && document.note !== null
+    // A write that repeats a pending one waits for it: the group does not have it yet.
+    if (isSame && document.pending.commands.length === 0) {
+      documents.release(open)
+      const { noteId: id, note } = document
+      return ok({ state: 'applied', id, rev: note?.rev ?? 0, index: note?.index ?? 0 })
+    }
+    let fate: Fate | null = null
+    let onSettled = (): void => undefined
+    const waiter: Waiter = {
+      seq: lastSeqOf(document),
+      settle: (result) => {
+        fate = result
+        onSettled()
+      },
+    }
+    // Without a command, the note was purged before it was ever sent.
+    if (waiter.seq === 0) fate = { kind: 'applied', rev: 0, index: 0 }
+    else open.waiters.add(waiter)
+    try {
+      await documents.edit(open, document)
+    } catch {
+      open.waiters.delete(waiter)
+      return fail(notSaved) // the proposer has reported the error
+    }
+    if (fate === null && wait.ms > 0) {
+      await new Promise<void>((resolve) => {
+        const stopClock = this.#ports.clock.after(wait.ms, resolve)
+        onSettled = () => {
+          stopClock()
+          resolve()
+        }
+      })
+    }
+    open.waiters.delete(waiter)
+    documents.release(open)
+    return writeResult(document, fate)
+  }
+}
+
+/** Loads a note's text, or resolves to the reason why it cannot. Returns null synchronously if it is loaded. */
+export function ensureLoaded(
+  { load, writeBlocker }: Pick<WritesPorts, 'load' | 'writeBlocker'>,
+  id: NoteId,
+): Promise<ApiError | null> | null {
+  const loading = load(id)
+  if (loading === null) return null
+  return loading.then(
+    () => null,
+    (cause) => {
+      if (!(cause instanceof DiskFailed)) throw cause
+      return writeBlocker() ?? unreadable
+    },
+  )
+}
+
+function writeResult(document: Document, fate: Fate | null): Result {
+  const { noteId: id, note } = document
+  if (fate === null) return ok({ state: 'saved', id, rev: note?.rev ?? 0 })
+  switch (fate.kind) {
+    case 'applied':
+      return ok({ state: 'applied', id, rev: fate.rev, index: fate.index })
+    case 'gone':
+      return fail(
+        userError(
+          'not-found',
+          message(
+            'note.deleted-elsewhere',
+            'This note was permanently deleted on another device. Your unsynced edits were saved as a new note.',
+          ),
+        ),
+      )
+    case 'refused':
+      if (fate.reason === reviewedAlready) return fail(reviewedElsewhere)
+      if (fate.reason === changedSinceSeen) return fail(notPurged)
+      return fail(doesNotFit(fate.reason))
+    case 'removed':
+      return fail(
+        userError('removed', message('status.removed', 'This device was removed from its group.')),
+      )
+  }
+}

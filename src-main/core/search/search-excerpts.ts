@@ -1,0 +1,108 @@
+/** The words under a hit's title that show why it was found. */
+import {
+  type FrontMatter,
+  frontMatterOf,
+  listUnder,
+} from '../../../src-shared/markdown/front-matter.ts'
+import type { Searchable } from '../../../src-shared/notes/query.ts'
+import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
+import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
+import { onOneLine, plainLine, preview, withoutTitle } from '../../../src-shared/notes/title.ts'
+
+/** In UTF-16 units. Short, so that the match is visible in a narrow list. */
+const excerptBefore = 20
+const excerptMax = 160
+const propertiesMax = 3
+/** Text taken on each side of a match: enough for an excerpt after white space and marks are removed. */
+const nearby = 600
+/** Of a longer text, in UTF-16 units, only the lines around a match in the source are parsed. */
+export const excerptParseLengthMax = 65_536
+
+/** Shows the matches that the title does not: the text around the first one, tags, the notebook. */
+export function excerptOf(note: Searchable, patterns: readonly RegExp[]): string {
+  const { title, tags, notebook } = note
+  const excerpt = excerptOfText(note, patterns)
+  const unseen = patterns.filter((word) => !word.test(title) && !word.test(excerpt))
+  const labels = [...tags.map((tag) => `#${tag}`), notebook ?? ''].filter((label) =>
+    unseen.some((word) => word.test(label)),
+  )
+  if (labels.length === 0) return excerpt
+  return [...labels, excerpt || preview(note.text, title)].filter((part) => part !== '').join(' · ')
+}
+
+/** Shows plain text, unless the match is only in what is hidden: an address, a comment, a property. */
+function excerptOfText(note: Searchable, patterns: readonly RegExp[]): string {
+  if (patterns.length === 0) return ''
+  const { title, text, memo = new TextMemo() } = note
+  const matter = frontMatterOf(text)
+  const body = text.slice(matter?.end ?? 0)
+  if (text.length > excerptParseLengthMax && firstMatch(body, patterns) !== null) {
+    return excerptIn(body, patterns, plainLine) || excerptIn(body, patterns, onOneLine)
+  }
+  const read = excerptIn(withoutTitle(memo.plainText(text), title), patterns, onOneLine)
+  if (read !== '') return read
+  const unnamed = patterns.filter((word) => !word.test(title))
+  if (unnamed.length === 0) return ''
+  return (matter && excerptOfProperties(matter, unnamed)) || excerptIn(body, unnamed, onOneLine)
+}
+
+/** The matching properties as the panel shows them, without YAML's quotes and dashes: "author: Kevin Kelly · genre: Science". */
+function excerptOfProperties(matter: FrontMatter, patterns: readonly RegExp[]): string {
+  const isMatch = (text: string) => firstMatch(text, patterns) !== null
+  const keys = new Set(
+    matter.fields.filter(({ lines }) => isMatch(lines.join('\n'))).map(({ key }) => key),
+  )
+  const visible = [...keys].slice(0, propertiesMax).map((key) => {
+    const values = listUnder(matter, key).map((value) => {
+      const plain = plainLine(value)
+      return isMatch(value) && !isMatch(plain) ? onOneLine(value.replace(/\[\[|\]\]/g, '')) : plain
+    })
+    const line = values.join(', ')
+    const value = excerptIn(line, patterns, onOneLine) || line
+    return value === '' ? key : `${key}: ${value}`
+  })
+  const line = visible.join(' · ')
+  return line.slice(0, whole(line, excerptMax))
+}
+
+function firstMatch(text: string, patterns: readonly RegExp[]): number | null {
+  const found = patterns.map((word) => text.search(word)).filter((at) => at >= 0)
+  return found.length === 0 ? null : Math.min(...found)
+}
+
+/** "" if there is no match, before or after `onLine`. */
+function excerptIn(
+  text: string,
+  patterns: readonly RegExp[],
+  onLine: (text: string) => string,
+): string {
+  const at = firstMatch(text, patterns)
+  if (at === null) return ''
+  const [start, end] = linesAround(text, at)
+  const line = onLine(text.slice(start, end))
+  const match = firstMatch(line, patterns)
+  if (match === null) return ''
+  const from = wordStart(line, Math.max(0, match - excerptBefore), match)
+  const isCut = from > 0 || text.search(/\S/) < start
+  return `${isCut ? '…' : ''}${line.slice(from, whole(line, from + excerptMax))}`
+}
+
+/** The whole lines that an excerpt may show, as far as they are `nearby`. */
+function linesAround(text: string, at: number): readonly [number, number] {
+  const [from, to] = [wordStart(text, Math.max(0, at - nearby), at), whole(text, at + nearby)]
+  const before = text.slice(from, Math.max(from, at - excerptBefore)).lastIndexOf('\n')
+  const after = text.slice(at + excerptMax, to).indexOf('\n')
+  return [from + before + 1, after < 0 ? to : at + excerptMax + after]
+}
+
+/** Start of the first word at or after `from`. Falls back to `from` if none starts before `at`, as in text without spaces. */
+function wordStart(text: string, from: number, at: number): number {
+  if (from === 0) return 0
+  const gap = text.slice(from - 1, at).search(/\s/u)
+  return gap < 0 ? whole(text, from) : from + gap
+}
+
+/** Never between the halves of a surrogate pair. */
+function whole(text: string, at: number): number {
+  return isInsidePair(text, at) ? at - 1 : at
+}

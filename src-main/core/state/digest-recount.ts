@@ -1,0 +1,46 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+
+/** Delay of the first check after a start, and the interval between checks, in ms. */
+export const firstRecountMs = 60_000
+export const recountEveryMs = 6 * 3_600_000
+/** Other work gets a turn this often, in ms. */
+export const recountSliceMs = 5
+
+export interface DigestRecountPorts {
+  readonly clock: Clock
+  /** Recomputes the state's digest in steps; returns false if it does not match the stored digest. */
+  recount(): Generator<undefined, boolean>
+  failed(error: Error): void
+}
+
+/** Verifies the state's digest periodically in the background, to detect corruption in memory or on disk. */
+export class DigestRecount {
+  readonly #ports: DigestRecountPorts
+  #stopClock: () => void
+
+  constructor(ports: DigestRecountPorts) {
+    this.#ports = ports
+    this.#stopClock = ports.clock.after(firstRecountMs, () => this.#go(ports.recount()))
+  }
+
+  close(): void {
+    this.#stopClock()
+  }
+
+  #go(count: Generator<undefined, boolean>): void {
+    const { clock, recount, failed } = this.#ports
+    const sliceEnds = clock.now() + recountSliceMs
+    for (let step = count.next(); ; step = count.next()) {
+      if (step.done === true) {
+        if (!step.value) return failed(new Error(stateDamaged))
+        this.#stopClock = clock.after(recountEveryMs, () => this.#go(recount()))
+        return
+      }
+      if (clock.now() < sliceEnds) continue
+      this.#stopClock = clock.after(0, () => this.#go(count))
+      return
+    }
+  }
+}
+
+const stateDamaged = 'the notes in memory are not what their checksum says'

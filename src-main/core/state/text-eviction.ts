@@ -1,0 +1,221 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import {
+  asEvicted,
+  type EvictedNote,
+  type HeldNote,
+  isLoaded,
+  loadedFrom,
+} from '../../../src-shared/notes/evicted-text.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { touchedAt } from '../../../src-shared/notes/replicated/purging.ts'
+import { noteIn, noteKey } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
+import type { Journal, Log } from '../../consensus/replica/ports.ts'
+import { DiskFailed } from '../../storage/disk/disk.ts'
+import type { NoteStore } from '../../storage/store/note-store.ts'
+import type { StateMachine, TextLoader } from './machine.ts'
+
+/** Interval between scans for unused texts. */
+export const pollMs = 30_000
+/** A text stays in memory this long after its last use. */
+export const idleMs = 300_000
+/** No text is evicted while all loaded texts together have at most this many UTF-16 units. */
+export const loadedLengthMax = 1024 * 1024
+/** Other work gets a turn this often while texts are evicted. */
+const sliceMs = 8
+
+export interface TextEvictionPorts {
+  readonly machine: StateMachine
+  readonly store: Pick<NoteStore, 'holds' | 'read' | 'reflect'>
+  readonly journal: Pick<Journal, 'openSnapshot'>
+  /** Index of the newest durable snapshot. */
+  snapshotIndex(): number
+  /** The note is being edited here, or has pending commands. */
+  isOpen(id: NoteId): boolean
+  /** No copy of a text is readable, or an assertion failed. */
+  failed(error: unknown): void
+  readonly clock: Clock
+  readonly log: Log
+  /** Default: the production limits. */
+  readonly limits?: TextLimits
+}
+
+/** Eviction thresholds. Only tests lower them. */
+export interface TextLimits {
+  readonly pollMs: number
+  readonly idleMs: number
+  readonly loadedLengthMax: number
+}
+
+const realLimits: TextLimits = { pollMs, idleMs, loadedLengthMax }
+
+/**
+ * Evicts unused texts from memory, and loads them on demand.
+ *
+ * [E15] A text is evicted only if both the newest snapshot and the note's own file hold its current version. A loaded copy must
+ * match the note's chain. A file that does not match is rewritten from the snapshot; if neither matches, the member halts.
+ */
+export class TextEviction implements TextLoader {
+  readonly #ports: TextEvictionPorts
+  readonly #limits: TextLimits
+  readonly #usedAt = new Map<NoteId, number>()
+  #allUsedAt = Number.NEGATIVE_INFINITY
+  /** Loaded texts, for frozen states that still hold the evicted note: the disk may have a newer version by now. */
+  readonly #loaded = new WeakMap<EvictedNote, Note>()
+  #stopClock: (() => void) | null = null
+  #isScanning = false
+  /** Avoids a scan of all notes on each keystroke of a search. */
+  #mayHaveEvicted = false
+
+  constructor(ports: TextEvictionPorts) {
+    this.#ports = ports
+    this.#limits = ports.limits ?? realLimits
+  }
+
+  start(): void {
+    const { clock, failed } = this.#ports
+    this.#stopClock = clock.every(this.#limits.pollMs, () => {
+      this.evictIdle().catch(failed)
+    })
+  }
+
+  /** Stops evicting. */
+  stop(): void {
+    this.#stopClock?.()
+    this.#stopClock = null
+  }
+
+  /** Null: there is nothing to wait for. Afterwards the text stays for `idleMs` at least. */
+  load(id: NoteId): Promise<void> | null {
+    this.#usedAt.set(id, this.#ports.clock.now())
+    const note = this.#notes.get(id)
+    return note === undefined || isLoaded(note) ? null : this.#load(note)
+  }
+
+  async note(id: NoteId): Promise<Note | undefined> {
+    await this.load(id)
+    return loadedNote(this.#ports.machine.state, id)
+  }
+
+  /** Loads all texts. They stay for `idleMs` at least. */
+  async loadAll(): Promise<void> {
+    for (;;) {
+      this.#allUsedAt = this.#ports.clock.now()
+      if (!this.#mayHaveEvicted) return
+      const evicted = [...this.#notes.values()].filter((note) => !isLoaded(note)) as EvictedNote[]
+      this.#mayHaveEvicted = evicted.length > 0
+      if (!this.#mayHaveEvicted) return
+      // Reading the note files one by one would take seconds.
+      await this.#inSnapshot(evicted, (note, found) => this.#restoreText(note, found))
+      for (const note of evicted) if (this.#notes.get(note.id) === note) await this.#load(note)
+    }
+  }
+
+  async whole(note: EvictedNote): Promise<Note> {
+    return (await this.wholeIfReadable(note)) ?? this.#lost(note)
+  }
+
+  /** For a backup, which goes on without the note. */
+  async wholeIfReadable(note: EvictedNote): Promise<Note | null> {
+    return this.#loaded.get(note) ?? this.#read(note)
+  }
+
+  /** Evicts texts that were not used for `idleMs`. */
+  async evictIdle(): Promise<void> {
+    if (this.#isScanning) return
+    this.#isScanning = true
+    const { clock, log, machine } = this.#ports
+    let [began, count] = [clock.now(), 0]
+    for (const [id, at] of this.#usedAt) if (this.#isLongAgo(at)) this.#usedAt.delete(id)
+    let length = 0
+    for (const { body } of this.#notes.values()) if (typeof body === 'string') length += body.length
+    for (const id of [...this.#notes.keys()]) {
+      if (length <= this.#limits.loadedLengthMax || this.#stopClock === null) break
+      const note = this.#notes.get(id)
+      if (note === undefined || !isLoaded(note) || !this.#mayEvict(note)) continue
+      machine.exchange(asEvicted(note))
+      this.#mayHaveEvicted = true
+      length -= note.body.length
+      count++
+      if (clock.now() - began < sliceMs) continue
+      await new Promise<void>((resume) => clock.after(0, resume))
+      began = clock.now()
+    }
+    if (count > 0) log.info(`app: ${count} texts rest`)
+    this.#isScanning = false
+  }
+
+  get #notes(): ReadonlyMap<NoteId, HeldNote> {
+    return this.#ports.machine.state.notes
+  }
+
+  #mayEvict(note: Note): boolean {
+    const { store, snapshotIndex, isOpen } = this.#ports
+    const usedAt = this.#usedAt.get(note.id) ?? Number.NEGATIVE_INFINITY
+    if (!this.#isLongAgo(usedAt) || !this.#isLongAgo(this.#allUsedAt)) return false
+    return !isOpen(note.id) && touchedAt(note) <= snapshotIndex() && store.holds(note)
+  }
+
+  #isLongAgo(at: number): boolean {
+    return this.#ports.clock.now() - at >= this.#limits.idleMs
+  }
+
+  async #load(note: EvictedNote): Promise<void> {
+    const found = await this.#read(note)
+    // Meanwhile the state may have been replaced, or another caller may have loaded the text.
+    if (this.#notes.get(note.id) !== note) return
+    this.#restoreText(note, found ?? this.#lost(note))
+  }
+
+  #restoreText(note: EvictedNote, found: Note): void {
+    this.#loaded.set(note, found)
+    if (this.#notes.get(note.id) === note) this.#ports.machine.exchange(found)
+  }
+
+  /** Null: neither the note's file nor the snapshot has the text. */
+  async #read(note: EvictedNote): Promise<Note | null> {
+    const { store, log } = this.#ports
+    const stored = await store.read(note.id)
+    let found = stored === null ? null : loadedFrom(note, stored.note)
+    if (found !== null) return found
+    await this.#inSnapshot([note], (_note, whole) => {
+      found = whole
+    })
+    if (found === null) return null
+    log.warn(`app: the file of note ${note.id} cannot be read, and is written anew`)
+    if (this.#notes.get(note.id) === note) store.reflect(found)
+    return found
+  }
+
+  async #inSnapshot(
+    evicted: readonly EvictedNote[],
+    onLoaded: (note: EvictedNote, found: Note) => void,
+  ): Promise<void> {
+    const requested = new Map(evicted.map((note) => [noteKey(note.id), note]))
+    try {
+      const reader = await this.#ports.journal.openSnapshot()
+      if (reader === null) return
+      try {
+        for await (const { key, bytes } of reader.records()) {
+          const note = requested.get(key)
+          if (note === undefined || bytes === null) continue
+          const copy = noteIn(bytes)
+          const found = copy === null ? null : loadedFrom(note, copy)
+          if (found !== null) onLoaded(note, found)
+        }
+      } finally {
+        await reader.close()
+      }
+    } catch (error) {
+      this.#ports.log.warn(`app: texts in the snapshot: ${String(error)}`) // the note files may still have them
+    }
+  }
+
+  #lost({ id }: EvictedNote): never {
+    const reason = 'it cannot be read, and neither can the snapshot that has the same text'
+    const failure = new DiskFailed('broken', `notes/${id}.json`, reason)
+    this.#ports.failed(failure)
+    throw failure
+  }
+}

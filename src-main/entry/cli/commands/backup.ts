@@ -1,0 +1,112 @@
+import { dirname, resolve } from 'node:path'
+import type { BackupInfo, BackupStatus } from '../../../../src-shared/ipc/backup-calls.ts'
+import type { Status } from '../../../../src-shared/ipc/status.ts'
+import type { ApiClient } from '../../serve/api-client.ts'
+import {
+  newPassphrase,
+  type PassphraseFlags,
+  scriptedPassphrase,
+  withPassphrase,
+} from '../backup-passphrase.ts'
+import { type Command, type Context, usageError } from '../command.ts'
+import { withDevice } from '../connection.ts'
+import { counted, formatTime } from '../printable.ts'
+import { withProgress } from '../progress.ts'
+
+interface BackupFlags extends PassphraseFlags {
+  readonly list?: boolean
+  readonly encrypt?: boolean
+  readonly stopEncrypting?: boolean
+}
+
+export const backup: Command<BackupFlags> = {
+  usage: 'backup [folder]',
+  summary: 'back up all notes, their history and attachments',
+  details:
+    'Verifies the backup with a trial restore. Without a folder, uses the previous one; --encrypt and --stop-encrypting then only change the setting.',
+  examples: ['backup /mnt/usb', 'backup /mnt/usb --encrypt', 'backup --list'],
+  options: {
+    '--list': 'list the existing backups instead',
+    '--encrypt': 'set or change the passphrase that encrypts backups from now on',
+    '--stop-encrypting': 'make backups without a passphrase from now on',
+    '--passphrase-file <file>': 'read the passphrase from this file instead of asking',
+  },
+  async run(context, [given], flags) {
+    const { list, encrypt, stopEncrypting } = flags
+    if (given === '') throw usageError('Name the folder to back up to.')
+    if ([list, encrypt, stopEncrypting].filter(Boolean).length > 1)
+      throw usageError('Use only one of --list, --encrypt and --stop-encrypting.')
+    const folder = given === undefined ? null : resolve(context.cwd, given)
+    if (list) return printBackups(context, folder)
+    const scripted = stopEncrypting ? undefined : scriptedPassphrase(context, flags)
+    if (!encrypt && !stopEncrypting) return backUp(context, folder, scripted)
+    const passphrase = encrypt ? await newPassphrase(context, scripted) : null
+    const status = await withDevice(context, ({ api }) =>
+      api.call<BackupStatus>('PUT', '/v1/backups/passphrase', { passphrase }),
+    )
+    if (folder !== null) return backUp(context, folder, undefined)
+    context.out.result(status, [`New backups are ${encrypt ? '' : 'not '}encrypted.`])
+    warn(context, status.warning)
+  },
+}
+
+async function backUp(
+  context: Context,
+  folder: string | null,
+  given: string | undefined,
+): Promise<void> {
+  const { out } = context
+  const made = await withPassphrase(context, given, (passphrase) =>
+    withDevice(context, async ({ api }) => {
+      const request = { folder: folder ?? (await previousFolder(api)), passphrase }
+      return withProgress(out.streams.stderr, 'Backing up', () =>
+        api.call<BackupInfo & Pick<BackupStatus, 'warning'>>('POST', '/v1/backups', request),
+      )
+    }),
+  )
+  const contents = `${counted(made.notes, 'note')} and ${counted(made.files, 'attachment')}`
+  const done = made.isEncrypted ? 'Backed up, encrypted and verified' : 'Backed up and verified'
+  out.result(made, [`${done} ${contents} in ${made.path}`])
+  if (made.missingFiles > 0) {
+    out.notice(`Not included: ${counted(made.missingFiles, 'attachment')} not on this device yet.`)
+  }
+  if (made.missingNotes > 0)
+    out.notice(`Not included: ${counted(made.missingNotes, 'note')} damaged on this device.`)
+  warn(context, made.warning)
+}
+
+function warn({ out }: Context, warning: string | null): void {
+  if (warning) out.notice(`${warning} See them with: quire backup --list`)
+}
+
+async function printBackups(context: Context, folder: string | null): Promise<void> {
+  const { out } = context
+  const { backups, status } = await withDevice(context, async ({ api }) => ({
+    backups: await listBackups(api, folder),
+    status: await api.call<Status>('GET', '/v1/status'),
+  }))
+  const usesEncryption = status.backup?.isEncrypted || backups.some((each) => each.isEncrypted)
+  const rows = backups.map(({ createdAt, notes, verified, path, isEncrypted, isLocked }) => [
+    out.isTerminal ? formatTime(createdAt) : createdAt,
+    isLocked ? 'locked' : counted(notes, 'note'),
+    verified ? 'verified' : 'not verified',
+    path,
+    ...(usesEncryption ? [isEncrypted ? 'encrypted' : 'not encrypted'] : []),
+  ])
+  out.table(backups, rows)
+  if (backups.length === 0 && !out.isJson) out.notice('No backups.')
+}
+
+export async function listBackups(api: ApiClient, folder: string | null): Promise<BackupInfo[]> {
+  const query = folder === null ? '' : `?${new URLSearchParams({ folder })}`
+  return (await api.call<{ backups: BackupInfo[] }>('GET', `/v1/backups${query}`)).backups
+}
+
+async function previousFolder(api: ApiClient): Promise<string> {
+  const daily = (await api.call<Status>('GET', '/v1/status')).backup?.folder
+  if (daily) return daily
+  const [newest] = await listBackups(api, null)
+  if (newest === undefined) throw usageError('Name the folder to back up to: quire backup FOLDER')
+  // A backup is at FOLDER/quire-backups-ID/TIME.
+  return dirname(dirname(newest.path))
+}

@@ -1,0 +1,182 @@
+/** `quire status` and `quire device VERB`: the Devices screen on the command line. */
+import type { DoctorReport, Nearby, Unsent } from '../../../../src-shared/ipc/devices.ts'
+import type { Status } from '../../../../src-shared/ipc/status.ts'
+import { type Command, CommandError } from '../command.ts'
+import { connectIfRunning, connectToRunning } from '../connection.ts'
+import {
+  addDevice,
+  confirmed,
+  decide,
+  idOf,
+  importFile,
+  type Options,
+  type Request,
+  removeDevice,
+  setAddress,
+  setVoters,
+  showCode,
+  showStatus,
+} from '../device-actions.ts'
+import {
+  codeLines,
+  findingLines,
+  nearbyLines,
+  outboxLines,
+  recoveredLines,
+} from '../device-lines.ts'
+import { importOptions } from './import.ts'
+
+const confirmOption = {
+  '--confirm <name>': 'go ahead; without it, only explains what would happen',
+}
+
+type Action = (request: Request) => Promise<void>
+
+/** A verb that needs a running device. `example` is what follows the verb. */
+function verb(
+  usage: string,
+  summary: string,
+  run: Action,
+  { example = '', options }: { example?: string; options?: Command['options'] } = {},
+): Command<Options> {
+  return {
+    usage,
+    summary,
+    options,
+    examples: [`device ${usage.split(' ')[0]} ${example}`],
+    run: async (context, args, options) =>
+      run({ api: await connectToRunning(context), context, args, options }),
+  }
+}
+
+function report<T>(method: string, path: string, lines: (data: T) => readonly string[]) {
+  return async ({ api, context }: Request): Promise<void> => {
+    const data = await api.call<T>(method, path)
+    context.out.result(data, lines(data))
+  }
+}
+
+/** Prints "Done." for the response of a change. */
+function change(send: (request: Request) => Promise<unknown>) {
+  return async (request: Request): Promise<void> =>
+    request.context.out.result(await send(request), ['Done.'])
+}
+
+/** Posts the id of the device that the first argument names. */
+function postDevice(path: string): Action {
+  return change(async ({ api, args: [named] }) =>
+    api.call('POST', path, { deviceId: await idOf(api, named) }),
+  )
+}
+
+export const status: Command<Options> = {
+  ...verb('status', 'show your devices and whether they are up to date', showStatus),
+  examples: ['status', 'status --json'],
+}
+
+const recover: Command<Options> = {
+  usage: 'recover',
+  summary: 'continue with this device’s notes after the other devices are lost for good',
+  details: 'Also works while Quire is stopped.',
+  examples: ['device recover --confirm Laptop'],
+  options: confirmOption,
+  async run(context, _args, { confirm }) {
+    const api = await connectIfRunning(context)
+    if (api !== null) return confirmed('recover', api, context, confirm)
+    const recovered = await (await context.loadEngine()).recoverStopped(context.dataDir, confirm)
+    if (!recovered.ok) throw new CommandError(recovered.error)
+    context.out.result(recovered.value, recoveredLines(recovered.value))
+  },
+}
+
+export const device: Command = {
+  usage: 'device',
+  summary: 'add, rename and remove devices',
+  details: 'Quire must be running. Name a device by its name or id.',
+  examples: ['device code --wait', 'device add --address 192.168.1.20:41234 --code 123456'],
+  subcommands: [
+    { ...status, examples: ['device status'] },
+    verb(
+      'nearby',
+      'list the devices on this network that you can add',
+      report<{ devices: Nearby[] }>('GET', '/v1/discovery', nearbyLines),
+    ),
+    verb('code', 'on the new device: show a pairing code', showCode, {
+      example: '--wait',
+      options: { '--wait': 'show progress until this device has joined' },
+    }),
+    verb('add', 'on a device in the group: add the device that shows a code', addDevice, {
+      example: '--address 192.168.1.20:41234 --code 123456',
+      options: {
+        '--code <code>': 'the code that the other device shows',
+        '--address <host:port>': 'the address that it shows',
+        '--ref <ref>': 'its reference from "quire device nearby", in place of --address',
+        '--bring': 'also add the notes that the new device already has',
+      },
+    }),
+    verb(
+      'invite',
+      'show a code here, for a new device behind a firewall to enter with "add"',
+      report('POST', '/v1/pairing/host', codeLines),
+    ),
+    verb('welcome', 'accept the device that entered the invitation code', change(decide(true))),
+    verb('turn-away', 'decline the device that entered the invitation code', change(decide(false))),
+    verb(
+      'reach <device> <address>',
+      'set the address of a device that can’t be found',
+      setAddress,
+      { example: 'NAS 192.168.1.20:41234' },
+    ),
+    verb(
+      'rename <device> <name>',
+      'rename a device',
+      change(async ({ api, args: [named, name] }) =>
+        api.call('PATCH', `/v1/devices/${await idOf(api, named)}`, { name }),
+      ),
+      { example: 'raspberrypi NAS' },
+    ),
+    verb('remove <device>', 'remove a device from the group permanently', change(removeDevice), {
+      example: '"Old laptop"',
+      options: { '--by <device>': 'the device that takes over its vote' },
+    }),
+    verb(
+      'leave',
+      'remove this device from the group',
+      change(async ({ api }) => {
+        const { device } = await api.call<Status>('GET', '/v1/status')
+        return api.call('DELETE', `/v1/devices/${device.id}`)
+      }),
+    ),
+    verb('lead <device>', 'make a device the leader', postDevice('/v1/leader'), { example: 'NAS' }),
+    verb(
+      'vote <device>',
+      'make a device a voter, in place of the one that is online least',
+      postDevice('/v1/voters'),
+      { example: 'NAS' },
+    ),
+    verb('voters <count>', 'set how many devices vote: 3, 5 or all', change(setVoters), {
+      example: '5',
+    }),
+    verb(
+      'doctor',
+      'troubleshoot the connection to your other devices',
+      report<DoctorReport>('GET', '/v1/doctor', findingLines),
+    ),
+    verb(
+      'outbox',
+      'list the notes with edits that haven’t synced',
+      report<{ notes: Unsent[] }>('GET', '/v1/outbox', outboxLines),
+    ),
+    verb('import <file>', 'import a file into the running device', importFile, {
+      example: 'Travel.enex',
+      options: importOptions,
+    }),
+    recover,
+    verb(
+      'erase',
+      'delete all notes from this device after it was removed',
+      ({ api, context, options }) => confirmed('erase', api, context, options.confirm),
+      { example: '--confirm Laptop', options: confirmOption },
+    ),
+  ],
+}

@@ -1,0 +1,133 @@
+import type { TaskPage } from '../../../../src-shared/ipc/daily-calls.ts'
+import type { ApiClient } from '../../serve/api-client.ts'
+import { type Command, type Context, parseLimit, usageError } from '../command.ts'
+import { NoNotesYet, withDevice } from '../connection.ts'
+import { displayId, findNote, type ListedNote, listNotes, pathOf, readNote } from '../notes.ts'
+import { counted, formatTime, quoted } from '../printable.ts'
+
+export const searchLimitDefault = 100
+const hitsMax = 1_000_000
+const tasksMax = 100_000
+
+export const list: Command<{ tag?: string; notebook?: string; trash?: boolean; limit?: string }> = {
+  usage: 'list',
+  summary: 'list notes, newest first',
+  examples: ['list --limit 10', 'list --tag recipes --json'],
+  options: {
+    '--tag <tag>': 'only notes with this tag',
+    '--notebook <name>': 'only notes in this notebook',
+    '--trash': 'list the notes in the Trash',
+    '--limit <count>': 'list at most this many',
+  },
+  async run(context, _args, { tag = '', notebook = '', trash = false, limit: limitText }) {
+    const limit = parseLimit(limitText, Number.POSITIVE_INFINITY)
+    const filter = { tag: tag.replace(/^#/, ''), notebook, trashed: String(trash) }
+    const notes = await readOr(context, [], (api) => listNotes(api, filter, limit))
+    const rows = notes.map((note) => rowOf(context, note))
+    context.out.table(notes, rows)
+    if (notes.length === 0) emptyNotice(context, 'No notes.')
+  },
+}
+
+interface Found {
+  readonly notes: readonly (ListedNote & { readonly excerpt: string })[]
+  readonly hasMore: boolean
+}
+
+export const search: Command<{ limit?: string; all?: boolean }> = {
+  usage: 'search <query...>',
+  summary: 'search titles, text and tags',
+  details: 'Uses the app’s search syntax. Notes that match by title come first.',
+  examples: ['search plum cake', `search '"plum cake" tag:food -draft'`],
+  options: {
+    '--limit <count>': `show at most this many (default: ${searchLimitDefault})`,
+    '--all': 'show every result',
+  },
+  async run(context, words, options) {
+    const query = words.join(' ')
+    if (query.trim() === '') throw usageError('Enter something to search for.')
+    const limit = options.all ? hitsMax : parseLimit(options.limit, searchLimitDefault)
+    // The device refuses a query that is too long. One far beyond that would not even fit the request.
+    const request = { query: query.slice(0, 1_200), limit: String(Math.min(limit, hitsMax)) }
+    const { notes, hasMore } = await readOr<Found>(context, { notes: [], hasMore: false }, (api) =>
+      api.call('GET', `/v1/search?${new URLSearchParams(request)}`),
+    )
+    const { out } = context
+    const rows = notes.flatMap((note) => {
+      const row = rowOf(context, note)
+      if (!out.isTerminal) return [[...row, note.excerpt]]
+      return note.excerpt === '' ? [row] : [row, [' '.repeat(8), note.excerpt]]
+    })
+    out.table(notes, rows)
+    if (notes.length === 0) emptyNotice(context, `No results for ${quoted(query)}.`)
+    if (hasMore && options.limit === undefined) {
+      out.notice(`Showing the first ${counted(notes.length, 'result')}. Add --all for the rest.`)
+    }
+  },
+}
+
+export const show: Command<{ raw?: boolean }> = {
+  usage: 'show <note...>',
+  summary: 'print a note',
+  details: 'Name a note by its title, by Notebook/Title, or by its id.',
+  examples: ['show Shopping list', 'show 3fa85f64 > note.md'],
+  options: { '--raw': 'keep control characters when writing to a pipe' },
+  async run(context, words, { raw = false }) {
+    const note = await withDevice(context, async ({ api }) =>
+      readNote(api, (await findNote(api, words.join(' '))).id),
+    )
+    if (context.out.isJson) return context.out.result(note, [])
+    context.out.text(note.body, raw)
+    if (note.trashed) context.out.notice('This note is in the Trash.')
+  },
+}
+
+export const tasks: Command<{ by?: string; limit?: string }> = {
+  usage: 'tasks',
+  summary: 'list the open tasks in all notes',
+  examples: ['tasks --by due'],
+  options: {
+    '--by <order>': '"note" (newest note first, the default) or "due" (earliest date first)',
+    '--limit <count>': 'list at most this many',
+  },
+  async run(context, _args, { by = 'note', limit: limitText }) {
+    if (by !== 'note' && by !== 'due') throw usageError('--by needs "note" or "due".')
+    const limit = Math.min(parseLimit(limitText, tasksMax), tasksMax)
+    const page = await readOr<TaskPage>(context, { tasks: [], total: 0 }, (api) =>
+      api.call('GET', `/v1/tasks?by=${by}&limit=${limit}`),
+    )
+    const rows = page.tasks.map(({ noteId, noteTitle, text, due }) =>
+      context.out.isTerminal
+        ? [
+            displayId(context, noteId),
+            `[ ] ${text}${due ? ` (due ${due})` : ''}`,
+            quoted(noteTitle),
+          ]
+        : [noteId, due ?? '', noteTitle, text],
+    )
+    context.out.table(page.tasks, rows)
+    if (rows.length === 0) emptyNotice(context, 'No open tasks.')
+    if (limitText === undefined && page.total > limit) {
+      context.out.notice(`Showing the first ${counted(limit, 'task')}.`)
+    }
+  },
+}
+
+/** Returns `empty` for a directory that has no notes yet. */
+function readOr<T>(context: Context, empty: T, read: (api: ApiClient) => Promise<T>): Promise<T> {
+  return withDevice(context, ({ api }) => read(api)).catch((error: unknown) => {
+    if (error instanceof NoNotesYet) return empty
+    throw error
+  })
+}
+
+function rowOf(context: Context, note: ListedNote): string[] {
+  const { id, updatedAt, title, notebook } = note
+  return context.out.isTerminal
+    ? [displayId(context, id), formatTime(updatedAt), pathOf(note)]
+    : [id, updatedAt, notebook ?? '', title]
+}
+
+function emptyNotice({ out }: Context, message: string): void {
+  if (out.isTerminal && !out.isJson) out.notice(message)
+}

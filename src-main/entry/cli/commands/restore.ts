@@ -1,0 +1,148 @@
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import type {
+  BackedUpNote,
+  BackupContents,
+  MissingPart,
+  Restored,
+} from '../../../../src-shared/ipc/backup-calls.ts'
+import { candidates } from '../../../../src-shared/ipc/backup-candidates.ts'
+import type { Status } from '../../../../src-shared/ipc/status.ts'
+import type { ApiClient } from '../../serve/api-client.ts'
+import { matchNotes } from '../../serve/note-lookup.ts'
+import { chooseBackup, prepareRestore } from '../backup-choice.ts'
+import { type PassphraseFlags, scriptedPassphrase, withPassphrase } from '../backup-passphrase.ts'
+import { type Command, CommandError, type Context, usageError } from '../command.ts'
+import { hasNotes, withDevice } from '../connection.ts'
+import { ambiguous, displayId } from '../notes.ts'
+import { counted, formatTime, printableField, quoted } from '../printable.ts'
+import { withProgress } from '../progress.ts'
+import { listBackups } from './backup.ts'
+
+interface RestoreFlags extends PassphraseFlags {
+  readonly list?: boolean
+  readonly all?: boolean
+  readonly partial?: boolean
+}
+
+export const restore: Command<RestoreFlags> = {
+  usage: 'restore <backup> [notes...]',
+  summary: 'restore notes, or a whole device, from a backup',
+  details:
+    'BACKUP is a backup, or a folder, for the newest backup of this group in it. An empty data directory gets everything, with its history. Otherwise the named notes come back as new versions.',
+  examples: ['restore /mnt/usb "Shopping list"', 'restore /mnt/usb --data-dir ~/restored'],
+  options: {
+    '--list': 'list the notes in the backup instead',
+    '--all': 'restore every note that wasn’t in the Trash as a new version',
+    '--partial': 'leave out what is damaged, and restore the rest',
+    '--passphrase-file <file>': 'read the passphrase from this file instead of asking',
+  },
+  async run(context, [given = '', ...names], flags) {
+    const { list = false, all = false } = flags
+    if (given === '') throw usageError('Name the backup to restore from.')
+    if (all && names.length > 0) throw usageError('Use either --all or the names of notes.')
+    const from = resolve(context.cwd, given)
+    if (!existsSync(from)) throw new CommandError(`There is no backup at ${from}.`)
+    if (list || names.length > 0) return restoreNotes(context, from, names, flags)
+    if (!hasNotes(context.dataDir)) return restoreAll(context, from, flags)
+    if (all) return restoreNotes(context, from, names, flags)
+    throw new CommandError(
+      `${context.dataDir} already has notes. Name the notes to restore, add --all, or use an empty --data-dir.`,
+    )
+  },
+}
+
+async function restoreNotes(
+  context: Context,
+  from: string,
+  names: readonly string[],
+  flags: RestoreFlags,
+): Promise<void> {
+  const { out } = context
+  const { list = false, all = false, partial } = flags
+  const onDevice = <T>(work: (api: ApiClient) => Promise<T>): Promise<T> =>
+    withDevice(context, ({ api }) => work(api), { mayCreate: !list })
+  const given = scriptedPassphrase(context, flags)
+  const choices = await onDevice(async (api) => {
+    const { cluster } = await api.call<Status>('GET', '/v1/status')
+    return candidates(await listBackups(api, from), cluster.id)
+  })
+  const path = (await chooseBackup(context, choices))?.path ?? from
+  const run = async (api: ApiClient, passphrase: string | undefined) => {
+    const opening = { path, passphrase, partial }
+    const contents = await contentsOf(api, opening)
+    const chosen = all
+      ? contents.notes.filter((note) => !note.trashed)
+      : names.map((name) => pick(contents, name))
+    if (list || chosen.length === 0) return { ...contents, restored: [] }
+    const request = { ...opening, ids: chosen.map(({ id }) => id) }
+    return { ...contents, ...(await api.call<Restored>('POST', '/v1/backups/restore', request)) }
+  }
+  const { notes, restored, missing } = await withPassphrase(context, given, (passphrase) =>
+    withProgress(out.streams.stderr, list ? 'Reading' : 'Restoring', () =>
+      onDevice((api) => run(api, passphrase)),
+    ),
+  )
+  await reportMissing(context, missing)
+  if (!list)
+    return out.result({ restored, missing }, [`Restored ${counted(restored.length, 'note')}.`])
+  const rows = notes.map(({ id, updatedAt, title }) => [
+    displayId(context, id),
+    out.isTerminal ? formatTime(updatedAt) : updatedAt,
+    title,
+  ])
+  out.table(notes, rows)
+}
+
+type Contents = Pick<BackupContents, 'notes' | 'missing'>
+
+/** A running Quire of an earlier release knows only the GET. */
+async function contentsOf(
+  api: ApiClient,
+  opening: { readonly path: string; readonly passphrase?: string; readonly partial?: boolean },
+): Promise<Contents> {
+  const { path, passphrase, partial } = opening
+  if (passphrase !== undefined || partial) return api.call('POST', '/v1/backups/notes', opening)
+  const address = `/v1/backups/notes?${new URLSearchParams({ path })}`
+  return { ...(await api.call<Contents>('GET', address)), missing: [] }
+}
+
+async function restoreAll(context: Context, from: string, flags: RestoreFlags): Promise<void> {
+  const { out, dataDir } = context
+  const { restoreFrom, passphrase } = await prepareRestore(context, from, flags)
+  const missing: MissingPart[] = []
+  const onMissing = flags.partial ? (part: MissingPart) => void missing.push(part) : undefined
+  const { notes } = await withProgress(out.streams.stderr, 'Restoring', () =>
+    withDevice(context, ({ api }) => api.call<Status>('GET', '/v1/status'), {
+      mayCreate: true,
+      restoreFrom,
+      restore: { passphrase: () => passphrase, onMissing },
+    }),
+  )
+  await reportMissing(context, missing)
+  out.result({ dataDir, notes: notes.total, missing }, [
+    `Restored ${counted(notes.total, 'note')} to ${dataDir}`,
+    'This device is now on its own. Add your other devices again with a code.',
+  ])
+}
+
+async function reportMissing({ out }: Context, missing: readonly MissingPart[]): Promise<void> {
+  const { missingLine } = await import('../../../../src-shared/ipc/backup-missing.ts')
+  for (const part of missing) out.notice(printableField(missingLine(part)))
+}
+
+function pick({ notes, missing }: Contents, name: string): BackedUpNote {
+  // A lost note counts, or its name would mean another note with a similar title.
+  const lost = missing.flatMap(({ kind, id = '', name: title }) =>
+    kind === 'note' ? [{ id, title, updatedAt: '', trashed: false }] : [],
+  )
+  const found = matchNotes([...notes, ...lost], name)
+  const [note] = found
+  if (note === undefined) {
+    throw new CommandError(`This backup has no note ${quoted(name)}. Add --list to see its notes.`)
+  }
+  if (found.length > 1) throw ambiguous(name, found)
+  if (!notes.includes(note))
+    throw new CommandError(`${quoted(note.title)} is damaged in this backup. Try an older one.`)
+  return note
+}

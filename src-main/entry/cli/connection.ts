@@ -1,0 +1,122 @@
+/** Finds the device behind a data directory: the desktop app, a headless device, or one that is opened for the command. */
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import type { MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
+import { ApiClient, findRunningDevice } from '../serve/api-client.ts'
+import { CommandError, type Context, exitCodes } from './command.ts'
+import { shellWord } from './printable.ts'
+
+export interface Connection {
+  readonly api: ApiClient
+  /** The device was opened for this command, and talks to no other device. */
+  readonly isOffline: boolean
+  /** The query string for a write, which says how long to wait for the other devices. */
+  readonly wait: string
+}
+
+/** How long a command waits for one process that has the directory but does not respond. */
+export const busyMsMax = 60_000
+const noticeAfterMs = 5_000
+const retryMs = 200
+/** After this time a write is reported as saved on this device only. */
+const commitMsMax = 3_000
+
+/** Nothing was ever stored in the data directory. */
+export class NoNotesYet extends CommandError {
+  constructor(dataDir: string) {
+    super(`There are no notes in ${dataDir} yet.`)
+  }
+}
+
+export function hasNotes(dataDir: string): boolean {
+  return ['identity', 'wal', 'inbox', 'switch.json'].some((name) => existsSync(join(dataDir, name)))
+}
+
+export function dataDirOption({ dataDir, isDataDirGiven }: Context): string {
+  return isDataDirGiven ? ` --data-dir ${shellWord(dataDir)}` : ''
+}
+
+/** Null if nothing runs on the directory. */
+export async function connectIfRunning({ dataDir, out }: Context): Promise<ApiClient | null> {
+  const timeout = new AbortController()
+  const timers = [
+    setTimeout(() => out.notice('Waiting for Quire to respond…'), noticeAfterMs),
+    setTimeout(() => timeout.abort(), busyMsMax),
+  ]
+  const api = await findRunningDevice(dataDir, timeout.signal).finally(() => {
+    for (const timer of timers) clearTimeout(timer)
+  })
+  if (api === null && timeout.signal.aborted) {
+    throw new CommandError('Quire isn’t responding. Restart it and try again.')
+  }
+  return api
+}
+
+export async function connectToRunning(context: Context): Promise<ApiClient> {
+  const api = await connectIfRunning(context)
+  if (api !== null) return api
+  throw new CommandError(
+    `Quire isn’t running on ${context.dataDir}. Start it with: quire serve${dataDirOption(context)}`,
+    exitCodes.notRunning,
+  )
+}
+
+export interface OpenOptions {
+  /** Start a new device in a directory that has none. Otherwise that is an error, so a mistyped path leaves no files. */
+  readonly mayCreate?: boolean
+  readonly restoreFrom?: string
+  readonly restore?: {
+    readonly passphrase: () => string | undefined
+    readonly onMissing: ((part: MissingPart) => void) | undefined
+  }
+}
+
+/** Runs `work` on the device. A stopped directory is locked meanwhile, so `work` must not wait for the user or a pipe. */
+export async function withDevice<T>(
+  context: Context,
+  work: (connection: Connection) => Promise<T>,
+  { mayCreate = false, ...restoring }: OpenOptions = {},
+): Promise<T> {
+  const { dataDir, out } = context
+  let busy = { message: '', since: 0, isAnnounced: false }
+  for (;;) {
+    const running = await connectIfRunning(context)
+    if (running !== null && restoring.restoreFrom !== undefined) {
+      throw new CommandError(`Quire is running on ${dataDir}. Restore into an empty folder.`)
+    }
+    if (running !== null) {
+      return work({ api: running, isOffline: false, wait: `?wait=${commitMsMax}` })
+    }
+    if (!mayCreate && !hasNotes(dataDir)) throw missingNotes(context)
+    const opened = await (await context.loadEngine()).openOffline(dataDir, restoring)
+    if (opened.ok) {
+      const { address, isAlone, close } = opened.value
+      const wait = `?wait=${isAlone ? commitMsMax : 0}`
+      return work({ api: new ApiClient(address), isOffline: true, wait }).finally(close)
+    }
+    const { kind, message } = opened.error
+    if (kind !== 'in-use') throw new CommandError(message)
+    // Quire is starting or stopping, or other commands take their turns. The message names the process.
+    const now = performance.now()
+    if (message !== busy.message) busy = { ...busy, message, since: now }
+    if (now - busy.since > busyMsMax) throw new CommandError(message)
+    if (now - busy.since > noticeAfterMs && !busy.isAnnounced) {
+      busy.isAnnounced = true
+      out.notice(`${message} Waiting…`)
+    }
+    await wait(retryMs)
+  }
+}
+
+function missingNotes({ dataDir, isDataDirGiven }: Context): CommandError {
+  try {
+    readdirSync(dataDir)
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    if (code !== 'ENOENT') return new CommandError(`Couldn’t open the folder ${dataDir} (${code}).`)
+    const message = `The folder ${dataDir} doesn’t exist. Check --data-dir.`
+    if (isDataDirGiven) return new CommandError(message, exitCodes.notRunning)
+  }
+  return new NoNotesYet(dataDir)
+}

@@ -1,0 +1,141 @@
+/** What the verbs of `quire device` do. */
+import { setTimeout as wait } from 'node:timers/promises'
+import type { DestructiveAction, PairingState } from '../../../src-shared/ipc/devices.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
+import type { ApiClient, ApiError } from '../serve/api-client.ts'
+import { CommandError, type Context, usageError } from './command.ts'
+import { type ImportOptions, openSource, printReport, upload } from './commands/import.ts'
+import {
+  codeLines,
+  confirmationText,
+  joiningLines,
+  type PairingCode,
+  recoveredLines,
+  statusLines,
+} from './device-lines.ts'
+import { quoted } from './printable.ts'
+
+export interface Options extends ImportOptions {
+  readonly wait?: boolean
+  readonly code?: string
+  readonly address?: string
+  readonly ref?: string
+  readonly bring?: boolean
+  readonly by?: string
+  readonly confirm?: string
+}
+
+export interface Request {
+  readonly api: ApiClient
+  readonly context: Context
+  readonly args: readonly string[]
+  readonly options: Options
+}
+
+const pollMs = 250
+
+export async function showStatus({ api, context }: Request): Promise<void> {
+  const status = await api.call<Status>('GET', '/v1/status')
+  const pairing = await api.call<PairingState>('GET', '/v1/pairing')
+  context.out.result(status, [...statusLines(status), ...joiningLines(pairing)])
+}
+
+export async function showCode({ api, context: { out }, options }: Request): Promise<void> {
+  const pairing = await api.call<PairingCode>('POST', '/v1/pairing')
+  out.result(pairing, codeLines(pairing))
+  if (out.isTerminal && !out.isJson) {
+    const command = `quire device add --address ${pairing.address} --code ${pairing.code}`
+    out.notice(`Enter the code on one of your other devices, or run there:\n  ${command}`)
+  }
+  if (!options.wait) return
+  const print = (text: string): void => (out.isJson ? out.notice(text) : out.result(null, [text]))
+  for (let printed = ''; ; await wait(pollMs)) {
+    const pairing = await api.call<PairingState>('GET', '/v1/pairing')
+    const { state, detail } = pairing
+    if (state === 'joined') return print(detail ?? 'This device has joined the group.')
+    if (state !== 'waiting' && state !== 'joining') {
+      throw new CommandError(detail ?? 'The code is no longer valid. Get a new one and try again.')
+    }
+    const text = state === 'joining' ? joiningLines(pairing).join('\n') : (detail ?? '')
+    if (text !== printed && text !== '') print(text)
+    printed = text
+  }
+}
+
+export async function addDevice({ api, context, options }: Request): Promise<void> {
+  const { code, address, ref, bring } = options
+  if (code === undefined || (address === undefined) === (ref === undefined)) {
+    throw usageError('Give --code, and either --address or --ref.')
+  }
+  const request = { code, address, ref, ...(bring && { notes: 'bring' }) }
+  const added = await api
+    .call<{ deviceId: string }>('POST', '/v1/devices', request)
+    .catch((error: ApiError) => {
+      if (error.kind !== 'newcomer-has-notes') throw error
+      throw new CommandError(`${error.message}\nAdd --bring to include its notes.`)
+    })
+  context.out.result(added, [`Added the device as ${added.deviceId}.`])
+}
+
+/** Accepts or declines the device that waits to join. */
+export function decide(welcome: boolean) {
+  return async ({ api }: Request): Promise<unknown> => {
+    const { state } = await api.call<PairingState>('GET', '/v1/pairing')
+    if (state !== 'asking') throw new CommandError('No device is waiting to join.')
+    return api.call('POST', '/v1/pairing/answer', { welcome })
+  }
+}
+
+export async function setAddress({ api, context, args: [named, address] }: Request): Promise<void> {
+  const path = `/v1/devices/${await idOf(api, named)}/address`
+  const result = await api.call<{ detail: string }>('POST', path, { address })
+  context.out.result(result, [result.detail])
+}
+
+export async function removeDevice({ api, args: [named], options }: Request): Promise<unknown> {
+  const path = `/v1/devices/${await idOf(api, named)}`
+  if (options.by === undefined) return api.call('DELETE', path)
+  return api.call('POST', `${path}/replace`, { by: await idOf(api, options.by) })
+}
+
+export function setVoters({ api, args: [max = ''] }: Request): Promise<unknown> {
+  if (!['3', '5', 'all'].includes(max)) throw usageError('The number of voters is 3, 5 or all.')
+  return api.call('PUT', '/v1/voters', { most: max === 'all' ? max : Number(max) })
+}
+
+/** Unlike `quire import`, this verb has always left a file's source unnamed. Its earlier imports are recognized by that. */
+export async function importFile({ api, context, args, options }: Request): Promise<void> {
+  const from = await openSource(context, args[0] ?? '')
+  const isFolder = from.notes !== null
+  const sent = isFolder ? from : { ...from, source: '' }
+  printReport(context, await upload(context, api, sent, options))
+}
+
+/** Without `confirm`, only explains the consequences. */
+export async function confirmed(
+  verb: 'recover' | 'erase',
+  api: ApiClient,
+  { out }: Context,
+  confirm: string | undefined,
+): Promise<void> {
+  const preview = await api.call<DestructiveAction>('GET', `/v1/${verb}`)
+  if (!preview.allowed) throw new CommandError(preview.lines.join('\n'))
+  if (confirm === undefined) throw new CommandError(confirmationText(preview))
+  const result = await api.call<{ backup?: string }>('POST', `/v1/${verb}`, { confirm })
+  out.result(result, recoveredLines(result))
+}
+
+export async function idOf(api: ApiClient, named = ''): Promise<string> {
+  const { members } = await api.call<Status>('GET', '/v1/status')
+  const ids = members
+    .filter(({ id, name, removed }) => !removed && (id === named || name === named))
+    .map(({ id }) => id)
+  const [id] = ids
+  if (id === undefined) {
+    throw new CommandError(`There is no device ${quoted(named)}. Run quire status to see them all.`)
+  }
+  if (ids.length === 1) return id
+  throw new CommandError(
+    `${ids.length} devices are named ${quoted(named)}. Use an id: ${ids.join(', ')}`,
+  )
+}

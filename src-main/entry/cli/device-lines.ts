@@ -1,0 +1,130 @@
+/** The texts that `quire status` and `quire device` print. */
+
+import type { MirrorStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import type {
+  DestructiveAction,
+  DoctorReport,
+  Nearby,
+  PairingState,
+  Unsent,
+} from '../../../src-shared/ipc/devices.ts'
+import { needsAdministrator } from '../../../src-shared/ipc/firewall.ts'
+import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
+import { counted, formatBytes, printableField, shellWord } from './printable.ts'
+
+export interface PairingCode {
+  readonly code: string
+  readonly address: string
+  readonly expiresAt: string
+  readonly otherAddresses?: readonly string[]
+  /** A command that opens the firewall. */
+  readonly opening?: string
+}
+
+export function statusLines(status: Status): readonly string[] {
+  const { sentence, voting, members, outbox, upgrade, trouble, loss } = status
+  const lines = [
+    sentence,
+    ...members.filter(({ removed }) => !removed).map(memberLine),
+    voting.sentence,
+    outbox.pending === 0 ? null : `Saved here, not synced yet: ${counted(outbox.pending, 'edit')}`,
+    trouble === sentence ? null : trouble,
+    loss,
+    upgrade,
+    ...mirrorLines(status.mirror ?? null),
+    status.backup?.error && `The last backup failed: ${printableField(status.backup.error)}`,
+  ]
+  return lines.filter((line) => typeof line === 'string')
+}
+
+/** A device without a window has no sidebar to say this. */
+function mirrorLines(mirror: MirrorStatus | null): readonly string[] {
+  if (mirror === null) return []
+  const { folder, error, isUpToDate, skipped, unconfirmed } = mirror
+  const running =
+    skipped.length > 0 ? 'skipped some files' : isUpToDate ? 'is up to date' : 'is updating'
+  return [
+    `The mirror in ${folder} ${error === null ? `${running}.` : `is paused. ${error}`}`,
+    ...(unconfirmed === undefined ? [] : ['To import them, open Settings → Mirror.']),
+    ...skipped.map(({ path, reason }) => `Skipped ${path}: ${reason}`),
+  ].map((line) => printableField(line))
+}
+
+function memberLine(member: MemberStatus): string {
+  const metadata = [
+    connectionText(member),
+    member.role === 'voter' ? 'voter' : 'non-voter',
+    ...(member.isLeader ? ['leader'] : []),
+    ...(member.isSelf ? ['this device'] : []),
+    ...(member.holds === null ? [] : [counted(member.holds, 'note')]),
+  ]
+  return `${printableField(member.name)} (${member.id}): ${metadata.join(', ')}`
+}
+
+function connectionText({ online, isApart }: MemberStatus): string {
+  if (isApart) return 'online but blocked by a firewall'
+  return online === null ? 'status unknown' : online ? 'online' : 'offline'
+}
+
+/** The progress of a join; empty if there is none. */
+export function joiningLines({ state, detail, progress }: PairingState): readonly string[] {
+  if (state === 'asking') return [`${detail} Run quire device welcome, or quire device turn-away.`]
+  if (state !== 'joining') return []
+  const text = detail ?? 'Adding this device…'
+  if (progress === null) return [text]
+  const { unit, done, total } = progress
+  return unit === 'bytes'
+    ? [`${text} ${formatBytes(done)} of ${formatBytes(total)}.`]
+    : [`${text} ${done} of ${counted(total, 'change')}.`]
+}
+
+export function nearbyLines({ devices }: { readonly devices: readonly Nearby[] }): string[] {
+  if (devices.length === 0)
+    return ['No devices found nearby. You can still add one by its address.']
+  return devices.map(({ name, address, ref, state }) =>
+    printableField(
+      `${name} at ${address} (--ref ${ref})${state === 'waiting' ? ', showing a code' : ''}`,
+    ),
+  )
+}
+
+const findingLabels = { good: '[ok]', warn: '[warning]', bad: '[error]' } as const
+
+export function findingLines({ findings }: DoctorReport): readonly string[] {
+  return findings.map(({ what, state, detail }) => `${findingLabels[state]} ${what}: ${detail}`)
+}
+
+export function outboxLines({ notes }: { readonly notes: readonly Unsent[] }): readonly string[] {
+  if (notes.length === 0) return ['All edits have synced.']
+  return notes.map(
+    ({ id, title, pending }) => `${printableField(title)} (${id}): ${counted(pending, 'edit')}`,
+  )
+}
+
+/** Scripts read the first line. */
+export function codeLines(pairing: PairingCode): readonly string[] {
+  const { code, address, expiresAt, otherAddresses = [], opening } = pairing
+  return [
+    `Code ${code}, address ${address}, until ${expiresAt}`,
+    ...(otherAddresses.length === 0 ? [] : [`Other addresses: ${otherAddresses.join(', ')}`]),
+    ...(opening === undefined ? [] : [firewallLine(opening)]),
+  ]
+}
+
+export function confirmationText({
+  lines,
+  confirm,
+}: Pick<DestructiveAction, 'lines' | 'confirm'>): string {
+  const word = shellWord(confirm)
+  const advice = `To continue, add: --confirm ${word === confirm ? `"${word}"` : word}`
+  return [...lines, advice].join('\n')
+}
+
+export function recoveredLines({ backup }: { readonly backup?: string }): readonly string[] {
+  return backup === undefined ? ['Done.'] : ['Done.', `The previous files are in ${backup}`]
+}
+
+function firewallLine(command: string): string {
+  const where = needsAdministrator(command) ? ', run in Command Prompt as administrator' : ''
+  return `If a firewall blocks the other device${where}: ${command}`
+}

@@ -1,0 +1,146 @@
+import { resolve } from 'node:path'
+import { CommanderError, Option, Command as Parser } from 'commander'
+import { appVersion } from '../../app/version.ts'
+import { ApiError } from '../serve/api-client.ts'
+import { platformDataDir } from '../serve/options.ts'
+import { type Command, CommandError, exitCodes, type Host, usageError } from './command.ts'
+import { commands, defaultCommand } from './command-table.ts'
+import { Output, type Streams } from './output.ts'
+import { printableText } from './printable.ts'
+
+/** Markdown such as `- [ ] milk` or `---` cannot be an option. This prefix, which no argument can contain, hides it from the parser. */
+const literalMark = '\0'
+const dashedText = /^(-+\s|-{3})/
+
+interface Invocation {
+  readonly command: Command
+  readonly parser: Parser
+}
+
+/** Runs `quire ARGS` and returns the exit code. */
+export async function runCli(
+  args: readonly string[],
+  host: Host,
+  streams: Streams,
+): Promise<number> {
+  const state = { invocation: null as Invocation | null }
+  const program = createProgram(streams)
+  const register = (parent: Parser, command: Command): void => {
+    const parser = addCommand(parent, command)
+    if (command.run !== undefined) {
+      parser.action(() => {
+        state.invocation = { command, parser }
+      })
+    }
+    for (const subcommand of command.subcommands ?? []) register(parser, subcommand)
+  }
+  for (const command of commands) register(program, command)
+  // Looked up first, because an option can be refused before the parser reaches the command.
+  const named = args.map((arg) => commands.find((each) => nameOf(each) === arg)).find(Boolean)
+  const usageExitCode = named?.usageExitCode ?? exitCodes.usage
+  try {
+    const marked = args.map((arg) => (dashedText.test(arg) ? literalMark + arg : arg))
+    program.parse(marked, { from: 'user' })
+    return state.invocation === null ? 0 : await invoke(state.invocation, args, host, streams)
+  } catch (error) {
+    // Commander has printed its message, the help or the version.
+    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : usageExitCode
+    new Output(streams, false).notice(describeError(error))
+    if (!(error instanceof CommandError)) return exitCodes.failed
+    return error.exitCode === exitCodes.usage ? usageExitCode : error.exitCode
+  }
+}
+
+function createProgram({ stdout, stderr }: Streams): Parser {
+  return new Parser('quire')
+    .description('Notes on all your devices, with no cloud and no account.')
+    .usage('[command] [options]')
+    .option('--data-dir <dir>', 'the folder with this device’s notes (default: the desktop app’s)')
+    .option('--json', 'print the result as JSON')
+    .version(appVersion, '--version', 'print the version')
+    .helpOption('-h, --help', 'show help')
+    .helpCommand('help [command]', 'show help for a command')
+    .configureHelp({
+      showGlobalOptions: true,
+      subcommandTerm: (parser) => `${parser.name()} ${parser.usage().replace(/\[options] ?/, '')}`,
+    })
+    .configureOutput({
+      writeOut: (text) => stdout.write(text),
+      writeErr: (text) => stderr.write(printableText(unmarked(text))),
+    })
+    .addHelpText('after', examplesText(['', 'add "Call the plumber"', 'search plumber']))
+    .exitOverride()
+}
+
+function addCommand(parent: Parser, command: Command): Parser {
+  const { usage, summary, details, options = {}, repeatable = [], subcommands = [] } = command
+  const parser = parent
+    .command(usage, { isDefault: command === defaultCommand })
+    .summary(summary)
+    .description(
+      [`${summary[0]?.toUpperCase()}${summary.slice(1)}.`, details ?? []].flat().join(' '),
+    )
+    .addHelpText('after', examplesText(command.examples))
+  const isNested = parent.parent !== null
+  const path = isNested ? `${parent.name()} ${parser.name()}` : parser.name()
+  const hint = usage.includes('...') ? ' Put -- before text that starts with a dash.' : ''
+  parser.showHelpAfterError(`Run 'quire ${path} --help' for usage.${hint}`)
+  // `npm run device` has always ignored extra arguments, and taken any verb's options at any place.
+  if (isNested && parent.name() === 'device') parser.allowExcessArguments()
+  const inherited = new Set(subcommands.flatMap((each) => Object.keys(each.options ?? {})))
+  for (const flags of inherited) parser.addOption(new Option(flags).hideHelp())
+  for (const [flags, description] of Object.entries(options)) {
+    const option = new Option(flags, description)
+    if (repeatable.includes(option.name())) {
+      option.argParser((value, earlier: string[] = []) => [...earlier, unmarked(value)])
+    }
+    parser.addOption(option)
+  }
+  return parser
+}
+
+async function invoke(
+  { command, parser }: Invocation,
+  args: readonly string[],
+  host: Host,
+  streams: Streams,
+): Promise<number> {
+  const options = parser.optsWithGlobals()
+  for (const [name, value] of Object.entries(options)) {
+    // In `--data-dir $UNSET --json`, the parser takes the next option as the value.
+    const isOption = (each: unknown) => /^--[a-z]/.test(`${each}`) && args.includes(`${each}`)
+    if ([value].flat().some(isOption) || (name === 'dataDir' && value === '')) {
+      throw usageError(`--${name.replace(/[A-Z]/g, '-$&').toLowerCase()} needs a value.`)
+    }
+    if (typeof value === 'string') options[name] = unmarked(value)
+  }
+  const isDataDirGiven = options.dataDir !== undefined
+  const dataDir = isDataDirGiven
+    ? resolve(host.cwd, options.dataDir)
+    : platformDataDir(process.platform, host.env)
+  const out = new Output(streams, options.json === true)
+  const context = { ...host, dataDir, isDataDirGiven, out }
+  const result = await command.run?.(context, parser.args.map(unmarked), options as never)
+  return typeof result === 'number' ? result : exitCodes.done
+}
+
+function nameOf({ usage }: Command): string | undefined {
+  return usage.split(' ')[0]
+}
+
+function unmarked(text: string): string {
+  return text.replaceAll(literalMark, '')
+}
+
+function examplesText(examples: readonly string[]): string {
+  const lines = examples.map((each) => `  ${each.includes('quire ') ? each : `quire ${each}`}`)
+  return `\nExample${lines.length > 1 ? 's' : ''}:\n${lines.map((line) => line.trimEnd()).join('\n')}`
+}
+
+function describeError(error: unknown): string {
+  if (error instanceof ApiError && error.kind === 'no-such-call') {
+    return 'The running Quire is too old for this command. Update it and start it again.'
+  }
+  if (error instanceof CommandError || error instanceof ApiError) return error.message
+  return `Something went wrong: ${error instanceof Error ? error.message : String(error)}`
+}

@@ -1,0 +1,218 @@
+/**
+ * Rebuilds dist/ if it is stale: the window, the Node programs, and Electron's main process and preload script. If several
+ * processes start at once, one builds and the others wait.
+ */
+
+import { createHash } from 'node:crypto'
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { chmod, cp, mkdir, rename, rm } from 'node:fs/promises'
+import { join, resolve } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import type { BuildEnvironmentOptions } from 'vite'
+import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
+import { loadCached, writeCaches } from './cached-code.ts'
+import { readText } from './read-text.ts'
+
+const root = resolve(import.meta.dirname, '../../..')
+const dist = join(root, 'dist')
+const lock = join(root, '.build.lock')
+const waitMsMax = 180_000
+const denialsMax = 20
+let denials = 0
+const modulesFile = 'modules.json'
+const sources = ['src-shared', 'src-main', 'src-renderer', 'package-lock.json', 'LICENSE']
+
+/** A fingerprint of everything that a build reads: names, sizes and times, and the Node that compiles it. */
+function fingerprint(): string {
+  const hash = createHash('sha256').update(process.version)
+  const add = (path: string): void => {
+    const stat = statSync(path)
+    if (stat.isDirectory()) for (const name of readdirSync(path).sort()) add(join(path, name))
+    else hash.update(`${path}\0${stat.size}\0${stat.mtimeMs}\n`)
+  }
+  for (const source of sources) add(join(root, source))
+  return hash.digest('hex')
+}
+
+function isFresh(stamp: string): boolean {
+  return readText(join(dist, 'stamp')) === stamp
+}
+
+/** True if the lock was acquired. Removes a dead owner's lock, so that the next attempt can succeed. */
+function acquireLock(): boolean {
+  try {
+    writeFileSync(lock, String(process.pid), { flag: 'wx' })
+    return true
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    // Windows refuses to create a file that is still being deleted.
+    const mayBeDeleting = code === 'EPERM' && process.platform === 'win32' && ++denials < denialsMax
+    if (code !== 'EEXIST' && !mayBeDeleting) {
+      exitWith(
+        `Couldn’t build Quire, because ${root} can’t be written to (${code}). Build it in a writable folder, or install the package.`,
+      )
+    }
+    const owner = Number(readText(lock)) // 0 if it was just released
+    if (owner > 0 && !isAlive(owner)) rmSync(lock, { force: true })
+    return false
+  }
+}
+
+function exitWith(message: string): never {
+  process.stderr.write(`${message}\n`)
+  process.exit(1)
+}
+
+function isAlive(pid: number): boolean {
+  try {
+    process.kill(pid, 0)
+    return true
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM'
+  }
+}
+
+/** Vite is large, so it is loaded only when a build is needed. */
+async function build(into: string): Promise<void> {
+  const { build: vite } = await import('vite')
+  // Lists the modules that went into a build, with the text of their licences.
+  const license = { fileName: modulesFile }
+  await vite({
+    configFile: join(root, 'src-renderer/vite.config.ts'),
+    logLevel: 'warn',
+    build: { outDir: join(into, 'renderer'), emptyOutDir: true, license },
+  })
+  const launch = (name: string) => join(root, 'src-main/entry/launch', `${name}.ts`)
+  const forNode = (build: BuildEnvironmentOptions) =>
+    vite({
+      root,
+      configFile: false,
+      logLevel: 'warn',
+      publicDir: false,
+      ssr: { noExternal: true, external: ['electron', 'bufferutil', 'utf-8-validate'] },
+      build: { ssr: true, target: 'node20', outDir: into, emptyOutDir: false, ...build },
+    })
+  await forNode({
+    sourcemap: true,
+    license,
+    rolldownOptions: {
+      input: {
+        serve: launch('serve'),
+        demo: launch('demo'),
+        main: join(root, 'src-main/entry/shell/main.ts'),
+      },
+      output: {
+        entryFileNames: '[name].js',
+        chunkFileNames: 'chunks/[name]-[hash].js',
+        comments: false,
+        // The desktop app is packed without source maps, so the stack traces in its log need the names.
+        minify: {
+          compress: false,
+          mangle: { keepNames: true },
+          codegen: { removeWhitespace: true },
+        },
+      },
+    },
+  })
+  const cached = async (folder: string, input: Record<string, string>): Promise<void> => {
+    await forNode({
+      outDir: join(into, folder),
+      sourcemap: true,
+      license,
+      rolldownOptions: {
+        input,
+        output: {
+          format: 'cjs',
+          comments: false,
+          // V8 keeps the source in memory, with two bytes for every character if a single one is beyond Latin-1.
+          minify: {
+            compress: false,
+            mangle: false,
+            codegen: { removeWhitespace: false, asciiOnly: true },
+          },
+          strict: true,
+          // With a fixed name, a running device would start the worker of a later build.
+          entryFileNames: ({ name }) => (name === 'main' ? 'main.cjs' : '[name]-[hash].cjs'),
+          chunkFileNames: '[name]-[hash].cjs',
+        },
+      },
+    })
+    loadCached(join(into, folder, 'main.cjs'))
+  }
+  await cached('headless', {
+    main: join(root, 'src-main/entry/cli/engine/entry.ts'),
+    // As an entry of its own, a thread loads only the code that it shares with the main program.
+    worker: join(root, 'src-main/features/threads/worker.ts'),
+  })
+  await cached('cli', { main: join(root, 'src-main/entry/cli/process-main.ts') })
+  writeCaches()
+  const singleFile = (input: Record<string, string>) => {
+    const output = { format: 'cjs', entryFileNames: '[name].cjs', codeSplitting: false } as const
+    return forNode({ rolldownOptions: { input, output } })
+  }
+  await singleFile({ quire: launch('quire') })
+  await chmod(join(into, 'quire.cjs'), 0o755)
+  // A sandboxed preload script must be one file of CommonJS.
+  await singleFile({ preload: join(root, 'src-main/entry/shell/preload.ts') })
+}
+
+interface BuiltIn {
+  readonly name: string
+  readonly version: string
+  readonly text?: string
+}
+
+/** Some old packages have the text of their licence only at the end of their README. */
+function licenceInReadme(name: string): string | undefined {
+  const readme = join(root, 'node_modules', name, 'README.md')
+  if (!existsSync(readme)) return undefined
+  return /^#+ Licen[cs]e\s+(.*Copyright.*)/ms.exec(readFileSync(readme, 'utf8'))?.[1]?.trim()
+}
+
+/** Collects the licences of all bundled third-party code and fonts, each text once. */
+async function writeLicences(into: string): Promise<void> {
+  const lists = ['', 'cli', 'headless', 'renderer'].map((part) => join(into, part, modulesFile))
+  const modules = lists.flatMap((file) => JSON.parse(readFileSync(file, 'utf8')) as BuiltIn[])
+  const byText = new Map<string, Set<string>>()
+  for (const { name, version, text = licenceInReadme(name) } of modules) {
+    if (text === undefined) throw new Error(`${name} comes without the text of its licence`)
+    const names = byText.get(text) ?? new Set()
+    byText.set(text, names.add(`${name} ${version}`))
+  }
+  const license = readFileSync(join(root, 'LICENSE'), 'utf8').trim()
+  const others = [...byText].map(([text, names]) => `${[...names].sort().join('\n')}\n\n${text}`)
+  // Mermaid's prebuilt script contains code of other projects.
+  others.push(readFileSync(join(root, 'node_modules/mermaid/THIRD_PARTY_NOTICES'), 'utf8').trim())
+  const line = `\n\n${'-'.repeat(80)}\n\n`
+  writeFileSync(join(into, 'licences.txt'), `${[`Quire\n\n${license}`, ...others].join(line)}\n`)
+  await Promise.all(lists.map((file) => rm(file)))
+}
+
+const deadline = Date.now() + waitMsMax
+while (!isFresh(fingerprint())) {
+  if (!acquireLock()) {
+    if (Date.now() > deadline)
+      exitWith(`Another build is still running. If it isn’t, delete ${lock}.`)
+    await wait(100)
+    continue
+  }
+  try {
+    const stamp = fingerprint()
+    if (isFresh(stamp)) break
+    const next = `${dist}.next`
+    await rm(next, { recursive: true, force: true })
+    await mkdir(next, { recursive: true })
+    await build(next)
+    await writeLicences(next)
+    const resources = join(root, 'src-main/entry/shell/resources')
+    await cp(join(resources, 'tray'), join(next, 'icons'), { recursive: true })
+    await cp(join(resources, 'icons/256x256.png'), join(next, 'icons/icon.png'))
+    writeFileSync(join(next, 'stamp'), stamp)
+    await rm(`${dist}.old`, { recursive: true, force: true })
+    await retryWhileBusy(() => rename(dist, `${dist}.old`)).catch(() => undefined) // the first build has nothing to set aside
+    await retryWhileBusy(() => rename(next, dist))
+    await rm(`${dist}.old`, { recursive: true, force: true }).catch(() => undefined) // the next build removes it
+  } finally {
+    rmSync(lock, { force: true })
+  }
+}

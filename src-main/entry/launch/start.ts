@@ -1,0 +1,97 @@
+/** `npm start`: opens the desktop app, or the same app in the browser if Electron's runtime is unavailable. */
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { dirname, join, resolve } from 'node:path'
+import { openBrowser } from '../cli/open-browser.ts'
+import { findElectron } from './desktop-runtime.ts'
+import { fetchRuntime } from './fetch-runtime.ts'
+import { forwardSignals } from './forward-signals.ts'
+import { headlessProgram, startHeadless } from './headless.ts'
+import { createPrinter } from './print.ts'
+import { readText } from './read-text.ts'
+
+const require = createRequire(import.meta.url)
+const { env } = process
+const project = resolve(import.meta.dirname, '../../..')
+const packageDir = electronDir()
+const lookup = { env, packageDir, exists: existsSync, read: readText }
+const print = createPrinter()
+
+// Build in parallel with the download.
+const built = build()
+const runtime = findElectron(lookup) ?? (await fetched())
+await built
+if (runtime === null) await openInBrowser()
+else openDesktop(runtime)
+
+/** Uses a child process: the bundler needs much memory, and this process lives as long as the app. */
+async function build(): Promise<void> {
+  const builder = [...process.execArgv, join(import.meta.dirname, 'build.ts')]
+  const [code] = await once(spawn(process.execPath, builder, { stdio: 'inherit' }), 'exit')
+  if (code !== 0) process.exit(1) // the build has printed its error
+}
+
+async function fetched(): Promise<string | null> {
+  if (packageDir === null || env.ELECTRON_OVERRIDE_DIST_PATH) return null
+  print('Downloading Electron (first start only). Press Ctrl+C to cancel.')
+  const outcome = await fetchRuntime({ packageDir, env, print })
+  if (!outcome.ok) print(`Couldn’t download Electron: ${outcome.error}.`)
+  return findElectron(lookup)
+}
+
+/**
+ * Electron gets the project's folder, not the built file, because package.json determines the app's name and thus the data
+ * directory. It runs in its own process group and we forward Ctrl-C once: a second signal would end Electron before it has
+ * transferred leadership.
+ */
+function openDesktop(executable: string): void {
+  const child = spawn(executable, [project, ...process.argv.slice(2)], {
+    stdio: 'inherit',
+    detached: process.platform !== 'win32',
+  })
+  const wasSignalled = endWith(child, 'SIGINT')
+  child.once('exit', (code, signal) => {
+    // If a library, the display or the sandbox is missing, Electron prints an error and exits before our code runs.
+    const isUnable = signal !== null || code === 127 || (code !== 0 && !hasScreen())
+    if (!isUnable || wasSignalled()) process.exit(code ?? 1)
+    print(`Electron cannot run here (${signal ?? `code ${code}`}).`)
+    void openInBrowser()
+  })
+}
+
+function hasScreen(): boolean {
+  return process.platform !== 'linux' || Boolean(env.DISPLAY || env.WAYLAND_DISPLAY)
+}
+
+async function openInBrowser(): Promise<void> {
+  print('Opening Quire in your browser instead.')
+  const program = join(project, 'dist', headlessProgram)
+  const { ready, process: child } = await startHeadless(program, process.argv.slice(2)).catch(
+    () => {
+      process.exit(1) // the device has printed its error
+    },
+  )
+  print(`Open ${ready.open}\nPress Ctrl+C to stop.`)
+  void openBrowser(ready.open)
+  child.once('exit', (code) => process.exit(code ?? 1))
+  endWith(child, 'SIGTERM')
+}
+
+/** The returned function tells whether the user asked to stop. */
+function endWith(child: ChildProcess, as: NodeJS.Signals): () => boolean {
+  child.once('error', (error) => {
+    print(`Couldn’t start Quire: ${error.message}`)
+    process.exit(1)
+  })
+  return forwardSignals(child, as)
+}
+
+function electronDir(): string | null {
+  try {
+    return dirname(require.resolve('electron/package.json'))
+  } catch {
+    return null
+  }
+}

@@ -1,0 +1,92 @@
+import { existsSync, rmSync } from 'node:fs'
+import { readdir, readFile, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import { isNoteId, type NoteId, newNoteId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fitsInBytes, toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { bodyBytesMax } from '../../../src-shared/ipc/schemas.ts'
+import type { Device } from '../../app/device/open-device.ts'
+import { inboxDir } from '../../features/data-dir/layout.ts'
+import { makeDurableDir, replaceFile } from '../../storage/disk/durable.ts'
+import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
+import { withDisk } from '../../storage/host/node-disk.ts'
+import { systemRandom } from '../../storage/host/system-random.ts'
+import { findRunningDevice } from './api-client.ts'
+
+/** How long `quire add` waits for a running Quire, and its poll interval, in ms. */
+const importWaitMsMax = 5_000
+const pollMs = 50
+
+/**
+ * Durably writes a text into the inbox and returns its path; throws on a disk error. The file is named after the future note's
+ * id, so that a retry after a crash creates no duplicate.
+ */
+async function writeToInbox(notes: string, id: NoteId, text: string): Promise<string> {
+  const name = `${inboxDir}/${id}.md`
+  await withDisk(notes, async (disk) => {
+    await makeDurableDir(disk, inboxDir)
+    await replaceFile(disk, name, toUtf8(text))
+  })
+  return join(notes, name)
+}
+
+/** Runs `quire add` and returns its message. `isAppRunning`: whether the desktop app is running and will read the inbox. */
+export async function addFromTerminal(
+  notes: string,
+  text: string,
+  isAppRunning: () => boolean,
+): Promise<Outcome<string, string>> {
+  if (text.trim() === '')
+    return fail('There’s no text to add. Give it as an argument or on standard input.')
+  if (!fitsInBytes(text, bodyBytesMax)) return fail('The text is too large for a note.')
+  const id = newNoteId(systemRandom)
+  let file: string
+  try {
+    file = await writeToInbox(notes, id, text)
+  } catch (error) {
+    return fail(`Couldn’t save the text: ${error instanceof Error ? error.message : error}`)
+  }
+  const isAdded = isAppRunning()
+    ? await waitUntilImported(file, importWaitMsMax)
+    : await Promise.race([isHandedOver(notes, id, text), wait(importWaitMsMax, false)])
+  if (isAdded) rmSync(file, { force: true })
+  return ok(isAdded ? 'Added.' : 'Saved. It becomes a note when Quire starts next.')
+}
+
+/** Sends the text to a running headless device, if there is one. True if that device created the note. */
+async function isHandedOver(notes: string, id: NoteId, body: string): Promise<boolean> {
+  try {
+    const api = await findRunningDevice(notes)
+    await api?.call('POST', '/v1/notes?wait=0', { id, body })
+    return api !== null
+  } catch {
+    return false // it reads the inbox at its next start
+  }
+}
+
+/** Waits for the running app to turn the file into a note and delete it. False on timeout. */
+async function waitUntilImported(file: string, withinMs: number): Promise<boolean> {
+  for (let left = withinMs; left > 0; left -= pollMs) {
+    if (!existsSync(file)) return true
+    await wait(pollMs)
+  }
+  return !existsSync(file)
+}
+
+/** Turns the inbox files into notes, and returns whether there were any. A file that fails stays for the next call. */
+export async function importInbox(
+  dataDir: string,
+  { notes }: Pick<Device, 'notes'>,
+): Promise<boolean> {
+  const dir = join(dataDir, inboxDir)
+  const names = await readdir(dir).catch(() => [])
+  const waiting = names.filter((name) => name.endsWith('.md') && isNoteId(name.slice(0, -3)))
+  for (const name of waiting) {
+    const text = await readFile(join(dir, name), 'utf8').catch(() => null)
+    if (text === null) continue // a concurrent call took the file, or it is unreadable now
+    const imported = await notes.importText(name.slice(0, -3), text)
+    if (imported.ok) await retryWhileBusy(() => rm(join(dir, name), { force: true }))
+  }
+  return waiting.length > 0
+}

@@ -1,0 +1,188 @@
+import { once } from 'node:events'
+import { createServer, type Server } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { getRequestListener } from '@hono/node-server'
+import { Hono } from 'hono'
+import type { Device } from '../../app/device/open-device.ts'
+import { handlers } from '../../app/device/window-handlers.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import { serveAsset } from './assets.ts'
+import { boundedConnections, type Connections, connectionsMax } from './connections.ts'
+import { inlineFilesPath, serveInlineFile } from './file-response.ts'
+import { checkBearer, checkOrigin, type GateVerdict } from './gate.ts'
+import { PageKeys } from './page-keys.ts'
+import { ProblemError, problemResponse } from './problem.ts'
+import { type Api, pathOf } from './request.ts'
+import { attachmentRoutes } from './routes/attachments.ts'
+import { backupRoutes } from './routes/backups.ts'
+import { dailyRoutes } from './routes/daily.ts'
+import { deviceRoutes } from './routes/devices.ts'
+import { eventRoutes } from './routes/events.ts'
+import { historyRoutes } from './routes/history.ts'
+import { linkRoutes } from './routes/links.ts'
+import { nameRoutes } from './routes/names.ts'
+import { noteRoutes } from './routes/notes.ts'
+import { textRoutes } from './routes/text.ts'
+import { transferRoutes } from './routes/transfer.ts'
+import { windowSockets } from './window-socket.ts'
+
+/** Timeouts for the headers and for the whole request, in ms. The longest request is an import of 512 MiB. */
+export const headersTimeoutMs = 5_000
+export const requestTimeoutMs = 600_000
+/**
+ * Keep-alive timeout. After a suspension, Node closes expired connections before it reads the requests that arrived on them
+ * meanwhile, so this is longer than most suspensions.
+ */
+export const idleTimeoutMs = 120_000
+/** How often Node checks the timeouts. Kept long, because each check wakes an idle process. */
+const timeoutCheckMs = headersTimeoutMs
+
+export interface ApiServer {
+  /** "http://127.0.0.1:PORT" */
+  readonly url: string
+  close(): Promise<void>
+}
+
+interface Options {
+  readonly device: Device
+  readonly port: number
+  readonly token: string
+  /** Directory of the built window. */
+  readonly assets: string
+  readonly log: Log
+  /** Called before anything is answered; it may end the process. */
+  readonly beforeResponse: () => void
+}
+
+interface RouteOptions extends Omit<Options, 'port' | 'assets'> {
+  readonly assets: string | null
+  readonly keys: PageKeys
+  readonly connections: Connections
+}
+
+/** The local API and the window's files, on loopback only. */
+export async function startServer(options: Options): Promise<ApiServer> {
+  const connections = boundedConnections()
+  const shared = { ...options, connections, keys: new PageKeys() }
+  const server = await listen(routes(shared), options, connections)
+  const { port } = server.address() as AddressInfo
+  const windows = windowSockets({ ...shared, handlers: handlers(options.device) })
+  server.on('upgrade', (request, socket, head) => windows.upgrade(request, socket, head))
+  return {
+    url: `http://127.0.0.1:${port}`,
+    close: () =>
+      new Promise((resolve) => {
+        windows.close()
+        server.close(() => resolve())
+        server.closeAllConnections()
+      }),
+  }
+}
+
+/** The same calls for the private channel, without the window. The server does not listen yet. */
+export function createChannelServer(device: Device, token: string): Server {
+  const app = routes({
+    device,
+    token,
+    assets: null,
+    log: device.log,
+    beforeResponse: () => device.checkOwner(),
+    keys: new PageKeys(),
+    connections: boundedConnections(),
+  })
+  // Electron's protocol handlers need the real Request and Response.
+  const handler = getRequestListener(app.fetch, { overrideGlobalObjects: false })
+  // Only this user can connect, and an import from a slow disk may take hours.
+  return createServer({ requestTimeout: 0 }, handler)
+}
+
+async function listen(app: Api, { port, log }: Options, connections: Connections): Promise<Server> {
+  const serverOptions = {
+    headersTimeout: headersTimeoutMs,
+    requestTimeout: requestTimeoutMs,
+    keepAliveTimeout: idleTimeoutMs,
+    connectionsCheckingInterval: timeoutCheckMs,
+  }
+  const hostname = '127.0.0.1'
+  const handler = getRequestListener(app.fetch, { hostname })
+  const server = createServer(serverOptions, (request, response) => {
+    if (connections.admitRequest(request.socket, response)) void handler(request, response)
+  })
+  server.on('connection', connections.opened)
+  await once(server.listen({ port, host: hostname, backlog: 4 * connectionsMax }), 'listening')
+  // For example, no file descriptor is left for a new connection. Open connections keep working.
+  return server.on('error', (error) => log.warn(`serve: the listener: ${error.message}`))
+}
+
+function routes(options: RouteOptions): Api {
+  const { device, token, assets, keys, connections } = options
+  const app: Api = new Hono()
+  app.use('*', async (c, next) => {
+    options.beforeResponse()
+    const verdict = checkOrigin(c.req.header('host') ?? null, c.req.header('origin') ?? null)
+    return verdict === 'pass' ? next() : gateErrorResponse(verdict)
+  })
+  app.use('/v1/*', async (c, next) => {
+    const verdict = checkBearer(token, c.req.header('authorization') ?? null)
+    if (verdict !== 'pass') return gateErrorResponse(verdict)
+    connections.proven(c.env.incoming.socket)
+    await device.whenOpen()
+    return next()
+  })
+  noteRoutes(app, device)
+  linkRoutes(app, device)
+  dailyRoutes(app, device)
+  textRoutes(app, device)
+  nameRoutes(app, device)
+  historyRoutes(app, device)
+  deviceRoutes(app, device)
+  transferRoutes(app, device, connections)
+  attachmentRoutes(app, device)
+  backupRoutes(app, device)
+  eventRoutes(app, device)
+  app.get(`${inlineFilesPath}:key/:name`, async (c) => {
+    if (!keys.has(c.req.param('key'))) return problemResponse('no-such-call', 'unknown page key')
+    connections.proven(c.env.incoming.socket)
+    return serveInlineFile(device.files, c.req.raw)
+  })
+  rejectOtherMethods(app)
+  app.all('/v1/*', () => problemResponse('no-such-call', 'see docs/api.md for the routes'))
+  if (assets !== null) app.get('*', (c) => serveAsset(assets, pathOf(c.req.url) ?? ''))
+  app.all('*', () => problemResponse('wrong-method', 'pages are read-only'))
+  app.onError((error) => {
+    if (error instanceof ProblemError) return problemResponse(error.kind, error.message)
+    options.log.error(`serve: a request broke: ${error.stack ?? error.message}`)
+    return problemResponse('broken', 'Something went wrong. Your saved notes are safe.')
+  })
+  return app
+}
+
+/** Known paths answer unsupported methods with 405 and an Allow header (RFC 9110 §15.5.6). */
+function rejectOtherMethods(app: Api): void {
+  const methods = new Map<string, Set<string>>()
+  for (const { path, method } of app.routes) {
+    if (method === 'ALL') continue
+    methods.set(path, (methods.get(path) ?? new Set()).add(method))
+  }
+  for (const [path, known] of methods) {
+    const allow = [...known].sort().join(', ')
+    app.all(path, () => {
+      const response = problemResponse('wrong-method', `allowed methods: ${allow}`)
+      response.headers.set('allow', allow)
+      return response
+    })
+  }
+}
+
+const reasons: Readonly<Record<Exclude<GateVerdict, 'pass'>, string>> = {
+  'foreign-host': 'The Host header must be 127.0.0.1:PORT or localhost:PORT.',
+  'foreign-origin': 'Pages from other origins can’t use this API.',
+  'no-token': 'Send "Authorization: Bearer TOKEN". The token is in api.json.',
+}
+
+function gateErrorResponse(verdict: Exclude<GateVerdict, 'pass'>): Response {
+  const response = problemResponse(verdict, reasons[verdict])
+  response.headers.set('connection', 'close')
+  if (verdict === 'no-token') response.headers.set('www-authenticate', 'Bearer')
+  return response
+}

@@ -1,0 +1,170 @@
+import type { IncomingMessage } from 'node:http'
+import type { Duplex } from 'node:stream'
+import { type RawData, type WebSocket, WebSocketServer } from 'ws'
+import { z } from 'zod'
+import { type UserError, userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import { type CallName, isCallName } from '../../../src-shared/ipc/calls.ts'
+import { type EventName, eventNames } from '../../../src-shared/ipc/contract.ts'
+import type { DeviceEvent } from '../../app/api/device-events.ts'
+import type { Device } from '../../app/device/open-device.ts'
+import { type Handlers, MalformedRequest } from '../../app/device/window-handlers.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import { jsonBytesMax } from './body.ts'
+import type { Connections } from './connections.ts'
+import { checkOrigin, isToken } from './gate.ts'
+import { jsonLimitError } from './json-limits.ts'
+import { keyProtocolPrefix, type PageKeys } from './page-keys.ts'
+import { pathOf } from './request.ts'
+
+export const windowPath = '/v1/window'
+export const windowProtocol = 'quire.window.v1'
+/** The token is sent as a subprotocol: browsers cannot set WebSocket headers, and URLs are easily logged and shared. */
+export const tokenProtocolPrefix = 'quire.token.'
+/** Fits the largest request: a maximal edit with every unit escaped, or several files of an import in base64. */
+export const windowFrameBytesMax = jsonBytesMax + 16 * 1024 * 1024
+/** Send buffer limit. A page that exceeds it is disconnected; it then reconnects and asks for the state again. */
+export const windowBytesWaitingMax = 64 * 1024 * 1024
+/** Concurrent requests per page. */
+export const windowRequestsMax = 256
+export const windowsMax = 64
+const pingMs = 20_000
+const tooManyRequests = userError(
+  'not-now',
+  message('socket.busy', 'Too many requests at once. Try again.'),
+)
+
+export interface WindowSockets {
+  upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void
+  close(): void
+}
+
+interface Options {
+  readonly token: string
+  readonly keys: PageKeys
+  readonly device: Device
+  readonly handlers: Handlers
+  readonly log: Log
+  readonly connections: Connections
+  readonly beforeResponse: () => void
+}
+
+/** Serves the window's IPC contract over a WebSocket on loopback, for pages in a browser. */
+export function windowSockets(options: Options): WindowSockets {
+  const server = new WebSocketServer({
+    noServer: true,
+    maxPayload: windowFrameBytesMax,
+    perMessageDeflate: false,
+    handleProtocols: () => windowProtocol,
+  })
+  let opened = 0
+  return {
+    upgrade(request, socket, head) {
+      const error = checkUpgrade(options.token, request, server.clients.size)
+      if (error !== null) {
+        // Destroy the socket after the reply, because the client could keep it half-open for ever.
+        const response = `HTTP/1.1 ${error}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`
+        socket.end(response, () => socket.destroy())
+        return
+      }
+      options.connections.proven(socket)
+      server.handleUpgrade(request, socket, head, (page) => {
+        opened++
+        options.keys.open(page, offered(request, keyProtocolPrefix))
+        page.on('close', () => options.keys.close(page))
+        serveWindow(page, `page-${opened}`, options)
+      })
+    },
+    close() {
+      for (const page of server.clients) page.close(1001, 'Quire is closing')
+      server.close()
+    },
+  }
+}
+
+function checkUpgrade(token: string, request: IncomingMessage, open: number): string | null {
+  const { host, origin } = request.headers
+  const verdict = checkOrigin(host ?? null, origin ?? null)
+  if (verdict !== 'pass') return '403 Forbidden'
+  if (pathOf(request.url ?? '') !== windowPath) return '404 Not Found'
+  if (!isToken(token, offered(request, tokenProtocolPrefix) ?? '')) return '401 Unauthorized'
+  if (offered(request, windowProtocol) === undefined) return '400 Bad Request'
+  return open >= windowsMax ? '503 Service Unavailable' : null
+}
+
+/** The rest of the offered subprotocol that starts with `prefix`. */
+function offered(request: IncomingMessage, prefix: string): string | undefined {
+  const protocols = (request.headers['sec-websocket-protocol'] ?? '').split(',')
+  const found = protocols.map((name) => name.trim()).find((name) => name.startsWith(prefix))
+  return found?.slice(prefix.length)
+}
+
+function serveWindow(page: WebSocket, window: string, options: Options): void {
+  const { device, handlers, log } = options
+  let inFlight = 0
+  let alive = true
+  const send = (frame: unknown): void => {
+    if (page.readyState !== page.OPEN) return
+    if (page.bufferedAmount > windowBytesWaitingMax) return page.close(1013, 'not reading')
+    page.send(JSON.stringify(frame))
+  }
+  const unsubscribe = device.subscribe((event) => {
+    if (isFor(event, window)) send({ hear: event.name, event: event.event })
+  })
+  const ping = setInterval(() => {
+    if (!alive) return page.terminate()
+    alive = false
+    page.ping()
+  }, pingMs)
+  page.on('pong', () => {
+    alive = true
+  })
+  page.on('message', (data: RawData, isBinary: boolean) => {
+    options.beforeResponse()
+    const frame = isBinary ? null : parseFrame(data.toString())
+    if (frame === null) return page.close(1003, 'invalid request')
+    if (inFlight >= windowRequestsMax) return send({ id: frame.id, problem: tooManyRequests })
+    inFlight++
+    handlers[frame.call](frame.ask, window)
+      .then((response) => send({ id: frame.id, answer: response }))
+      .catch((error: unknown) => send({ id: frame.id, problem: problemOf(error, log) }))
+      .finally(() => {
+        inFlight--
+      })
+  })
+  page.on('error', (error) => log.warn(`serve: ${window}: ${error.message}`))
+  page.on('close', () => {
+    clearInterval(ping)
+    unsubscribe()
+    device.windowClosed(window)
+  })
+}
+
+/** Note events go only to pages that have the note open. Events meant for scripts go to no page. */
+function isFor(event: DeviceEvent, window: string): boolean {
+  if (!(event.name in eventNames)) return false
+  return event.name !== ('note' satisfies EventName) || event.windows.includes(window)
+}
+
+const frameSchema = z.object({
+  id: z.int(),
+  call: z.custom<CallName>(isCallName),
+  ask: z.unknown().optional(),
+})
+
+function parseFrame(text: string): z.infer<typeof frameSchema> | null {
+  try {
+    return jsonLimitError(text) === null ? frameSchema.parse(JSON.parse(text)) : null
+  } catch {
+    return null // the caller closes the socket: a Quire page sends only valid frames
+  }
+}
+
+function problemOf(error: unknown, log: Log): UserError {
+  if (error instanceof MalformedRequest) return { kind: 'malformed', message: error.message }
+  log.error(`serve: a call broke: ${error instanceof Error ? error.stack : String(error)}`)
+  return userError(
+    'broken',
+    message('device.internal', 'Something went wrong. Your saved notes are safe.'),
+  )
+}

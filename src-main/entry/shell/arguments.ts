@@ -1,0 +1,71 @@
+import { resolve } from 'node:path'
+import { parseArgs } from 'node:util'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
+import { type ServeOptions, serveFlags, serveOptionsOf } from '../serve/options.ts'
+
+/** What the command line requests, from this process or from the instance that is already running. */
+export interface StartRequest {
+  /** A link to this note was opened. */
+  readonly note: NoteId | null
+  readonly isQuickNote: boolean
+  /** Started at login: opens no window if the system has a tray. */
+  readonly isBackground: boolean
+  /** `quire add` has put a text into the inbox; no window opens. */
+  readonly isAdding: boolean
+}
+
+export const quickNoteFlag = '--quick-note'
+export const backgroundFlag = '--background'
+const addVerb = 'add'
+
+/** Chromium adds and reorders arguments, so each one is searched for at any position. */
+export function parseStartRequest(argv: readonly string[]): StartRequest {
+  return {
+    note: argv.map(noteInLink).find((id) => id !== null) ?? null,
+    isQuickNote: argv.includes(quickNoteFlag),
+    isBackground: argv.includes(backgroundFlag),
+    isAdding: positionalsOf(argv).some(({ value }) => value === addVerb),
+  }
+}
+
+/** The text of `quire add TEXT…`. Empty: read it from standard input. Null: the command is not `add`. */
+export function textToAdd(args: readonly string[]): string | null {
+  const [verb] = positionalsOf(args)
+  return verb?.value === addVerb ? args.slice(verb.index + 1).join(' ') : null
+}
+
+/** The arguments that are neither an option nor an option's value. */
+function positionalsOf(args: readonly string[]) {
+  return tokensOf(args).filter((token) => token.kind === 'positional')
+}
+
+function tokensOf(args: readonly string[]) {
+  const options = { options: serveFlags, strict: false, allowPositionals: true } as const
+  return parseArgs({ args: [...args], ...options, tokens: true }).tokens
+}
+
+/** Parses the options of `npm run serve` from a command line that also has Chromium's. `dataDir` is the default. */
+export function deviceOptions(
+  args: readonly string[],
+  { from, dataDir }: { readonly from: string; readonly dataDir: string },
+): Outcome<ServeOptions, string> {
+  const given = [`--data-dir=${dataDir}`, ...givenOptions(args, from)]
+  try {
+    return serveOptionsOf(parseArgs({ args: given, options: serveFlags }).values, from, {})
+  } catch (error) {
+    return fail(error instanceof Error ? error.message : String(error))
+  }
+}
+
+/** The serve options on the command line, with `--data-dir` made absolute. */
+export function givenOptions(args: readonly string[], from: string): readonly string[] {
+  return tokensOf(args).flatMap((token) => {
+    if (token.kind !== 'option' || !Object.hasOwn(serveFlags, token.name)) return []
+    const { name, value } = token
+    if (value === undefined) return [`--${name}`]
+    const isPath = ['data-dir', 'restore', 'passphrase-file', 'mirror'].includes(name)
+    return [`--${name}=${isPath && value !== '' ? resolve(from, value) : value}`]
+  })
+}

@@ -1,0 +1,45 @@
+import { type EventName, eventNames } from '../../../src-shared/ipc/contract.ts'
+
+/** Must match electron-builder.yml and, with the suffix `.desktop`, package.json. */
+export const appId = 'app.quire.Quire'
+
+/** A custom scheme, registered as standard and secure, so that the page has a real origin instead of `file:`. */
+export const windowScheme = 'quire'
+export const windowOrigin = `${windowScheme}://window`
+/** Attachments have a separate scheme, so that their content never shares the origin of the app's pages. */
+export const fileScheme = 'quire-file'
+export const inlineFilesUrl = `${fileScheme}://content/`
+
+/** One channel for all calls. The first argument is the call's name, which the main process validates. */
+export const callChannel = 'call'
+
+/** The channels that only the desktop shell has. */
+export const channels = {
+  export: 'desktop/export',
+  saveFile: 'desktop/save-file',
+  readFile: 'desktop/read-file',
+  saveHtml: 'desktop/save-html',
+  savePdf: 'desktop/save-pdf',
+  chooseFolder: 'desktop/choose-folder',
+  openFile: 'desktop/open-file',
+  openLink: 'desktop/open-link',
+  openNote: 'desktop/open-note',
+  colours: 'desktop/colours',
+  getOptions: 'desktop/get-options',
+  setOption: 'desktop/set-option',
+  optionsChanged: 'desktop/options-changed',
+  language: 'desktop/language',
+  shortcuts: 'desktop/shortcuts',
+  pauseShortcuts: 'desktop/pause-shortcuts',
+  leaving: 'desktop/leaving',
+  left: 'desktop/left',
+  command: 'desktop/command',
+} as const
+
+export function eventChannel(name: EventName): string {
+  return `event:${name}`
+}
+
+export function isEventName(name: unknown): name is EventName {
+  return typeof name === 'string' && Object.hasOwn(eventNames, name)
+}

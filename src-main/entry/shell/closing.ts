@@ -1,0 +1,74 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { DesktopSettings } from './desktop-settings.ts'
+import type { Question } from './question.ts'
+
+/** `hide`: the window closes and Quire keeps running in the tray. `minimise`: used instead if there is no tray. */
+export type Closing = 'hide' | 'minimise' | 'quit' | 'stay'
+
+export interface ClosingState {
+  readonly keepsRunning: DesktopSettings['keepsRunning']
+  readonly hasTray: boolean
+  /** Other devices of the group. */
+  readonly others: number
+  /** The global shortcut for quick notes is enabled. It works only while Quire runs. */
+  readonly hasKeys: boolean
+  /** Edits that no other device of the group has yet. */
+  readonly unsent: number
+}
+
+/** Whether to ask the user, once, if Quire should keep running. Asked only if it has work to do in the background. */
+export function shouldAskToKeepRunning({ keepsRunning, others, hasKeys }: ClosingState): boolean {
+  return keepsRunning === 'ask' && (others > 0 || hasKeys)
+}
+
+/** What closing the last window does, or the question to ask the user while the window is still open. */
+export function closingOf(state: ClosingState): Closing | Question<Closing> {
+  const { keepsRunning, hasTray, others, unsent } = state
+  const away = hasTray ? 'hide' : 'minimise'
+  if (keepsRunning === 'yes') return away
+  if (!shouldAskToKeepRunning(state)) return unsent === 0 ? 'quit' : quitQuestion(unsent)
+  const reason =
+    others > 0
+      ? t('Your devices sync only while Quire is running. You can change this in Settings.')
+      : t(
+          'The quick note shortcut works only while Quire is running. You can change this in Settings.',
+        )
+  return {
+    message: unsent === 0 ? t('Keep Quire running when its window is closed?') : unsentText(unsent),
+    detail: unsent === 0 ? reason : `${unsentDetail()}\n\n${reason}`,
+    choices: [
+      [t('Quit'), 'quit'],
+      [t('Cancel'), 'stay'],
+      [hasTray ? t('Keep running') : t('Minimize and keep running'), away],
+    ],
+    usual: away,
+    cancel: 'stay',
+  }
+}
+
+/** Asked before quitting if some edits are only on this device. */
+export function quitQuestion(unsent: number): Question<'quit' | 'stay'> {
+  return {
+    message: unsentText(unsent),
+    detail: unsentDetail(),
+    choices: [
+      [t('Quit'), 'quit'],
+      [t('Cancel'), 'stay'],
+    ],
+    usual: 'quit',
+    cancel: 'stay',
+  }
+}
+
+function unsentText(count: number): string {
+  return t(
+    '{count, plural, one {# edit is only on this device} other {# edits are only on this device}}',
+    { count },
+  )
+}
+
+function unsentDetail(): string {
+  return t(
+    'Your edits are saved here. They will sync the next time Quire connects to another device.',
+  )
+}

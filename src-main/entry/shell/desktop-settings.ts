@@ -1,0 +1,91 @@
+import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { z } from 'zod'
+import { isLanguage, type LanguageSetting } from '../../../src-shared/i18n/languages.ts'
+import { isCommandId } from '../../../src-shared/ipc/commands.ts'
+import type { ChangedShortcuts } from '../../../src-shared/ipc/desktop.ts'
+import { type Placement, parsePlacement } from './window-options.ts'
+
+export const coloursSchema = z.enum(['system', 'light', 'dark'])
+const off = z.boolean().catch(false)
+
+/** Stored in Chromium's profile folder. Losing these settings does not affect any note. An invalid field gets its default. */
+const schema = z.object({
+  /** Whether Quire keeps running after the last window closes. `ask`: the user has not been asked yet. */
+  keepsRunning: z.enum(['ask', 'yes', 'no']).catch('ask'),
+  /** The user allows Chromium to download dictionaries from Google. macOS has its own. */
+  spelling: off,
+  /** A key combination opens a quick note from anywhere. */
+  quickNoteKeys: off,
+  colours: coloursSchema.catch('system'),
+  /** Copies of the window's settings, for menus and dialogs that appear before any window. */
+  language: z.unknown().transform(parseLanguage).catch('system'),
+  shortcuts: z.unknown().transform(parseShortcuts).catch({}),
+  /** The user agreed to store the device key in a plain file if the system has no key ring. */
+  isOpenKeyAgreed: off,
+  /** The windows that were last open. The last entry is restored in front. */
+  windows: z
+    .array(z.unknown())
+    .transform((all): readonly Placement[] => all.flatMap((each) => parsePlacement(each) ?? []))
+    .catch([]),
+})
+
+export type DesktopSettings = Readonly<z.infer<typeof schema>>
+export type Colours = z.infer<typeof coloursSchema>
+
+export function parseLanguage(value: unknown): LanguageSetting {
+  return isLanguage(value) ? value : 'system'
+}
+
+/** The accelerators that Electron can parse: modifiers, then one ASCII character or the name of a key. */
+const accelerator =
+  /^(?:(?:CmdOrCtrl|CommandOrControl|Command|Cmd|Control|Ctrl|Alt|Option|Shift|Super|Meta)\+)*(?:[!-*,-~]|F(?:[1-9]|1\d|2[0-4])|Plus|Space|Tab|Backspace|Delete|Insert|Return|Enter|Up|Down|Left|Right|Home|End|PageUp|PageDown|Escape|Esc)$/
+
+/** Drops unknown commands. A shortcut that a menu cannot show, such as Ctrl+Ö, becomes none: the page handles it by itself. */
+export function parseShortcuts(value: unknown): ChangedShortcuts {
+  return Object.fromEntries(
+    Object.entries(Object(value))
+      .filter(([id]) => isCommandId(id))
+      .map(([id, keys]) => [id, typeof keys === 'string' && accelerator.test(keys) ? keys : null]),
+  )
+}
+
+export const defaultSettings: DesktopSettings = schema.parse({})
+
+export function parseSettings(value: unknown): DesktopSettings {
+  return schema.safeParse(value).data ?? defaultSettings
+}
+
+export class SettingsFile {
+  readonly #path: string
+  #settings: DesktopSettings
+
+  constructor(folder: string) {
+    this.#path = join(folder, 'desktop.json')
+    this.#settings = parseSettings(read(this.#path))
+  }
+
+  get(): DesktopSettings {
+    return this.#settings
+  }
+
+  /** A failed write (a full disk, for example) is not fatal: the setting then lasts until the app quits. */
+  change(part: Partial<DesktopSettings>): void {
+    this.#settings = { ...this.#settings, ...part }
+    const fresh = `${this.#path}.new`
+    try {
+      writeFileSync(fresh, JSON.stringify(this.#settings), { mode: 0o600 })
+      renameSync(fresh, this.#path)
+    } catch (error) {
+      process.stderr.write(`Quire could not save its settings: ${String(error)}\n`)
+    }
+  }
+}
+
+function read(path: string): unknown {
+  try {
+    return JSON.parse(readFileSync(path, 'utf8'))
+  } catch {
+    return null // missing or corrupt: use the defaults
+  }
+}

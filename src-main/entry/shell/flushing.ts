@@ -1,0 +1,75 @@
+import type { BrowserWindow, WebContents } from 'electron'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Unconfirmed } from '../../../src-shared/ipc/desktop.ts'
+import { channels } from './channels.ts'
+import type { Question } from './question.ts'
+
+/** A page normally replies within a second. After this timeout it counts as hung, and its edits as unsaved. */
+export const responseMsMax = 5_000
+
+const stuck = (): Unconfirmed => ({ notes: 1, why: t('The window isn’t responding.') })
+
+/** Asks pages to flush their edits before they close, and collects what is still not durable. */
+export class Flushing {
+  readonly #waiting = new Map<number, (unconfirmed: Unconfirmed) => void>()
+  /** Called when a page replies after its timeout. */
+  onLateReply: () => void = () => undefined
+
+  async of(windows: readonly BrowserWindow[]): Promise<Unconfirmed> {
+    const responses = await Promise.all(
+      windows.map(({ webContents }) => this.#request(webContents)),
+    )
+    const left = responses.filter((response) => response !== null)
+    const notes = left.reduce((sum, response) => sum + response.notes, 0)
+    return left[0] === undefined ? null : { notes, why: left[0].why }
+  }
+
+  left(contentsId: number, unconfirmed: Unconfirmed): void {
+    const waiting = this.#waiting.get(contentsId)
+    if (waiting === undefined) this.onLateReply()
+    else waiting(unconfirmed)
+  }
+
+  #request(contents: WebContents): Promise<Unconfirmed> {
+    const isEmpty = contents.isDestroyed() || contents.isCrashed() || contents.isLoadingMainFrame()
+    if (isEmpty) return Promise.resolve(null)
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => this.left(contents.id, stuck()), responseMsMax)
+      this.#waiting.set(contents.id, (unconfirmed) => {
+        clearTimeout(timer)
+        this.#waiting.delete(contents.id)
+        resolve(unconfirmed)
+      })
+      contents.send(channels.leaving)
+    })
+  }
+}
+
+/** Validates a page's reply. Anything other than null counts as unsaved edits. */
+export function parseUnconfirmed(value: unknown): Unconfirmed {
+  if (value === null) return null
+  const { notes, why } = Object(value) as Record<string, unknown>
+  if (typeof notes !== 'number' || typeof why !== 'string') return stuck()
+  return { notes, why: why.slice(0, 500) }
+}
+
+/** Asked before closing a window would lose unsaved edits. */
+export function lossQuestion({
+  notes,
+  why,
+}: NonNullable<Unconfirmed>): Question<'wait' | 'lose' | 'stay'> {
+  return {
+    type: 'warning',
+    message: t('{count, plural, one {A note isn’t saved yet} other {# notes aren’t saved yet}}', {
+      count: notes,
+    }),
+    detail: `${why}\n\n${t('If you close now, your latest changes will be lost. Wait until they are saved, or cancel and copy them somewhere else.')}`,
+    choices: [
+      [t('Wait'), 'wait'],
+      [t('Discard changes'), 'lose'],
+      [t('Cancel'), 'stay'],
+    ],
+    usual: 'wait',
+    cancel: 'stay',
+  }
+}

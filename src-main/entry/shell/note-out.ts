@@ -1,0 +1,56 @@
+/** Saves one note as PDF or HTML. The window renders it; this process asks where, and writes. */
+import { join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { app, type WebContents } from 'electron'
+import { fail } from '../../../src-shared/base/outcome.ts'
+import { portableFileName } from '../../../src-shared/files/choosing.ts'
+import { isHash } from '../../../src-shared/files/file.ts'
+import type { FileApi } from '../../features/attachments/file-api.ts'
+import { type Saved, saveAs } from './files-out.ts'
+
+/** Elsewhere paper is A4. */
+const letterCountries = ['US', 'CA', 'MX', 'PH', 'CL', 'CO']
+
+async function save(
+  sender: WebContents,
+  title: unknown,
+  ending: string,
+  make: () => Promise<Uint8Array>,
+): Promise<Saved> {
+  if (typeof title !== 'string')
+    return fail({ kind: 'malformed', message: 'title: expected a string' })
+  // Started before the dialog opens: by the time that it closes, the page may show something else.
+  const made = make()
+  const settled = made.catch(() => undefined) // a failure is reported when the bytes are read
+  async function* bytes(): AsyncIterable<Uint8Array> {
+    yield await made
+  }
+  const defaultPath = join(app.getPath('documents'), portableFileName(`${title}.${ending}`))
+  const filters = [{ name: ending.toUpperCase(), extensions: [ending] }]
+  return saveAs(sender, { defaultPath, filters }, bytes()).finally(() => settled)
+}
+
+export async function saveHtml(sender: WebContents, title: unknown, html: unknown): Promise<Saved> {
+  if (typeof html !== 'string')
+    return fail({ kind: 'malformed', message: 'html: expected a string' })
+  return save(sender, title, 'html', async () => Buffer.from(html))
+}
+
+/** The window's print style sheet shows the note alone. */
+export function savePdf(contents: WebContents, title: unknown): Promise<Saved> {
+  const pageSize = letterCountries.includes(app.getLocaleCountryCode()) ? 'Letter' : 'A4'
+  const options = {
+    pageSize,
+    // It would fill the sheet with the window's own color. The note keeps its backgrounds through `print-color-adjust`.
+    printBackground: false,
+    generateTaggedPDF: true,
+    generateDocumentOutline: true,
+  } as const
+  return save(contents, title, 'pdf', () => contents.printToPDF(options))
+}
+
+/** The page may show a file but not fetch it, and needs its bytes to put a picture into an HTML file. */
+export async function readFile(files: FileApi, hash: unknown): Promise<Uint8Array | null> {
+  const opened = typeof hash === 'string' && isHash(hash) ? await files.content(hash) : null
+  return opened === null ? null : new Uint8Array(await buffer(opened.stream(0, opened.info.size)))
+}

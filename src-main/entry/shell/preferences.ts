@@ -1,0 +1,190 @@
+import { join } from 'node:path'
+import { app, clipboard, globalShortcut, Menu, nativeTheme, type WebContents } from 'electron'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import type { LanguageSetting } from '../../../src-shared/i18n/languages.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type {
+  ChangedShortcuts,
+  DesktopOptionName,
+  DesktopOptions,
+} from '../../../src-shared/ipc/desktop.ts'
+import { appVersion } from '../../app/version.ts'
+import { channels } from './channels.ts'
+import { contextTemplate } from './context-menu.ts'
+import type { Colours, SettingsFile } from './desktop-settings.ts'
+import { applyLanguage } from './language.ts'
+import { isLoginItemStale, openAtLogin, opensAtLogin } from './login-item.ts'
+import { menuTemplate } from './menu.ts'
+import { openOutside, openPath } from './outside.ts'
+import { checkSpelling } from './pages.ts'
+import { notice, type Question, showQuestion } from './question.ts'
+import { quickNoteShortcut } from './quick-note-shortcut.ts'
+import type { Windows } from './windows.ts'
+
+export interface PreferencesPorts {
+  readonly settings: SettingsFile
+  readonly windows: Windows
+  /** The folder of the notes. */
+  readonly notes: string
+  /** The folder of the built files. */
+  readonly built: string
+  languageChanged(): void
+}
+
+const { platform } = process
+const quickNote = quickNoteShortcut(platform)
+
+/** The user's desktop settings and the menus that change them. */
+export class Preferences {
+  readonly #ports: PreferencesPorts
+
+  constructor(ports: PreferencesPorts) {
+    this.#ports = ports
+    const { colours, spelling, quickNoteKeys: hasKeys } = ports.settings.get()
+    nativeTheme.themeSource = colours
+    checkSpelling(platform, spelling)
+    if (hasKeys) this.#registerShortcut()
+    if (isLoginItemStale(platform)) void this.#openAtLogin(true)
+    this.#showMenu()
+  }
+
+  get options(): DesktopOptions {
+    const { keepsRunning, quickNoteKeys, spelling } = this.#ports.settings.get()
+    const isMac = platform === 'darwin'
+    return {
+      keepsRunning: isMac ? null : keepsRunning === 'yes',
+      atLogin: opensAtLogin(platform),
+      quickNoteKeys,
+      spelling: isMac ? null : spelling,
+      quickNoteKeysLabel: quickNote.label,
+    }
+  }
+
+  choose(colours: Colours): void {
+    this.#ports.settings.change({ colours })
+    nativeTheme.themeSource = colours
+  }
+
+  async setLanguage(language: LanguageSetting): Promise<void> {
+    const { settings, languageChanged } = this.#ports
+    if (language === settings.get().language) return
+    settings.change({ language })
+    await applyLanguage(language)
+    this.#showMenu()
+    languageChanged()
+  }
+
+  setShortcuts(shortcuts: ChangedShortcuts): void {
+    const { settings } = this.#ports
+    if (JSON.stringify(shortcuts) === JSON.stringify(settings.get().shortcuts)) return
+    settings.change({ shortcuts })
+    this.#showMenu()
+  }
+
+  async turn(name: DesktopOptionName, on: boolean): Promise<void> {
+    const { settings, windows } = this.#ports
+    switch (name) {
+      case 'keepsRunning':
+        settings.change({ keepsRunning: on ? 'yes' : 'no' })
+        break
+      case 'atLogin':
+        await this.#openAtLogin(on)
+        break
+      case 'quickNoteKeys':
+        globalShortcut.unregister(quickNote.accelerator)
+        settings.change({ quickNoteKeys: on && this.#registerShortcut() })
+        if (on && !settings.get().quickNoteKeys)
+          await showQuestion(shortcutUnavailable(), windows.front)
+        break
+      case 'spelling': {
+        const isEnabled =
+          on && (await showQuestion(dictionariesQuestion(), windows.front)) === 'download'
+        settings.change({ spelling: isEnabled })
+        checkSpelling(platform, isEnabled)
+      }
+    }
+    this.#showMenu()
+    const { options } = this
+    for (const { webContents } of windows.all) webContents.send(channels.optionsChanged, options)
+  }
+
+  /** Installs the window's context menu. */
+  offerMenu(contents: WebContents): void {
+    contents.on('context-menu', (_event, params) => {
+      const isChecked = platform === 'darwin' || this.#ports.settings.get().spelling
+      const template = contextTemplate(params, {
+        correct: (word) => contents.replaceMisspelling(word),
+        learn: (word) => contents.session.addWordToSpellCheckerDictionary(word),
+        copy: (text) => clipboard.writeText(text),
+        openLink: (address) => void openOutside(address),
+        checkSpelling: isChecked ? null : () => void this.turn('spelling', true),
+      })
+      if (template.length > 0) Menu.buildFromTemplate(template).popup()
+    })
+  }
+
+  async #openAtLogin(on: boolean): Promise<void> {
+    try {
+      openAtLogin(platform, on)
+    } catch (error) {
+      const failure = notice(t('Couldn’t change “Start at login”'), errorText(error))
+      await showQuestion(failure, this.#ports.windows.front)
+    }
+  }
+
+  /** False: another app has the shortcut, or a Wayland desktop cannot identify this app. Electron gives no reason. */
+  #registerShortcut(): boolean {
+    return globalShortcut.register(quickNote.accelerator, () => this.#ports.windows.openQuick())
+  }
+
+  #showMenu(): void {
+    const { settings, windows, notes, built } = this.#ports
+    app.setAboutPanelOptions({
+      applicationName: 'Quire',
+      applicationVersion: appVersion,
+      copyright: t('© The Quire authors. MIT license.'),
+      iconPath: app.isPackaged ? besideArchive('icon.png') : join(built, 'icons/icon.png'),
+    })
+    const licences = app.isPackaged ? besideArchive('licences.txt') : join(built, 'licences.txt')
+    const state = { options: this.options, shortcuts: settings.get().shortcuts }
+    const template = menuTemplate(platform, state, {
+      run: (id) => windows.run(id),
+      turn: (name, on) => void this.turn(name, on),
+      quickNote: () => windows.openQuick(),
+      about: () => app.showAboutPanel(),
+      licences: () => void openPath(licences),
+      notesFolder: () => void openPath(notes),
+    })
+    Menu.setApplicationMenu(Menu.buildFromTemplate(template))
+  }
+}
+
+/** GTK and other programs cannot read inside the app's archive, so electron-builder.yml puts their files next to it. */
+function besideArchive(name: string): string {
+  return join(process.resourcesPath, name)
+}
+
+function dictionariesQuestion(): Question<'download' | 'no'> {
+  return {
+    message: t('Download dictionaries to check spelling?'),
+    detail: t(
+      'Quire downloads one dictionary for each of your languages from Google (redirector.gvt1.com). Your notes are not sent anywhere.',
+    ),
+    choices: [
+      [t('Download'), 'download'],
+      [t('Not now'), 'no'],
+    ],
+    usual: 'download',
+    cancel: 'no',
+  }
+}
+
+function shortcutUnavailable(): Question<'ok'> {
+  return notice(
+    t('Couldn’t set the quick note shortcut'),
+    t(
+      'Another app may be using it. You can assign your own shortcut in the system settings, with this command: {command}',
+      { command: 'quire --quick-note' },
+    ),
+  )
+}

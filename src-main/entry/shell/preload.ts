@@ -1,0 +1,74 @@
+import { contextBridge, ipcRenderer } from 'electron'
+import { type CommandId, isCommandId } from '../../../src-shared/ipc/commands.ts'
+import type { EventName, Events } from '../../../src-shared/ipc/contract.ts'
+import type { DesktopBridge, DesktopOptions, Unconfirmed } from '../../../src-shared/ipc/desktop.ts'
+import { callChannel, channels, eventChannel, inlineFilesUrl, isEventName } from './channels.ts'
+
+/** A page that is still loading has no unsaved edits. */
+let handOver = async (): Promise<Unconfirmed> => null
+listen(channels.leaving, () => {
+  const report = (left: Unconfirmed) => ipcRenderer.invoke(channels.left, left)
+  handOver().then(report, (error: Error) => report({ notes: 1, why: error.message }))
+})
+
+/** A menu command that arrived before the page registered its listener. */
+let early: CommandId | null = null
+const endEarly = onCommand((id) => {
+  early = id
+})
+
+/** The whole API exposed to the page. It contains no Electron objects. */
+const desktop: DesktopBridge = {
+  call: (name, request) => ipcRenderer.invoke(callChannel, name, request),
+  subscribe<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void {
+    if (!isEventName(name)) throw new Error('no such event')
+    return listen(eventChannel(name), (event) => listener(event as Events[N]))
+  },
+  preferences: {
+    getOptions: () => ipcRenderer.invoke(channels.getOptions),
+    setOption: (name, on) => ipcRenderer.invoke(channels.setOption, name, on),
+    onOptions: (listener) =>
+      listen(channels.optionsChanged, (options) => listener(options as DesktopOptions)),
+    setLanguage: (setting) => ipcRenderer.invoke(channels.language, setting),
+    setShortcuts: (changed) => ipcRenderer.invoke(channels.shortcuts, changed),
+    pauseShortcuts: (isPaused) => ipcRenderer.invoke(channels.pauseShortcuts, isPaused),
+  },
+  filesAt: inlineFilesUrl,
+  saveFile: (file) => ipcRenderer.invoke(channels.saveFile, file),
+  readFile: (hash) => ipcRenderer.invoke(channels.readFile, hash),
+  saveHtml: (title, html) => ipcRenderer.invoke(channels.saveHtml, title, html),
+  savePdf: (title) => ipcRenderer.invoke(channels.savePdf, title),
+  chooseFolder: () => ipcRenderer.invoke(channels.chooseFolder),
+  openFile: (file) => ipcRenderer.invoke(channels.openFile, file),
+  export: (ids) => ipcRenderer.invoke(channels.export, ids),
+  openLink: (address) => ipcRenderer.invoke(channels.openLink, address),
+  openNote: (note) => ipcRenderer.invoke(channels.openNote, note),
+  choose: (colours) => ipcRenderer.invoke(channels.colours, colours),
+  onLeaving: (listener) => {
+    const before = handOver
+    handOver = listener
+    return () => {
+      handOver = before
+    }
+  },
+  onCommand: (listener) => {
+    endEarly()
+    if (early !== null) listener(early)
+    early = null
+    return onCommand(listener)
+  },
+}
+
+function onCommand(listener: (id: CommandId) => void): () => void {
+  return listen(channels.command, (id) => {
+    if (typeof id === 'string' && isCommandId(id)) listener(id)
+  })
+}
+
+function listen(channel: string, listener: (value: unknown) => void): () => void {
+  const receive = (_event: unknown, value: unknown): void => listener(value)
+  ipcRenderer.on(channel, receive)
+  return () => ipcRenderer.off(channel, receive)
+}
+
+contextBridge.exposeInMainWorld('quire', desktop)

@@ -1,0 +1,89 @@
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { DeviceOpenError } from '../../app/device/open-errors.ts'
+import type { Question } from './question.ts'
+
+/** The user's options when Quire could not start or had to stop. */
+export type Choice = 'again' | 'new-key' | 'in-file' | 'folder' | 'copy' | 'quit'
+
+function commonChoices(): Question<Choice>['choices'] {
+  return [
+    [t('Open data folder'), 'folder'],
+    [t('Copy details'), 'copy'],
+    [t('Quit'), 'quit'],
+  ]
+}
+
+/** Every such dialog offers a next step and says that the notes are kept. */
+export function openErrorQuestion(error: DeviceOpenError, platform: string): Question<Choice> {
+  if (error.kind === 'locked') return lockedQuestion(platform)
+  return {
+    type: 'error',
+    message: t('Quire couldn’t start'),
+    detail: `${errorText(error)}\n\n${t('Your notes were not changed.')}`,
+    choices: [[t('Try again'), 'again'], ...commonChoices()],
+    usual: 'again',
+    cancel: 'quit',
+  }
+}
+
+/**
+ * The key only identifies this device to the others; the notes are readable without it. So if the key is lost, the user can
+ * create a new one and pair the device again.
+ */
+function lockedQuestion(platform: string): Question<Choice> {
+  const lastResort = t(
+    'Create a new key only if the old one is lost. Your notes stay on this device, but you will need to add it to your group again.',
+  )
+  return {
+    type: 'warning',
+    message: t('This device’s key is locked'),
+    detail: `${unlockAdvice(platform)}\n\n${lastResort}`,
+    choices: [
+      [t('Try again'), 'again'],
+      [t('Create a new key'), 'new-key'],
+      [t('Quit'), 'quit'],
+    ],
+    usual: 'again',
+    cancel: 'quit',
+  }
+}
+
+function unlockAdvice(platform: string): string {
+  if (platform === 'darwin')
+    return t('Try again, and allow Quire to use the keychain when macOS asks.')
+  if (platform === 'win32')
+    return t('Sign in with the Windows account that set up Quire, then try again.')
+  return t('Start or unlock your keyring (GNOME Keyring or KWallet), then try again.')
+}
+
+/** Asked once, before the key is stored unencrypted. */
+export function openKeyQuestion(platform: string): Question<Choice> {
+  const risk = t(
+    'Quire can’t use the system’s keyring for the key that identifies this device. Only your account can read the file, but anyone with a copy could pose as this device.',
+  )
+  return {
+    type: 'warning',
+    message: t('Store this device’s key in a file?'),
+    detail: platform === 'win32' ? risk : `${risk}\n\n${unlockAdvice(platform)}`,
+    choices: [
+      [t('Store in a file'), 'in-file'],
+      [t('Try again'), 'again'],
+      [t('Quit'), 'quit'],
+    ],
+    usual: 'in-file',
+    cancel: 'quit',
+  }
+}
+
+/** For an unexpected error, during startup or later. */
+export function failureQuestion(error: unknown, isStarting: boolean): Question<Choice> {
+  return {
+    type: 'error',
+    message: isStarting ? t('Quire couldn’t start') : t('Something went wrong'),
+    detail: `${errorText(error)}\n\n${t('Your saved notes are safe on this device. Restart Quire to continue.')}`,
+    choices: [[t('Restart Quire'), 'again'], ...commonChoices()],
+    usual: 'again',
+    cancel: 'quit',
+  }
+}

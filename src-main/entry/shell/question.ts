@@ -1,0 +1,74 @@
+import {
+  app,
+  BrowserWindow,
+  dialog,
+  type MessageBoxOptions,
+  type MessageBoxReturnValue,
+} from 'electron'
+import { t } from '../../../src-shared/i18n/translate.ts'
+
+/** A message box whose choices are names instead of button indices. */
+export interface Question<Choice extends string> {
+  readonly type?: MessageBoxOptions['type']
+  readonly message: string
+  readonly detail: string
+  /** The buttons, in order. */
+  readonly choices: readonly (readonly [label: string, choice: Choice])[]
+  /** For the Enter key. */
+  readonly usual: Choice
+  /** For the Escape key and a dialog that is closed. */
+  readonly cancel: Choice
+}
+
+/** A message with only an OK button. */
+export function notice(message: string, detail: string): Question<'ok'> {
+  return { type: 'info', message, detail, choices: [[t('OK'), 'ok']], usual: 'ok', cancel: 'ok' }
+}
+
+export async function showQuestion<Choice extends string>(
+  question: Question<Choice>,
+  window?: BrowserWindow | null,
+  /** Aborting closes the dialog with the `cancel` choice. */
+  signal?: AbortSignal,
+): Promise<Choice> {
+  const { type = 'question', message, detail, choices, usual, cancel } = question
+  const at = (choice: Choice) => choices.findIndex(([, meant]) => meant === choice)
+  const options: MessageBoxOptions = {
+    type,
+    message,
+    detail,
+    buttons: choices.map(([label]) => label),
+    defaultId: at(usual),
+    cancelId: at(cancel),
+    noLink: true,
+    ...(signal === undefined ? {} : { signal }),
+  }
+  const { response } = await showMessageBox(options, window ?? null)
+  return choices[response]?.[1] ?? cancel
+}
+
+async function showMessageBox(
+  options: MessageBoxOptions,
+  window: BrowserWindow | null,
+): Promise<MessageBoxReturnValue> {
+  // A dialog attached to a hidden or minimised window would be hidden too.
+  if (window?.isVisible() && !window.isMinimized()) return dialog.showMessageBox(window, options)
+  if (process.platform !== 'darwin') return dialog.showMessageBox(options)
+  // On macOS a dialog without a parent blocks the event loop, and with it the device.
+  const parent = new BrowserWindow(dialogParent)
+  app.focus({ steal: true })
+  try {
+    return await dialog.showMessageBox(parent, options)
+  } finally {
+    parent.destroy()
+  }
+}
+
+const dialogParent = {
+  width: 400,
+  height: 360,
+  title: 'Quire',
+  resizable: false,
+  minimizable: false,
+  closable: false,
+} as const

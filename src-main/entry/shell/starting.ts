@@ -1,0 +1,72 @@
+import { app, clipboard, safeStorage } from 'electron'
+import { type Device, isKeyLocked, openDevice } from '../../app/device/open-device.ts'
+import { appVersion } from '../../app/version.ts'
+import { deviceOptionsOf, type ServeOptions } from '../serve/options.ts'
+import type { SettingsFile } from './desktop-settings.ts'
+import { keyRing } from './key-ring.ts'
+import { openPath } from './outside.ts'
+import { type Choice, openErrorQuestion, openKeyQuestion } from './problem.ts'
+import { type Question, showQuestion } from './question.ts'
+
+/**
+ * Opens the device. Shows each failure and retries until it succeeds or the user quits (null). 'again': the retry needs a new
+ * process, because Electron asks the key ring only once, or because a window is already bound to the failed device (`early`).
+ */
+export async function openWithRetry(
+  options: ServeOptions,
+  settings: SettingsFile,
+  early: (device: Device) => void,
+): Promise<Device | 'again' | null> {
+  const { dataDir } = options
+  for (let isKeyLost = false; ; ) {
+    const { vault, caution } = await keyRing(safeStorage, process.platform)
+    const isUnprotected = caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault)))
+    if (isUnprotected && !settings.get().isOpenKeyAgreed) {
+      const choice = await askChoice(openKeyQuestion(process.platform), {
+        notes: dataDir,
+        details: caution.text,
+      })
+      if (choice === 'quit') return null
+      if (choice === 'again') return 'again'
+      settings.change({ isOpenKeyAgreed: true })
+    }
+    let isVisible = false
+    const opened = await openDevice({
+      vault,
+      caution,
+      isKeyLost,
+      ...deviceOptionsOf(options),
+      early: (device) => {
+        isVisible = true
+        early(device)
+      },
+    })
+    if (opened.ok) return opened.value
+    const { kind, message } = opened.error
+    const choice = await askChoice(openErrorQuestion(opened.error, process.platform), {
+      notes: dataDir,
+      details: `${kind}: ${message}`,
+    })
+    if (choice === 'quit') return null
+    if (isVisible || (kind === 'locked' && choice === 'again')) return 'again'
+    isKeyLost = choice === 'new-key'
+  }
+}
+
+/** Asks again after "Open the folder" and "Copy details", until the user continues or quits. */
+export async function askChoice(
+  question: Question<Choice>,
+  { notes, details }: { readonly notes: string; readonly details: string },
+): Promise<Exclude<Choice, 'folder' | 'copy'>> {
+  for (;;) {
+    const choice = await showQuestion(question)
+    if (choice === 'folder') await openPath(notes)
+    else if (choice === 'copy') clipboard.writeText(`${versions()}\n${details}`)
+    else return choice
+  }
+}
+
+function versions(): string {
+  const { electron = 'unknown', node } = process.versions
+  return `Quire ${appVersion}, Electron ${electron}, Node ${node}, ${process.platform} ${process.arch}, packaged: ${app.isPackaged}`
+}

@@ -1,0 +1,261 @@
+import { BrowserWindow, nativeTheme, screen } from 'electron'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { CommandId } from '../../../src-shared/ipc/commands.ts'
+import { channels } from './channels.ts'
+import { addressOf, mayNavigate, noteAt, quickNoteAddress } from './navigation.ts'
+import { boundsOn, noteSize, type Placement, quickSize, windowOptions } from './window-options.ts'
+
+export interface WindowsPorts {
+  readonly preload: string
+  /** For Linux; other platforms use the executable's icon. */
+  readonly icon: string
+  /** Called when the user closes the last window. */
+  mayCloseLast(window: BrowserWindow): Promise<boolean>
+  /** False keeps the window open, because its page has unsaved edits. */
+  mayClose(window: BrowserWindow): Promise<boolean>
+  /** The windows that were open last. */
+  remembered(): readonly Placement[]
+  /** Saves the placements. Never called with an empty list, so the last window's placement is kept. */
+  changed(placements: readonly Placement[]): void
+  opened(window: BrowserWindow): void
+  closed(contentsId: number): void
+  /** A page failed to load, or keeps crashing. */
+  broken(text: string): void
+}
+
+/** A page that crashes more than `deathsMax` times within `deathsWithinMs` is not reloaded again. */
+export const deathsMax = 3
+export const deathsWithinMs = 60_000
+
+interface Opening {
+  readonly note?: NoteId | null
+  readonly isMinimised?: boolean
+}
+
+/** The app's windows. Each window's URL names its note, so a reload or restart opens the same note. */
+export class Windows {
+  readonly #ports: WindowsPorts
+  readonly #all = new Set<BrowserWindow>()
+  readonly #prompting = new Set<BrowserWindow>()
+  /** Windows whose closing has been approved. */
+  readonly #closing = new Set<BrowserWindow>()
+  #quick: BrowserWindow | null = null
+  /** Quire had no window before the quick note opened, so closing the quick note must not quit. */
+  #isQuickGuest = false
+  #isOver = false
+
+  constructor(ports: WindowsPorts) {
+    this.#ports = ports
+  }
+
+  get all(): readonly BrowserWindow[] {
+    return [...this.#all]
+  }
+
+  /** The focused window, or else the newest. */
+  get front(): BrowserWindow | null {
+    const focused = BrowserWindow.getFocusedWindow()
+    return focused !== null && this.#all.has(focused) ? focused : (this.all.at(-1) ?? null)
+  }
+
+  /** All windows except the quick note, which is never restored. */
+  get #lasting(): readonly BrowserWindow[] {
+    return this.all.filter((window) => window !== this.#quick)
+  }
+
+  get #main(): BrowserWindow | null {
+    const { front } = this
+    return front === this.#quick ? (this.#lasting.at(-1) ?? null) : front
+  }
+
+  #remember(): void {
+    // During closeAll, each closing window would overwrite the saved list with a shorter one.
+    if (this.#isOver) return
+    const placements = this.#lasting.filter((window) => !window.isDestroyed()).map(placementOf)
+    if (placements.length > 0) this.#ports.changed(placements)
+  }
+
+  /** Restores the saved windows. The front window opens `note`, if given. */
+  open({ note = null, isMinimised = false }: Opening = {}): void {
+    const remembered = this.#ports.remembered()
+    const screens = screen.getAllDisplays().map((display) => display.workArea)
+    for (const placement of remembered.length > 0 ? remembered : [null]) {
+      const isFront = placement === (remembered.at(-1) ?? null)
+      const address = addressOf((isFront ? note : null) ?? placement?.note ?? null)
+      const window = this.#make(
+        placement && boundsOn(screens, placement.bounds),
+        address,
+        isMinimised,
+      )
+      if (isMinimised) continue // maximising would show the window
+      if (placement?.maximised) window.maximize()
+      if (placement?.fullScreen) window.setFullScreen(true)
+    }
+  }
+
+  /** Focuses another window that already shows the note, or else opens a new window. */
+  openNote(note: NoteId): void {
+    const { front } = this
+    const others = this.all.filter((window) => window !== front)
+    const showing = others.find((window) => noteAt(window.webContents.getURL()) === note)
+    if (showing === undefined) this.#make(noteSize, addressOf(note))
+    else bringToFront(showing)
+  }
+
+  /** Opens the note in the front window. */
+  showNote(note: NoteId): void {
+    const window = this.#main
+    if (window === null) return this.open({ note })
+    // Only the fragment changes, which Electron may report as a failed load.
+    window.webContents.loadURL(addressOf(note)).catch(() => undefined)
+    bringToFront(window)
+  }
+
+  /** Opens a small window with a draft. Escape closes it; any typed text is kept as a note. */
+  openQuick({ isStart = false } = {}): void {
+    if (this.#quick !== null) return bringToFront(this.#quick)
+    this.#isQuickGuest = this.#all.size === 0 && !isStart
+    const window = this.#make(quickSize, quickNoteAddress)
+    this.#quick = window
+    window.setAlwaysOnTop(true)
+    window.once('closed', () => {
+      this.#quick = null
+    })
+    window.webContents.on('before-input-event', (_event, { type, key, isComposing }) => {
+      if (type === 'keyDown' && key === 'Escape' && !isComposing) window.close()
+    })
+  }
+
+  bringToFront(): void {
+    const window = this.#main
+    if (window === null) this.open()
+    else bringToFront(window)
+  }
+
+  /** Runs a menu command. On macOS the menu exists without a window, so one may have to open first. */
+  run(id: CommandId): void {
+    const send = (): void => this.front?.webContents.send(channels.command, id)
+    if (this.#all.size > 0) return send()
+    this.open()
+    this.front?.webContents.once('did-finish-load', send)
+  }
+
+  /** Closes all windows without asking the user. */
+  closeAll(): void {
+    this.#remember()
+    this.#isOver = true
+    for (const window of this.all) window.destroy()
+  }
+
+  #make(
+    bounds: Partial<Electron.Rectangle> | null,
+    address: string,
+    isMinimised = false,
+  ): BrowserWindow {
+    const dark = nativeTheme.shouldUseDarkColors
+    const window = new BrowserWindow({
+      ...windowOptions(this.#ports.preload, bounds, dark),
+      icon: this.#ports.icon,
+    })
+    const { id } = window.webContents
+    this.#all.add(window)
+    fence(window)
+    this.#reopenAfterDeath(window)
+    showWhenLoaded(window, isMinimised)
+    window.on('close', (event) => {
+      this.#remember()
+      if (this.#closing.has(window)) return
+      event.preventDefault()
+      void this.#close(window)
+    })
+    window.on('blur', () => this.#remember())
+    window.on('closed', () => {
+      this.#all.delete(window)
+      this.#closing.delete(window)
+      this.#remember()
+      this.#ports.closed(id)
+    })
+    this.#ports.opened(window)
+    window.loadURL(address).catch((error: Error) => {
+      // Closing the window or opening a note also aborts a load; that is not a failure.
+      const isReplaced = error.message.includes('ERR_ABORTED')
+      if (!isReplaced && !window.isDestroyed()) {
+        this.#ports.broken(t('The window couldn’t load ({reason}).', { reason: error.message }))
+      }
+    })
+    return window
+  }
+
+  /** Asks while the window is still open, so that cancelling loses nothing. */
+  async #close(window: BrowserWindow): Promise<void> {
+    if (this.#prompting.has(window)) return
+    this.#prompting.add(window)
+    const { mayClose: isReady, mayCloseLast } = this.#ports
+    const mayClose =
+      (!this.#isLast(window) || (await mayCloseLast(window))) && (await isReady(window))
+    this.#prompting.delete(window)
+    if (!mayClose || window.isDestroyed()) return
+    this.#closing.add(window)
+    window.close()
+  }
+
+  /** A quick note that was opened from the background does not count as the last window. */
+  #isLast(window: BrowserWindow): boolean {
+    if (window === this.#quick) return this.#all.size === 1 && !this.#isQuickGuest
+    return this.#lasting.length === 1
+  }
+
+  /** Reloads a crashed page. The main process owns the text, so all edits that the old page had sent are kept. */
+  #reopenAfterDeath(window: BrowserWindow): void {
+    const deaths: number[] = []
+    window.webContents.on('render-process-gone', (_event, { reason }) => {
+      if (reason === 'clean-exit' || window.isDestroyed()) return
+      const now = performance.now()
+      deaths.push(now)
+      const recent = deaths.filter((at) => now - at < deathsWithinMs)
+      if (recent.length > deathsMax)
+        this.#ports.broken(t('The window keeps crashing ({reason}).', { reason }))
+      else window.webContents.reload()
+    })
+  }
+}
+
+/** Under Wayland `ready-to-show` may never come (electron/electron#48859), so the end of loading counts too. */
+function showWhenLoaded(window: BrowserWindow, isMinimised: boolean): void {
+  let isVisible = false
+  const show = (): void => {
+    if (isVisible || window.isDestroyed()) return
+    isVisible = true
+    if (!isMinimised) return window.show()
+    window.showInactive() // a window must be shown before it can be minimised
+    window.minimize()
+  }
+  window.once('ready-to-show', show)
+  window.webContents.once('did-finish-load', show)
+}
+
+function placementOf(window: BrowserWindow): Placement {
+  return {
+    bounds: window.getNormalBounds(),
+    maximised: window.isMaximized(),
+    fullScreen: window.isFullScreen(),
+    note: noteAt(window.webContents.getURL()),
+  }
+}
+
+function bringToFront(window: BrowserWindow): void {
+  if (window.isMinimized()) window.restore()
+  window.show()
+  window.focus()
+}
+
+/** Blocks navigation, new windows and webviews (Electron's security checklist, 12-14). */
+function fence({ webContents }: BrowserWindow): void {
+  webContents.on('will-navigate', (event) => {
+    if (!mayNavigate(event.url)) event.preventDefault()
+  })
+  webContents.on('will-redirect', (event) => event.preventDefault())
+  webContents.on('will-attach-webview', (event) => event.preventDefault())
+  webContents.setWindowOpenHandler(() => ({ action: 'deny' }))
+}

@@ -1,0 +1,161 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type {
+  BackupContents,
+  BackupInfo,
+  BackupStatus,
+  Restored,
+} from '../../../src-shared/ipc/backup-calls.ts'
+import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import { freeze } from '../../../src-shared/notes/replicated/state.ts'
+import type { Replica } from '../../consensus/replica/replica.ts'
+import type { ApiError, Result } from '../../core/requests/errors.ts'
+import type { Wait } from '../../core/requests/wait.ts'
+import type { TextEviction } from '../../core/state/text-eviction.ts'
+import { DiskFailed } from '../../storage/disk/disk.ts'
+import { backupKeysDir } from '../data-dir/layout.ts'
+import type { History } from '../history/storage/history.ts'
+import { type Refusal, refusalOf, withAdvice } from './advice.ts'
+import { Backups, type BackupsPorts } from './backups.ts'
+import { apiErrorOf } from './errors.ts'
+import { backupBefore } from './folder.ts'
+import { type OpenedBackup, refuseDamage, withBackup } from './read.ts'
+import { missingNotesIn, notesIn, type RestoreParts, restoreNotes } from './restore-notes.ts'
+import type { BackupSource } from './write.ts'
+
+/** What backups need of the current membership. */
+export interface BackupParts extends RestoreParts {
+  readonly replica: Pick<Replica, 'logEnd'>
+  readonly history: Pick<History, 'frames'>
+  readonly texts: Pick<TextEviction, 'wholeIfReadable'>
+}
+
+export interface Opening {
+  /** Needed for an encrypted backup, unless this device has its key. */
+  readonly passphrase?: string | undefined
+  /** Accepts a damaged backup, and leaves out what is lost. */
+  readonly partial?: boolean | undefined
+}
+
+/** The API for backups, and for restoring notes from one into the running group. */
+export class BackupApi {
+  readonly #parts: () => Promise<BackupParts>
+  readonly #clock: Clock
+  readonly backups: Backups
+
+  constructor(parts: () => Promise<BackupParts>, ports: Omit<BackupsPorts, 'source'>) {
+    this.#parts = parts
+    this.#clock = ports.clock
+    const source = async () => sourceOf(await parts())
+    this.backups = new Backups({ ...ports, source })
+  }
+
+  list(folder: string | null): Promise<readonly BackupInfo[]> {
+    return this.backups.list(folder)
+  }
+
+  create(folder: string, passphrase?: string): Result<BackupInfo> {
+    return outcomeOf(folder, this.backups.create(folder, passphrase))
+  }
+
+  schedule(folder: string | null): Result<BackupStatus> {
+    return outcomeOf(folder ?? '', this.backups.schedule(folder))
+  }
+
+  setPassphrase(passphrase: string | null): Result<BackupStatus> {
+    return outcomeOf(backupKeysDir, this.backups.setPassphrase(passphrase))
+  }
+
+  verify(path: string, passphrase?: string): Result<BackupInfo> {
+    return outcomeOf(path, this.backups.verify(path, passphrase))
+  }
+
+  contents(path: string, opening: Opening = {}): Promise<Outcome<BackupContents, Refusal>> {
+    return this.#open(path, opening, async (backup) => {
+      const [missing, isDamaged] = [missingNotesIn(backup), backup.damage !== null]
+      if (opening.partial !== true) refuseDamage(backup, missing)
+      const older = isDamaged
+        ? await backupBefore(path, backup.keys?.cipher ?? null, missing)
+        : null
+      return { notes: notesIn(backup), isDamaged, missing, older }
+    })
+  }
+
+  /** `wait` is for all notes together. */
+  restore(
+    path: string,
+    ids: readonly NoteId[],
+    { wait = { ms: 0 }, ...opening }: Opening & { readonly wait?: Wait } = {},
+  ): Promise<Outcome<Restored, Refusal>> {
+    return this.#open(path, opening, async (backup) => {
+      const result = await restoreNotes(backup, this.#parts, ids, opening.partial === true)
+      const writes = (await this.#parts()).writes()
+      const end = this.#clock.now() + wait.ms
+      for (const { id } of result.restored) {
+        const ms = end - this.#clock.now()
+        // An empty edit changes nothing, and waits for the note's pending ones.
+        if (ms > 0) await writes.edit(id, {}, { ms })
+      }
+      return result
+    })
+  }
+
+  /** Puts into the message what a script or a terminal can do next. */
+  withAdvice<T>(outcome: Outcome<T, Refusal>): Outcome<T, ApiError> {
+    return outcome.ok ? outcome : fail(withAdvice(outcome.error))
+  }
+
+  async #open<T>(
+    path: string,
+    { passphrase }: Opening,
+    work: (backup: OpenedBackup) => Promise<T>,
+  ): Promise<Outcome<T, Refusal>> {
+    const keys = await this.backups.keys.open()
+    return withBackup(path, { keys, passphrase }, work).then(ok, async (error: unknown) =>
+      fail(await refusalOf(error, path, keys?.cipher ?? null)),
+    )
+  }
+}
+
+/** All in one turn, so that the state and the pending edits belong together. */
+function sourceOf(member: BackupParts): BackupSource {
+  const { machine, documents, attachments, history, identity, replica, texts } = member
+  const pendingFiles = [...attachments.naming.pending, ...attachments.naming.replacements.copies]
+  const named = [...machine.state.files.values()].filter(({ state }) => state !== 'purged')
+  const isTrashed = new Map(
+    Array.from(machine.state.notes.values(), (note) => [note.id, note.trashed]),
+  )
+  for (const document of documents.withPending()) {
+    const draft = draftOfDocument(document)
+    if (draft !== null) isTrashed.set(document.noteId, draft.trashed)
+  }
+  const trashed = [...isTrashed.values()].filter(Boolean).length
+  return {
+    clusterId: identity.clusterId,
+    index: machine.index,
+    term: replica.logEnd.term,
+    notes: isTrashed.size - trashed,
+    trashed,
+    state: freeze(machine.state),
+    pending: Array.from(documents.withPending(), ({ pending }) => pending),
+    pendingFiles,
+    files: [...named, ...pendingFiles],
+    whole: (note) => texts.wholeIfReadable(note).catch(nullIfUnreadable),
+    history: (id) => history.frames(id),
+    content: async ({ hash, size }) =>
+      (await attachments.read(hash, 0, 0).catch(nullIfUnreadable)) === null
+        ? null
+        : attachments.stream(hash, 0, size),
+  }
+}
+
+/** A bad sector on the device costs one note or attachment, never the backup. */
+function nullIfUnreadable(cause: unknown): null {
+  if (cause instanceof DiskFailed) return null
+  throw cause
+}
+
+function outcomeOf<T>(folder: string, work: Promise<T>): Result<T> {
+  return work.then(ok, (error: unknown) => fail(apiErrorOf(error, folder)))
+}

@@ -1,0 +1,296 @@
+/** A device's backups: made on request or daily, one at a time, and reported only after a trial restore. */
+
+import { join, resolve } from 'node:path'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import { causeOf, englishOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { BackupInfo, BackupStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import { plainWarning } from '../../../src-shared/ipc/backup-passphrase.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import type { Vault } from '../../network/identity/vault.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import { type BackupKeys, DeviceKeys } from './device-keys.ts'
+import { BackupError, explained, PassphraseError } from './errors.ts'
+import {
+  backupAt,
+  backupsIn,
+  type FoundBackup,
+  infoOf,
+  prepareFolder,
+  prune,
+  setOf,
+  shareKeys,
+} from './folder.ts'
+import { unlock } from './identity-file.ts'
+import { makeBackup } from './make-backup.ts'
+import {
+  type BackupSettings,
+  noSettings,
+  readBackupSettings,
+  unreadableSettings,
+  writeBackupSettings,
+} from './settings.ts'
+import { clearScratch, verifyBackup } from './trial.ts'
+import type { BackupSource } from './write.ts'
+
+const hourMs = 3_600_000
+export const intervalMs = 24 * hourMs
+export const overdueMs = 2 * intervalMs
+/** How often the schedule is checked, and so how soon a failed backup is tried again. */
+export const checkMs = hourMs / 4
+/** The first check waits, so that it does not slow the start. */
+export const afterStartMs = 60_000
+const rememberedMax = 20
+const scratchDir = 'backup-trial'
+
+export interface BackupsPorts {
+  readonly dataDir: string
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  readonly install: string
+  readonly vault: Vault
+  /** The binary logarithm of the cost of a passphrase. Only tests lower it. */
+  readonly workFactor?: number | undefined
+  name(): string
+  source(): Promise<BackupSource>
+  /** The status has changed. */
+  changed(): void
+}
+
+/** Its calls reject with `BackupError`. */
+export class Backups {
+  readonly #ports: BackupsPorts
+  readonly keys: DeviceKeys
+  readonly #closing = new AbortController()
+  /** Where a trial restore goes. */
+  readonly #scratch: string
+  #settings = noSettings
+  #turn: Promise<unknown> = Promise.resolve()
+  #loading: Promise<void> | null = null
+  #running = 0
+  /** The last error of this run. Only its English is stored. */
+  #error: Text = unreadableSettings
+  #stopTimer: () => void = () => undefined
+
+  constructor(ports: BackupsPorts) {
+    this.#ports = ports
+    this.keys = new DeviceKeys(ports.disk, ports.vault)
+    this.#scratch = join(ports.dataDir, scratchDir)
+  }
+
+  async start(): Promise<void> {
+    await this.#load()
+    void this.#inTurn(() => clearScratch(this.#scratch)).catch(() => undefined) // the next trial tries again
+    void this.#inTurn(() => this.keys.reseal()).catch(() => undefined) // or the next start
+    this.#checkIn(afterStartMs)
+    if (this.#settings !== noSettings) this.#ports.changed()
+  }
+
+  async close(): Promise<void> {
+    this.#stopTimer()
+    this.#closing.abort(new BackupError(message('device.closing', 'Quire is closing.')))
+    await this.#turn
+  }
+
+  get status(): BackupStatus {
+    const { schedule, verifiedAt, scheduledAt, error, isEncrypted, plainBackups } = this.#settings
+    const isOverdue = schedule !== null && this.#msSince(scheduledAt ?? schedule.since) > overdueMs
+    return {
+      folder: schedule?.folder ?? null,
+      lastFolder: this.#settings.folders[0] ?? null,
+      isRunning: this.#running > 0,
+      verifiedAt,
+      ...textField('error', error === englishOf(this.#error) ? this.#error : error),
+      isOverdue,
+      isEncrypted,
+      ...textField('warning', isEncrypted && plainBackups > 0 ? plainWarning(plainBackups) : null),
+    }
+  }
+
+  /** Null: all folders that this device has used. */
+  async list(folder: string | null): Promise<readonly BackupInfo[]> {
+    await this.#load()
+    const cipher = (await this.keys.open())?.cipher ?? null
+    const folders = folder === null ? this.#settings.folders : [folder]
+    const found = await Promise.all(folders.map((each) => backupsIn(each, cipher)))
+    const infos = found.flat().map((each) => this.#infoOf(each))
+    return infos.sort((a, b) => b.createdAt.localeCompare(a.createdAt))
+  }
+
+  /** A passphrase turns encryption on. If it is on, the passphrase must be the present one, and no vault is needed. */
+  async create(given: string, passphrase?: string): Promise<BackupInfo> {
+    const folder = await prepareFolder(given, this.#ports)
+    if (passphrase === undefined) return this.#backUp(folder, false)
+    const keys = await this.#inTurn(() =>
+      this.#settings.isEncrypted ? this.keys.openWith(passphrase) : this.#encrypt(passphrase),
+    )
+    if (keys === null) throw new PassphraseError('wrong')
+    return this.#backUp(folder, false, keys)
+  }
+
+  /** Null turns encryption off. The encrypted backups keep their passphrase, and this device still opens them. */
+  setPassphrase(passphrase: string | null): Promise<BackupStatus> {
+    return this.#inTurn(async () => {
+      if (passphrase !== null) await this.#encrypt(passphrase)
+      else {
+        await this.keys.retire()
+        await this.#save({ isEncrypted: false })
+      }
+      return this.status
+    })
+  }
+
+  /** Null turns the daily backup off. The first one starts at once. */
+  async schedule(given: string | null): Promise<BackupStatus> {
+    await this.#load()
+    const folder = given === null ? null : await prepareFolder(given, this.#ports)
+    if (folder === this.status.folder && folder !== null) return this.status
+    const schedule = folder === null ? null : { folder, since: this.#ports.clock.wall() }
+    await this.#inTurn(() => this.#save({ schedule, scheduledAt: null, error: null }))
+    this.#check()
+    return this.status
+  }
+
+  verify(given: string, passphrase?: string): Promise<BackupInfo> {
+    const path = resolve(given)
+    return this.#inTurn(async () => {
+      const others = this.#settings.failed.filter((each) => each !== path)
+      const keys = await unlock(path, { keys: await this.keys.open(), passphrase })
+      try {
+        await this.#verify(path, keys)
+      } catch (error) {
+        const isDamage = error instanceof BackupError && !this.#closing.signal.aborted
+        if (isDamage) await this.#save({ failed: [path, ...others].slice(0, rememberedMax) })
+        throw error
+      }
+      await this.#save({ failed: others })
+      return this.#infoOf(await backupAt(path, keys?.cipher ?? null))
+    })
+  }
+
+  /** Once. A request may come before `start`, while the device still reads its log. */
+  #load(): Promise<void> {
+    this.#loading ??= readBackupSettings(this.#ports.disk).then(async (settings) => {
+      // Either file is enough, so that losing one never turns encryption off.
+      this.#settings = (await this.keys.isInUse()) ? { ...settings, isEncrypted: true } : settings
+    })
+    return this.#loading
+  }
+
+  async #encrypt(passphrase: string): Promise<BackupKeys> {
+    const keys = await this.keys.renew(passphrase, this.#ports.workFactor)
+    const { folders } = this.#settings
+    for (const folder of folders) await this.#tidy(folder, (set) => shareKeys(set, keys))
+    await this.#save({ isEncrypted: true, plainBackups: await this.#plainBackupsIn(folders) })
+    return keys
+  }
+
+  async #plainBackupsIn(folders: readonly string[]): Promise<number> {
+    const sets = folders.map((folder) => setOf(folder, this.#ports.install))
+    const found = await Promise.all(sets.map((set) => backupsIn(set, null)))
+    return found.flat().filter(({ isEncrypted }) => !isEncrypted).length
+  }
+
+  /** The next backup to the folder tries again. */
+  #tidy(folder: string, work: (set: string) => Promise<void>): Promise<void> {
+    return work(setOf(folder, this.#ports.install)).catch((error: unknown) =>
+      this.#ports.log.warn(`backup: older ones stay as they are: ${String(error)}`),
+    )
+  }
+
+  #check(): void {
+    const { schedule, scheduledAt } = this.#settings
+    this.#checkIn(checkMs)
+    if (schedule === null || this.#running > 0) return
+    // A clock that was set back must not put the next backup off.
+    if (scheduledAt !== null && Math.abs(this.#msSince(scheduledAt)) < intervalMs) return
+    this.#backUp(schedule.folder, true).catch(() => undefined) // the status has the error
+  }
+
+  #checkIn(ms: number): void {
+    this.#stopTimer()
+    if (this.#settings.schedule === null || this.#closing.signal.aborted) return
+    this.#stopTimer = this.#ports.clock.after(ms, () => this.#check())
+  }
+
+  #backUp(folder: string, isScheduled: boolean, keys?: BackupKeys): Promise<BackupInfo> {
+    this.#running++
+    this.#ports.changed()
+    return this.#inTurn(async () => {
+      try {
+        const info = await this.#write(folder, isScheduled, keys ?? (await this.keys.open()))
+        const others = this.#settings.folders.filter((each) => each !== folder)
+        const scheduled = folder === this.status.folder ? { scheduledAt: info.createdAt } : {}
+        const folders = [folder, ...others].slice(0, rememberedMax)
+        const plainBackups = info.isEncrypted ? await this.#plainBackupsIn([folder]) : 0
+        const verifiedAt = info.createdAt
+        await this.#save({ folders, verifiedAt, plainBackups, error: null, ...scheduled })
+        return info
+      } catch (cause) {
+        const error = explained(cause, folder)
+        this.#ports.log.error(`backup: ${String(cause)}`)
+        this.#error = causeOf(error)
+        if (!this.#closing.signal.aborted) await this.#save({ error: error.message })
+        throw error
+      } finally {
+        this.#running--
+        this.#ports.changed()
+      }
+    })
+  }
+
+  /** [K8] `known` also opens the encrypted backups from before the passphrase was removed. */
+  async #write(
+    folder: string,
+    isScheduled: boolean,
+    known: BackupKeys | null,
+  ): Promise<BackupInfo> {
+    const { clock, install } = this.#ports
+    const { isEncrypted } = this.#settings
+    if (isEncrypted && known === null) throw new PassphraseError('unavailable')
+    const [keys, cipher] = [isEncrypted ? known : null, known?.cipher ?? null]
+    const about = { createdAt: clock.wall(), device: this.#ports.name(), isScheduled }
+    const path = await makeBackup(
+      setOf(folder, install),
+      await this.#ports.source(),
+      { ...about, keys, signal: this.#closing.signal },
+      (partial) => this.#verify(partial, keys),
+    )
+    await this.#tidy(folder, (set) => prune(set, cipher))
+    if (keys !== null) await this.#tidy(folder, (set) => shareKeys(set, keys))
+    return this.#infoOf(await backupAt(path, cipher))
+  }
+
+  #verify(path: string, keys: BackupKeys | null): Promise<void> {
+    const trial = { ...this.#ports, scratch: this.#scratch, signal: this.#closing.signal }
+    return verifyBackup(path, { keys }, trial)
+  }
+
+  #infoOf(found: FoundBackup): BackupInfo {
+    const info = infoOf(found)
+    return this.#settings.failed.includes(info.path) ? { ...info, verified: false } : info
+  }
+
+  /** The status shows the change even if the data directory cannot store it. */
+  async #save(change: Partial<BackupSettings>): Promise<void> {
+    const { disk, log, changed } = this.#ports
+    this.#settings = { ...this.#settings, ...change }
+    changed()
+    await writeBackupSettings(disk, this.#settings).catch((error: unknown) =>
+      log.error(`backup: ${String(error)}`),
+    )
+  }
+
+  #msSince(time: string): number {
+    return Date.parse(this.#ports.clock.wall()) - Date.parse(time)
+  }
+
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const mine = this.#turn.then(() => this.#load()).then(work)
+    this.#turn = mine.catch(() => undefined) // the caller gets the error
+    return mine
+  }
+}

@@ -1,0 +1,23 @@
+/** One line of JSON whose last field, `checksum`, is the SHA-256 of the line without it. */
+import { createHash } from 'node:crypto'
+import { readJson } from '../../../src-shared/base/json.ts'
+
+const lineFeed = 0x0a
+const bom = Buffer.from('\ufeff')
+
+export function sha256(bytes: Uint8Array | string): string {
+  return createHash('sha256').update(bytes).digest('hex')
+}
+
+export function encodeChecked(content: object): Buffer {
+  const checksum = sha256(JSON.stringify(content))
+  return Buffer.from(`${JSON.stringify({ ...content, checksum })}\n`)
+}
+
+/** Null: the bytes are missing, cut off or changed. The line ends, indentation and BOM of git or an editor are no change. */
+export function decodeChecked(bytes: Uint8Array | null): Record<string, unknown> | null {
+  if (bytes?.at(-1) !== lineFeed) return null
+  const json = bom.equals(bytes.subarray(0, bom.length)) ? bytes.subarray(bom.length) : bytes
+  const { checksum, ...content }: Record<string, unknown> = Object(readJson(json))
+  return checksum === sha256(JSON.stringify(content)) ? content : null
+}

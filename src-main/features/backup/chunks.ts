@@ -1,0 +1,33 @@
+/** Files that pass through memory a chunk at a time. */
+import type { Disk } from '../../storage/disk/disk.ts'
+import { syncOrFail, writeAll } from '../../storage/disk/durable.ts'
+
+export const chunkBytes = 256 * 1024
+
+/** The bytes of a file, in chunks. */
+export async function* chunksOf(disk: Disk, name: string): AsyncGenerator<Uint8Array> {
+  for (let at = 0; ; ) {
+    const bytes = await disk.read(name, at, at + chunkBytes)
+    if (bytes.length === 0) return
+    yield bytes
+    at += bytes.length
+  }
+}
+
+/** Writes the chunks under a temporary name, syncs and renames. The caller syncs the directory. */
+export async function writeChunksAtomically(
+  disk: Disk,
+  name: string,
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<void> {
+  const temporary = `${name}.tmp`
+  let size = 0
+  await writeAll(disk, temporary, 0, new Uint8Array(0))
+  for await (const chunk of chunks) {
+    await writeAll(disk, temporary, size, chunk)
+    size += chunk.length
+  }
+  await disk.truncate(temporary, size)
+  await syncOrFail(disk, temporary)
+  await disk.rename(temporary, name)
+}

@@ -1,0 +1,119 @@
+/** Stores a backup's data: in one file, or encrypted in pieces, so that damage to one piece leaves the others readable. */
+import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
+import { makeDurableDir, syncDirOrFail, syncOrFail, writeAll } from '../../storage/disk/durable.ts'
+import type { Cipher } from './age.ts'
+import { chunkBytes } from './chunks.ts'
+import type { Manifest } from './manifest.ts'
+import type { ReadData } from './records.ts'
+
+export const dataFile = 'data'
+/** The largest piece still fits into one cluster of exFAT. */
+export const pieceBytesMax = 120 * 1024
+export const pieceBytesMin = 2 * 1024
+const piecesWanted = 32
+/** Larger than any piece with age's header and tags. */
+const pieceFileBytesMax = pieceBytesMax + 1024
+/** A disk fails by the sector, so a read that fails is tried again in parts of this size. */
+const sectorBytes = 4096
+
+/** Small data gets small pieces, or one flipped bit would cost all of it. */
+export function pieceBytesFor(expectedBytes: number): number {
+  return Math.max(pieceBytesMin, Math.min(pieceBytesMax, Math.ceil(expectedBytes / piecesWanted)))
+}
+
+/** Writes and syncs the data of the backup in `dir`. */
+export async function writePlainData(
+  disk: Disk,
+  dir: string,
+  parts: AsyncIterable<Uint8Array>,
+): Promise<void> {
+  const name = `${dir}/${dataFile}`
+  let size = 0
+  for await (const bytes of inPieces(parts, chunkBytes)) {
+    await writeAll(disk, name, size, bytes)
+    size += bytes.length
+  }
+  await syncOrFail(disk, name)
+}
+
+export async function writeEncryptedData(
+  disk: Disk,
+  dir: string,
+  parts: AsyncIterable<Uint8Array>,
+  { cipher, pieceBytes }: { readonly cipher: Cipher; readonly pieceBytes: number },
+): Promise<NonNullable<Manifest['pieces']>> {
+  await makeDurableDir(disk, `${dir}/${dataFile}`)
+  let dataBytes = 0
+  for await (const bytes of inPieces(parts, pieceBytes)) {
+    const name = `${dir}/${pieceName(dataBytes / pieceBytes)}`
+    await writeAll(disk, name, 0, await cipher.encrypt(bytes))
+    await syncOrFail(disk, name)
+    dataBytes += bytes.length
+  }
+  await syncDirOrFail(disk, `${dir}/${dataFile}`)
+  return { pieceBytes, dataBytes }
+}
+
+/** `disk` is the backup's folder. What cannot be read comes as zeros or not at all, which the hashes then show. */
+export function dataReader(disk: Disk, { pieces }: Manifest, cipher: Cipher | null): ReadData {
+  const blockBytes = pieces?.pieceBytes ?? chunkBytes
+  const load = async (number: number): Promise<Uint8Array> => {
+    const from = number * blockBytes
+    if (pieces === undefined || cipher === null) return readAround(disk, from, blockBytes)
+    const length = Math.max(0, Math.min(blockBytes, pieces.dataBytes - from))
+    const file = await disk.read(pieceName(number), 0, pieceFileBytesMax).catch(nullIfDiskFailed)
+    const bytes = file && (await cipher.decrypt(file))
+    return bytes?.length === length ? bytes : new Uint8Array(length)
+  }
+  let last: { readonly number: number; readonly bytes: Uint8Array } | null = null
+  return async (from, to) => {
+    const parts: Uint8Array[] = []
+    for (let at = from; at < to; ) {
+      const number = Math.floor(at / blockBytes)
+      if (last?.number !== number) last = { number, bytes: await load(number) }
+      const part = last.bytes.subarray(at - number * blockBytes, to - number * blockBytes)
+      if (part.length === 0) break
+      parts.push(part)
+      at += part.length
+    }
+    return Buffer.concat(parts)
+  }
+}
+
+/** Bad sectors are read as zeros. A block without any readable sector ends the data. */
+async function readAround(disk: Disk, from: number, length: number): Promise<Uint8Array> {
+  const read = (at: number, bytes: number) =>
+    disk.read(dataFile, at, at + bytes).catch(nullIfDiskFailed)
+  const whole = await read(from, length)
+  if (whole !== null) return whole
+  const sectors: (Uint8Array | null)[] = []
+  for (let at = from; at < from + length; at += sectorBytes)
+    sectors.push(await read(at, sectorBytes))
+  if (sectors.every((sector) => sector === null)) return new Uint8Array(0)
+  return Buffer.concat(sectors.map((sector) => sector ?? new Uint8Array(sectorBytes)))
+}
+
+function nullIfDiskFailed(cause: unknown): null {
+  if (cause instanceof DiskFailed) return null
+  throw cause
+}
+
+/** Sorts by number, in a shell too. */
+function pieceName(number: number): string {
+  return `${dataFile}/${String(number).padStart(7, '0')}.age`
+}
+
+/** All pieces but the last have exactly `size` bytes. */
+async function* inPieces(parts: AsyncIterable<Uint8Array>, size: number): AsyncGenerator<Buffer> {
+  let [waiting, waitingBytes] = [[] as Uint8Array[], 0]
+  for await (const part of parts) {
+    waiting.push(part)
+    waitingBytes += part.length
+    if (waitingBytes < size) continue
+    let rest = Buffer.concat(waiting)
+    for (; rest.length >= size; rest = rest.subarray(size)) yield rest.subarray(0, size)
+    waiting = [rest]
+    waitingBytes = rest.length
+  }
+  if (waitingBytes > 0) yield Buffer.concat(waiting)
+}

@@ -1,0 +1,123 @@
+import {
+  causeOf,
+  listOf,
+  sentences,
+  type Text,
+  TextError,
+  userError,
+} from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
+import { describeMissing } from '../../../src-shared/ipc/backup-missing.ts'
+import type { ApiError } from '../../core/requests/errors.ts'
+import { DiskFailed } from '../../storage/disk/disk.ts'
+
+/** A backup that cannot be made or read. The message is for the user. */
+export class BackupError extends TextError {
+  override readonly name = 'BackupError'
+}
+
+export const newerBackup = message(
+  'backup.newer',
+  'This backup was made by a newer version of Quire. Update Quire to open it.',
+)
+
+export function damaged(part: Text): BackupError {
+  return new BackupError(
+    message('backup.checksum', 'The backup is damaged: {part} doesn’t match its checksum.', {
+      part,
+    }),
+  )
+}
+
+export class DamagedAttachment extends BackupError {
+  readonly hash: string
+  /** Relative to the set. */
+  readonly file: string
+
+  constructor(hash: string, file: string) {
+    super(
+      message(
+        'backup.attachment-damaged',
+        'The backup is damaged: the attachment {file} is missing or doesn’t match its checksum.',
+        { file },
+      ),
+    )
+    this.hash = hash
+    this.file = file
+  }
+}
+
+/** A message names this many missing parts, and counts the others. */
+export const namedPartsMax = 5
+
+/** A partial restore would succeed, without `missing`. */
+export class PartlyDamaged extends BackupError {
+  readonly missing: readonly MissingPart[]
+
+  constructor(damage: BackupError | null, missing: readonly MissingPart[]) {
+    const cause = damage?.messageI18n ?? message('backup.partly-damaged', 'The backup is damaged.')
+    const parts = listOf(missing.map(describeMissing), namedPartsMax)
+    const loss =
+      missing.length === 0
+        ? message('backup.nothing-lost', 'All notes can still be restored.')
+        : message('backup.lost', 'These can’t be restored: {parts}.', { parts })
+    super(sentences(cause, loss))
+    this.missing = missing
+  }
+}
+
+const passphraseMessages = {
+  needed: message('backup.passphrase-needed', 'This backup is encrypted and needs its passphrase.'),
+  wrong: message('backup.passphrase-wrong', 'Wrong passphrase.'),
+  'wrong-or-damaged': message(
+    'backup.passphrase-unsure',
+    'Wrong passphrase, or the backup’s file identity.age is damaged.',
+  ),
+  unavailable: message(
+    'backup.key-unavailable',
+    'The key for encrypted backups is missing, or locked in the system keychain. Unlock the keychain and use the desktop app, or set the passphrase again.',
+  ),
+}
+
+export class PassphraseError extends BackupError {
+  readonly reason: keyof typeof passphraseMessages
+
+  constructor(reason: keyof typeof passphraseMessages) {
+    super(passphraseMessages[reason])
+    this.reason = reason
+  }
+}
+
+export function apiErrorOf(error: unknown, folder: string): ApiError {
+  if (!(error instanceof PassphraseError))
+    return userError('not-now', causeOf(explained(error, folder)))
+  const isNeeded = error.reason === 'needed' || error.reason === 'unavailable'
+  return userError(isNeeded ? 'passphrase-needed' : 'wrong-passphrase', causeOf(error))
+}
+
+/** Any error of a backup, as a message for the user. */
+export function explained(error: unknown, folder: string): BackupError {
+  return error instanceof BackupError ? error : new BackupError(reasonOf(error, folder))
+}
+
+function reasonOf(error: unknown, folder: string): Text {
+  const { code } = error as NodeJS.ErrnoException
+  const failure = error instanceof DiskFailed ? error.failure : null
+  if (code === 'ENOENT' || failure === 'missing')
+    return message(
+      'backup.unavailable',
+      '{folder} isn’t available, or a part of it is missing. Is its disk connected?',
+      { folder },
+    )
+  if (code === 'ENOSPC' || failure === 'full')
+    return message(
+      'backup.no-space',
+      'There isn’t enough space for a backup in {folder}, or for its test restore on this device.',
+      { folder },
+    )
+  return message('backup.unusable', '{folder} can’t be used: {cause}.', {
+    folder,
+    cause: causeOf(error),
+  })
+}

@@ -1,0 +1,154 @@
+/** A folder that holds backups: one set for each device, and in a set one folder for each backup. */
+import { mkdir, readdir, rename, rm } from 'node:fs/promises'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
+import { withDisk } from '../../storage/host/node-disk.ts'
+import { isWithin } from '../../storage/host/paths.ts'
+import type { Cipher } from './age.ts'
+import type { BackupKeys } from './device-keys.ts'
+import { BackupError, explained } from './errors.ts'
+import { isEncrypted, writeIdentityFile } from './identity-file.ts'
+import {
+  type Cover,
+  type Manifest,
+  poolDir,
+  poolName,
+  readCover,
+  readManifest,
+} from './manifest.ts'
+import { expired } from './retention.ts'
+
+const setPrefix = 'quire-backups-'
+/** A backup has this ending until it is verified. It is never listed or restored. */
+export const partialSuffix = '.partial'
+const backupName = /^\d{4}-\d\d-\d\dT[\d-]+Z$/
+
+export interface FoundBackup extends Pick<BackupInfo, 'isEncrypted' | 'isLocked'> {
+  readonly path: string
+  /** Null: it is locked or cannot be read. */
+  readonly manifest: Manifest | null
+  readonly cover: Cover | null
+  readonly createdAt: string
+}
+
+/** Each device has a set of its own, so that several can share a folder without removing each other's attachments. */
+export function setOf(folder: string, install: string): string {
+  return join(folder, setPrefix + install.slice(0, 8))
+}
+
+/** Makes the device's set in a folder that the user has named. Returns the folder. */
+export async function prepareFolder(
+  given: string,
+  device: { readonly dataDir: string; readonly install: string },
+): Promise<string> {
+  if (!isAbsolute(given))
+    throw new BackupError(message('backup.full-path', 'Enter the full path of the backup folder.'))
+  const folder = resolve(given)
+  if (isWithin(folder, device.dataDir)) {
+    throw new BackupError(
+      message('backup.inside-data', 'Choose a backup folder outside Quire’s data folder.'),
+    )
+  }
+  await mkdir(setOf(folder, device.install), { recursive: true, mode: 0o700 }).catch(
+    (error: unknown) => {
+      throw explained(error, folder)
+    },
+  )
+  return folder
+}
+
+/** Valid on every file system, and sorted by time. */
+export function nameAt(time: string): string {
+  return time.replace(/[:.]/g, '-')
+}
+
+/** Newest first. `folder` may also be one set. */
+export async function backupsIn(
+  folder: string,
+  cipher: Cipher | null,
+): Promise<readonly FoundBackup[]> {
+  const found: FoundBackup[] = []
+  for (const name of await namesIn(folder)) {
+    const path = join(folder, name)
+    if (name.startsWith(setPrefix)) found.push(...(await backupsIn(path, cipher)))
+    if (backupName.test(name)) found.push(await backupAt(path, cipher))
+  }
+  return found.sort((a, b) => b.createdAt.localeCompare(a.createdAt))
+}
+
+export async function backupAt(path: string, cipher: Cipher | null): Promise<FoundBackup> {
+  const hasEncryption = await isEncrypted(path)
+  const cover = hasEncryption ? await readCover(path) : null
+  const isLocked = cover !== null && cipher?.keyIds.includes(cover.keyId) !== true
+  const manifest = isLocked ? null : await readManifest(path, cipher).catch(() => null)
+  const createdAt =
+    (manifest ?? cover)?.createdAt ?? basename(path).replace(/T(\d+)-(\d+)-(\d+)-/, 'T$1:$2:$3.')
+  return { path, manifest, cover, createdAt, isEncrypted: hasEncryption, isLocked }
+}
+
+export function infoOf(found: FoundBackup): BackupInfo {
+  const { path, manifest, cover, createdAt, isEncrypted, isLocked } = found
+  const { device = '', notes = 0, trashed = 0, files = [] } = manifest ?? {}
+  const { missingFiles = 0, missingNotes = 0 } = manifest ?? {}
+  return {
+    ...{ path, createdAt, device, clusterId: (manifest ?? cover)?.clusterId ?? '' },
+    ...{ notes, trashed, files: files.length, missingFiles, missingNotes },
+    ...{ verified: manifest !== null || isLocked, isEncrypted, isLocked },
+  }
+}
+
+/** The newest backup of the same device before this one whose manifest is readable, and which may have what is `missing`. */
+export async function backupBefore(
+  path: string,
+  cipher: Cipher | null,
+  missing: readonly MissingPart[],
+): Promise<BackupInfo | null> {
+  if (!backupName.test(basename(path))) return null
+  const found = await backupsIn(dirname(path), cipher)
+  const keyId = found.find((each) => basename(each.path) === basename(path))?.cover?.keyId
+  // Backups with the same key, or with none, share their attachments.
+  const isShared = missing.length > 0 && missing.every(({ kind }) => kind === 'attachment')
+  const all = found.filter(({ cover }) => !isShared || cover?.keyId !== keyId).map(infoOf)
+  return all.find((each) => each.verified && basename(each.path) < basename(path)) ?? null
+}
+
+/** Makes the present passphrase the only one for all backups in the set that these keys open. */
+export async function shareKeys(set: string, { cipher, wrapped }: BackupKeys): Promise<void> {
+  for (const { path, cover, isLocked } of await backupsIn(set, cipher)) {
+    if (cover === null || isLocked) continue
+    await withDisk(set, (disk) => writeIdentityFile(disk, basename(path), cover, wrapped))
+  }
+}
+
+export async function removePartial(set: string): Promise<void> {
+  for (const name of await namesIn(set)) {
+    if (name.endsWith(partialSuffix)) await rm(join(set, name), { recursive: true, force: true })
+  }
+}
+
+/** Removes expired scheduled backups, and then the attachments that no backup needs. */
+export async function prune(set: string, cipher: Cipher | null): Promise<void> {
+  const scheduled = (await backupsIn(set, cipher)).filter(({ manifest }) => manifest?.isScheduled)
+  for (const { path } of expired(scheduled)) {
+    // First, so that half a backup is never listed.
+    await rename(path, path + partialSuffix)
+    await rm(path + partialSuffix, { recursive: true })
+  }
+  const left = await backupsIn(set, cipher)
+  const needed = new Set(
+    left.flatMap(({ manifest }) => manifest?.files.map(({ hash, name }) => name ?? hash) ?? []),
+  )
+  // An unreadable backup may need any attachment, but a locked one needs no plain ones.
+  const unread = left.filter(({ manifest }) => manifest === null)
+  const mayBeNeeded = (name: string): boolean =>
+    needed.has(name) || unread.some(({ isLocked }) => !isLocked || name.includes('.age'))
+  for (const name of await namesIn(join(set, poolDir))) {
+    if (poolName.test(name.replace(/\.tmp$/, '')) && !mayBeNeeded(name))
+      await rm(join(set, poolDir, name))
+  }
+}
+
+function namesIn(folder: string): Promise<string[]> {
+  return readdir(folder).catch(() => [])
+}

@@ -1,0 +1,62 @@
+/** Builds the notes of a backup from its records, without keeping their texts. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NamedFile } from '../../../src-shared/files/file.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { asEvicted } from '../../../src-shared/notes/evicted-text.ts'
+import {
+  finishReading,
+  noteIn,
+  readRecord,
+  type SnapshotError,
+  snapshotReader,
+} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import { exchangeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
+import { BackupError, newerBackup } from './errors.ts'
+import type { PlacedRecord } from './records.ts'
+
+export interface BackedUpState {
+  /** Only the notes with pending edits have their texts in memory. */
+  readonly state: NotesState
+  readonly pending: readonly PendingNote[]
+  readonly pendingFiles: readonly NamedFile[]
+  /** Where each note's record is in the data. */
+  readonly spans: ReadonlyMap<NoteId, readonly [from: number, to: number]>
+}
+
+/** `isWhole`: no record was left out, so they must give the digest of the head. */
+export async function readState(
+  records: AsyncIterable<PlacedRecord>,
+  isWhole: boolean,
+): Promise<BackedUpState> {
+  const reading = snapshotReader()
+  const { state } = reading
+  const pending = new Map<NoteId, PendingNote>()
+  const pendingFiles: NamedFile[] = []
+  const spans = new Map<NoteId, readonly [number, number]>()
+  for await (const [record, from] of records) {
+    if (record.kind === 'history') break
+    if (record.kind === 'pending') pending.set(record.pending.noteId, record.pending)
+    else if (record.kind === 'pending-file') pendingFiles.push(record.file)
+    else {
+      const notesBefore = state.notes.size
+      const read = readRecord(reading, record.bytes)
+      if (!read.ok) throw unreadable(read.error)
+      const note = state.notes.size > notesBefore ? noteIn(record.bytes) : null
+      if (note === null) continue
+      spans.set(note.id, [from, from + record.bytes.length])
+      if (!pending.has(note.id)) exchangeNote(state, asEvicted(note))
+    }
+  }
+  const finished = isWhole ? finishReading(reading) : null
+  if (finished?.ok === false) throw unreadable(finished.error)
+  return { state, pending: [...pending.values()], pendingFiles, spans }
+}
+
+function unreadable(error: SnapshotError): BackupError {
+  return new BackupError(
+    error.kind === 'newer'
+      ? newerBackup
+      : message('backup.damaged', 'The backup is damaged: {cause}.', { cause: error.reason }),
+  )
+}

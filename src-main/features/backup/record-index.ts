@@ -1,0 +1,44 @@
+/** The index of a backup: a second copy of its manifest, and the place and hash of each record, so that damage costs only what it hits. */
+import { join } from 'node:path'
+import { z } from 'zod'
+import type { NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
+import type { Cipher } from './age.ts'
+import { sha256 } from './checked-json.ts'
+import { count, hash, manifestSchema, readChecked } from './manifest.ts'
+import { recordKinds } from './records.ts'
+
+const entrySchema = z.object({
+  kind: z.enum(recordKinds),
+  /** Of the record's payload. */
+  from: count,
+  length: count,
+  hash,
+  /** The note that the record belongs to. */
+  id: z.string().optional(),
+  title: z.string().optional(),
+  /** Proves a note that is rebuilt from its history. */
+  contentHash: hash.optional(),
+  /** The payload again, if it belongs to no note: the names of the attachments, for example. */
+  copy: z.base64().optional(),
+})
+const schema = z.object({ manifest: manifestSchema, records: z.array(entrySchema) })
+
+export type IndexEntry = z.infer<typeof entrySchema>
+export type RecordIndex = z.infer<typeof schema>
+
+export function contentHashOf(note: Omit<NoteDraft, 'purged'>): string {
+  const { title, text, tags, fields, trashed } = note
+  return sha256(JSON.stringify([title, text, tags, Object.entries(fields).sort(), trashed]))
+}
+
+export function indexFileOf(isEncrypted: boolean): string {
+  return isEncrypted ? 'index.age' : 'index.json'
+}
+
+/** Null: it is missing or damaged. */
+export async function readIndex(path: string, cipher: Cipher | null): Promise<RecordIndex | null> {
+  return (
+    schema.safeParse(await readChecked(join(path, indexFileOf(cipher !== null)), cipher)).data ??
+    null
+  )
+}

@@ -1,0 +1,98 @@
+/** The data of a backup: records of one kind byte, a length (4 bytes, big-endian) and that many bytes. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NamedFile } from '../../../src-shared/files/file.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import {
+  commandFromTuple,
+  commandToTuple,
+  isNoteCommand,
+} from '../../../src-shared/notes/replicated/command-tuple.ts'
+import { damaged } from './errors.ts'
+
+const headerBytes = 5
+const idBytes = 32
+
+/** In this order in the file. `state` is a record of a snapshot; `history` a note's history file. */
+export type DataRecord =
+  | { readonly kind: 'pending'; readonly pending: PendingNote }
+  | { readonly kind: 'pending-file'; readonly file: NamedFile }
+  | { readonly kind: 'state'; readonly bytes: Uint8Array }
+  | {
+      readonly kind: 'history'
+      readonly id: NoteId
+      readonly isComplete: boolean
+      readonly bytes: Uint8Array
+    }
+
+/** The kind byte is the position here, from 1. */
+export const recordKinds = ['pending', 'pending-file', 'state', 'history'] as const
+
+/** A record with the position of its payload in the data. */
+export type PlacedRecord = readonly [DataRecord, from: number]
+
+/** The bytes of the data in [from, to), fewer at its end. */
+export type ReadData = (from: number, to: number) => Promise<Buffer>
+
+export function encodeRecord(record: DataRecord): readonly [header: Buffer, payload: Uint8Array] {
+  const payload = payloadOf(record)
+  const header = Buffer.alloc(headerBytes, recordKinds.indexOf(record.kind) + 1)
+  header.writeUInt32BE(payload.length, 1)
+  return [header, payload]
+}
+
+/** The caller has checked the hash of the data. */
+export async function* readRecords(read: ReadData): AsyncGenerator<PlacedRecord> {
+  for (let at = 0; ; ) {
+    const header = await read(at, at + headerBytes)
+    if (header.length === 0) return
+    const from = at + headerBytes
+    at = from + header.readUInt32BE(1)
+    yield [decodeRecord(recordKinds[header.readUInt8(0) - 1], await read(from, at)), from]
+  }
+}
+
+function payloadOf(record: DataRecord): Uint8Array {
+  switch (record.kind) {
+    case 'pending': {
+      const commands = record.pending.commands.map(commandToTuple)
+      return Buffer.from(JSON.stringify({ ...record.pending, commands }))
+    }
+    case 'pending-file':
+      return Buffer.from(JSON.stringify(record.file))
+    case 'state':
+      return record.bytes
+    case 'history': {
+      const { id, isComplete, bytes } = record
+      return Buffer.concat([Buffer.from(id), Buffer.of(Number(isComplete)), bytes])
+    }
+  }
+}
+
+export function decodeRecord(kind: DataRecord['kind'] | undefined, bytes: Buffer): DataRecord {
+  switch (kind) {
+    case 'pending': {
+      const stored = JSON.parse(bytes.toString()) as Omit<PendingNote, 'commands'> & {
+        commands: unknown[]
+      }
+      const commands = stored.commands.map((tuple) => {
+        const command = commandFromTuple(tuple)
+        if (command === null || !isNoteCommand(command))
+          throw damaged(message('backup.part-edit', 'an unsynced edit'))
+        return command
+      })
+      return { kind, pending: { ...stored, commands } }
+    }
+    case 'pending-file':
+      return { kind, file: JSON.parse(bytes.toString()) as NamedFile }
+    case 'state':
+      return { kind, bytes }
+    case 'history': {
+      const id = bytes.toString('latin1', 0, idBytes)
+      if (!/^[0-9a-f]{32}$/.test(id)) throw damaged('a history')
+      return { kind, id, isComplete: bytes[idBytes] === 1, bytes: bytes.subarray(idBytes + 1) }
+    }
+    default:
+      throw damaged('data')
+  }
+}

@@ -1,0 +1,191 @@
+/** Makes a new group of one from a backup, in an empty data directory. */
+
+import { assert } from '../../../src-shared/base/assert.ts'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import { addressOf, fileKey } from '../../../src-shared/files/file.ts'
+import { causeOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
+import { candidates } from '../../../src-shared/ipc/backup-candidates.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { putFile, putSeries } from '../../../src-shared/notes/replicated/state.ts'
+import { allLoaded } from '../../core/state/frozen-records.ts'
+import { createIdentity, soloIdentity } from '../../network/identity/identity.ts'
+import type { Vault } from '../../network/identity/vault.ts'
+import type { Disk, HostDisk } from '../../storage/disk/disk.ts'
+import { diskUnder } from '../../storage/disk/disk-under.ts'
+import {
+  makeDurableDir,
+  removeIfThere,
+  syncDirOrFail,
+  syncOrFail,
+  temporarySuffix,
+  writeAll,
+} from '../../storage/disk/durable.ts'
+import { contentsDir, fileOf } from '../attachments/storage/content-file.ts'
+import { writeOutbox } from '../data-dir/convert.ts'
+import { foundFrom } from '../data-dir/founding.ts'
+import { forgetJoining, joiningDir, takeOver } from '../data-dir/layout.ts'
+import { completeName, partName } from '../history/storage/history-file.ts'
+import { pendingUnder } from '../upgrade/pending-edits.ts'
+import { refusalOf, withAdvice } from './advice.ts'
+import { writeChunksAtomically } from './chunks.ts'
+import { DeviceKeys } from './device-keys.ts'
+import { BackupError, DamagedAttachment } from './errors.ts'
+import { backupAt, backupsIn, infoOf, partialSuffix } from './folder.ts'
+import { isEncrypted } from './identity-file.ts'
+import { incompleteBackup } from './manifest.ts'
+import { type OpenedBackup, refuseDamage, withBackup } from './read.ts'
+
+export interface RestorePorts {
+  readonly clock: Clock
+  readonly random: Random
+  readonly vault: Vault
+  /** The new device's name. */
+  readonly name: string
+}
+
+export interface RestoreOptions {
+  /** Called only if the backup is encrypted. */
+  readonly passphrase?: (() => string | undefined) | undefined
+  /** Accepts a partial restore, and is told each part that was left out. */
+  readonly onMissing?: ((part: MissingPart) => void) | undefined
+}
+
+/** The backups that `path` may mean: itself, or the newest of each group in it. */
+export async function backupsMeantBy(path: string): Promise<readonly BackupInfo[]> {
+  const choices = candidates((await backupsIn(path, null)).map(infoOf), null)
+  return choices.length > 0 ? choices : [infoOf(await backupAt(path, null))]
+}
+
+/** `path` is a backup, or a folder whose newest backup is meant. The error is a message for the user. */
+export async function restoreInto(
+  disk: HostDisk,
+  path: string,
+  ports: RestorePorts,
+  options: RestoreOptions = {},
+): Promise<Outcome<null, Message>> {
+  for (const dir of ['wal', 'snap', 'outbox']) {
+    if ((await disk.names(dir)).length === 0) continue
+    return fail(
+      message(
+        'backup.not-empty',
+        'This data directory already holds notes. Restore into an empty one, or start without --restore.',
+      ),
+    )
+  }
+  const refuse = (cause: Text) =>
+    fail(sentences(message('backup.not-restored', 'Nothing was restored.'), cause))
+  const choices = await backupsMeantBy(path)
+  if (choices.length > 1) return refuse(severalGroups(choices))
+  const chosen = choices[0]?.path ?? path
+  try {
+    if (chosen.endsWith(partialSuffix)) throw new BackupError(incompleteBackup(chosen))
+    const missing = await restoreDirectory(disk, chosen, ports, options)
+    for (const part of missing) options.onMissing?.(part)
+    return ok(null)
+  } catch (error) {
+    return refuse(causeOf(withAdvice(await refusalOf(error, chosen, null))))
+  }
+}
+
+function severalGroups(choices: readonly BackupInfo[]): Message {
+  const lines = choices.map(({ device, createdAt, notes, path, isLocked }) =>
+    isLocked
+      ? `\n${createdAt}: ${path}`
+      : `\n${JSON.stringify(device)}, ${createdAt}, notes: ${notes}: ${path}`,
+  )
+  return message(
+    'backup.several-groups',
+    'This folder has backups of several groups. Name one by its path:{list}',
+    { list: lines.join('') },
+  )
+}
+
+/** The new group takes over in one step, so a crash leaves the directory without a group, or with the whole of it. */
+async function restoreDirectory(
+  disk: HostDisk,
+  path: string,
+  ports: RestorePorts,
+  options: RestoreOptions,
+): Promise<readonly MissingPart[]> {
+  const passphrase = (await isEncrypted(path)) ? options.passphrase?.() : undefined
+  const missing = await withBackup(path, { passphrase }, async (backup) => {
+    const missing = [...backup.missing, ...(await writeContents(disk, backup))]
+    if (options.onMissing === undefined) refuseDamage(backup, missing)
+    await makeDurableDir(disk, joiningDir)
+    await writeGroup(diskUnder(disk, joiningDir), backup, ports)
+    // Or the new device's first backup would put plain text on the same disk.
+    if (backup.keys !== null) await new DeviceKeys(disk, ports.vault).store(backup.keys)
+    return missing
+  }).catch(async (error: unknown) => {
+    await forgetJoining(disk).catch(() => undefined) // else the next start does it
+    throw error
+  })
+  await takeOver(disk, 'before-restore')
+  return missing
+}
+
+/** Returns the attachments that are damaged. */
+async function writeContents(disk: Disk, backup: OpenedBackup): Promise<readonly MissingPart[]> {
+  const damaged = new Set<string>()
+  await makeDurableDir(disk, contentsDir)
+  for (const { hash } of backup.manifest.files) {
+    await writeChunksAtomically(disk, fileOf(hash), backup.content(hash)).catch(
+      (error: unknown) => {
+        if (!(error instanceof DamagedAttachment)) throw error
+        damaged.add(hash)
+        return removeIfThere(disk, fileOf(hash) + temporarySuffix)
+      },
+    )
+  }
+  await syncDirOrFail(disk, contentsDir)
+  const named = [...backup.state.files.values()].filter(({ state }) => state !== 'purged')
+  return [...named, ...backup.pendingFiles]
+    .filter(({ hash }) => damaged.has(hash))
+    .map((file) => ({ kind: 'attachment', name: addressOf(file) }))
+}
+
+/** Returns the pending edits, as they were written under the new device id. */
+export async function writeGroup(
+  disk: Disk,
+  backup: OpenedBackup,
+  ports: RestorePorts,
+): Promise<readonly PendingNote[]> {
+  const { clock, random, vault, name } = ports
+  const { state, manifest } = backup
+  const { clusterId, index, term } = manifest
+  await writeHistories(disk, backup)
+  const identity = await createIdentity(disk, vault, soloIdentity(random, name))
+  const pending = pendingUnder(identity.nodeId, backup)
+  await writeOutbox(disk, pending)
+  const at = clock.wall()
+  // The other parts of a long command will never arrive; its author still has all of it pending.
+  for (const client of [...state.series.keys()]) putSeries(state, client, null)
+  for (const file of backup.pendingFiles) {
+    if ((state.files.get(fileKey(file))?.state ?? 'purged') !== 'purged') continue
+    putFile(state, { ...file, state: 'active', client: identity.nodeId, at, changedAt: index })
+  }
+  const whole: typeof allLoaded.whole = async ({ id }) => {
+    const note = await backup.note(id)
+    assert(note !== null, 'a note of the state has a record')
+    return note
+  }
+  const from = { state, clusterId, committedIndex: index, logEnd: { index, term } }
+  const freezing = { ...allLoaded, whole }
+  await foundFrom(disk, ports, { from, identity, name, addresses: [], at, freezing })
+  return pending
+}
+
+async function writeHistories(disk: Disk, backup: OpenedBackup): Promise<void> {
+  await makeDurableDir(disk, 'history')
+  for await (const [record] of backup.records()) {
+    if (record.kind !== 'history') continue
+    const name = (record.isComplete ? completeName : partName)('history', record.id)
+    await writeAll(disk, name, 0, record.bytes)
+    await syncOrFail(disk, name)
+  }
+  await syncDirOrFail(disk, 'history')
+}

@@ -1,0 +1,107 @@
+/** Reads what is intact of damaged data, and names the rest. [K7] */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
+import { pendingCreation } from '../../../src-shared/notes/editing/creation.ts'
+import { draftOf, type NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { withCommands } from '../../../src-shared/notes/editing/queue.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { headerBytes } from '../history/storage/frames.ts'
+import { beginning, walked } from '../history/storage/walk.ts'
+import { sha256 } from './checked-json.ts'
+import { dataFile } from './data-file.ts'
+import { damaged } from './errors.ts'
+import { type BackedUpState, readState } from './read-state.ts'
+import { contentHashOf, type IndexEntry } from './record-index.ts'
+import { type DataRecord, decodeRecord, type PlacedRecord, type ReadData } from './records.ts'
+
+export interface Salvaged extends BackedUpState {
+  readonly missing: readonly MissingPart[]
+  records(): AsyncIterable<PlacedRecord>
+}
+
+type Entries = Partial<Record<DataRecord['kind'], IndexEntry>>
+
+export async function salvage(entries: readonly IndexEntry[], read: ReadData): Promise<Salvaged> {
+  const recordAt = async (entry: IndexEntry | undefined): Promise<DataRecord | null> => {
+    if (entry === undefined) return null
+    const { kind, from, length, hash, copy } = entry
+    const bytes = copy === undefined ? await read(from, from + length) : Buffer.from(copy, 'base64')
+    return sha256(bytes) === hash ? decodeRecord(kind, bytes) : null
+  }
+  const lost = new Set<IndexEntry | undefined>()
+  const byNote = new Map<NoteId, Entries>()
+  for (const entry of entries) {
+    if ((await recordAt(entry)) === null) lost.add(entry)
+    if (entry.id !== undefined)
+      byNote.set(entry.id, { ...byNote.get(entry.id), [entry.kind]: entry })
+  }
+  async function* records(): AsyncGenerator<PlacedRecord> {
+    for (const entry of entries) {
+      // What belongs to a lost record is of use only for rebuilding its note.
+      if (lost.has(entry) || lost.has(byNote.get(entry.id ?? '')?.state)) continue
+      const record = await recordAt(entry)
+      if (record === null) throw damaged(dataFile)
+      yield [record, entry.from]
+    }
+  }
+  const intact = await readState(records(), false)
+  const [missing, rebuilt] = [[] as MissingPart[], [] as PendingNote[]]
+  for (const [id, { state, pending, history }] of byNote) {
+    const name = state?.title ?? pending?.title ?? ''
+    const report = (kind: MissingPart['kind']) => missing.push({ kind, id, name })
+    if (state === undefined || !lost.has(state)) {
+      if (lost.has(pending)) report(state === undefined ? 'note' : 'edits')
+      if (lost.has(history)) report('history')
+      continue
+    }
+    const commands = commandsOf(id, await recordAt(history), state)
+    const edits = await recordAt(pending)
+    const draft = draftFrom(id, commands, edits?.kind === 'pending' ? edits.pending : null)
+    if (draft === null) report('note')
+    if (draft === null || draft.purged) continue
+    rebuilt.push(creationOf(id, draft))
+    if (commands === null) report('details')
+    if (lost.has(pending)) report('edits')
+    report('history')
+  }
+  return { ...intact, pending: [...intact.pending, ...rebuilt], missing, records }
+}
+
+/** The commands in a history, if they give exactly the content that the lost record had. */
+function commandsOf(
+  id: NoteId,
+  history: DataRecord | null,
+  lost: IndexEntry,
+): readonly NoteCommand[] | null {
+  if (history?.kind !== 'history' || !history.isComplete) return null
+  const { frames } = walked(beginning, history.bytes.subarray(headerBytes))
+  const commands = frames.flatMap((frame) => (frame.kind === 'step' ? [frame.command] : []))
+  const draft = draftFrom(id, commands, null)
+  return draft !== null && contentHashOf(draft) === lost.contentHash ? commands : null
+}
+
+/** Pending edits carry the text that they are based on, but nothing else of the note. */
+function draftFrom(
+  noteId: NoteId,
+  commands: readonly NoteCommand[] | null,
+  pending: PendingNote | null,
+): NoteDraft | null {
+  const edited = draftOf(null, pending)
+  if (commands === null) return edited
+  const replay = (all: readonly NoteCommand[], text: string | null) =>
+    draftOf(null, { noteId, base: 0, baseText: '', sentCount: 0, commands: all }, text)
+  if (pending === null || edited === null) return replay(commands, null)
+  const draft = replay([...commands, ...pending.commands], edited.text)
+  return draft && { ...draft, text: edited.text }
+}
+
+/** The note comes back like one that was written offline. The restore gives the commands their device. */
+function creationOf(noteId: NoteId, draft: NoteDraft): PendingNote {
+  const { title, text: body, tags, fields, origin, createdAt, updatedAt: at } = draft
+  const head = { noteId, client: '0', seq: 1, at }
+  const content = { title, body, tags, fields, origin, createdAt }
+  const creation = pendingCreation({ kind: 'note.create', ...head, ...content })
+  const trashing = draft.trashed ? [{ kind: 'note.trash', ...head } as const] : []
+  return withCommands(creation, [...creation.commands, ...trashing], 1)
+}

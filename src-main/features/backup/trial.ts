@@ -1,0 +1,137 @@
+/** Verifies a backup by a restore into a scratch directory. [K2] */
+import { rm } from 'node:fs/promises'
+import { isDeepStrictEqual } from 'node:util'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { textOf } from '../../../src-shared/notes/editing/queue.ts'
+import { fileVault } from '../../network/identity/vault.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import { diskUnder } from '../../storage/disk/disk-under.ts'
+import { withDisk } from '../../storage/host/node-disk.ts'
+import { openJournal } from '../../storage/journal/open.ts'
+import { openOutbox } from '../../storage/outbox/outbox.ts'
+import { contentsDir, fileOf, hashOf } from '../attachments/storage/content-file.ts'
+import { noteIdIn } from '../history/storage/history-file.ts'
+import { chunksOf, writeChunksAtomically } from './chunks.ts'
+import { BackupError, damaged } from './errors.ts'
+import { type Access, checkIdentityFile } from './identity-file.ts'
+import { SetHash } from './manifest.ts'
+import { type OpenedBackup, withBackup } from './read.ts'
+import { indexFileOf, readIndex } from './record-index.ts'
+import { type RestorePorts, writeGroup } from './restore.ts'
+
+interface TrialPorts extends Pick<RestorePorts, 'clock' | 'random'> {
+  /** In the data directory, because the trial writes plain text. */
+  readonly scratch: string
+  readonly signal: AbortSignal
+}
+
+export function clearScratch(scratch: string): Promise<void> {
+  return rm(scratch, { recursive: true, force: true, maxRetries: 3 })
+}
+
+export async function verifyBackup(path: string, access: Access, ports: TrialPorts): Promise<void> {
+  await clearScratch(ports.scratch)
+  try {
+    await withBackup(path, access, async (backup) => {
+      const { damage, manifest, keys } = backup
+      if (damage !== null) throw damage
+      if (manifest.version > 1 && (await readIndex(path, keys?.cipher ?? null)) === null)
+        throw damaged(indexFileOf(keys !== null))
+      if (keys !== null) await checkIdentityFile(path)
+      await withDisk(ports.scratch, (disk) =>
+        tryRestore(disposable(disk, ports.signal), backup, ports),
+      )
+    })
+  } finally {
+    await clearScratch(ports.scratch).catch(() => undefined)
+  }
+}
+
+/** Reads everything back as a start would, and compares it with what the device held. */
+async function tryRestore(disk: Disk, backup: OpenedBackup, ports: TrialPorts): Promise<void> {
+  const { files, hashes } = backup.manifest
+  await disk.makeDir(contentsDir)
+  for (const { hash } of files) {
+    await writeChunksAtomically(disk, fileOf(hash), backup.content(hash))
+    const restored = await hashOf(chunksOf(disk, fileOf(hash)))
+    expectSame(message('backup.part-attachment', 'an attachment'), restored, hash)
+    await disk.remove(fileOf(hash)) // so that a trial never needs space for all of them
+  }
+  const pending = await writeGroup(disk, backup, { ...ports, vault: fileVault, name: 'Trial' })
+  const notes = await hashOfNotes(disk, ports)
+  expectSame(message('backup.part-notes', 'the notes'), notes, hashes.notes)
+  const history = await hashOfHistories(disk)
+  expectSame(message('backup.part-history', 'the history'), history, hashes.history)
+  const edits = textsOf(await pendingIn(disk))
+  expectSame(message('backup.part-edits', 'the unsynced edits'), edits, textsOf(pending))
+}
+
+async function hashOfNotes(disk: Disk, ports: TrialPorts): Promise<string> {
+  const opened = await openJournal(disk, ports)
+  if (!opened.ok)
+    throw new BackupError(
+      message('backup.trial-log', 'The restored log can’t be opened: {cause}', {
+        cause: opened.error.message,
+      }),
+    )
+  const hash = new SetHash()
+  const reader = await opened.value.journal.openSnapshot()
+  try {
+    for await (const { key, bytes } of reader?.records() ?? []) {
+      if (key.startsWith('note/') && bytes !== null) hash.add(bytes)
+    }
+  } finally {
+    await reader?.close()
+    await opened.value.journal.close()
+  }
+  return hash.hex
+}
+
+async function hashOfHistories(disk: Disk): Promise<string> {
+  const hash = new SetHash()
+  for (const { name, size } of await disk.list('history')) {
+    hash.add(noteIdIn(name), await disk.read(`history/${name}`, 0, size))
+  }
+  return hash.hex
+}
+
+async function pendingIn(disk: Disk): Promise<readonly PendingNote[]> {
+  const opened = await openOutbox(disk, { dir: 'outbox' })
+  if (!opened.ok)
+    throw new BackupError(
+      message('backup.trial-file', 'The restored {file} can’t be opened.', {
+        file: opened.error.file,
+      }),
+    )
+  await opened.value.outbox.close()
+  return opened.value.pending
+}
+
+function textsOf(pending: readonly PendingNote[]): ReadonlyMap<string, unknown> {
+  return new Map(pending.map((each) => [each.noteId, [each.commands.length, textOf(each)]]))
+}
+
+function expectSame(what: Message, restored: unknown, held: unknown): void {
+  if (!isDeepStrictEqual(restored, held))
+    throw new BackupError(
+      message('backup.trial-differs', 'A test restore gave a different result for {what}.', {
+        what,
+      }),
+    )
+}
+
+/** Nothing in a scratch directory has to survive a crash, and its work may end at any write. */
+function disposable(scratch: Disk, signal: AbortSignal): Disk {
+  const disk = diskUnder(scratch, 'device')
+  const { write } = disk
+  return {
+    ...disk,
+    write: async (name, at, bytes) => {
+      signal.throwIfAborted()
+      return write(name, at, bytes)
+    },
+    sync: async () => undefined,
+    syncDir: async () => undefined,
+  }
+}

@@ -1,0 +1,215 @@
+/** Writes one backup of a device, a note at a time, while the device goes on. */
+import { createHash } from 'node:crypto'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NamedFile } from '../../../src-shared/files/file.ts'
+import { draftOf } from '../../../src-shared/notes/editing/draft.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { type EvictedNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import {
+  noteFingerprint,
+  seriesFingerprint,
+  subtractFromDigest,
+} from '../../../src-shared/notes/replicated/digest.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import {
+  encodeFiles,
+  encodeHead,
+  encodeNote,
+} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import type { FrozenNotesState } from '../../../src-shared/notes/replicated/state.ts'
+import { headOf } from '../../../src-shared/notes/title.ts'
+import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
+import { makeDurableDir, replaceFile, syncDirOrFail } from '../../storage/disk/durable.ts'
+import type { HistoryFrame } from '../history/storage/frames.ts'
+import { encodeFile } from '../history/storage/history-file.ts'
+import type { Cipher } from './age.ts'
+import { encodeChecked, sha256 } from './checked-json.ts'
+import { writeChunksAtomically } from './chunks.ts'
+import { pieceBytesFor, writeEncryptedData, writePlainData } from './data-file.ts'
+import type { BackupKeys } from './device-keys.ts'
+import { writeIdentityFile } from './identity-file.ts'
+import {
+  backupVersion,
+  encryptedManifestFile,
+  type Manifest,
+  manifestFile,
+  poolDir,
+  SetHash,
+} from './manifest.ts'
+import { contentHashOf, type IndexEntry, indexFileOf } from './record-index.ts'
+import { type DataRecord, encodeRecord } from './records.ts'
+
+/** A device at one moment. Texts, histories and attachments are read later, one by one. */
+export interface BackupSource
+  extends Pick<Manifest, 'clusterId' | 'index' | 'term' | 'notes' | 'trashed'> {
+  readonly state: FrozenNotesState
+  readonly pending: readonly PendingNote[]
+  readonly pendingFiles: readonly NamedFile[]
+  /** All attachments, with the pending ones and those in the trash. */
+  readonly files: readonly NamedFile[]
+  /** Null if no copy of the text on the device is readable. */
+  whole(note: EvictedNote): Promise<Note | null>
+  history(id: NoteId): Promise<readonly HistoryFrame[]>
+  /** Null if the device lacks the bytes. */
+  content(file: NamedFile): Promise<AsyncIterable<Uint8Array> | null>
+}
+
+export interface Writing extends Pick<Manifest, 'createdAt' | 'device' | 'isScheduled'> {
+  /** Null: the backup is not encrypted. */
+  readonly keys: BackupKeys | null
+  readonly signal: AbortSignal
+}
+
+/** What is gathered while the records pass. */
+interface Tally {
+  readonly notes: SetHash
+  readonly history: SetHash
+  readonly unreadable: Set<NoteId>
+}
+
+type Labelled = readonly [DataRecord, Pick<IndexEntry, 'id' | 'title' | 'contentHash'>?]
+
+/** About what a note's metadata and the start of its history take. */
+const noteOverheadBytes = 1024
+
+/** `disk` is the folder of this device's backups, and `name` the new one in it. The manifest comes last. */
+export async function writeBackup(
+  disk: Disk,
+  name: string,
+  source: BackupSource,
+  { keys, signal, ...about }: Writing,
+): Promise<void> {
+  await makeDurableDir(disk, name)
+  const cipher = keys?.cipher ?? null
+  const tally: Tally = { notes: new SetHash(), history: new SetHash(), unreadable: new Set() }
+  const [data, records] = [createHash('sha256'), [] as IndexEntry[]]
+  async function* parts(): AsyncGenerator<Uint8Array> {
+    let size = 0
+    for await (const [record, label] of recordsOf(source, tally)) {
+      signal.throwIfAborted()
+      const [header, payload] = encodeRecord(record)
+      const place = { from: size + header.length, length: payload.length, hash: sha256(payload) }
+      const rest = label ?? { copy: Buffer.from(payload).toString('base64') }
+      records.push({ kind: record.kind, ...place, ...rest })
+      data.update(header).update(payload)
+      size = place.from + place.length
+      yield* [header, payload]
+    }
+  }
+  const pieceBytes = pieceBytesFor(
+    source.state.notes.reduce((sum, { body }) => sum + 2 * body.length + noteOverheadBytes, 0),
+  )
+  const pieces = cipher && (await writeEncryptedData(disk, name, parts(), { cipher, pieceBytes }))
+  if (cipher === null) await writePlainData(disk, name, parts())
+  const { clusterId, index, term, notes, trashed } = source
+  const front = { format: 'quire-backup', version: backupVersion } as const
+  const manifest: Manifest = {
+    ...{ ...front, ...about, clusterId, index, term, notes, trashed },
+    hashes: { data: data.digest('hex'), notes: tally.notes.hex, history: tally.history.hex },
+    ...(pieces && { pieces }),
+    ...(await fillPool(disk, source, cipher, signal)),
+    missingNotes: tally.unreadable.size,
+  }
+  const write = async (file: string, content: object): Promise<void> => {
+    const bytes = encodeChecked(content)
+    await replaceFile(disk, `${name}/${file}`, (await cipher?.encrypt(bytes)) ?? bytes)
+  }
+  await write(indexFileOf(cipher !== null), { manifest, records })
+  await write(cipher === null ? manifestFile : encryptedManifestFile, manifest)
+  if (keys === null) return
+  const keyId = keys.cipher.keyIds.at(-1) ?? ''
+  const cover = { ...front, createdAt: about.createdAt, clusterId, keyId }
+  await writeIdentityFile(disk, name, cover, keys.wrapped)
+}
+
+async function* recordsOf(source: BackupSource, tally: Tally): AsyncGenerator<Labelled> {
+  for (const pending of source.pending) {
+    const draft = draftOf(null, pending)
+    const title = draft === null ? '' : headOf({ ...draft, body: draft.text }).title
+    yield [
+      { kind: 'pending', pending },
+      { id: pending.noteId, title },
+    ]
+  }
+  for (const file of source.pendingFiles) yield [{ kind: 'pending-file', file }]
+  yield* stateRecordsOf(source, tally)
+  for (const { id } of source.state.notes) {
+    const all = tally.unreadable.has(id) ? [] : await source.history(id)
+    // The note may have been edited since the backup began.
+    const later = all.findIndex((frame) => frame.kind !== 'text' && frame.index > source.index)
+    const frames = later < 0 ? all : all.slice(0, later)
+    if (frames.length === 0) continue
+    const bytes = encodeFile(frames)
+    tally.history.add(id, bytes)
+    const isComplete = frames.every(({ kind }) => kind !== 'gap')
+    yield [{ kind: 'history', id, bytes, isComplete }, { id }]
+  }
+}
+
+/** The head follows the notes, because it counts only those that could be read. */
+async function* stateRecordsOf(source: BackupSource, tally: Tally): AsyncGenerator<Labelled> {
+  const { state } = source
+  const digest = state.digest.slice()
+  for (const held of state.notes) {
+    const note = isLoaded(held) ? held : await source.whole(held)
+    if (note === null) {
+      tally.unreadable.add(held.id)
+      subtractFromDigest(digest, noteFingerprint(held))
+      continue
+    }
+    const { bytes } = encodeNote(note)
+    tally.notes.add(bytes)
+    yield [
+      { kind: 'state', bytes },
+      {
+        id: note.id,
+        title: headOf(note).title,
+        contentHash: contentHashOf({ ...note, text: note.body }),
+      },
+    ]
+  }
+  // The other parts of a long command would never arrive; its author still has all of it pending.
+  for (const series of state.series) subtractFromDigest(digest, seriesFingerprint(series))
+  const notes = state.notes.filter(({ id }) => !tally.unreadable.has(id))
+  const head = encodeHead({ ...state, notes, series: [], digest })
+  for (const { bytes } of [...head, ...encodeFiles(state.files)]) yield [{ kind: 'state', bytes }]
+}
+
+async function fillPool(
+  disk: Disk,
+  source: BackupSource,
+  cipher: Cipher | null,
+  signal: AbortSignal,
+): Promise<Pick<Manifest, 'files' | 'missingFiles'>> {
+  await makeDurableDir(disk, poolDir)
+  const stored = new Set(await disk.names(poolDir))
+  const files: Manifest['files'] = []
+  let missingFiles = 0
+  for (const file of new Map(source.files.map((each) => [each.hash, each])).values()) {
+    signal.throwIfAborted()
+    const { hash, size } = file
+    const name = cipher?.nameOf(hash) ?? hash
+    const content = stored.has(name) ? null : await source.content(file)
+    if (content !== null) {
+      const chunks = untilUnreadable(content)
+      await writeChunksAtomically(
+        disk,
+        `${poolDir}/${name}`,
+        cipher?.encryptChunks(chunks) ?? chunks,
+      )
+    }
+    if (content !== null || stored.has(name)) files.push({ hash, size, ...(cipher && { name }) })
+    else missingFiles++
+  }
+  await syncDirOrFail(disk, poolDir)
+  return { files, missingFiles }
+}
+
+/** A bad sector on the device cuts the copy short, so the test restore treats it like any other damaged attachment. */
+async function* untilUnreadable(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  try {
+    yield* chunks
+  } catch (cause) {
+    if (!(cause instanceof DiskFailed)) throw cause
+  }
+}

@@ -1,0 +1,78 @@
+/** Finds or creates the note of a day. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { LocalTime } from '../../../src-shared/daily/local-time.ts'
+import { fillTemplate, isDailyTemplate, isTemplate } from '../../../src-shared/daily/templates.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { DailyNote } from '../../../src-shared/ipc/daily-calls.ts'
+import { templateMark } from '../../../src-shared/notes/editing/template-creation.ts'
+import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
+import { isInNotebook } from '../../../src-shared/notes/scope.ts'
+import type { Documents } from '../../core/notes/editing/documents.ts'
+import type { NotesView } from '../../core/notes/reading/notes-view.ts'
+import type { Written } from '../../core/notes/writes/write-requests.ts'
+import type { Writes } from '../../core/notes/writes/writes.ts'
+import type { ApiError } from '../../core/requests/errors.ts'
+import type { Wait } from '../../core/requests/wait.ts'
+import type { Links } from '../links/links.ts'
+
+export interface DailyPorts {
+  readonly view: Pick<NotesView, 'all' | 'summary'>
+  readonly documents: Pick<Documents, 'isGiven'>
+  readonly links: Pick<Links, 'index' | 'notes' | 'slices'>
+  writes(): Writes
+}
+
+export interface OpenedDay extends DailyNote {
+  /** Null: nothing had to be written. */
+  readonly written: Written | null
+}
+
+export const dailyNotebook = 'Daily'
+
+/** Every device derives the same id, so this must never change. `attempt` counts the ids of that date that were purged. */
+export function dailyNoteId(date: string, attempt: number): NoteId {
+  return sha256Hex(`quire daily note ${date} ${attempt}`).slice(0, 32)
+}
+
+export async function openDailyNote(
+  ports: DailyPorts,
+  now: LocalTime,
+  wait: Wait,
+): Promise<Outcome<OpenedDay, ApiError>> {
+  const { view, documents, links } = ports
+  const { date } = now
+  let attempt = 0
+  const isPurged = (id: NoteId): boolean => documents.isGiven(id) && view.summary(id) === null
+  while (isPurged(dailyNoteId(date, attempt))) attempt++
+  const id = dailyNoteId(date, attempt)
+  const existing = view.summary(id)
+  if (existing?.trashed === false) return ok({ id, date, state: 'found', written: null })
+
+  const notes = view.all()
+  // An imported vault has daily notes with other ids.
+  const named = first(notes.filter((note) => isNamedAfter(note, date)))
+  if (named !== undefined) return ok({ id: named.id, date, state: 'found', written: null })
+  const template = first(notes.filter(isDailyTemplate))
+  const text =
+    existing !== null || template === undefined ? null : await links.notes.text(template.id)
+  const body = fillTemplate(text ?? '', { ...now, title: date })
+  const state = existing !== null ? 'restored' : documents.isGiven(id) ? 'found' : 'created'
+  const tags = template?.tags.slice(0, tagsMax) ?? []
+  const fields = { notebook: dailyNotebook, ...templateMark(body) }
+  const written = await (state === 'restored'
+    ? ports.writes().editMetadata(id, { kind: 'restore' }, wait)
+    : ports.writes().createOnce({ title: date, body, tags, fields, origin: null }, wait, id))
+  return written.ok ? ok({ id, date, state, written: written.value }) : written
+}
+
+function isNamedAfter(note: NoteSummary, date: string): boolean {
+  return note.title === date && !note.trashed && !isTemplate(note)
+}
+
+/** The same choice on every device. */
+function first(notes: readonly NoteSummary[]): NoteSummary | undefined {
+  const rank = ({ notebook }: NoteSummary): number => Number(!isInNotebook(notebook, dailyNotebook))
+  return notes.toSorted((a, b) => rank(a) - rank(b) || (a.id < b.id ? -1 : 1))[0]
+}

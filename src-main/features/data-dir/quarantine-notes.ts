@@ -1,0 +1,28 @@
+import type { Disk } from '../../storage/disk/disk.ts'
+import {
+  makeDurableDir,
+  removeIfThere,
+  syncDirOrFail,
+  syncOrFail,
+  writeAll,
+} from '../../storage/disk/durable.ts'
+import type { ExportedNote } from '../export/export-paths.ts'
+import { zipOfNotes } from '../export/write-zip.ts'
+
+/** Saves this device's notes as a zip of Markdown before its state is replaced. Durable when it resolves. */
+export async function quarantineNotes(
+  disk: Disk,
+  index: number,
+  notes: Iterable<ExportedNote>,
+): Promise<void> {
+  const file = `old/differing-at-${index}.zip`
+  await makeDurableDir(disk, 'old')
+  await removeIfThere(disk, file) // an earlier attempt may have left a longer file
+  let at = 0
+  for await (const bytes of zipOfNotes(notes)) {
+    await writeAll(disk, file, at, bytes)
+    at += bytes.length
+  }
+  await syncOrFail(disk, file)
+  await syncDirOrFail(disk, 'old')
+}

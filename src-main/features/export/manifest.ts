@@ -1,0 +1,95 @@
+import { z } from 'zod'
+import { isWallTime, readJson, writeJson } from '../../../src-shared/base/json.ts'
+import { linkLengthMax } from '../../../src-shared/files/links.ts'
+import { noteIdSchema, tagsSchema } from '../../../src-shared/ipc/schemas.ts'
+import { formerNamesMax, nameFieldsIn } from '../../../src-shared/links/note-names.ts'
+import { type FieldValues, fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
+import { type FieldMap, readFieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
+import {
+  fieldLengthMax,
+  pathLengthMax,
+  titleLengthMax,
+} from '../../../src-shared/notes/replicated/limits.ts'
+
+/**
+ * `quire.json` holds an export's metadata, so that the Markdown files stay unchanged. The file is optional: without it, the
+ * notes are imported without their dates and tags.
+ */
+
+const time = z.string().refine(isWallTime)
+const entrySchema = z.object({
+  /** Path inside the export, with `/`. */
+  path: z.string().max(pathLengthMax),
+  id: noteIdSchema,
+  /** The revision of the exported text; 0 if the text was not committed. */
+  rev: z.int().min(0),
+  /** SHA-256 (hex) of that text. */
+  text: z.string().regex(/^[0-9a-f]{64}$/),
+  /** The links that the export changed, in the order of the text: as written, and as the note has them. */
+  links: z.array(z.tuple([z.string(), z.string().max(linkLengthMax)])).optional(),
+  /** Null: derived from the text. */
+  title: z.string().min(1).max(titleLengthMax).nullable(),
+  /** The fields that renames have left: former names, and whether the title has replaced the file's name. */
+  names: z.unknown().transform(readNames).optional(),
+  tags: tagsSchema,
+  createdAt: time,
+  updatedAt: time,
+  /** The file that the note came from; null: it was written in Quire. */
+  origin: z
+    .object({ source: z.string().max(pathLengthMax), path: z.string().min(1).max(pathLengthMax) })
+    .nullable(),
+})
+
+function readNames(value: unknown): FieldMap {
+  const names = Object.entries(nameFieldsIn(readFieldMap(value) ?? {}))
+  const fitting = names.filter(([, each]) => String(each).length <= fieldLengthMax)
+  return Object.fromEntries(fitting.slice(0, 2 * formerNamesMax))
+}
+
+const fileSchema = z.object({
+  path: z.string().max(pathLengthMax),
+  source: z.string().max(pathLengthMax),
+  /** The file's path in its source, which may differ from its path in the export. */
+  name: z.string().min(1).max(pathLengthMax),
+  /** The exporting device did not have the bytes, so the file is not in the export. */
+  isMissing: z.boolean().optional(),
+})
+const manifestSchema = z.object({
+  quire: z.literal(1),
+  notes: z.array(z.unknown()),
+  files: z.array(z.unknown()).optional(),
+})
+
+export type ManifestEntry = z.infer<typeof entrySchema> & FieldValues
+
+export type ManifestFile = z.infer<typeof fileSchema>
+
+/** The manifest's entries, by export path. */
+export interface Manifest {
+  readonly notes: ReadonlyMap<string, ManifestEntry>
+  readonly files: ReadonlyMap<string, { readonly source: string; readonly path: string }>
+}
+
+export const noManifest: Manifest = { notes: new Map(), files: new Map() }
+
+export function manifestOf(
+  notes: readonly ManifestEntry[],
+  files: readonly ManifestFile[],
+): Uint8Array {
+  return writeJson({ quire: 1, notes, ...(files.length === 0 ? {} : { files }) })
+}
+
+/** Null if the bytes are not a Quire manifest. Invalid entries are skipped. */
+export function readManifest(bytes: Uint8Array): Manifest | null {
+  const read = manifestSchema.safeParse(readJson(bytes))
+  if (!read.success) return null
+  const entries = read.data.notes.flatMap((each) => {
+    const entry = entrySchema.safeParse(each).data
+    return entry === undefined ? [] : { ...entry, ...fieldsWithDefaults(Object(each)) }
+  })
+  const files = (read.data.files ?? []).flatMap((each) => fileSchema.safeParse(each).data ?? [])
+  return {
+    notes: new Map(entries.map((entry) => [entry.path, entry])),
+    files: new Map(files.map(({ path, source, name }) => [path, { source, path: name }])),
+  }
+}

@@ -1,0 +1,64 @@
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { isNoteFile, noteEndings } from '../../../src-shared/notes/file-names.ts'
+import { checkedName, tooLong } from '../../../src-shared/notes/file-path.ts'
+import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+
+/*
+ * Converts between a Markdown file and a note's text without any normalisation, so that an export returns the same bytes. Line
+ * endings, front matter and trailing whitespace are ordinary text. Only a leading byte order mark is stored separately, because
+ * an editor would show it as a character.
+ */
+
+export interface MarkdownText {
+  readonly text: string
+  readonly bom: boolean
+}
+
+/** Like `checkedName`, and also requires the extension of a note. */
+export function checkedPath(path: string): Outcome<string, Message> {
+  const checked = checkedName(path)
+  return checked.ok && !isNoteFile(checked.value) ? fail(noText) : checked
+}
+
+/** Classifies a file that arrives outside an export, by its extension. Other note formats need their importer. */
+export function kindOfFile(path: string): 'note' | 'attachment' | { readonly reason: Message } {
+  if (isNoteFile(path)) return 'note'
+  if (/\.json$/i.test(path))
+    return {
+      reason: message('import.unknown-json', 'This JSON file isn’t an export that Quire can read.'),
+    }
+  const isExport = /\.(jex|enex|bear2bk|html)$/i.test(path)
+  return isExport
+    ? { reason: message('import.separately', 'It is not Markdown. Import it separately.') }
+    : 'attachment'
+}
+
+const noText = message('import.not-markdown', 'It is not Markdown or plain text ({endings}).', {
+  endings: noteEndings.join(', '),
+})
+
+export function decodedMarkdown(bytes: Uint8Array): Outcome<MarkdownText, Message> {
+  const bom = isPrefix([0xef, 0xbb, 0xbf], bytes)
+  const body = bom ? bytes.subarray(3) : bytes
+  if (body.length > mergedBodyBytesMax) return fail(tooLong)
+  if (isPrefix([0xff, 0xfe], bytes) || isPrefix([0xfe, 0xff], bytes)) {
+    return fail(message('import.damaged-utf16', 'It is damaged UTF-16 text.'))
+  }
+  // Only the first byte order mark was removed; a second one is text.
+  const text = fromUtf8(body)
+  if (text !== null) return ok({ text, bom })
+  return fail(
+    message('import.unknown-encoding', 'It is not text in UTF-8 or another supported encoding.'),
+  )
+}
+
+/** The inverse of `decodedMarkdown`. */
+export function encodedMarkdown(text: string, bom: boolean): Uint8Array {
+  return toUtf8(bom ? `\ufeff${text}` : text)
+}
+
+function isPrefix(mark: readonly number[], bytes: Uint8Array): boolean {
+  return mark.every((byte, at) => bytes[at] === byte)
+}

@@ -1,0 +1,181 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type {
+  HistoryPage,
+  RetainedHistory,
+  Review,
+  VersionWithText,
+} from '../../../src-shared/ipc/history.ts'
+import type { MetadataEdit } from '../../../src-shared/notes/editing/metadata-edits.ts'
+import {
+  isNeededByReview,
+  oldestRetainedRev,
+  textHash,
+} from '../../../src-shared/notes/replicated/forgetting.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import type { Documents } from '../../core/notes/editing/documents.ts'
+import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
+import type { HistoryFetcher } from './history-fetcher.ts'
+import { type ReviewedHistory, withMerges } from './remerge.ts'
+import { reviewsOf } from './reviews.ts'
+import type { History } from './storage/history.ts'
+import {
+  hasTextAt,
+  type NoteHistory,
+  revisionOf,
+  textAt,
+  versionsOf,
+} from './storage/note-history.ts'
+
+export interface ListVersions {
+  /** 1 to `listLimitMax`. */
+  readonly limit: number
+  readonly cursor: string | null
+}
+
+export const historyPageVersions = 500
+
+export interface HistoryViewPorts {
+  /** Loads the note's text if needed. */
+  note(id: NoteId): Promise<Note | undefined>
+  readonly documents: Documents
+  readonly history: History
+  readonly fetcher: Pick<HistoryFetcher, 'fetch'>
+  readonly offload: Offload
+}
+
+/** Answers queries about a note's history. Fetches missing history from other members on demand. */
+export class HistoryView {
+  readonly #ports: HistoryViewPorts
+
+  constructor(ports: HistoryViewPorts) {
+    this.#ports = ports
+  }
+
+  async versions(id: NoteId, request: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
+    const before = request.cursor === null ? Number.POSITIVE_INFINITY : Number(request.cursor)
+    if (Number.isNaN(before)) return fail({ kind: 'malformed', message: 'cursor: invalid' })
+    const history = await this.#whole(id)
+    if (history === null)
+      return this.#ports.documents.get(id) === undefined ? fail(noSuchNote) : ok(none)
+    const all = versionsOf(history).filter(({ rev }) => rev < before)
+    const versions = all.slice(0, request.limit)
+    const last = versions.at(-1)
+    const isMore = all.length > versions.length && last !== undefined
+    const { isComplete } = history
+    const cursor = isMore ? String(last.rev) : null
+    return ok({ versions, cursor, isComplete, kept: retainedOf(history) })
+  }
+
+  async version(id: NoteId, rev: number): Promise<Outcome<VersionWithText, ApiError>> {
+    const note = await this.#ports.note(id)
+    if (note === undefined) return fail(noSuchNote)
+    if (rev < 1 || rev > note.rev) return fail(noSuchVersion(rev, note.rev))
+    if (rev < oldestRetainedRev(note)) return fail(forgotten)
+    let history = await this.#ports.history.read(note)
+    if (!hasTextAt(history, rev)) history = (await this.#whole(id)) ?? history
+    const text = textAt(history, rev)
+    const version = history.known.get(rev)?.version
+    if (text === null || version === undefined) return fail(notHere)
+    return ok({ ...version, text })
+  }
+
+  /** The edit that forgets the versions before `before`. It carries the hash of the oldest text that is kept. */
+  async toForget(id: NoteId, before: number): Promise<Outcome<MetadataEdit, ApiError>> {
+    const note = await this.#ports.note(id)
+    if (note === undefined) return fail(noSuchNote)
+    if (before < 1 || before > note.rev) {
+      return fail({ ...noSuchVersion(before, note.rev), kind: 'does-not-fit' })
+    }
+    if (before <= oldestRetainedRev(note)) return ok({ kind: 'forget', before, text: '' })
+    if (isNeededByReview(note, before)) return fail(reviewFirst)
+    const historyStart = await this.version(id, before)
+    if (!historyStart.ok) return historyStart
+    return ok({ kind: 'forget', before, text: textHash(historyStart.value.text) })
+  }
+
+  /** Asks no other member, because a write waits for it. */
+  async revisionOf(id: NoteId, text: string): Promise<number | null> {
+    const note = await this.#ports.note(id)
+    return note === undefined ? null : revisionOf(await this.#ports.history.read(note), text)
+  }
+
+  async reviews(id: NoteId): Promise<Outcome<readonly Review[], ApiError>> {
+    const { documents } = this.#ports
+    const note = await this.#ports.note(id)
+    if (note === undefined) return documents.get(id) === undefined ? fail(noSuchNote) : ok([])
+    if (note.conflicts.length === 0) return ok([])
+    const history = await this.forReview(note)
+    await this.#ports.note(id) // its text may have left memory meanwhile
+    const open = documents.find(id)
+    if (open === null) return fail(noSuchNote)
+    const reviews = reviewsOf(history, open.document)
+    documents.release(open)
+    return ok(reviews)
+  }
+
+  /** The history with the base texts of the note's conflicts, if this device or a connected member has them. */
+  async forReview(note: Note): Promise<ReviewedHistory> {
+    const history = await this.#ports.history.read(note)
+    const isKnown = note.conflicts.every(
+      (record) => record.kind === 'title' || hasTextAt(history, record.base),
+    )
+    const whole = isKnown ? null : await this.#whole(note.id)
+    return withMerges(whole ?? history, this.#ports.offload)
+  }
+
+  async #whole(id: NoteId): Promise<NoteHistory | null> {
+    const { history, fetcher } = this.#ports
+    const note = await this.#ports.note(id)
+    if (note === undefined) return null
+    const noteHistory = await history.read(note)
+    if (noteHistory.isComplete || !(await fetcher.fetch(id))) return noteHistory
+    return history.read((await this.#ports.note(id)) ?? note)
+  }
+}
+
+function retainedOf({ note, known }: NoteHistory): RetainedHistory {
+  const from = oldestRetainedRev(note)
+  const at = known.get(from)?.version.at ?? null
+  return { from, at, policy: from === 1 ? 'everything' : 'since' }
+}
+
+function noSuchVersion(rev: number, newest: number): ApiError {
+  return userError(
+    'not-found',
+    message('history.no-revision', 'There is no revision {rev}; the newest is {newest}.', {
+      rev,
+      newest,
+    }),
+  )
+}
+
+/** The history of a note whose creation is still pending. */
+const none: HistoryPage = {
+  versions: [],
+  cursor: null,
+  isComplete: true,
+  kept: { from: 1, at: null, policy: 'everything' },
+}
+
+const forgotten: ApiError = userError(
+  'not-found',
+  message('history.deleted', 'This version was deleted from all devices.'),
+)
+const reviewFirst: ApiError = userError(
+  'not-now',
+  message(
+    'history.conflict-first',
+    'A conflict in this note needs these versions. Review the conflict first.',
+  ),
+)
+const notHere: ApiError = userError(
+  'not-now',
+  message(
+    'history.offline',
+    'This version is only on another device, which is offline. Try again when it is back.',
+  ),
+)

@@ -1,0 +1,94 @@
+/** A conflict record holds what went into a merge, not its conflicts. They are found by merging again. */
+import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import { mapRange } from '../../../src-shared/notes/editing/map-range.ts'
+import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
+import type { Span } from '../../../src-shared/notes/editing/merging/merged-text.ts'
+import { isRemoval, removedPassages } from '../../../src-shared/notes/editing/removal.ts'
+import { followingRewrites } from '../../../src-shared/notes/editing/rewrites/follow.ts'
+import { type Rewrite, rewritesIn } from '../../../src-shared/notes/editing/rewrites/records.ts'
+import type { TextConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
+import { type Changes, misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { type NoteHistory, textAt } from './storage/note-history.ts'
+
+/** A conflict's range, and what each side wrote there. */
+export interface Conflict extends Span {
+  readonly mine: string
+  readonly theirs: string
+}
+
+export interface Remerged {
+  /** The ranges are in the merge's result. Otherwise they are in the text that was committed first. */
+  readonly isSame: boolean
+  readonly conflicts: readonly Conflict[]
+}
+
+export interface ReviewedHistory extends NoteHistory {
+  /** By the index of the conflict record. Missing: the history needed is not on this device, or the changes were too long for the conflict record. */
+  readonly merges: ReadonlyMap<number, Remerged>
+}
+
+export async function withMerges(history: NoteHistory, offload: Offload): Promise<ReviewedHistory> {
+  const merges = new Map<number, Remerged>()
+  for (const record of history.note.conflicts) {
+    const merged = record.kind === 'text' ? await mergeOf(record, history, offload) : null
+    if (merged !== null) merges.set(record.index, merged)
+  }
+  return { ...history, merges }
+}
+
+/** A window requests it again after each keystroke, and a long text takes seconds to merge. Edits keep a note's conflict records the same objects. */
+const known = new WeakMap<TextConflictRecord, Promise<Remerged>>()
+
+function mergeOf(
+  record: TextConflictRecord,
+  history: NoteHistory,
+  offload: Offload,
+): Promise<Remerged> | null {
+  const before = known.get(record)
+  if (before !== undefined) return before
+  const { base, over, rev, changes } = record
+  const [text, theirs] = [textAt(history, base), textAt(history, over[1])]
+  const result = textAt(history, rev)
+  if (isRemoval(record)) {
+    if (theirs === null || result === null) return null
+    const removal = Promise.resolve({ isSame: true, conflicts: removedPassages(theirs, result) })
+    known.set(record, removal)
+    return removal
+  }
+  if (text === null || theirs === null || changes === null) return null
+  // Apply does not check a conflict record's changes, because it lacks the base text.
+  if (misfit(changes, text) !== null) return null
+  const thread = offloadFor(offload, Math.max(text.length, theirs.length))
+  const merging = thread.run(
+    remerged,
+    text,
+    theirs,
+    changes,
+    result,
+    rewritesIn(history.note.fields),
+  )
+  if (result !== null) known.set(record, merging)
+  return merging
+}
+
+/** `result` is what the merge gave at the time. Another version of the app may have merged differently. */
+export function remerged(
+  base: string,
+  first: string,
+  changes: Changes,
+  result: string | null,
+  rewrites: readonly Rewrite[],
+): Remerged {
+  const texts = followingRewrites([base, first, splice(base, changes)], rewrites)
+  const [, theirs, mine] = texts
+  const { text, conflicts: positions } = merge(...texts)
+  const toFirst = diff(theirs, first)
+  const isSame = text === result
+  const conflicts = positions.map(({ merged, committed, ours }) => ({
+    ...(isSame ? merged : mapRange(committed, toFirst)),
+    mine: mine.slice(ours.from, ours.to),
+    theirs: theirs.slice(committed.from, committed.to),
+  }))
+  return { isSame, conflicts }
+}

@@ -1,0 +1,193 @@
+/** Reviews of merges: both sides' text and the current text at each conflict, and the edit that a choice results in. */
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
+import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import { mapRange } from '../../../src-shared/notes/editing/map-range.ts'
+import type { Span } from '../../../src-shared/notes/editing/merging/merged-text.ts'
+import { isRemoval } from '../../../src-shared/notes/editing/removal.ts'
+import { resolve } from '../../../src-shared/notes/editing/resolving.ts'
+import type { ReviewChoice } from '../../../src-shared/notes/replicated/command.ts'
+import type {
+  ConflictRecord,
+  TextConflictRecord,
+} from '../../../src-shared/notes/replicated/note.ts'
+import {
+  type Changes,
+  normalise,
+  replacing,
+  type Section,
+} from '../../../src-shared/notes/replicated/splice.ts'
+import { reviewedElsewhere, type Written } from '../../core/notes/writes/write-requests.ts'
+import type { Writes } from '../../core/notes/writes/writes.ts'
+import type { ApiError } from '../../core/requests/errors.ts'
+import type { Wait } from '../../core/requests/wait.ts'
+import type { Conflict, ReviewedHistory } from './remerge.ts'
+import { changesBetween, historyWith, type NoteHistory } from './storage/note-history.ts'
+
+export interface ResolveReview {
+  /** `Review.id`. */
+  readonly review: string
+  readonly as: ReviewChoice
+  /** One for each conflict, in order; absent: the same for all. */
+  readonly places?: readonly ConflictChoice[] | undefined
+}
+
+/** Context shown on each side of a conflict, within its line, in UTF-16 units. */
+export const contextLengthMax = 60
+
+/** The revision that the merge made, or 'title': a note has at most one title conflict. */
+export function reviewId(record: ConflictRecord): string {
+  return record.kind === 'title' ? 'title' : String(record.rev)
+}
+
+/** Unresolved reviews, oldest first. `document` is the note as this device shows it. */
+export function reviewsOf(history: ReviewedHistory, document: Document): readonly Review[] {
+  const { note } = history
+  return note.conflicts.map((record) => {
+    const { rev, client: deviceId, at } = record
+    const common = { id: reviewId(record), rev, deviceId, at }
+    if (record.kind === 'title') {
+      return { kind: 'title', ...common, lost: record.lost, title: note.title }
+    }
+    const conflicts = currentConflicts(history, document, record)
+    const { text } = document
+    const { base, over } = record
+    const others = authorsOf(history, record)
+    const reviewConflicts =
+      conflicts === null ? null : conflicts.map((conflict) => toReviewConflict(conflict, text))
+    const removal = isRemoval(record) && { isRemoval: true as const }
+    return { kind: 'text', ...common, base, over, others, places: reviewConflicts, ...removal }
+  })
+}
+
+function authorsOf(
+  { known }: NoteHistory,
+  { over, client }: TextConflictRecord,
+): readonly DeviceId[] {
+  const authors = new Set<DeviceId>()
+  for (let rev = over[0]; rev <= over[1]; rev++) {
+    const author = known.get(rev)?.version.deviceId
+    if (author !== undefined && author !== client) authors.add(author)
+  }
+  return [...authors].sort()
+}
+
+function toReviewConflict({ from, to, mine, theirs }: Conflict, text: string): ReviewConflict {
+  const start = Math.max(text.lastIndexOf('\n', from - 1) + 1, from - contextLengthMax, 0)
+  const newline = text.indexOf('\n', to)
+  const end = Math.min(newline < 0 ? text.length : newline, to + contextLengthMax)
+  const now = text.slice(from, to)
+  return {
+    mine,
+    theirs,
+    now,
+    before: text.slice(from === 0 ? 0 : start, from),
+    after: text.slice(to, end),
+  }
+}
+
+/** The conflicts with their ranges in the text on the screen. Null if they are not known here. */
+function currentConflicts(
+  history: ReviewedHistory,
+  document: Document,
+  { index, over, rev }: TextConflictRecord,
+): readonly Conflict[] | null {
+  const merged = history.merges.get(index)
+  if (merged === undefined) return null
+  const since = changesSince(history, document, merged.isSame ? rev : over[1])
+  if (since === null) return null
+  const found: Conflict[] = []
+  for (const conflict of merged.conflicts) {
+    const now = since.reduce<Span>(mapRange, conflict)
+    if (now.from < (found.at(-1)?.to ?? 0)) continue // later edits have joined two conflicts
+    found.push({ ...conflict, ...now })
+  }
+  return found
+}
+
+/** The changes from `rev` to the text on the screen. */
+function changesSince(
+  history: NoteHistory,
+  { pending, note }: Document,
+  rev: number,
+): readonly Changes[] | null {
+  const committed = note === null ? null : changesBetween(historyWith(history, note), rev, note.rev)
+  if (committed === null) return null
+  return [
+    ...committed,
+    ...pending.commands.flatMap((each) => (each.kind === 'note.change' ? [each.changes] : [])),
+  ]
+}
+
+/** Ends the review of a merge; `history` is the note's. */
+export function resolveReview(
+  writes: Pick<Writes, 'changeAmended'>,
+  history: ReviewedHistory,
+  request: ResolveReview,
+  wait: Wait,
+): Promise<Outcome<Written, ApiError>> {
+  const choose = (document: Document, at: string) => withChoice(history, document, request, at)
+  return writes.changeAmended(history.note.id, choose, wait)
+}
+
+/** The document with the review resolved. A chosen text replaces only the range of its conflict. */
+export function withChoice(
+  history: ReviewedHistory,
+  document: Document,
+  { review: id, as, places }: ResolveReview,
+  at: string,
+): Outcome<Document, ApiError> {
+  const record = document.note?.conflicts.find((each) => reviewId(each) === id)
+  if (record === undefined) return fail(reviewedElsewhere)
+  const isChosen = places !== undefined || as === 'mine' || as === 'theirs'
+  const isText = record.kind === 'text' && isChosen
+  const changes = isText ? chosen(history, document, record, places ?? as) : null
+  if (isText && changes === null) return fail(notKnown)
+  const resolved = resolve(document, { receipt: record.index, as, changes }, at)
+  return resolved.ok ? ok(resolved.value) : fail(reviewedElsewhere)
+}
+
+/** Null: the conflicts are unknown here, or their number differs from the number of choices. */
+function chosen(
+  history: ReviewedHistory,
+  document: Document,
+  record: TextConflictRecord,
+  as: ReviewChoice | readonly ConflictChoice[],
+): Changes | null {
+  const conflicts = currentConflicts(history, document, record)
+  if (conflicts === null || (typeof as !== 'string' && as.length !== conflicts.length)) return null
+  const { text } = document
+  const sections: Section[] = []
+  let done = 0
+  for (const [at, conflict] of conflicts.entries()) {
+    const { from, to } = conflict
+    const now = text.slice(from, to)
+    const requested = chosenText(conflict, now, typeof as === 'string' ? as : as[at])
+    if (now === requested) continue
+    sections.push(from - done, [to - from, requested])
+    done = to
+  }
+  return sections.length === 0
+    ? replacing(text.length, 0, 0, '')
+    : normalise([...sections, text.length - done])
+}
+
+function chosenText(
+  conflict: Conflict,
+  now: string,
+  as: ConflictChoice | ReviewChoice | undefined,
+): string {
+  if (as === 'mine' || as === 'theirs') return conflict[as]
+  return typeof as === 'object' ? as.text : now
+}
+
+const notKnown: ApiError = userError(
+  'not-now',
+  message(
+    'conflict.not-comparable',
+    'The two edits can’t be shown side by side. Both are in the note: edit it, then mark the conflict as resolved.',
+  ),
+)

@@ -1,0 +1,149 @@
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import {
+  addressOf,
+  type FileRecord,
+  fileKey,
+  type NamedFile,
+  sourceOf,
+  validatePath,
+} from '../../../../src-shared/files/file.ts'
+import { causeOf } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import { folderOf } from '../../../../src-shared/notes/file-path.ts'
+import type { Attachments } from '../../attachments/attachments.ts'
+import { namesPerCommand } from '../../attachments/naming.ts'
+import type { Content } from '../../attachments/storage/contents.ts'
+import { MirrorTwins } from '../../matching/mirror-twins.ts'
+import type { SourceAttachment } from '../importer.ts'
+import type { Reason } from '../rejected-file.ts'
+
+export type Address = Pick<NamedFile, 'source' | 'path'>
+
+/** Imports the attachments of one import. Keeps their exact names, because the notes link to them. */
+export class AttachmentImporter {
+  /** The contents that got a new name. */
+  readonly #addedHashes = new Set<string>()
+  readonly #attachments: Attachments
+  /** Files that are stored but not yet named, by `fileKey`. */
+  readonly #waiting = new Map<string, NamedFile>()
+  /** The keys of all files of this import. */
+  readonly #keys = new Set<string>()
+  #twins: MirrorTwins | undefined
+
+  constructor(attachments: Attachments) {
+    this.#attachments = attachments
+  }
+
+  /** Call `name` or `drop` for the result. `named`: the name that it will have, apart from a top folder. */
+  async store(
+    { path, bytes }: SourceAttachment,
+    named: Address,
+  ): Promise<Outcome<Content, Reason>> {
+    const error = validatePath(named.path)
+    if (error !== null) return fail(badName(error))
+    const stored = await this.#attachments.store(path, bytes)
+    return stored.ok ? stored : fail(causeOf(stored.error))
+  }
+
+  drop({ hash }: Content): void {
+    this.#attachments.named(hash)
+  }
+
+  isTaken(content: Content, address: Address): boolean {
+    return this.#statusOf(content, address) === 'taken'
+  }
+
+  /**
+   * Uses the first of the addresses that has a file, or else the first. The name is durable after `settle`. The value is a line
+   * for the report, or null.
+   */
+  async name(
+    content: Content,
+    addresses: readonly [Address, ...Address[]],
+    mayReplace: boolean,
+  ): Promise<Outcome<Reason | null, Reason>> {
+    const { source, path } =
+      addresses.find((each) => this.#statusOf(content, each) !== 'free') ?? addresses[0]
+    const file = { source: sourceOf(source), path, ...content }
+    const isRepeated = this.#keys.has(fileKey(file))
+    this.#keys.add(fileKey(file))
+    // An export repeats a file that notes in several folders link to.
+    if (this.#waiting.has(fileKey(file))) await this.settle()
+    const status = this.#attachments.naming.statusOf(file)
+    const error = validatePath(path)
+    this.#twins ??= new MirrorTwins(this.#attachments.records())
+    if (status === 'free' && error === null && !this.#twins.has(file)) {
+      this.#waiting.set(fileKey(file), file)
+      this.#addedHashes.add(file.hash)
+      if (this.#waiting.size >= namesPerCommand) await this.settle()
+      return ok(null)
+    }
+    try {
+      if (error !== null) return fail(badName(error))
+      const record = this.#attachments.at(addressOf(file))
+      if (status === 'taken') {
+        const isSameName = record?.path.normalize() === path.normalize() && !isRepeated
+        return mayReplace && isSameName ? await this.#replace(file) : fail(nameTakenReason)
+      }
+      if (status !== 'trashed' || record === null) return ok(null)
+      const restored = await this.#attachments.mark(record, 'active')
+      return restored.ok ? restored : fail(causeOf(restored.error))
+    } finally {
+      this.drop(content)
+    }
+  }
+
+  /** Resolves when the names of all files imported so far are durable. */
+  async settle(): Promise<void> {
+    const files = [...this.#waiting.values()]
+    this.#waiting.clear()
+    await this.#attachments.nameAll(files)
+    for (const { hash } of files) this.#attachments.named(hash)
+  }
+
+  /** The vault's files that this import lacks, and whose content it has brought under a new name. */
+  movedFrom(isOfVault: (record: FileRecord) => boolean): FileRecord[] {
+    return [...this.#attachments.records()].filter(
+      (record) =>
+        record.state === 'active' &&
+        this.#addedHashes.has(record.hash) &&
+        !this.#keys.has(fileKey(record)) &&
+        isOfVault(record),
+    )
+  }
+
+  #statusOf(content: Content, { source, path }: Address) {
+    return this.#attachments.naming.statusOf({ source: sourceOf(source), path, ...content })
+  }
+
+  async #replace(file: NamedFile): Promise<Outcome<Reason, Reason>> {
+    const attachments = this.#attachments
+    // Otherwise each import would take back a replacement that was made in Quire.
+    for (const record of attachments.records()) if (isFormer(record, file)) return ok(outdated)
+    const bytes = attachments.stream(file.hash, 0, file.size)
+    const done = await attachments.replace(addressOf(file), bytes)
+    return done.ok ? ok(replaced) : fail(causeOf(done.error))
+  }
+}
+
+function isFormer({ state, source, path, hash }: FileRecord, file: NamedFile): boolean {
+  const isBeside = source === file.source && folderOf(path) === folderOf(file.path)
+  return hash === file.hash && state === 'trashed' && isBeside && path.includes(' (replaced ')
+}
+
+function badName(cause: string): Reason {
+  return message('import.bad-name', 'Its name can’t be used: {cause}.', { cause })
+}
+
+const nameTakenReason: Reason = message(
+  'import.name-taken',
+  'Another file already has this name, ignoring upper and lower case. Rename it and import it again.',
+)
+const replaced: Reason = message(
+  'import.attachment-replaced',
+  'It has changed, and replaced the attachment of this name. The earlier version is in Trash.',
+)
+const outdated: Reason = message(
+  'import.attachment-outdated',
+  'Quire keeps its newer version of this attachment. This version is in Trash.',
+)

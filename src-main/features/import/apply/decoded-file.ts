@@ -1,0 +1,46 @@
+import { type Offload, offloadFor } from '../../../../src-shared/base/offload.ts'
+import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import { withOriginalLinks } from '../../export/export-links.ts'
+import type { ManifestEntry } from '../../export/manifest.ts'
+import { decodedMarkdown, type MarkdownText } from '../../export/markdown-file.ts'
+import type { Reason } from '../rejected-file.ts'
+import { convertedFrom, decodeText, wideEncodingOf } from '../text/encoding.ts'
+
+export interface DecodingPorts {
+  /** Decodes and hashes long files. */
+  readonly offload: Offload
+  /** The user's language, to guess encodings. */
+  readonly language: string
+}
+
+export interface DecodedFile extends MarkdownText {
+  /** `textHash` of the text. */
+  readonly hash: string
+  readonly warnings: readonly Reason[]
+}
+
+/** The text that a Markdown file stands for. */
+export async function decodeFile(
+  bytes: Uint8Array,
+  entry: ManifestEntry | null,
+  ports: DecodingPorts,
+): Promise<Outcome<DecodedFile, Reason>> {
+  const offload = offloadFor(ports.offload, bytes.length)
+  const utf8 = await offload.run(decodedMarkdown, bytes)
+  // UTF-16 without a byte order mark is valid UTF-8, but so is an exported note with zeros in it.
+  const isOther = !utf8.ok || (entry === null && wideEncodingOf(bytes) !== null)
+  const other = isOther ? decodeText(bytes, ports.language) : null
+  const decoded = other?.encoding ? ok({ text: other.text, bom: false }) : utf8
+  if (!decoded.ok) return decoded
+  const written = entry === null ? decoded.value : asExported(decoded.value, entry)
+  const hash = await offload.run(textHash, written.text)
+  return ok({ ...written, hash, warnings: other?.encoding ? [convertedFrom(other.encoding)] : [] })
+}
+
+/** A note's text may itself begin with U+FEFF. The manifest's hash tells that apart from a byte order mark. */
+function asExported({ text: written, bom }: MarkdownText, entry: ManifestEntry): MarkdownText {
+  const text = withOriginalLinks(written, entry.links ?? [])
+  const whole = `\ufeff${text}`
+  return bom && textHash(whole) === entry.text ? { text: whole, bom: false } : { text, bom }
+}

@@ -1,0 +1,52 @@
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../../src-shared/base/offload.ts'
+import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
+import { nameFieldsIn } from '../../../../src-shared/links/note-names.ts'
+import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import type { LocalMember } from '../../../core/cluster/local-member.ts'
+import type { Documents } from '../../../core/notes/editing/documents.ts'
+import type { NotesView } from '../../../core/notes/reading/notes-view.ts'
+import type { Writes } from '../../../core/notes/writes/writes.ts'
+import type { StateMachine } from '../../../core/state/machine.ts'
+import type { TextEviction } from '../../../core/state/text-eviction.ts'
+import type { Attachments } from '../../attachments/attachments.ts'
+import { exportPaths } from '../../export/export-paths.ts'
+import type { HistoryView } from '../../history/history-view.ts'
+import type { KnownNote } from './known-files.ts'
+
+/** What an import needs of the current membership. */
+export interface ImportParts {
+  readonly clock: Clock
+  readonly offload: Offload
+  readonly self: Pick<LocalMember, 'writeBlocker'>
+  readonly machine: Pick<StateMachine, 'state'>
+  readonly documents: Pick<Documents, 'get' | 'isGiven'>
+  readonly texts: Pick<TextEviction, 'note'>
+  readonly view: Pick<NotesView, 'all' | 'metadata'>
+  readonly historyView: Pick<HistoryView, 'version' | 'revisionOf'>
+  readonly attachments: Attachments
+  /** See `Links.watchCreation`. */
+  readonly links: { watchCreation(): (ids: readonly NoteId[]) => void }
+  writes(by?: WindowId): Writes
+}
+
+/** The text as this device shows it. */
+export async function textOf(
+  { documents, texts }: ImportParts,
+  id: NoteId,
+): Promise<string | null> {
+  return documents.get(id)?.text ?? (await texts.note(id))?.body ?? null
+}
+
+/** The notes outside the trash, each with its import origin and its export path. */
+export function knownNotes({ view, documents, machine }: ImportParts): KnownNote[] {
+  const notes = view.all().flatMap(({ id, title, notebook, createdAt, trashed }) => {
+    if (trashed) return []
+    const document = documents.get(id)
+    const note = document === undefined ? machine.state.notes.get(id) : draftOfDocument(document)
+    const names = nameFieldsIn(note?.fields ?? {})
+    return { id, title, body: '', notebook, createdAt, origin: note?.origin ?? null, names }
+  })
+  return exportPaths(notes).map(({ path, note }) => ({ ...note, path }))
+}

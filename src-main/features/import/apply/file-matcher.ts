@@ -1,0 +1,212 @@
+/** Finds the notes of an import's files: by manifest or key, and otherwise by asking the matcher. */
+
+import { nameOf } from '../../../../src-shared/notes/file-path.ts'
+import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import { type FileToMatch, matchFiles, type NoteToMatch } from '../../matching/match-files.ts'
+import type { FileName, KnownFile, KnownFiles, KnownNote } from './known-files.ts'
+import { compare, importedText, type NoteTexts, type SameNote } from './same-note.ts'
+import { type Listing, toFilePath, toOriginPath, type Vault, Vaults } from './vaults.ts'
+
+/** A file that waits for the end of the listing. */
+export interface HeldFile extends FileName {
+  text(): Promise<string>
+}
+
+export interface Match {
+  readonly note: KnownNote
+  /** The new path for the note's origin, if the file has moved. */
+  readonly movedTo: string | null
+}
+
+interface Member {
+  readonly vault: Vault
+  /** The note's original and current path, as paths of this import. */
+  readonly paths: readonly string[]
+}
+
+type Candidate = NoteToMatch & { readonly note: KnownNote }
+
+export class FileMatcher {
+  readonly #known: KnownFiles
+  readonly #texts: NoteTexts
+  readonly #members = new Map<KnownNote, Member>()
+  readonly #membersByPath = new Map<string, KnownNote[]>()
+  readonly #sizes = new Map<Vault, number>()
+  /** The notes whose files have been found. */
+  readonly #found = new Set<KnownNote>()
+  #vaults: readonly Vault[] = []
+  /** Whether a note from an earlier import or from the mirror may have moved within this import. */
+  readonly mayHaveMoves: boolean = false
+
+  constructor(known: KnownFiles, texts: NoteTexts, source: string, listing: Listing | null) {
+    this.#known = known
+    this.#texts = texts
+    if (listing === null) return
+    const vaults = new Vaults(source, listing)
+    for (const note of known.all) {
+      const vault = vaults.of(note.origin, note.path)
+      if (vault === null) continue
+      const own = new Set([note.origin?.path ?? note.path, note.path])
+      const paths = [...own].map((path) => toFilePath(vault, path).normalize())
+      this.#members.set(note, { vault, paths })
+      this.#sizes.set(vault, (this.#sizes.get(vault) ?? 0) + 1)
+      for (const path of paths)
+        this.#membersByPath.set(path, [...(this.#membersByPath.get(path) ?? []), note])
+      this.mayHaveMoves ||= note.origin !== null
+    }
+  }
+
+  get hasFoundAny(): boolean {
+    return this.#found.size > 0
+  }
+
+  /** After `matchRest`: the vaults that this import is a later state of, the one with the most files first. */
+  get vaults(): readonly Vault[] {
+    return this.#vaults
+  }
+
+  /** The note that a manifest or a key names, or else one at the file's path for which the file holds nothing new. */
+  async identify(file: KnownFile): Promise<SameNote | null> {
+    const named = this.#known.get(file.keyedId ?? file.entry?.id)
+    const members = this.#membersByPath.get(file.path.normalize()) ?? []
+    const atPath = () =>
+      new Set([...this.#known.at(file), ...this.#known.mirrored(file), ...members])
+    for (const note of named ? [named] : file.keyedId === undefined ? atPath() : []) {
+      const same = await compare(file, note, this.#texts)
+      if (same === null || (same.isChanged && note !== named)) continue
+      this.#found.add(note)
+      return same
+    }
+    return null
+  }
+
+  /** Whether the rest of the listing may change which note the file is. */
+  dependsOnRest({ path }: FileName): boolean {
+    return this.mayHaveMoves || (this.#members.size > 0 && this.#known.hasNameOf(path))
+  }
+
+  /** Among the notes at the file's path only, because it is not known which files are gone. */
+  async matchAtPath(file: HeldFile): Promise<Match | null> {
+    const at = this.#known.at(file)
+    const notes = [...new Set([...at, ...this.#known.mirrored(file)])]
+      .filter(({ origin }) => origin !== null)
+      .map((note) => this.#candidate(note, 'none', [file.path], at.has(note) ? file.path : null))
+    const [match] = (await matchFiles([toMatch(file)], notes)).values()
+    if (match !== undefined) this.#found.add(match.note)
+    return match === undefined ? null : { note: match.note, movedTo: null }
+  }
+
+  /** For the files that `identify` has left, once all files are known. `unread`: the paths of rejected files, which are not gone. */
+  async matchRest<F extends HeldFile>(
+    held: readonly F[],
+    unread: readonly string[],
+  ): Promise<ReadonlyMap<F, Match>> {
+    const rejected = new Set(unread.map((path) => path.normalize()))
+    const files = held.map(toMatch)
+    const fileAt = new Map<KnownNote, string>()
+    for (const file of held)
+      for (const note of this.#known.at(file)) if (note.origin !== null) fileAt.set(note, file.path)
+    const isOpen = (note: KnownNote) =>
+      !this.#found.has(note) && !this.#members.get(note)?.paths.some((p) => rejected.has(p))
+    const open = [...new Set([...fileAt.keys(), ...this.#members.keys()])].filter(isOpen)
+    const match = (isSame: (vault: Vault) => boolean, isTrial: boolean) => {
+      const notes = open.flatMap((note) => {
+        const { vault, paths = [] } = this.#members.get(note) ?? {}
+        const isMember = vault !== undefined && isSame(vault)
+        const at = fileAt.get(note) ?? null
+        if (note.origin === null)
+          return isMember && !isTrial ? this.#candidate(note, 'none', paths, null) : []
+        if (isMember) return this.#candidate(note, 'gone', paths, at ?? paths[0] ?? null)
+        return isTrial || at !== null ? this.#candidate(note, 'none', isTrial ? paths : [], at) : []
+      })
+      return matchOneEach(files, notes)
+    }
+    // The files that keep their names show which vaults these are. Only then is a missing file known to be gone.
+    const isNamed = (vault: Vault) => vault.isNamed
+    const isSure = [...this.#sizes.keys()].every(isNamed)
+    const trial = await match(isNamed, !isSure)
+    const fileCount = this.#found.size + held.length
+    const vaults = this.#recognized([...trial.values()], fileCount)
+    const final = isSure ? trial : await match((vault) => vaults.includes(vault), false)
+    this.#vaults = vaults
+    const matches = new Map<F, Match>()
+    for (const [{ file }, { note }] of final) {
+      this.#found.add(note)
+      matches.set(file, { note, movedTo: this.#movedTo(file, note) })
+    }
+    return matches
+  }
+
+  /** Those with this import's name, and those that half of its files belong to, or that it has half of. */
+  #recognized(matched: readonly Candidate[], fileCount: number): Vault[] {
+    const counts = new Map<Vault | undefined, number>()
+    for (const note of [...this.#found, ...matched.map(({ note }) => note)]) {
+      const vault = this.#members.get(note)?.vault
+      counts.set(vault, (counts.get(vault) ?? 0) + 1)
+    }
+    const countOf = (vault: Vault) => counts.get(vault) ?? 0
+    return [...this.#sizes]
+      .filter(([vault, size]) => {
+        const count = countOf(vault)
+        return vault.isNamed || (count > 0 && 2 * count >= Math.min(size, fileCount))
+      })
+      .map(([vault]) => vault)
+      .sort((a, b) => countOf(b) - countOf(a))
+  }
+
+  #movedTo(file: HeldFile, note: KnownNote): string | null {
+    const member = this.#members.get(note)
+    if (member === undefined || note.origin === null) return null
+    const isInPlace = member.paths.includes(file.path.normalize()) || this.#known.at(file).has(note)
+    return isInPlace ? null : toOriginPath(member.vault, file.path)
+  }
+
+  #candidate(
+    note: KnownNote,
+    file: NoteToMatch['file'],
+    paths: readonly string[],
+    originPath: string | null,
+  ): Candidate {
+    const { id, origin } = note
+    const hashes = origin === null ? [] : [contentKey(origin.imported.text, origin.path)]
+    const versions = async () => {
+      const texts = [await importedText(note, this.#texts), await this.#texts.text(id)]
+      return [...new Set(texts)].filter((text) => text !== null)
+    }
+    return { note, file, paths, originPath, hashes, versions }
+  }
+}
+
+/**
+ * The matcher may give a note a moved file and one at its path, which may be a late save. An import has no late saves: the file at
+ * the path is the original, and the other is a copy or another note's file.
+ */
+async function matchOneEach<F extends FileToMatch>(
+  files: readonly F[],
+  notes: readonly Candidate[],
+): Promise<ReadonlyMap<F, Candidate>> {
+  const pairs = [...(await matchFiles(files, notes))]
+  const isMoved = ([{ path }, { paths, originPath }]: (typeof pairs)[number]) =>
+    Number(![...paths, originPath?.normalize()].includes(path.normalize()))
+  const matches = new Map<F, Candidate>()
+  const left = new Set(notes)
+  const seconds: F[] = []
+  for (const [file, note] of pairs.sort((a, b) => isMoved(a) - isMoved(b))) {
+    if (left.delete(note)) matches.set(file, note)
+    else seconds.push(file)
+  }
+  if (seconds.length === 0) return matches
+  return new Map([...matches, ...(await matchOneEach(seconds, [...left]))])
+}
+
+function toMatch<F extends HeldFile>(file: F): FileToMatch & { readonly file: F } {
+  const { path, hash } = file
+  return { file, path, hashes: [contentKey(hash, path)], text: () => file.text() }
+}
+
+const emptyHash = textHash('')
+
+/** An empty file says nothing but its name. */
+function contentKey(hash: string, path: string): string {
+  return hash === emptyHash ? `${hash} ${nameOf(path).normalize()}` : hash
+}

@@ -1,0 +1,65 @@
+/** The files and attachments of an import that wait until its listing is complete, because they may have moved. */
+import type { FileRecord } from '../../../../src-shared/files/file.ts'
+import { sourceOf } from '../../../../src-shared/files/file.ts'
+import type { Content } from '../../attachments/storage/contents.ts'
+import type { Address } from './attachment-importer.ts'
+import type { HeldFile } from './file-matcher.ts'
+import type { KnownFile } from './known-files.ts'
+import type { Converted } from './note-metadata.ts'
+import { toOriginPath, type Vault } from './vaults.ts'
+
+/** In UTF-16 units. Beyond it a Markdown file is read again when it is needed, and a converted note is matched by its path at once. */
+export const heldLengthMax = 16 * 1024 * 1024
+
+export interface HeldNote extends HeldFile, Omit<KnownFile, 'text'> {
+  readonly converted: Converted | undefined
+}
+
+export interface HeldAttachment {
+  readonly path: string
+  readonly content: Content
+  readonly named: Address
+  /** A manifest or another app has given it its name. */
+  readonly isFixed: boolean
+}
+
+export class HeldItems {
+  readonly notes: HeldNote[] = []
+  readonly attachments: HeldAttachment[] = []
+  #length = 0
+
+  /** False if there is no room for it. */
+  hold(
+    { text, ...file }: KnownFile,
+    converted: Converted | undefined,
+    reread: (() => Promise<string>) | undefined,
+  ): boolean {
+    const fits = this.#length + text.length <= heldLengthMax
+    const read = fits ? constant(text) : reread
+    if (read === undefined) return false
+    if (fits) this.#length += text.length
+    this.notes.push({ ...file, converted, text: read })
+    return true
+  }
+}
+
+function constant(text: string): () => Promise<string> {
+  return async () => text
+}
+
+/** The addresses that a file of the import may have: in each of the vaults, and then its own. */
+export function addressesIn(vaults: readonly Vault[], own: Address): [Address, ...Address[]] {
+  const [first = own, ...rest] = vaults.map((vault) => ({
+    source: vault.source,
+    path: toOriginPath(vault, own.path),
+  }))
+  return [first, ...rest, own]
+}
+
+/** Files without a source may have been added in Quire. */
+export function isInVaults(vaults: readonly Vault[], { source, path }: FileRecord): boolean {
+  return vaults.some(
+    (vault) =>
+      source !== '' && source === sourceOf(vault.source) && path.startsWith(vault.inOrigin),
+  )
+}

@@ -1,0 +1,44 @@
+import { type Text, textField } from '../../../../src-shared/i18n/fields.ts'
+import type { ImportReport, ReportLine } from '../../../../src-shared/ipc/imports.ts'
+import { displayPath } from '../rejected-file.ts'
+
+/** Collects what becomes of the files of an import. */
+export class Report {
+  readonly created: string[] = []
+  readonly changed: string[] = []
+  readonly unchanged: string[] = []
+  readonly trashed: string[] = []
+  readonly attached: string[] = []
+  readonly refused: ReportLine[] = []
+  readonly #warnings: ReportLine[] = []
+
+  reject(path: string, reason: Text): void {
+    this.refused.push(lineOf(path, reason))
+  }
+
+  warn(path: string, reasons: readonly Text[]): void {
+    for (const reason of reasons) this.#warnings.push(lineOf(path, reason))
+  }
+
+  add({ files, refused, warnings = [] }: ImportReport): void {
+    for (const kind of ['created', 'changed', 'unchanged', 'trashed', 'attached'] as const)
+      for (const path of files[kind] ?? []) this[kind].push(path)
+    for (const line of refused) this.refused.push(line)
+    for (const line of warnings) this.#warnings.push(line)
+  }
+
+  get summary(): ImportReport {
+    const { created, changed, unchanged, attached, trashed } = this
+    return {
+      imported: created.length + changed.length,
+      unchanged: unchanged.length,
+      refused: this.refused,
+      warnings: this.#warnings,
+      files: { created, changed, unchanged, attached, trashed },
+    }
+  }
+}
+
+function lineOf(path: string, reason: Text): ReportLine {
+  return { path: displayPath(path), ...textField('reason', reason) }
+}

@@ -1,0 +1,114 @@
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { causeOf, type Text, textField } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import type { ImportUndone, ReportLine } from '../../../../src-shared/ipc/imports.ts'
+import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
+import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
+import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import type { NoteMetadata } from '../../../core/notes/reading/notes-view.ts'
+import type { ImportedFile } from '../../../core/notes/writes/imported-file.ts'
+import type { Writes } from '../../../core/notes/writes/writes.ts'
+
+export type ImportedChange =
+  /** `hash`: `textHash` of the imported text. */
+  | { readonly kind: 'created'; readonly id: NoteId; readonly path: string; readonly hash: string }
+  | {
+      readonly kind: 'changed'
+      readonly id: NoteId
+      readonly path: string
+      /** The note's text. */
+      readonly before: string
+      readonly after: string
+      /** The file's text at the import before; null: unknown. */
+      readonly base: string | null
+      readonly file: Pick<ImportedFile, 'source' | 'path' | 'bom'>
+      /** They move the note back. */
+      readonly settings: readonly FieldSetting[]
+    }
+
+export interface UndoPorts {
+  readonly writes: Pick<Writes, 'importFile' | 'editMetadata'>
+  metadata(id: NoteId): NoteMetadata | null
+  text(id: NoteId): Promise<string | null>
+  /** Whether the mirror has taken a file of the user's for this note's, so that an undo would remove or revert that file. */
+  hasMirroredFile(id: NoteId): boolean
+  /** Gives moved attachments their former names back. */
+  restoreFileNames(): Promise<void>
+}
+
+const mirrored = message('import.mirrored', 'Its original file is in the mirror folder.')
+const undoneAtOnceMax = 256
+/** An undo is durable on this device when it resolves, and does not wait for the group. */
+const wait = { ms: 0 }
+
+/** Takes an import back by ordinary edits. It purges nothing, and leaves the attachments, which the trashed notes still use. */
+export class ImportUndo {
+  readonly #changes: readonly ImportedChange[]
+  readonly #ports: UndoPorts
+  readonly #metadata: ReadonlyMap<NoteId, string>
+
+  /** Call it when the import has ended: later changes count as the user's. */
+  constructor(changes: readonly ImportedChange[], ports: UndoPorts) {
+    this.#changes = changes
+    this.#ports = ports
+    this.#metadata = this.#readMetadata()
+  }
+
+  async run(): Promise<ImportUndone> {
+    await this.#ports.restoreFileNames()
+    const metadata = this.#readMetadata()
+    const undone = { trashed: 0, reverted: 0, kept: [] as ReportLine[] }
+    const undo = async (change: ImportedChange): Promise<void> => {
+      if (!metadata.has(change.id)) return
+      const isSame = metadata.get(change.id) === this.#metadata.get(change.id)
+      const reason = this.#ports.hasMirroredFile(change.id)
+        ? mirrored
+        : await (change.kind === 'created'
+            ? this.#trash(change, isSame)
+            : this.#revert(change, isSame))
+      if (reason !== null) undone.kept.push({ path: change.path, ...textField('reason', reason) })
+      else undone[change.kind === 'created' ? 'trashed' : 'reverted']++
+    }
+    for (let at = 0; at < this.#changes.length; at += undoneAtOnceMax)
+      await Promise.all(this.#changes.slice(at, at + undoneAtOnceMax).map(undo))
+    return undone
+  }
+
+  /** Of this import's notes outside the trash. */
+  #readMetadata(): Map<NoteId, string> {
+    const metadata = new Map<NoteId, string>()
+    for (const { id } of this.#changes) {
+      const note = this.#ports.metadata(id)
+      if (note === null || note.trashed) continue
+      const { notebook, pinned, icon } = fieldsWithDefaults(note.fields)
+      metadata.set(id, JSON.stringify([note.title, note.tags.toSorted(), notebook, pinned, icon]))
+    }
+    return metadata
+  }
+
+  /** Returns why the note was kept, or null. */
+  async #trash(
+    { id, hash }: ImportedChange & { kind: 'created' },
+    hasSameMetadata: boolean,
+  ): Promise<Text | null> {
+    const text = await this.#ports.text(id)
+    if (!hasSameMetadata || textHash(text ?? '') !== hash)
+      return message('import.edited-since', 'It was edited after the import.')
+    const written = await this.#ports.writes.editMetadata(id, { kind: 'trash' }, wait)
+    return written.ok ? null : causeOf(written.error)
+  }
+
+  async #revert(
+    change: ImportedChange & { kind: 'changed' },
+    hasSameMetadata: boolean,
+  ): Promise<Text | null> {
+    const { id, before, after, base } = change
+    const file = { ...change.file, settings: hasSameMetadata ? change.settings : [] }
+    const merge = (from: string, text: string) =>
+      this.#ports.writes.importFile(id, { ...file, base: from, text, hash: textHash(text) }, wait)
+    let written = await merge(after, before)
+    // Records the earlier file as the origin, so that importing the newer one again brings its changes again.
+    if (written.ok && base !== null && base !== before) written = await merge(base, base)
+    return written.ok ? null : causeOf(written.error)
+  }
+}

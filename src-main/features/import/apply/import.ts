@@ -1,0 +1,280 @@
+import { randomUUID } from 'node:crypto'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import type { FileRecord } from '../../../../src-shared/files/file.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
+import type {
+  ImportPreview,
+  ImportReport,
+  ImportRun,
+  ImportUndone,
+} from '../../../../src-shared/ipc/imports.ts'
+import { folderOf } from '../../../../src-shared/notes/file-path.ts'
+import { failWith, type Result } from '../../../core/requests/errors.ts'
+import type { Disk } from '../../../storage/disk/disk.ts'
+import { Scratch } from '../containers/scratch.ts'
+import type { ImportItem, SourceFile } from '../importer.ts'
+import { type OpenedImport, openImport, spool } from '../open-import.ts'
+import { systemLanguage } from '../text/encoding.ts'
+import { AttachmentImporter } from './attachment-importer.ts'
+import { type ImportParts, knownNotes, textOf } from './existing-notes.ts'
+import { Report } from './import-report.ts'
+import { type ImportedChange, ImportUndo } from './import-undo.ts'
+import { removeFormerNames, restoreFormerNames } from './moved-files.ts'
+import { type ImporterPorts, NoteImporter } from './note-importer.ts'
+import { type ImportControl, type OpenedImports, StagedImports } from './staged-imports.ts'
+
+export interface UploadFrom {
+  /** The zip's file name, or "". */
+  readonly source: string
+  /** The user confirmed the import after a `to-confirm` error (the zip unpacks to far more than its size). */
+  readonly isConfirmed: boolean
+  /** The file's name. */
+  readonly name?: string
+  /** The user's; that of the system by default. */
+  readonly language?: string | undefined
+  readonly codePage?: string | null
+  /** The notebook that new notes go into. */
+  readonly notebook?: string | null
+}
+
+/** How many of the latest imports can be undone. They are remembered until the device stops. */
+export const undoableImportsMax = 16
+
+/** Imports into whichever group this device is in. */
+export class Importing {
+  readonly staged: StagedImports
+  readonly #parts: () => Promise<ImportParts>
+  readonly #disk: Disk
+  readonly #hasMirroredFile: (id: NoteId) => boolean
+  readonly #undoable = new Map<
+    string,
+    { readonly member: ImportParts; readonly undo: ImportUndo }
+  >()
+  #scratches = 0
+  /** The latest multi-part import. Its parts share one index of the existing notes. */
+  #last: {
+    run: string
+    member: ImportParts
+    importer: NoteImporter
+    /** One watch for all parts, so that links within the import keep meaning its own notes. */
+    created(ids: readonly NoteId[]): void
+  } | null = null
+
+  constructor(
+    parts: () => Promise<ImportParts>,
+    disk: Disk,
+    hasMirroredFile: (id: NoteId) => boolean,
+  ) {
+    this.#parts = parts
+    this.#hasMirroredFile = hasMirroredFile
+    this.#disk = disk
+    this.staged = new StagedImports({
+      newScratch: () => this.#newScratch(),
+      preview: (...all) => this.#preview(...all),
+      run: (...all) => this.#run(...all),
+    })
+  }
+
+  /** Imports one file of any format. */
+  async upload(
+    bytes: AsyncIterable<Uint8Array>,
+    from: UploadFrom,
+    by?: WindowId,
+  ): Result<ImportReport> {
+    const { source, name = '', isConfirmed, language = systemLanguage(), codePage = null } = from
+    const member = await this.#member()
+    if (!member.ok) return member
+    const scratch = this.#newScratch()
+    try {
+      const range = await spool(scratch, bytes)
+      if (!range.ok) return range
+      const file = { kind: 'file', source, name, range: range.value } as const
+      const opened = await openImport(scratch, file, { isConfirmed, language, codePage })
+      if (!opened.ok) return opened
+      const imports = { opened: [opened.value], language, notebook: from.notebook ?? null }
+      return await this.#run(imports, { done: 0, isCancelled: false }, by)
+    } finally {
+      await scratch.remove()
+    }
+  }
+
+  async undo(id: string): Result<ImportUndone> {
+    const member = await this.#member()
+    if (!member.ok) return member
+    const undoable = this.#undoable.get(id)
+    if (undoable?.member !== member.value) {
+      return failWith(
+        'not-found',
+        message(
+          'import.undo-expired',
+          'This import was already undone, or Quire has restarted since.',
+        ),
+      )
+    }
+    this.#undoable.delete(id)
+    return ok(await undoable.undo.run())
+  }
+
+  /** Imports Markdown files and attachments at once, without a preview. */
+  files(run: ImportRun, files: readonly SourceFile[], by?: WindowId): Result<ImportReport> {
+    const items = files.map((file) => ({ kind: 'file', file }) as const)
+    return this.#importPart(run, items, by)
+  }
+
+  /** Streams one attachment of a multi-part import that is too large for a single message. */
+  attachment(
+    { path, ...run }: ImportRun & { readonly path: string },
+    bytes: AsyncIterable<Uint8Array>,
+    by?: WindowId,
+  ): Result<ImportReport> {
+    return this.#importPart(run, [{ kind: 'attachment', file: { path, bytes } }], by)
+  }
+
+  async #run(
+    { opened, language, notebook = null }: OpenedImports,
+    control: ImportControl,
+    by?: WindowId,
+  ): Result<ImportReport> {
+    const found = await this.#member()
+    if (!found.ok) return found
+    const member = found.value
+    const ports = () => ({ ...this.#ports(member, language, by), notebook })
+    const created = member.links.watchCreation()
+    const { report, changes, moved } = await importAll(opened, ports, control)
+    created(createdIds(changes))
+    const removed = await removeFormerNames(member, moved)
+    const id = randomUUID()
+    const undo = new ImportUndo(changes, {
+      hasMirroredFile: this.#hasMirroredFile,
+      restoreFileNames: () => restoreFormerNames(member, removed),
+      writes: member.writes(),
+      metadata: (id) => member.view.metadata(id),
+      text: (id) => textOf(member, id),
+    })
+    this.#undoable.set(id, { member, undo })
+    for (const old of [...this.#undoable.keys()].slice(0, -undoableImportsMax))
+      this.#undoable.delete(old)
+    return ok({ ...report, ...describe(opened), id, isCancelled: control.isCancelled })
+  }
+
+  /** The import itself, with ports that write nothing. */
+  async #preview(
+    { opened, language }: OpenedImports,
+    control: ImportControl,
+  ): Result<ImportPreview> {
+    const member = await this.#member()
+    if (!member.ok) return member
+    const written = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
+    const ports = (): ImporterPorts => ({
+      ...this.#ports(member.value, language),
+      writes: { create: written, importFile: written, editMetadata: written },
+      files: unwrittenFiles,
+    })
+    const { files, refused, warnings = [] } = (await importAll(opened, ports, control)).report
+    const notes = [...files.created, ...files.changed, ...files.unchanged]
+    return ok({
+      ...describe(opened),
+      notes: notes.length,
+      unchanged: files.unchanged.length,
+      trashed: files.trashed?.length ?? 0,
+      notebooks: new Set(notes.map(folderOf).filter((folder) => folder !== '')).size,
+      attachments: files.attached.length,
+      refused,
+      warnings,
+    })
+  }
+
+  /** All parts of one import share an importer. */
+  async #importPart(
+    { run, source }: ImportRun,
+    items: readonly ImportItem[],
+    by?: WindowId,
+  ): Result<ImportReport> {
+    const found = await this.#member()
+    if (!found.ok) return found
+    const member = found.value
+    if (this.#last?.run !== run || this.#last.member !== member) {
+      const importer = new NoteImporter(this.#ports(member, systemLanguage(), by), source)
+      this.#last = { run, member, importer, created: member.links.watchCreation() }
+    }
+    const { importer, created } = this.#last
+    const known = importer.changes.length
+    const report = await importer.import(items)
+    created(createdIds(importer.changes.slice(known)))
+    return ok(report)
+  }
+
+  async #member(): Result<ImportParts> {
+    const member = await this.#parts()
+    const error = member.self.writeBlocker()
+    return error === null ? ok(member) : fail(error)
+  }
+
+  /** A start removes files of this name. */
+  #newScratch(): Scratch {
+    return new Scratch(this.#disk, `import-${++this.#scratches}.zip`)
+  }
+
+  #ports(member: ImportParts, language: string, by?: WindowId): ImporterPorts {
+    const { documents, historyView, attachments, offload } = member
+    return {
+      clock: member.clock,
+      offload,
+      language,
+      writes: member.writes(by),
+      known: knownNotes(member),
+      files: new AttachmentImporter(attachments),
+      isGiven: (id) => documents.isGiven(id),
+      text: (id) => textOf(member, id),
+      revisionOf: (id, text) => historyView.revisionOf(id, text),
+      version: async (id, rev) => {
+        const version = await historyView.version(id, rev)
+        return version.ok ? version.value.text : null
+      },
+    }
+  }
+}
+
+const unwrittenFiles: ImporterPorts['files'] = {
+  store: async () => ok({ hash: '', size: 0, type: '' }),
+  name: async () => ok(null),
+  isTaken: () => false,
+  movedFrom: () => [],
+  drop: () => undefined,
+  settle: async () => undefined,
+}
+
+function createdIds(changes: readonly ImportedChange[]): readonly NoteId[] {
+  return changes.filter(({ kind }) => kind === 'created').map(({ id }) => id)
+}
+
+/** `ports` is called for each export, so that it sees the notes of those before it. */
+async function importAll(
+  opened: readonly OpenedImport[],
+  ports: () => ImporterPorts,
+  control: ImportControl,
+): Promise<{ report: ImportReport; changes: ImportedChange[]; moved: FileRecord[] }> {
+  const report = new Report()
+  const changes: (readonly ImportedChange[])[] = []
+  const moved: (readonly FileRecord[])[] = []
+  for (const { source, listing, items } of opened) {
+    const importer = new NoteImporter({ ...ports(), control }, source, listing)
+    report.add(await importer.import(items()))
+    changes.push(importer.changes)
+    moved.push(importer.movedFiles)
+  }
+  return { report: report.summary, changes: changes.flat(), moved: moved.flat() }
+}
+
+function describe(opened: readonly OpenedImport[]): Pick<ImportPreview, 'formats' | 'codePage'> {
+  const formats = new Map(
+    opened.flatMap(({ formats }) => formats).map((each) => [each.format, each]),
+  )
+  const guesses = opened.flatMap(({ codePage }) => codePage ?? [])
+  return {
+    formats: [...formats.values()],
+    codePage: guesses.find(({ isSure }) => !isSure) ?? guesses[0] ?? null,
+  }
+}

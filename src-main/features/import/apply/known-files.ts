@@ -1,0 +1,109 @@
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { linkKey } from '../../../../src-shared/links/name-table.ts'
+import type { FieldMap } from '../../../../src-shared/notes/replicated/field-map.ts'
+import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
+import type { ManifestEntry } from '../../export/manifest.ts'
+import type { MarkdownText } from '../../export/markdown-file.ts'
+import { mirrorSource } from '../../matching/mirror-twins.ts'
+import type { SourceFile } from '../importer.ts'
+
+/** An existing note that an imported file may match. */
+export interface KnownNote {
+  readonly id: NoteId
+  readonly origin: Origin | null
+  /** The note's export path. */
+  readonly path: string
+  readonly notebook?: string | null
+  /** The fields that renames have left. */
+  readonly names?: FieldMap
+  readonly createdAt?: string
+}
+
+export interface FileName {
+  readonly source: string
+  readonly path: string
+  /** `textHash` of the text. */
+  readonly hash: string
+}
+
+export interface KnownFile extends FileName, MarkdownText, Pick<SourceFile, 'modifiedAt'> {
+  /** The file's manifest entry, if it comes from a Quire export. */
+  readonly entry: ManifestEntry | null
+  /** The id that follows from the note's id in another app. No other note matches then. */
+  readonly keyedId?: NoteId | undefined
+}
+
+/** An index of the existing notes by source and path. */
+export class KnownFiles {
+  readonly #notes = new Map<NoteId, KnownNote>()
+  readonly #byName = new Map<string, KnownNote[]>()
+  readonly #byPath = new Map<string, KnownNote[]>()
+  readonly #byCurrentPath = new Map<string, KnownNote>()
+  readonly #linkKeys = new Set<string>()
+
+  constructor(notes: Iterable<KnownNote>) {
+    for (const note of notes) {
+      this.#notes.set(note.id, note)
+      this.#linkKeys.add(linkKey(note.path))
+      if (note.path !== note.origin?.path) this.#byCurrentPath.set(composed(note.path), note)
+      if (note.origin === null) continue
+      const { path, imported } = note.origin
+      add(this.#byName, named(imported.source, path), note)
+      add(this.#byPath, composed(path), note)
+    }
+  }
+
+  get all(): Iterable<KnownNote> {
+    return this.#notes.values()
+  }
+
+  get(id: NoteId | undefined): KnownNote | undefined {
+    return id === undefined ? undefined : this.#notes.get(id)
+  }
+
+  /** Whether a note in any notebook has this file's name, so that links by that name may mean it. */
+  hasNameOf(path: string): boolean {
+    return this.#linkKeys.has(linkKey(path))
+  }
+
+  /**
+   * Some zips contain their top folder and some only its contents, so the folder name may be in the source or in the path. A
+   * file without a source matches by path; if several sources have that path, the text must match too.
+   */
+  at({ source, path, hash }: FileName): ReadonlySet<KnownNote> {
+    const name = named(source, path)
+    const alone = composed(path)
+    const below = this.#byPath.get(name) ?? []
+    const isImported = ({ origin }: KnownNote) => origin?.imported.text === hash
+    const others = [
+      ...(this.#byName.get(name) ?? []),
+      ...(this.#byName.get(alone) ?? []),
+      ...(source === '' && below.length > 1 ? below.filter(isImported) : below),
+      ...[this.#byCurrentPath.get(alone) ?? []].flat(),
+    ]
+    // If both Unicode forms of the path exist, prefer the exact match.
+    const isExact = (note: KnownNote) => Number(note.origin?.path === path)
+    others.sort((a, b) => isExact(b) - isExact(a))
+    return new Set(others)
+  }
+
+  /** The notes that the mirror made from a file with this path. Its folder may have any name. */
+  mirrored({ path }: FileName): readonly KnownNote[] {
+    return this.#byName.get(named(mirrorSource, path)) ?? []
+  }
+}
+
+function named(source: string, path: string): string {
+  return composed(source === '' ? path : `${source}/${path}`)
+}
+
+/** Some systems store names decomposed (NFD), so their zips spell the same name differently. */
+function composed(path: string): string {
+  return path.normalize('NFC')
+}
+
+function add(map: Map<string, KnownNote[]>, key: string, note: KnownNote): void {
+  const notes = map.get(key)
+  if (notes === undefined) map.set(key, [note])
+  else notes.push(note)
+}

@@ -1,0 +1,59 @@
+/** The former names of attachments that an import has found under new ones. Their content stays, so no bytes are deleted. */
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { addressOf, type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
+import { FileNames, linksIn } from '../../../../src-shared/files/links.ts'
+import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import { homeOfNote } from '../../../core/notes/note-home.ts'
+import { namesPerCommand } from '../../attachments/naming.ts'
+import { type ImportParts, textOf } from './existing-notes.ts'
+
+/** Removes the names that no link needs, and returns them. Without the group it removes none. */
+export async function removeFormerNames(
+  member: ImportParts,
+  moved: readonly FileRecord[],
+): Promise<readonly FileRecord[]> {
+  if (moved.length === 0) return []
+  const needed = await neededKeys(member, new Set(moved.map(fileKey)))
+  const unused = moved.filter((record) => !needed.has(fileKey(record)))
+  const removed: FileRecord[] = []
+  for (let at = 0; at < unused.length && removed.length === at; at += namesPerCommand) {
+    const remove = async (record: FileRecord): Promise<void> => {
+      if (await member.attachments.naming.mark(record, 'purged')) removed.push(record)
+    }
+    await Promise.all(unused.slice(at, at + namesPerCommand).map(remove))
+  }
+  return removed
+}
+
+/** For an undo, whose texts use those names again. */
+export function restoreFormerNames(
+  { attachments }: ImportParts,
+  removed: readonly FileRecord[],
+): Promise<void> {
+  const hashes = new Set(Array.from(attachments.records(), ({ hash }) => hash))
+  const files = removed
+    .filter((record) => hashes.has(record.hash) && attachments.at(addressOf(record)) === null)
+    .map(({ source, path, hash, size, type }) => ({ source, path, hash, size, type }))
+  return attachments.naming.assignAll(files)
+}
+
+/** Those of the keys without which a link would not find the same content. */
+async function neededKeys(member: ImportParts, keys: ReadonlySet<string>): Promise<Set<string>> {
+  const { attachments, documents, machine, view } = member
+  const before = attachments.names
+  const after = new FileNames([...attachments.records()].filter((it) => !keys.has(fileKey(it))))
+  const mayLink = (id: NoteId) =>
+    documents.get(id) !== undefined || attachments.links.filesOf(id).length > 0
+  const needed = new Set<string>()
+  for (const { id } of view.all().filter(({ id }) => mayLink(id))) {
+    const links = linksIn((await textOf(member, id)) ?? '')
+    const document = documents.get(id)
+    const note = document === undefined ? machine.state.notes.get(id) : draftOfDocument(document)
+    const home = homeOfNote(note?.origin ?? null)
+    for (const link of links) {
+      const file = before.find(link, home)
+      if (file !== null && after.find(link, home)?.hash !== file.hash) needed.add(fileKey(file))
+    }
+  }
+  return needed
+}

@@ -1,0 +1,255 @@
+/**
+ * Decides whether an imported file creates a note or updates one. Trashed notes are ignored, so their files become new notes.
+ *
+ * For a Quire export, the manifest identifies the notes, and for an app with ids of its own, the note's id is derived from that id.
+ * The matcher decides on all other files. Only a file's changes since its last import are applied, merged with the edits made in Quire.
+ */
+
+import { offloadFor } from '../../../../src-shared/base/offload.ts'
+import type { FileRecord } from '../../../../src-shared/files/file.ts'
+import { readField } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import type { ImportReport } from '../../../../src-shared/ipc/imports.ts'
+import { isLeftOut, manifestName } from '../../../../src-shared/notes/file-names.ts'
+import { checkedName } from '../../../../src-shared/notes/file-path.ts'
+import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import { type Manifest, noManifest, readManifest } from '../../export/manifest.ts'
+import { kindOfFile } from '../../export/markdown-file.ts'
+import {
+  type ImportedNote,
+  type ImportItem,
+  type SourceAttachment,
+  type SourceFile,
+  Unreadable,
+} from '../importer.ts'
+import { displayPath } from '../rejected-file.ts'
+import type { Address, AttachmentImporter } from './attachment-importer.ts'
+import { type DecodingPorts, decodeFile } from './decoded-file.ts'
+import { FileMatcher, type Match } from './file-matcher.ts'
+import { addressesIn, type HeldAttachment, HeldItems, isInVaults } from './held-items.ts'
+import { Report } from './import-report.ts'
+import type { ImportedChange } from './import-undo.ts'
+import { KeyedIds } from './keyed-ids.ts'
+import { type KnownFile, KnownFiles, type KnownNote } from './known-files.ts'
+import { type Converted, validMetadata } from './note-metadata.ts'
+import { NoteWriter, type WriterPorts } from './note-writer.ts'
+import { compare } from './same-note.ts'
+import type { ImportControl } from './staged-imports.ts'
+import { Tasks } from './tasks.ts'
+import type { Listing } from './vaults.ts'
+
+export interface ImporterPorts extends WriterPorts, DecodingPorts {
+  /** The existing notes, without the trash. */
+  readonly known: Iterable<KnownNote>
+  readonly files: Pick<AttachmentImporter, keyof AttachmentImporter>
+  readonly control?: ImportControl
+}
+
+/** The state of one import. Without a `listing` it may arrive in several parts, and no file counts as gone. */
+export class NoteImporter {
+  readonly #ports: ImporterPorts
+  /** Name of the folder or zip; "" if it has none. */
+  readonly #source: string
+  readonly #isWhole: boolean
+  readonly #control: ImportControl
+  readonly #seen = new Set<string>()
+  readonly #keyedIds: KeyedIds
+  readonly #matcher: FileMatcher
+  readonly #writer: NoteWriter
+  readonly #held = new HeldItems()
+  #manifest: Manifest = noManifest
+  #hasNotes = false
+
+  constructor(ports: ImporterPorts, source: string, listing: Listing | null = null) {
+    const known = new KnownFiles(ports.known)
+    this.#ports = ports
+    this.#source = source
+    this.#isWhole = listing !== null
+    this.#control = ports.control ?? { done: 0, isCancelled: false }
+    this.#keyedIds = new KeyedIds((id) => known.get(id) !== undefined, ports.isGiven)
+    this.#matcher = new FileMatcher(known, ports, source, listing)
+    this.#writer = new NoteWriter(ports, known, listing?.top ?? '')
+  }
+
+  /** What was written so far, for undo. */
+  get changes(): readonly ImportedChange[] {
+    return this.#writer.changes
+  }
+
+  /** The former names of the attachments that have moved. */
+  get movedFiles(): readonly FileRecord[] {
+    const { vaults } = this.#matcher
+    if (vaults.length === 0 || this.#control.isCancelled) return []
+    return this.#ports.files.movedFrom((record) => isInVaults(vaults, record))
+  }
+
+  /** Imports the files through ordinary create and edit commands. */
+  async import(items: AsyncIterable<ImportItem> | Iterable<ImportItem>): Promise<ImportReport> {
+    const report = new Report()
+    const tasks = new Tasks()
+    try {
+      for await (const item of items) {
+        if (this.#control.isCancelled) break
+        if (item.kind === 'refused') report.reject(item.path, readField(item, 'reason'))
+        else if (item.kind === 'warning') report.warn(item.path, [readField(item, 'reason')])
+        else if (item.kind === 'note') await tasks.add(this.#note(item.note, report, item.source))
+        else if (isLeftOut(item.file.path)) continue
+        else if (item.kind === 'file') await tasks.add(this.#file(item.file, report))
+        // Attachments share one reader, so each must finish before the next starts.
+        else await this.#attachment(item.file, report, item.source)
+      }
+      await tasks.end()
+      if (this.#isWhole && !this.#control.isCancelled) await this.#importHeld(tasks, report)
+    } finally {
+      await tasks.end().catch(() => undefined)
+      for (const { content } of this.#held.attachments.splice(0)) this.#ports.files.drop(content)
+      await this.#ports.files.settle()
+    }
+    return report.summary
+  }
+
+  async #importHeld(tasks: Tasks, report: Report): Promise<void> {
+    const { notes, attachments } = this.#held
+    const rejected = report.refused.map(({ path }) => path)
+    const matches = await this.#matcher.matchRest(notes, rejected)
+    const { vaults, hasFoundAny } = this.#matcher
+    // Two folders may have one name.
+    const mayReplace = hasFoundAny || (!this.#hasNotes && this.#source !== '')
+    for (const held of attachments.splice(0)) {
+      const addresses = addressesIn(held.isFixed ? [] : vaults, held.named)
+      await this.#name(held, addresses, mayReplace, report)
+    }
+    await this.#ports.files.settle()
+    for (const held of notes) {
+      if (this.#control.isCancelled) break
+      const { converted, ...file } = held
+      const [place] = addressesIn(vaults, file)
+      const write = (text: string) =>
+        this.#write({ ...file, text }, matches.get(held) ?? null, report, converted, place)
+      await tasks.add(held.text().then(write))
+    }
+    await tasks.end()
+  }
+
+  async #file(
+    { path: given, bytes, modifiedAt, reread }: SourceFile,
+    report: Report,
+  ): Promise<void> {
+    const manifest = given === manifestName ? readManifest(bytes) : null
+    if (manifest !== null) {
+      this.#manifest = manifest
+      return
+    }
+    const kind = kindOfFile(given)
+    if (kind === 'attachment') return this.#attachment({ path: given, bytes: [bytes] }, report)
+    const path = this.#checked(given, report)
+    if (path === null) return
+    if (kind !== 'note') return void report.reject(path, kind.reason)
+    const entry = this.#manifest.notes.get(path) ?? null
+    const decoded = await decodeFile(bytes, entry, this.#ports)
+    if (!decoded.ok) return void report.reject(path, decoded.error)
+    const { warnings, ...text } = decoded.value
+    report.warn(path, warnings)
+    const file = { source: this.#source, path, modifiedAt, ...text, entry }
+    await this.#text(file, report, undefined, reread && this.#rereading(reread))
+  }
+
+  #rereading(reread: () => Promise<Uint8Array>): () => Promise<string> {
+    return async () => {
+      const decoded = await decodeFile(await reread(), null, this.#ports)
+      if (!decoded.ok) throw new Unreadable(decoded.error)
+      return decoded.value.text
+    }
+  }
+
+  async #note(note: ImportedNote, report: Report, source = this.#source): Promise<void> {
+    const { path, text: _text, ...rest } = note
+    const { key, trashed = false } = rest
+    const keyedId =
+      key === undefined ? undefined : this.#keyedIds.next(`${source}\n${key}`, trashed)
+    if (keyedId === null) {
+      this.#control.done++
+      return void report.unchanged.push(displayPath(path))
+    }
+    const { title, tags, text, warnings } = validMetadata(note)
+    const hash = await offloadFor(this.#ports.offload, text.length).run(textHash, text)
+    const file = { source, path, text, bom: false, hash, entry: null, keyedId }
+    await this.#text(file, report, { ...rest, title, tags, warnings })
+  }
+
+  /** The normalised path; null if it was rejected. */
+  #checked(given: string, report: Report): string | null {
+    const checked = checkedName(given)
+    const error = !checked.ok
+      ? checked.error
+      : this.#seen.has(checked.value)
+        ? message('import.duplicate', 'It appears twice. Only the first was imported.')
+        : null
+    if (error !== null) report.reject(given, error)
+    if (!checked.ok || error !== null) return null
+    this.#seen.add(checked.value)
+    return checked.value
+  }
+
+  async #attachment(given: SourceAttachment, report: Report, source?: string): Promise<void> {
+    const { files } = this.#ports
+    const path = this.#checked(given.path, report)
+    if (path === null) return
+    const exported = this.#manifest.files.get(path)
+    const named = exported ?? { source: source ?? this.#source, path }
+    const stored = await files.store({ ...given, path }, named)
+    if (!stored.ok) return report.reject(path, stored.error)
+    const isFixed = (exported ?? source) !== undefined
+    const held = { path, content: stored.value, named, isFixed }
+    const mayHaveMoved = !isFixed && this.#matcher.mayHaveMoves
+    if (this.#isWhole && (mayHaveMoved || files.isTaken(stored.value, named)))
+      this.#held.attachments.push(held)
+    else await this.#name(held, [named], named.source !== '', report)
+  }
+
+  async #name(
+    { path, content }: HeldAttachment,
+    addresses: readonly [Address, ...Address[]],
+    mayReplace: boolean,
+    report: Report,
+  ): Promise<void> {
+    const named = await this.#ports.files.name(content, addresses, mayReplace)
+    this.#control.done++
+    if (!named.ok) return report.reject(path, named.error)
+    report.attached.push(displayPath(path))
+    if (named.value !== null) report.warn(path, [named.value])
+  }
+
+  async #text(
+    file: KnownFile,
+    report: Report,
+    converted: Converted | undefined,
+    reread?: () => Promise<string>,
+  ): Promise<void> {
+    const matcher = this.#matcher
+    this.#hasNotes = true
+    const same = await matcher.identify(file)
+    if (same !== null) {
+      this.#control.done++
+      return this.#writer.update(file, same, report)
+    }
+    if (file.keyedId !== undefined) return this.#write(file, null, report, converted)
+    const mayWait = file.entry === null && file.source === this.#source
+    if (mayWait && matcher.dependsOnRest(file) && this.#held.hold(file, converted, reread)) return
+    const match = await matcher.matchAtPath({ ...file, text: async () => file.text })
+    await this.#write(file, match, report, converted)
+  }
+
+  async #write(
+    file: KnownFile,
+    match: Match | null,
+    report: Report,
+    converted: Converted | undefined,
+    place: Address = file,
+  ): Promise<void> {
+    this.#control.done++
+    const same = match && (await compare(file, match.note, this.#ports))
+    if (same === null) await this.#writer.create(file, report, converted, place)
+    else await this.#writer.update(file, same, report, match?.movedTo)
+  }
+}

@@ -1,0 +1,159 @@
+/** Creates or updates the note of one imported file. */
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { causeOf } from '../../../../src-shared/i18n/fields.ts'
+import { namedSince } from '../../../../src-shared/links/note-names.ts'
+import { toStoredFields } from '../../../../src-shared/notes/fields.ts'
+import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
+import { folderOf } from '../../../../src-shared/notes/file-path.ts'
+import { inOrder } from '../../../../src-shared/notes/replicated/field-map.ts'
+import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
+import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import type { Writes } from '../../../core/notes/writes/writes.ts'
+import { derivedId } from '../../matching/derived-id.ts'
+import { displayPath } from '../rejected-file.ts'
+import { datesOf } from '../text/front-matter-metadata.ts'
+import type { Report } from './import-report.ts'
+import type { ImportedChange } from './import-undo.ts'
+import type { KnownFile, KnownFiles } from './known-files.ts'
+import { followingMove, inNotebook } from './moved-note.ts'
+import { type Converted, metadataIn } from './note-metadata.ts'
+import type { NoteTexts, SameNote } from './same-note.ts'
+import { withoutStart } from './vaults.ts'
+
+export interface WriterPorts extends NoteTexts {
+  readonly clock: Clock
+  readonly writes: Pick<Writes, 'create' | 'importFile' | 'editMetadata'>
+  /** Whether any note has or had this id. */
+  isGiven(id: NoteId): boolean
+  /** The notebook that new notes go into, with their own notebooks below it. */
+  readonly notebook?: string | null
+}
+
+/** What a note's origin says of its file. */
+export interface Place {
+  readonly source: string
+  readonly path: string
+}
+
+/** Total time that an import waits for commits, in ms. Later writes are saved locally and replicated afterwards. */
+export const importWaitMs = 15_000
+
+export class NoteWriter {
+  /** What was written so far, for undo. */
+  readonly changes: ImportedChange[] = []
+  readonly #ports: WriterPorts
+  readonly #known: KnownFiles
+  readonly #top: string
+  readonly #deadline: number
+
+  /** `top`: see `Listing`. */
+  constructor(ports: WriterPorts, known: KnownFiles, top: string) {
+    this.#ports = ports
+    this.#known = known
+    this.#top = top
+    this.#deadline = ports.clock.now() + importWaitMs
+  }
+
+  /** `movedTo`: the new path for the origin, if the file has moved. */
+  async update(
+    file: KnownFile,
+    same: SameNote,
+    report: Report,
+    movedTo: string | null = null,
+  ): Promise<void> {
+    const { text, hash, bom, path } = file
+    const { note } = same
+    const { id } = note
+    const isChanged = same.isChanged || movedTo !== null
+    if (!same.isChanged && !isChanged && same.isRecorded)
+      return void report.unchanged.push(displayPath(path))
+    const from = { ...placeOf(file, same), bom }
+    const { notebook = null, clock } = this.#ports
+    const move = movedTo === null ? null : followingMove(note, movedTo, notebook, clock.wall())
+    const base = same.isChanged ? same.base : text
+    const before = isChanged ? await this.#ports.text(id) : null
+    const imported = { ...from, path: movedTo ?? from.path, base, text, hash }
+    const settings = move?.settings ?? []
+    const written = await this.#ports.writes.importFile(id, { ...imported, settings }, this.#wait())
+    if (!written.ok) return report.reject(path, causeOf(written.error))
+    ;(isChanged ? report.changed : report.unchanged).push(displayPath(path))
+    if (before === null) return
+    const after = before === base ? text : ((await this.#ports.text(id)) ?? text)
+    const undone = { file: from, settings: move?.undo ?? [] }
+    this.changes.push({ kind: 'changed', id, path, before, after, base, ...undone })
+  }
+
+  async create(
+    file: KnownFile,
+    report: Report,
+    converted: Converted | undefined,
+    place: Place = file,
+  ): Promise<void> {
+    const { path, hash } = file
+    const created = await this.#create(file, report, converted, place)
+    if (!created.ok) return report.reject(path, causeOf(created.error))
+    const { id } = created.value
+    const isTrashed =
+      converted?.trashed &&
+      (await this.#ports.writes.editMetadata(id, { kind: 'trash' }, this.#wait())).ok
+    ;(isTrashed ? report.trashed : report.created).push(displayPath(path))
+    if (!isTrashed) this.changes.push({ kind: 'created', id, path, hash })
+  }
+
+  #create(file: KnownFile, report: Report, converted: Converted | undefined, place: Place) {
+    const { text, hash, bom, entry } = file
+    const { path } = place
+    const { writes, clock, notebook: destination = null } = this.#ports
+    const from = (at: Place): Origin => {
+      return { path: at.path, bom, imported: { source: at.source, text: hash, rev: 1 } }
+    }
+    if (entry !== null) {
+      const { id, title, tags, createdAt, updatedAt } = entry
+      // A note that was written in Quire gets no origin, except to record a byte order mark.
+      const origin = entry.origin === null && !bom ? null : from(entry.origin ?? place)
+      const notebook = inNotebook(destination, entry.notebook)
+      const fields = inOrder({ ...entry.names, ...toStoredFields({ ...entry, notebook }) })
+      const note = { title, body: text, tags, fields, origin, createdAt, updatedAt }
+      return writes.create(note, this.#wait(), id)
+    }
+    const metadata = converted ?? metadataIn(file)
+    const { title, tags = [], pinned = false, createdAt = null, updatedAt = null } = metadata
+    report.warn(file.path, metadata.warnings)
+    const folder = converted ? folderOf(path) || null : notebookOfPath(path)
+    const note = {
+      // A title that follows from the text or the file's name stays derived.
+      title: title === null || title === derivedTitle(text, path) ? null : title,
+      body: text,
+      tags,
+      fields: toStoredFields({ pinned, notebook: inNotebook(destination, folder) }),
+      origin: from(place),
+      ...datesOf({ createdAt, updatedAt }, file, clock.wall()),
+    }
+    // A file may be older than the note that has its name here, but that note keeps the links.
+    const fields = this.#known.hasNameOf(path)
+      ? namedSince(note.fields, path, clock.wall())
+      : note.fields
+    return writes.create({ ...note, fields }, this.#wait(), file.keyedId ?? this.#idOf(file))
+  }
+
+  /** From the path that the file would have in a mirror of its folder. */
+  #idOf({ path, text, hash }: KnownFile): NoteId | null {
+    const { notebook = null, isGiven } = this.#ports
+    const inVault = withoutStart(path, `${this.#top}/`)
+    return derivedId(inNotebook(notebook, inVault) ?? inVault, text, isGiven, hash)
+  }
+
+  #wait(): { readonly ms: number } {
+    return { ms: Math.max(0, this.#deadline - this.#ports.clock.now()) }
+  }
+}
+
+/** A note keeps its origin, because its links resolve against that. Only a key follows a renamed file by itself. */
+function placeOf(file: KnownFile, { note: { id, origin, path } }: SameNote): Place {
+  const exported = file.entry?.id === id ? file.entry.origin : null
+  if (exported !== null) return { source: exported.source, path: exported.path }
+  if (origin === null || (file.keyedId === id && path !== file.path))
+    return { source: file.source, path: file.path }
+  return { source: origin.imported.source, path: origin.path }
+}

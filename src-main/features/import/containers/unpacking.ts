@@ -1,0 +1,254 @@
+import { fromUtf8 } from '../../../../src-shared/base/utf8.ts'
+import { causeOf } from '../../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../../src-shared/i18n/message.ts'
+import type { CodePageGuess } from '../../../../src-shared/ipc/imports.ts'
+import { isLeftOut, isNoteFile } from '../../../../src-shared/notes/file-names.ts'
+import {
+  checkedName,
+  exportName,
+  folderOf,
+  joinPath,
+  nameOf,
+} from '../../../../src-shared/notes/file-path.ts'
+import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { archiveName, exportArchive } from '../archive-names.ts'
+import { type SourceEntry, Unreadable } from '../importer.ts'
+import {
+  archiveEntriesMax,
+  archiveFilesBytesMax,
+  archiveTextBytesMax,
+  nestingMax,
+  unconfirmedBytesMax,
+  unconfirmedGrowthMax,
+} from '../limits.ts'
+import { type RejectedFile, rejectedFile } from '../rejected-file.ts'
+import { headOf } from '../text/reading.ts'
+import { decodeName, guessCodePage, isDoubleByte } from './code-pages.ts'
+import { containerKind, ImportRejectedError, type ListedEntry, storedEntry } from './listing.ts'
+import type { ByteRange, Scratch } from './scratch.ts'
+import { gunzipped, listTar } from './tar.ts'
+import { listZip, withSlashes, type ZipEntry } from './zip.ts'
+
+export interface UnpackOptions {
+  /** The user has accepted the unpacked size. */
+  readonly isConfirmed: boolean
+  readonly language: string
+  /** For names in a zip that are not Unicode; null: guessed. */
+  readonly codePage: string | null
+}
+
+/** Notion and Google split a large export. */
+export const exportPart = /(^|[/-])Part-\d+\.zip$|(^|\/)takeout-[^/]*-\d{3}\.(zip|tgz)$/i
+const holdsNotes = /\.(md|markdown|mdown|mkd|txt|html?|json|enex|csv|org)$/i
+
+/** Opens one upload or folder and the archives inside it, within the limits. Declared sizes are enforced while reading. */
+export class Unpacking {
+  readonly rejected: RejectedFile[] = []
+  isVault = false
+  /** The folder that holds all files of the archive and stays in their paths; "" if there is none. */
+  top = ''
+  codePage: CodePageGuess | null = null
+  readonly #scratch: Scratch
+  readonly #options: UnpackOptions
+  readonly #packedBytes: number
+  #entries = 0
+  #spooledBytes = 0
+
+  constructor(scratch: Scratch, options: UnpackOptions, packedBytes: number) {
+    this.#scratch = scratch
+    this.#options = options
+    this.#packedBytes = packedBytes
+  }
+
+  /** The files in an archive. If all are in one folder called `source`, that folder is stripped from their paths. */
+  async archive(name: string, range: ByteRange, source: string): Promise<SourceEntry[]> {
+    const listed = await this.#list(name, range).catch((cause: unknown) => {
+      throw cause instanceof Unreadable
+        ? new ImportRejectedError('malformed', causeOf(cause))
+        : cause
+    })
+    const folder = `${source}/`
+    const isInFolder =
+      source !== '' && listed.every(({ path }) => path.startsWith(folder) || isLeftOut(path))
+    const stripped = isInFolder
+      ? listed
+          .filter(({ path }) => path.startsWith(folder))
+          .map((entry) => ({ ...entry, path: entry.path.slice(folder.length) }))
+      : listed
+    if (!isInFolder) this.top = topFolderOf(listed.map(({ path }) => path))
+    const entries = await this.#expand(this.#accept(stripped), 1)
+    this.#checkSizes(entries)
+    return entries
+  }
+
+  /** The files of a folder. The user has chosen each of them, so only archives among them count against the limits. */
+  async folder(files: readonly SourceEntry[]): Promise<SourceEntry[]> {
+    const chosen = this.#accept(files)
+    const entries = await this.#expand(chosen, 0)
+    const given = new Set(chosen)
+    this.#checkSizes(entries.filter((entry) => !given.has(entry)))
+    return entries
+  }
+
+  #accept(listed: readonly ListedEntry[]): SourceEntry[] {
+    const entries: SourceEntry[] = []
+    for (const entry of listed) {
+      const { path, error } = entry
+      this.isVault ||= /(^|\/)\.obsidian\//.test(path)
+      if (path === '' || path.endsWith('/') || isLeftOut(path)) continue
+      const checked = checkedName(path)
+      if (!checked.ok) this.rejected.push(rejectedFile(path, checked.error))
+      else if (error !== undefined) this.rejected.push(rejectedFile(path, error))
+      else entries.push(checked.value === path ? entry : { ...entry, path: checked.value })
+    }
+    return entries
+  }
+
+  async #expand(entries: readonly SourceEntry[], depth: number): Promise<SourceEntry[]> {
+    const hasNotes = entries.some(({ path }) => holdsNotes.test(path))
+    const hasPages = entries.some(({ path }) => / [0-9a-f]{32}\.(md|html)$/.test(path))
+    const expanded: SourceEntry[] = []
+    for (const entry of entries) {
+      const { path } = entry
+      const isPart = exportPart.test(path) && (!hasNotes || (hasPages && !path.includes('/')))
+      const isOpened =
+        isPart || (exportArchive.test(path) && !hasPages) || (!hasNotes && archiveName.test(path))
+      if (!isOpened) expanded.push(entry)
+      else if (depth >= nestingMax) {
+        const reason = message(
+          'import.nested',
+          'It is nested more than {max} archives deep. Extract it and import its contents.',
+          { max: nestingMax },
+        )
+        this.rejected.push(rejectedFile(path, reason))
+      } else {
+        // The parts of one export are laid over each other.
+        const folder = joinPath(folderOf(path), isPart ? '' : exportName(path)).replace(/\/$/, '')
+        for (const inner of await this.#inner(entry, folder, depth + 1)) expanded.push(inner)
+      }
+    }
+    return expanded
+  }
+
+  async #inner(entry: SourceEntry, folder: string, depth: number): Promise<SourceEntry[]> {
+    try {
+      const listed = await this.#list(entry.path, await this.#spool(entry.stream()))
+      const entries = await this.#expand(this.#accept(listed), depth)
+      return entries.map((inner) => ({ ...inner, path: joinPath(folder, inner.path) }))
+    } catch (cause) {
+      if (!(cause instanceof Unreadable)) throw cause
+      this.rejected.push(rejectedFile(entry.path, causeOf(cause)))
+      return []
+    }
+  }
+
+  async #list(name: string, packed: ByteRange): Promise<ListedEntry[]> {
+    const isGzip = containerKind(await packed.read(0, 512)) === 'gzip'
+    const range = isGzip ? await this.#spool(gunzipped(packed)) : packed
+    const kind = containerKind(await range.read(0, 512))
+    if (isGzip && kind === null)
+      return [storedEntry(nameOf(name).replace(/\.gz$/i, '') || 'Notes.enex', range)]
+    const listed: ListedEntry[] = []
+    try {
+      for await (const entry of kind === 'tar' ? listTar(range) : listZip(range)) {
+        if (++this.#entries > archiveEntriesMax)
+          throw tooLarge(
+            message('import.zip-entries', 'The zip contains more than {max, number} files.', {
+              max: archiveEntriesMax,
+            }),
+          )
+        listed.push(entry)
+      }
+    } catch (cause) {
+      if (kind !== 'tar' || !(cause instanceof Unreadable)) throw cause
+      this.rejected.push(rejectedFile(name || 'The export', causeOf(cause)))
+    }
+    return kind === 'tar' ? listed : this.#withNames(listed as ZipEntry[])
+  }
+
+  async #withNames(entries: ZipEntry[]): Promise<ListedEntry[]> {
+    const isLegacy = ({ rawName }: ZipEntry) => rawName !== undefined && fromUtf8(rawName) === null
+    const rawNames = entries.filter(isLegacy).flatMap(({ rawName }) => (rawName ? [rawName] : []))
+    if (rawNames.length === 0) return entries
+    const { language, codePage } = this.#options
+    const guess = guessCodePage(rawNames, await sampleTexts(entries), language, codePage)
+    if (this.codePage?.isSure !== false) this.codePage = guess
+    return entries.map((entry) => {
+      // Double-byte names are sometimes valid UTF-8 by chance.
+      if (!entry.rawName || !(isLegacy(entry) || isDoubleByte(guess.used))) return entry
+      return { ...entry, path: withSlashes(decodeName(entry.rawName, guess.used), entry.isUnix) }
+    })
+  }
+
+  async #spool(chunks: AsyncIterable<Uint8Array>): Promise<ByteRange> {
+    const start = this.#scratch.size
+    for await (const chunk of chunks) {
+      this.#spooledBytes += chunk.length
+      if (this.#spooledBytes > archiveFilesBytesMax) throw tooMuch(archiveFilesBytesMax)
+      this.#checkGrowth(this.#spooledBytes, true)
+      await this.#scratch.append(chunk)
+    }
+    return this.#scratch.since(start)
+  }
+
+  #checkSizes(entries: readonly SourceEntry[]): void {
+    let [texts, files] = [0, 0]
+    for (const { path, size } of entries) {
+      if (!isNoteFile(path)) files += size
+      else if (size <= mergedBodyBytesMax + 3) texts += size // a longer one is rejected unread
+    }
+    if (texts > archiveTextBytesMax) throw tooMuch(archiveTextBytesMax)
+    if (files > archiveFilesBytesMax) throw tooMuch(archiveFilesBytesMax)
+    this.#checkGrowth(texts + files, false)
+  }
+
+  #checkGrowth(bytes: number, isPartial: boolean): void {
+    if (this.#options.isConfirmed) return
+    if (bytes <= Math.max(unconfirmedBytesMax, unconfirmedGrowthMax * this.#packedBytes)) return
+    const packed = Math.ceil(this.#packedBytes / 1024)
+    const unpacked = Math.round(bytes / 2 ** 20)
+    throw new ImportRejectedError(
+      'to-confirm',
+      isPartial
+        ? message(
+            'import.zip-grows-beyond',
+            'This {packed, number} KiB zip expands to more than {unpacked, number} MiB, which will be stored on every device.',
+            { packed, unpacked },
+          )
+        : message(
+            'import.zip-grows',
+            'This {packed, number} KiB zip expands to {unpacked, number} MiB, which will be stored on every device.',
+            { packed, unpacked },
+          ),
+    )
+  }
+}
+
+const sampleFilesMax = 100
+const sampleBytes = 16 * 1024
+
+async function sampleTexts(entries: readonly ListedEntry[]): Promise<string> {
+  const notes = entries.filter(({ path, error }) => error === undefined && holdsNotes.test(path))
+  const texts: string[] = []
+  for (const entry of notes.slice(0, sampleFilesMax)) texts.push(await headOf(entry, sampleBytes))
+  return texts.join('\n').replaceAll('\ufffd', '')
+}
+
+function tooLarge(text: Message): ImportRejectedError {
+  return new ImportRejectedError('too-large', text)
+}
+
+function tooMuch(bytes: number): ImportRejectedError {
+  return tooLarge(
+    message('import.zip-bytes', 'The files in the zip add up to more than {max} MiB.', {
+      max: bytes / 2 ** 20,
+    }),
+  )
+}
+
+/** Obsidian's settings lie in the root of a vault, so a folder beside them is not its top. */
+function topFolderOf(paths: readonly string[]): string {
+  const kept = paths.filter((path) => !isLeftOut(path) || path.startsWith('.obsidian/'))
+  const [top = ''] = kept[0]?.split('/') ?? []
+  return kept.every((path) => path.startsWith(`${top}/`)) ? top : ''
+}

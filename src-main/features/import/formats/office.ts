@@ -1,0 +1,121 @@
+/** Office documents that are given alone. Inside a folder or an export they are attachments, and never come here. */
+import { createHash } from 'node:crypto'
+import { type Message, message } from '../../../../src-shared/i18n/message.ts'
+import { isNoteFile } from '../../../../src-shared/notes/file-names.ts'
+import { stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { containerKind, ImportRejectedError } from '../containers/listing.ts'
+import { type Importer, type SourceEntry, Unreadable } from '../importer.ts'
+import { documentBytesMax } from '../limits.ts'
+import { convertHtml } from '../text/html-note.ts'
+import { lossReport, lostWords, textOfMarkup } from '../text/lost-words.ts'
+import { attachmentLink, attachmentPath, NotePaths } from '../text/note-paths.ts'
+import { headOf, isolated, tooLongToParse } from '../text/reading.ts'
+
+export const officeName =
+  /\.(do[ct][xm]?|xl[st][xmb]?|p[op][st][xm]?|ppsx?|f?o[dt][tspg]|rtf|pages|numbers|key|vsdx?)$/i
+
+const notConvertible = message(
+  'import.office',
+  'Quire can’t turn this document into a note. Save it as a Word file (.docx) or as HTML, or attach it to a note.',
+)
+
+const damagedWord = message(
+  'import.word-damaged',
+  'This Word document is damaged or incomplete, so it couldn’t be read. Open it in Word, save a new copy, and import that.',
+)
+
+const protectedWord = message(
+  'import.word-protected',
+  'This Word document has a password or an older format. Open it in Word, save a copy as .docx without a password, and import that.',
+)
+
+/** Begins the files of Word 97–2003, and every encrypted .docx. */
+const compoundFileMark = 'd0cf11e0a1b11ae1'
+
+/** Why an office document that doesn't open as a zip is rejected. `head` is its first 512 bytes. */
+export function unopenedOfficeReason(path: string, head: Uint8Array): Message {
+  if (!/\.do[ct][xm]$/i.test(path)) return notConvertible
+  if (containerKind(head) === 'zip') return damagedWord
+  return Buffer.from(head).toString('hex', 0, 8) === compoundFileMark
+    ? protectedWord
+    : notConvertible
+}
+
+/** Whether these are the members of an office document, which is a zip, and not of an export. */
+export async function isOfficeDocument(members: readonly SourceEntry[]): Promise<boolean> {
+  if (members.some(({ path }) => isNoteFile(path))) return false
+  const type = members.find(({ path }) => path === 'mimetype')
+  return (
+    members.some(({ path }) => /^(\[Content_Types\]\.xml|Index\/Document\.iwa)$/.test(path)) ||
+    (type !== undefined && /^application\/vnd\.(oasis|sun\.xml)/.test(await headOf(type)))
+  )
+}
+
+const textPart = /^word\/(document|footnotes|endnotes|comments|header|footer)\d*\.xml$/
+const styleMap = [
+  'u => u',
+  'highlight => mark',
+  'comment-reference => sup',
+  "p[style-name='Title'] => h1:fresh",
+  "p[style-name='Quote'] => blockquote > p:fresh",
+]
+
+/** The importer of one Word document. Throws `ImportRejectedError` for another kind of document, or a damaged one. */
+export async function wordImporter(
+  file: SourceEntry,
+  members: readonly SourceEntry[],
+): Promise<Importer> {
+  if (!members.some(({ path }) => /^word\/document\d*\.xml$/.test(path)))
+    throw new ImportRejectedError('malformed', notConvertible)
+  const unpackedBytes = members.reduce((sum, { size }) => sum + size, 0)
+  if (Math.max(file.size, unpackedBytes) > documentBytesMax)
+    throw new ImportRejectedError('too-large', tooLongToParse)
+  const { html, written, hash } = await readDocument(file, members).catch(asRejection)
+  const title = stemOf(file.path)
+  const path = new NotePaths().add('', title)
+  const original = attachmentPath(hash, file.path)
+  return {
+    format: 'word',
+    label: 'Word',
+    hasKeys: false,
+    detect: async () => [file],
+    async *read() {
+      yield { kind: 'attachment', file: { path: original, bytes: file.stream() } }
+      yield* isolated(file.path, [file], function* () {
+        const body = yield* convertHtml(html, path)
+        const text = `${`${body}\n\n${attachmentLink(path, original)}`.trimStart()}\n`
+        yield { kind: 'note', note: { path, title, text, updatedAt: file.modifiedAt } }
+        yield* lossReport(file.path, lostWords(written, textOfMarkup(html)))
+      })
+    },
+  }
+}
+
+async function readDocument(file: SourceEntry, members: readonly SourceEntry[]) {
+  const texts: string[] = []
+  for (const member of members) {
+    // Reading each member checks its declared size, which the converter would not.
+    const bytes = await member.bytes()
+    if (textPart.test(member.path)) texts.push(textOfPart(Buffer.from(bytes).toString()))
+  }
+  const buffer = Buffer.from(await file.bytes())
+  const { default: mammoth } = await import('mammoth')
+  const { value: html } = await mammoth
+    .convertToHtml({ buffer }, { styleMap, externalFileAccess: false })
+    .catch(() => {
+      throw new Unreadable(damagedWord)
+    })
+  const hash = createHash('sha256').update(buffer).digest('hex')
+  return { html, written: texts.join('\n'), hash }
+}
+
+/** Without deleted text and field codes. A word may be spread over several runs. */
+function textOfPart(xml: string): string {
+  const pieces = xml.matchAll(/<[wm]:t(?:\s[^<>]*)?>([^<]*)|<\/w:p>|<w:(?:tab|br|cr)\b/g)
+  return textOfMarkup(Array.from(pieces, ([, text]) => text ?? ' ').join(''))
+}
+
+function asRejection(cause: unknown): never {
+  if (!(cause instanceof Unreadable)) throw cause
+  throw new ImportRejectedError('malformed', damagedWord)
+}

@@ -1,0 +1,71 @@
+import { createHash } from 'node:crypto'
+import { type HtmlElement, parseHtml, selectAll } from '../../../../src-shared/html/dom.ts'
+import { escapeMarkdown } from '../../../../src-shared/html/escape.ts'
+import { elementToMarkdown, htmlToText } from '../../../../src-shared/html/to-markdown.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import type { ImportItem } from '../importer.ts'
+import { warning } from '../rejected-file.ts'
+import { parseWellFormed } from './light-dom.ts'
+import { expectedText, lossReport, lostWords, parsedText, textOfMarkup } from './lost-words.ts'
+import { attachmentPath, relativeLink, withExtension } from './note-paths.ts'
+import { percentDecoded } from './rewriting.ts'
+import { asHtml } from './xhtml.ts'
+
+export interface HtmlRules {
+  /** Rewrites what is particular to the app. */
+  prepare?(root: HtmlElement): void
+  /** The new destination of a link or picture; null keeps it. */
+  resolve?(address: string, element: HtmlElement): string | null
+}
+
+/** Converts the HTML of the note at `path`, and yields the files that are embedded in it. Use it with `yield*`. */
+export function* convertHtml(
+  html: string,
+  path: string,
+  rules: HtmlRules = {},
+): Generator<ImportItem, string> {
+  try {
+    const wellFormed = parseWellFormed(html)
+    const repaired = wellFormed === null ? asHtml(html) : html
+    const root = wellFormed ?? parseHtml(repaired)
+    const unparsed = wellFormed === null ? lostWords(textOfMarkup(repaired), parsedText(root)) : []
+    rules.prepare?.(root)
+    const expected = expectedText(root)
+    for (const element of selectAll(root, 'a,img,video,audio,source,embed,iframe')) {
+      const attribute = element.nodeName === 'A' ? 'href' : 'src'
+      const address = element.getAttribute(attribute)?.trim()
+      if (!address) continue
+      const changed = /^data:/i.test(address)
+        ? yield* extractData(address, path)
+        : rules.resolve?.(address, element)
+      if (typeof changed === 'string') element.setAttribute(attribute, changed)
+    }
+    const markdown = elementToMarkdown(root)
+    yield* lossReport(path, [...unparsed, ...lostWords(expected, markdown)])
+    return markdown
+  } catch (cause) {
+    if (!(cause instanceof RangeError)) throw cause
+    yield warning(
+      path,
+      message('import.html-nested', 'Its HTML is nested too deeply. Only the text was kept.'),
+    )
+    return escapeMarkdown(htmlToText(html))
+  }
+}
+
+/** Turns a `data:` address into an attachment, and returns the link to it. */
+export function* extractData(address: string, from: string): Generator<ImportItem, string> {
+  const comma = address.indexOf(',')
+  const type = address.slice('data:'.length, comma)
+  const data = percentDecoded(address.slice(comma + 1))
+  const bytes = Buffer.from(data, /;base64$/i.test(type) ? 'base64' : 'utf8')
+  const name = withExtension(type.startsWith('image/') ? 'image' : 'attachment', type)
+  const path = attachmentPath(createHash('md5').update(bytes).digest('hex'), name)
+  yield { kind: 'attachment', file: { path, bytes: [bytes] } }
+  return relativeLink(from, path)
+}
+
+/** The encoding that a page's `meta` element or XML declaration names. */
+export function declaredEncoding(head: string): string {
+  return /<(?:meta\b[^>]*charset|\?xml\b[^>]*encoding)\s*=\s*["']?([\w-]+)/i.exec(head)?.[1] ?? ''
+}

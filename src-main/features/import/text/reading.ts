@@ -1,0 +1,166 @@
+/** Reading the entries of an export as text or JSON. */
+import iconv from 'iconv-lite'
+import { causeOf, sentences } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import { DiskFailed } from '../../../storage/disk/disk.ts'
+import {
+  type ImportItem,
+  type ImportSource,
+  rejectedEntry,
+  type SourceEntry,
+  Unreadable,
+} from '../importer.ts'
+import { documentBytesMax } from '../limits.ts'
+import { rejectedFile, warning } from '../rejected-file.ts'
+import { convertedFrom, decodeText, wideEncodingOf } from './encoding.ts'
+
+/** Below this size, unpacking a whole file is faster than starting a stream. */
+const smallBytesMax = 256 * 1024
+
+/** The start of a file, to detect its format; "" if it is damaged. */
+export async function headOf(entry: SourceEntry, size = 4096): Promise<string> {
+  try {
+    let bytes: Uint8Array = new Uint8Array(0)
+    if (entry.size <= smallBytesMax) bytes = await entry.bytes()
+    else {
+      for await (const chunk of entry.stream()) {
+        bytes = Buffer.concat([bytes, chunk])
+        if (bytes.length >= size) break
+      }
+    }
+    const head = Buffer.from(bytes.subarray(0, size))
+    return iconv.decode(head, wideEncodingOf(head) ?? 'utf8')
+  } catch (cause) {
+    if (cause instanceof Unreadable) return ''
+    throw cause
+  }
+}
+
+/** The entries with such a name whose start passes the test. The name of a single upload does not matter. */
+export async function sniff(
+  source: ImportSource,
+  names: RegExp,
+  test: (head: string) => boolean,
+  size?: number,
+): Promise<SourceEntry[]> {
+  const found: SourceEntry[] = []
+  for (const entry of source.entries) {
+    if (!source.isSingleFile && !names.test(entry.path)) continue
+    if (test(await headOf(entry, size))) found.push(entry)
+  }
+  return found
+}
+
+export const tooLongToParse = message('import.too-long', 'It is larger than {max}.', {
+  max: `${documentBytesMax / 2 ** 20} MiB`,
+})
+
+/** A generator that yields lines for the report and returns a value. Use it with `yield*`. */
+export type Reporting<T> = AsyncGenerator<ImportItem, T>
+
+/** Null, with the reason in the report, if the file is damaged, too long or not text. */
+export async function* readText(
+  entry: SourceEntry,
+  { language }: Pick<ImportSource, 'language'>,
+  declaredIn: (head: string) => string = () => '',
+): Reporting<string | null> {
+  try {
+    if (entry.size > documentBytesMax) throw new Unreadable(tooLongToParse)
+    const bytes = await entry.bytes()
+    const declared = declaredIn(Buffer.from(bytes.subarray(0, 4096)).toString('latin1'))
+    const decoded = decodeText(bytes, language, declared)
+    if (decoded === null) throw new Unreadable(message('import.not-text', 'It is not text.'))
+    if (decoded.encoding !== null) yield warning(entry.path, convertedFrom(decoded.encoding))
+    return decoded.text
+  } catch (cause) {
+    if (!(cause instanceof Unreadable)) throw cause
+    yield rejectedEntry(entry, causeOf(cause))
+    return null
+  }
+}
+
+/** For a first pass, whose errors the second pass reports. */
+export async function quietly<T>(reading: Reporting<T>): Promise<T> {
+  for (;;) {
+    const next = await reading.next()
+    if (next.done) return next.value
+  }
+}
+
+/** Runs the conversion of one note, so that a note that we fail on does not end the import. The note is made `from` these files. */
+export function* isolated(
+  path: string,
+  from: readonly SourceEntry[],
+  convert: () => Iterable<ImportItem>,
+): Generator<ImportItem> {
+  try {
+    for (const item of convert()) yield item.kind === 'note' ? { ...item, from } : item
+  } catch (cause) {
+    if (cause instanceof DiskFailed || !(cause instanceof Error)) throw cause
+    const reason = message('import.not-converted', 'It couldn’t be converted ({cause}).', {
+      cause: cause.message,
+    })
+    yield { ...rejectedFile(path, reason), from }
+  }
+}
+
+export type JsonObject = Readonly<Record<string, unknown>>
+
+export function asObject(value: unknown): JsonObject {
+  return typeof value === 'object' && value !== null ? (value as JsonObject) : {}
+}
+
+export function asObjects(value: unknown): JsonObject[] {
+  return Array.isArray(value) ? value.map(asObject) : []
+}
+
+export function asText(value: unknown): string {
+  return typeof value === 'string' ? value : typeof value === 'number' ? String(value) : ''
+}
+
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}
+
+/** Of a file that is cut off, returns the records that are whole. `depth`: how many brackets enclose a record. */
+export async function* readJson(
+  entry: SourceEntry,
+  source: ImportSource,
+  depth = 0,
+): Reporting<unknown> {
+  const text = yield* readText(entry, source)
+  if (text === null) return undefined
+  const whole = parseJson(text)
+  if (whole !== undefined) return whole
+  const part = depth > 0 ? parseJson(untilLastRecord(text, depth)) : undefined
+  const rest =
+    part === undefined ? null : message('import.first-part', 'Only the first part was imported.')
+  yield rejectedEntry(
+    entry,
+    sentences(
+      message('import.bad-json', 'It is incomplete or damaged: it isn’t valid JSON.'),
+      rest,
+    ),
+  )
+  return part
+}
+
+function untilLastRecord(text: string, depth: number): string {
+  const closers: string[] = []
+  let [end, closing, isInString] = [0, '', false]
+  for (let at = 0; at < text.length; at++) {
+    const letter = text[at]
+    if (letter === '"') isInString = !isInString
+    else if (isInString) at += letter === '\\' ? 1 : 0
+    else if (letter === '{' || letter === '[') closers.push(letter === '{' ? '}' : ']')
+    else if (letter === '}' || letter === ']') {
+      closers.pop()
+      if (closers.length <= depth) [end, closing] = [at + 1, closers.toReversed().join('')]
+    }
+  }
+  return text.slice(0, end) + closing
+}

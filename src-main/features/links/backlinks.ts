@@ -1,0 +1,121 @@
+/** The notes that link to a note or mention it, with their sentences. The index finds the notes; their texts give the rest. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+import type { LinkingNote, LinkingNotes } from '../../../src-shared/ipc/links.ts'
+import { labelSource, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
+import { isInTable, mentionPattern, mentionsIn } from '../../../src-shared/links/mentions.ts'
+import { linkNameOf } from '../../../src-shared/links/note-links.ts'
+import type { NoteNames } from '../../../src-shared/links/note-names.ts'
+import { contextOf } from '../../../src-shared/links/sentences.ts'
+import type { Edit as TextEdit } from '../../../src-shared/markdown/edits.ts'
+import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import { plainLine } from '../../../src-shared/notes/title.ts'
+import type { LinkIndex } from './link-index.ts'
+import { baseOf, linkingNotes, type Slices } from './link-queries.ts'
+import type { NoteReader } from './note-reader.ts'
+
+/** Sentences shown for each note. */
+export const contextsMax = 5
+
+export interface BacklinkPorts {
+  readonly index: LinkIndex
+  readonly notes: NoteReader
+  readonly offload: Offload
+  readonly slices: Slices
+}
+
+export interface Backlink {
+  readonly source: NoteNames
+  readonly text: string
+  readonly links: readonly MarkdownLink[]
+}
+
+const collator = new Intl.Collator(undefined, { numeric: true })
+
+function byTitle(a: NoteNames, b: NoteNames): number {
+  return collator.compare(a.title, b.title) || (a.id < b.id ? -1 : 1)
+}
+
+/** Calls `present` for the first `limit` linking notes by title, so that their texts need not be in memory together. */
+export async function findBacklinks<T>(
+  { index, notes, offload, slices }: BacklinkPorts,
+  { id, limit }: { readonly id: NoteId; readonly limit: number },
+  present: (backlink: Backlink) => T,
+): Promise<{ readonly notes: readonly T[]; readonly total: number }> {
+  await index.read()
+  const sources = linkingNotes(index, id).toSorted(byTitle)
+  const slice = slices()
+  const found: T[] = []
+  for (const source of sources.slice(0, limit)) {
+    const text = (await notes.text(source.id)) ?? ''
+    const links = (await offloadFor(offload, text.length).run(linksOf, text)).filter((link) => {
+      const name = linkNameOf(link)
+      return name !== null && index.names.resolve(source, name)?.note.id === id
+    })
+    if (links.length > 0) found.push(present({ source, text, links }))
+    await slice()
+  }
+  return { notes: found, total: found.length + Math.max(0, sources.length - limit) }
+}
+
+export function withSentences({ source, text, links }: Backlink): LinkingNote {
+  const contexts = links.slice(0, contextsMax).map((link) => {
+    const label = link.kind === 'wiki' ? link.label : plainLine(link.label ?? '')
+    const context = contextOf(text, link, label || link.destination.replaceAll('#', ' › '))
+    if (!link.isInFrontMatter) return context
+    // Shows the property's name instead of quotes and list marks.
+    const key = [...text.slice(0, link.from).matchAll(/^([^\s#-][^:\n]*):/gm)].at(-1)?.[1]
+    return { ...context, before: key === undefined ? '' : `${key}: `, after: '' }
+  })
+  return { id: source.id, title: source.title, contexts, count: links.length }
+}
+
+export async function findMentions(
+  { index, notes, offload, slices }: BacklinkPorts,
+  { id, limit }: { readonly id: NoteId; readonly limit: number },
+): Promise<LinkingNotes> {
+  await index.named()
+  const pattern = patternOf(index, id)
+  if (pattern === null) return { notes: [], total: 0 }
+  const slice = slices()
+  const found: [NoteNames, LinkingNote][] = []
+  for (const source of [...index.names.notes()]) {
+    const text = source.id === id ? '' : ((await notes.text(source.id)) ?? '')
+    await slice()
+    if (text.search(pattern) < 0) continue
+    const spans = await offloadFor(offload, text.length).run(mentionsIn, text, pattern)
+    if (spans.length === 0) continue
+    const contexts = spans
+      .slice(0, contextsMax)
+      .map((span) => contextOf(text, span, text.slice(span.from, span.to)))
+    found.push([source, { id: source.id, title: source.title, contexts, count: spans.length }])
+  }
+  found.sort(([a], [b]) => byTitle(a, b))
+  return { notes: found.slice(0, limit).map(([, note]) => note), total: found.length }
+}
+
+export interface Mention extends Span {
+  /** The mentioned note, and the note that mentions it. */
+  readonly id: NoteId
+  readonly note: NoteId
+  readonly match: string
+}
+
+/** The edit that makes a link of the mention, which keeps its words; none if it is no longer there. */
+export function mentionEdits(index: LinkIndex, text: string, mention: Mention): TextEdit[] {
+  const { id, note, from, to, match } = mention
+  const [target, pattern] = [index.names.get(id), patternOf(index, id)]
+  if (target === undefined || pattern === null || text.slice(from, to) !== match) return []
+  if (!mentionsIn(text, pattern).some((span) => span.from === from && span.to === to)) return []
+  const name = wikiLinkTo(index.names, baseOf(index, note), target)
+  const bar = name !== match && isInTable(text, from) ? '\\|' : '|'
+  const link = name === match ? `[[${name}]]` : `[[${name}${bar}${labelSource('wiki', match)}]]`
+  // An exclamation mark right before it would make an embed.
+  return [{ from, to, insert: text[from - 1] === '!' ? ` ${link}` : link }]
+}
+
+function patternOf(index: LinkIndex, id: NoteId): RegExp | null {
+  const note = index.names.get(id)
+  return note === undefined ? null : mentionPattern([note.title, note.name, ...note.aliases])
+}

@@ -1,0 +1,34 @@
+/** The `#tags` in texts, for lists and searches. */
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { tagUnion } from '../../../src-shared/notes/scope.ts'
+import type { LinkIndex } from './link-index.ts'
+import type { NoteReader } from './note-reader.ts'
+
+interface Ports {
+  readonly index: LinkIndex
+  readonly notes: NoteReader
+}
+
+/** Whether a search may ask for a tag, and so must wait for the index. */
+export function namesTag(query: string): boolean {
+  return /tags?:|#/i.test(query)
+}
+
+/** The summaries with the current tags of their texts. It waits for these notes only, and parses no text that cannot hold a tag. */
+export async function withInlineTags(
+  { index, notes }: Ports,
+  summaries: readonly NoteSummary[],
+): Promise<readonly NoteSummary[]> {
+  const mayHaveTags = ({ id }: NoteSummary): boolean => {
+    const text = notes.note(id)?.text ?? null
+    return text === null || /#[^\s#]/.test(text)
+  }
+  const requested = new Set(summaries.filter(mayHaveTags).map(({ id }) => id))
+  if (requested.size > 0) await index.read([...requested])
+  return summaries.map(({ inlineTags: _known, ...known }) => {
+    const text = requested.has(known.id) ? index.get(known.id)?.text : null
+    const summary = { ...known, tags: tagUnion(known.tags, text?.propertyTags ?? []) }
+    const inlineTags = text?.tags ?? []
+    return inlineTags.length === 0 ? summary : { ...summary, inlineTags }
+  })
+}

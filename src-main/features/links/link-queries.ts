@@ -1,0 +1,181 @@
+/** The questions that the link index answers. Each waits until the part of the index that it needs is current. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { LinkedNote, LinkGraph, NameMatch, TagCount } from '../../../src-shared/ipc/links.ts'
+import { wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
+import {
+  exactRank,
+  nameRanker,
+  pathRank,
+  searchForm,
+} from '../../../src-shared/links/name-ranking.ts'
+import type { LinkBase, LinkName } from '../../../src-shared/links/name-table.ts'
+import { unpackLink } from '../../../src-shared/links/note-links.ts'
+import { type NoteNames, pathOf } from '../../../src-shared/links/note-names.ts'
+import { keepBest } from '../../../src-shared/notes/list-order.ts'
+import { folded } from '../../../src-shared/notes/scope.ts'
+import type { IndexedNote, LinkIndex } from './link-index.ts'
+
+/** Starts a loop that gives other work a turn now and then. */
+export type Slices = () => () => Promise<void> | null
+
+/** The base of a note's links; a note that does not exist yet stands at the root. */
+export function baseOf(index: LinkIndex, id: NoteId | null): LinkBase {
+  return (
+    (id === null ? undefined : index.get(id)?.names) ?? { id: id ?? '', source: '', folder: '' }
+  )
+}
+
+export async function resolveLinks(
+  index: LinkIndex,
+  from: NoteId | null,
+  links: readonly LinkName[],
+): Promise<readonly (LinkedNote | null)[]> {
+  await index.named()
+  const base = baseOf(index, from)
+  return links.map((link) => {
+    const note = index.names.resolve(base, link)?.note
+    return note === undefined ? null : { id: note.id, title: note.title }
+  })
+}
+
+/** The other notes that this one links to. The index must be current. */
+function targetsOf(index: LinkIndex, id: NoteId): ReadonlySet<NoteId> {
+  const note = index.get(id)
+  const targets = new Set<NoteId>()
+  for (const packed of note?.text?.links ?? []) {
+    const target = note && index.names.resolve(note.names, unpackLink(packed))?.note.id
+    if (target !== undefined && target !== id) targets.add(target)
+  }
+  return targets
+}
+
+/** The other notes that link to this one. The index must be current. */
+export function linkingNotes(index: LinkIndex, id: NoteId): readonly NoteNames[] {
+  const note = index.names.get(id)
+  return [...index.sourcesOf(note === undefined ? [] : [note])]
+    .filter((source) => targetsOf(index, source).has(id))
+    .flatMap((source) => index.names.get(source) ?? [])
+}
+
+/** `id` null: all notes. Otherwise the notes that are at most `depth` links away, in either direction. */
+export async function linkGraph(
+  index: LinkIndex,
+  slices: Slices,
+  { id, depth }: { readonly id: NoteId | null; readonly depth: number },
+): Promise<LinkGraph> {
+  await index.read()
+  const slice = slices()
+  const ids = new Set(id === null ? Array.from(index.names.notes(), (note) => note.id) : [id])
+  for (let step = 0, done = 0; id !== null && step < depth; step++) {
+    const ring = [...ids].slice(done)
+    done = ids.size
+    for (const each of ring) {
+      for (const target of targetsOf(index, each)) ids.add(target)
+      for (const source of linkingNotes(index, each)) ids.add(source.id)
+      await slice()
+    }
+  }
+  const notes = [...ids].flatMap((each) => index.names.get(each) ?? [])
+  const positions = new Map(notes.map((note, at) => [note.id, at]))
+  const edges: number[] = []
+  for (const [source, from] of positions) {
+    for (const target of targetsOf(index, source)) {
+      const to = positions.get(target)
+      if (to !== undefined) edges.push(from, to)
+    }
+    await slice()
+  }
+  const nodes = notes.map(({ id, title, folder }) => ({ id, title, notebook: folder || null }))
+  return { nodes, edges }
+}
+
+interface Ranked {
+  readonly note: Readonly<IndexedNote>
+  readonly rank: number
+  /** The place of the matching name in `searchNames`. */
+  readonly at: number
+}
+
+/** `searchNames` begins with title and name. */
+const firstAlias = 2
+
+export async function matchNames(
+  index: LinkIndex,
+  request: { readonly query: string; readonly limit: number; readonly from?: NoteId | undefined },
+): Promise<readonly NameMatch[]> {
+  await index.named()
+  const query = request.query.trim()
+  const rankOf = nameRanker(query)
+  const path = query.includes('/') ? searchForm(query) : null
+  const length = ({ note, at }: Ranked) => (query === '' ? 0 : (note.searchNames[at]?.length ?? 0))
+  const compare = (a: Ranked, b: Ranked) =>
+    a.rank - b.rank ||
+    Number(a.at >= firstAlias) - Number(b.at >= firstAlias) ||
+    length(a) - length(b) ||
+    (a.note.updatedAt > b.note.updatedAt ? -1 : 1)
+  const best: Ranked[] = []
+  for (const note of index.all()) {
+    if (note.trashed) continue
+    // This runs for every note at every key, so it allocates nothing for a note that is not among the best.
+    const { searchNames } = note
+    let rank = query === '' ? pathRank : Number.POSITIVE_INFINITY
+    let at = 0
+    for (let each = 0; query !== '' && each < searchNames.length; each++) {
+      const name = searchNames[each] ?? ''
+      const nameRank = each === 1 && name === searchNames[0] ? null : rankOf(name)
+      if (nameRank === null || nameRank >= rank) continue
+      rank = nameRank
+      at = each
+    }
+    if (path !== null && rank > pathRank && searchForm(pathOf(note.names)).includes(path)) {
+      rank = pathRank
+      at = 0
+    }
+    const isInReach = rank <= (best[request.limit - 1]?.rank ?? Number.MAX_VALUE)
+    if (isInReach) keepBest(best, { note, rank, at }, request.limit, compare)
+  }
+  const base = baseOf(index, request.from ?? null)
+  return best.map(({ note: { names }, rank, at }) => ({
+    id: names.id,
+    title: names.title,
+    notebook: names.folder || null,
+    alias: names.aliases[at - firstAlias] ?? null,
+    isExact: rank === exactRank,
+    link: wikiLinkTo(index.names, base, names),
+  }))
+}
+
+export async function notesWithOpenTasks(index: LinkIndex): Promise<readonly NoteId[]> {
+  await index.read()
+  return [...index.all()]
+    .filter(({ trashed, text }) => !trashed && text?.hasOpenTasks === true)
+    .sort((a, b) => (a.updatedAt > b.updatedAt ? -1 : 1))
+    .map(({ names }) => names.id)
+}
+
+export async function tagCounts(index: LinkIndex): Promise<readonly TagCount[]> {
+  await index.read()
+  const counts = new Map<string, { tag: string; own: number; count: number }>()
+  for (const { trashed, tags, text } of index.all()) {
+    const all = [...tags, ...(text?.propertyTags ?? []), ...(text?.tags ?? [])]
+    if (trashed || all.length === 0) continue
+    const isExactByKey = new Map<string, boolean>()
+    for (const whole of all) {
+      const parts = whole.split('/')
+      for (let length = 1; length <= parts.length; length++) {
+        const tag = parts.slice(0, length).join('/')
+        const key = folded(tag)
+        if (tag === '') continue
+        if (!counts.has(key)) counts.set(key, { tag, own: 0, count: 0 })
+        isExactByKey.set(key, isExactByKey.get(key) === true || length === parts.length)
+      }
+    }
+    for (const [key, isExact] of isExactByKey) {
+      const row = counts.get(key)
+      if (row === undefined) continue
+      row.count++
+      row.own += Number(isExact)
+    }
+  }
+  return [...counts].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
+}

@@ -1,0 +1,115 @@
+/** Puts the link index and the renames together, on one membership's notes. */
+
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
+import { type NoteId, newNoteId } from '../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
+import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import type { LocalMember } from '../../core/cluster/local-member.ts'
+import type { NotesByIndex } from '../../core/cluster/replication/notes-by-index.ts'
+import type { Documents } from '../../core/notes/editing/documents.ts'
+import { homeOfNote } from '../../core/notes/note-home.ts'
+import type { Renames as NameRenames } from '../../core/notes/renaming/renames.ts'
+import type { Writes } from '../../core/notes/writes/writes.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
+import type { TextEviction } from '../../core/state/text-eviction.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import type { Attachments } from '../attachments/attachments.ts'
+import type { BacklinkPorts } from './backlinks.ts'
+import { LinkIndex } from './link-index.ts'
+import { createNoteReader } from './note-reader.ts'
+import { RenameJournal } from './rename-journal.ts'
+import { RenameRunner, type RenamesPorts } from './rename-runner.ts'
+import { Renames } from './renames.ts'
+import { watchCreation } from './reused-names.ts'
+import { TagRenames } from './tag-renames.ts'
+import { TypedTitles } from './typed-titles.ts'
+import { timeSlices } from './work-queue.ts'
+
+export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFile'> {
+  readonly renames: Renames
+  readonly titles: TypedTitles
+  readonly tags: TagRenames
+  /** Call before notes are created, and call the result with their ids: they may take a former name that links still use. */
+  watchCreation(): (ids: readonly NoteId[]) => void
+  /** Resolves when the rename in progress is saved or refused. */
+  settled(): Promise<void>
+  /** Starts the background work, once the membership is the device's own. */
+  start(emit: (event: LinksChanged) => void): void
+}
+
+export interface LinksPorts {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  readonly offload: Offload
+  readonly self: Pick<LocalMember, 'isClosed' | 'writeBlocker'>
+  readonly machine: Pick<StateMachine, 'state' | 'index'>
+  readonly documents: Documents
+  readonly texts: Pick<TextEviction, 'whole'>
+  readonly byIndex: Pick<NotesByIndex, 'indexOf'>
+  readonly attachments: Pick<Attachments, 'names'>
+  readonly renames: Pick<NameRenames, 'rename'>
+  readonly conditions: ConditionWaiter
+  writes(): Writes
+  /** The inline tags of a note have changed. */
+  retagged(id: NoteId): void
+}
+
+/** How long one wait for the group lasts before it is renewed, in ms. */
+const commitWaitMs = 3_600_000
+
+export function createLinks(member: LinksPorts): Links {
+  const { clock, offload, log, disk, random, retagged } = member
+  const { machine, documents, texts, conditions } = member
+  const warn = (error: unknown) => log.warn(`app: links: ${String(error)}`)
+  const notes = createNoteReader({
+    state: () => machine.state,
+    documents,
+    load: (note) => texts.whole(note),
+  })
+  const index = new LinkIndex({ notes, clock, offload, retagged, failed: warn })
+  const isCommitted = (id: NoteId) => documents.pending(id) === null
+  const ports: RenamesPorts = {
+    index,
+    notes,
+    warn,
+    isCommitted,
+    appliedIndex: () => machine.index,
+    journal: new RenameJournal(disk),
+    slices: () => timeSlices(clock, () => offload.pause()),
+    now: () => clock.wall(),
+    newToken: () => newNoteId(random),
+    writeBlocker: () => member.self.writeBlocker(),
+    indexOf: (id) => member.byIndex.indexOf(id),
+    isFile: (link, origin) =>
+      splitNoteEnding(link.path).ending === '' &&
+      member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
+    write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
+    retag: (change) => member.renames.rename({ what: 'tag', ...change }, { ms: 0 }),
+    committed: async (ids) => {
+      while (!member.self.isClosed) {
+        if (await conditions.until(() => ids.every(isCommitted), commitWaitMs)) return true
+      }
+      return false
+    },
+  }
+  const runner = new RenameRunner(ports)
+  const renames = new Renames(ports, runner)
+  const { slices, write, isFile } = ports
+  return {
+    ...{ index, notes, offload, slices, write, isFile, renames },
+    tags: new TagRenames(ports, runner),
+    titles: new TypedTitles(ports, renames),
+    watchCreation: () => watchCreation(ports, runner),
+    settled: () => runner.settled(),
+    start: (emit) => {
+      index.start(emit)
+      runner.resume()
+    },
+  }
+}

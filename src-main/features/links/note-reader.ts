@@ -1,0 +1,84 @@
+/** The notes as this device shows them, for the link index. It loads no text into memory for good. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NamingInfo } from '../../../src-shared/links/note-names.ts'
+import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import { type EvictedNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
+import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import type { Documents } from '../../core/notes/editing/documents.ts'
+
+export interface ReadNote extends NamingInfo, Pick<Note, 'tags' | 'trashed' | 'updatedAt'> {
+  /** Null: the title is derived. */
+  readonly explicitTitle: string | null
+  /** Null: not in memory. */
+  readonly text: string | null
+  /** Changes whenever the text does. */
+  readonly stamp: number
+}
+
+export interface NoteReader {
+  ids(): Iterable<NoteId>
+  /** Null: there is no such note. */
+  note(id: NoteId): ReadNote | null
+  /** A promise only if the text has to be read from the disk. Null: there is no such note. */
+  text(id: NoteId): string | null | Promise<string>
+}
+
+export interface NoteReaderPorts {
+  state(): NotesState
+  readonly documents: Pick<Documents, 'pending' | 'uncreated'>
+  load(note: EvictedNote): Promise<Note>
+}
+
+export function createNoteReader({ state, documents, load }: NoteReaderPorts): NoteReader {
+  return {
+    ids: () => [...state().notes.keys(), ...Array.from(documents.uncreated(), (d) => d.noteId)],
+    note: (id) => {
+      const document = documents.pending(id)
+      if (document !== null) return readDocument(document)
+      const note = state().notes.get(id)
+      if (note === undefined) return null
+      if (isLoaded(note)) return readNote(id, note, note.body, note.rev)
+      return readNote(id, { ...note, displayTitle: note.body.head.title }, null, note.rev)
+    },
+    text: (id) => {
+      const document = documents.pending(id)
+      if (document !== null) return document.text
+      const note = state().notes.get(id)
+      if (note === undefined) return null
+      return isLoaded(note) ? note.body : load(note).then(({ body }) => body)
+    },
+  }
+}
+
+export function readDocument(document: Document): ReadNote | null {
+  const draft = draftOfDocument(document)
+  if (draft === null || draft.purged) return null
+  // Versions never repeat; they are negated so that none equals a revision.
+  return readNote(document.noteId, draft, document.text, -1 - document.version)
+}
+
+type NoteInfo = Pick<
+  Note,
+  'title' | 'origin' | 'fields' | 'tags' | 'trashed' | 'createdAt' | 'updatedAt'
+> & { readonly displayTitle?: string }
+
+function readNote(id: NoteId, metadata: NoteInfo, text: string | null, stamp: number): ReadNote {
+  const { title: explicitTitle, origin, fields, tags, trashed, createdAt, updatedAt } = metadata
+  const title =
+    explicitTitle ?? metadata.displayTitle ?? derivedTitle(text ?? '', origin?.path ?? null)
+  return {
+    id,
+    title,
+    explicitTitle,
+    origin,
+    fields,
+    tags,
+    trashed,
+    createdAt,
+    updatedAt,
+    text,
+    stamp,
+  }
+}

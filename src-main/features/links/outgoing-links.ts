@@ -1,0 +1,73 @@
+/** A note's links and backlinks for the local API, which names their targets as an export would. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { offloadFor } from '../../../src-shared/base/offload.ts'
+import { anchorOf, detached, linkNameOf } from '../../../src-shared/links/note-links.ts'
+import { sentenceAround } from '../../../src-shared/links/sentences.ts'
+import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
+import { type BacklinkPorts, findBacklinks } from './backlinks.ts'
+import { baseOf } from './link-queries.ts'
+
+export interface ListedLink {
+  /** The link's whole source. */
+  readonly text: string
+  /** Null: a link to nothing. */
+  readonly target: string | null
+  /** Null also for an attachment. */
+  readonly noteId: NoteId | null
+  readonly heading: string | null
+  readonly block: string | null
+  readonly embed: boolean
+}
+
+export interface NoteLinks {
+  readonly path: string
+  readonly links: readonly ListedLink[]
+  readonly backlinks: readonly {
+    readonly id: NoteId
+    readonly title: string
+    readonly context: string
+  }[]
+}
+
+/** Where an export puts things. */
+export interface ExportLocations {
+  note(id: NoteId): string | null
+  /** The attachment that a link of the note means, if any. */
+  file(link: MarkdownLink): string | null
+}
+
+/** Null: there is no such note. */
+export async function listLinks(
+  ports: BacklinkPorts,
+  id: NoteId,
+  currentLocations: (text: string) => ExportLocations,
+): Promise<NoteLinks | null> {
+  const { index, notes, offload } = ports
+  const backlinks = await findBacklinks(ports, { id, limit: Number.POSITIVE_INFINITY }, (found) => {
+    const { source, text, links } = found
+    const { from, to } = sentenceAround(text, links[0] ?? { from: 0, to: 0 })
+    return { id: source.id, title: source.title, context: detached(text.slice(from, to).trim()) }
+  })
+  const text = await notes.text(id)
+  if (text === null) return null
+  const found = await offloadFor(offload, text.length).run(linksOf, text)
+  const locations = currentLocations(text)
+  const path = locations.note(id)
+  if (path === null) return null
+  const links = found.flatMap((link): ListedLink | [] => {
+    const name = linkNameOf(link)
+    const noteId = (name && index.names.resolve(baseOf(index, id), name)?.note.id) ?? null
+    const isNote = noteId !== null && (link.path === '' || splitNoteEnding(link.path).ending !== '')
+    const file = link.isExternal || isNote || link.kind === 'html' ? null : locations.file(link)
+    const source = { text: text.slice(link.from, link.to) }
+    const embed = link.isEmbed
+    if (file !== null) {
+      return { ...source, target: file, noteId: null, heading: null, block: null, embed }
+    }
+    if (name === null) return []
+    const target = noteId === null ? null : locations.note(noteId)
+    return { ...source, target, noteId, ...anchorOf(link), embed }
+  })
+  return { path, links, backlinks: backlinks.notes }
+}

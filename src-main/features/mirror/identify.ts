@@ -1,0 +1,201 @@
+/** Says which note each new or changed file is: by its record, and otherwise by asking the matcher. */
+import { posix } from 'node:path'
+import { folded } from '../../../src-shared/base/fold.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
+import { matchFiles, type NoteToMatch } from '../matching/match-files.ts'
+import { comparedWords, differsBy, isVersion } from '../matching/resemblance.ts'
+import { hashesOf, type Identified, type NoteFile } from './note-files.ts'
+import type { Records } from './records.ts'
+import type { Difference } from './scanner.ts'
+import type { Session } from './session.ts'
+
+interface Candidate extends NoteToMatch {
+  readonly id: NoteId
+  /** Where its record expects its file. */
+  readonly recordedPath: string | undefined
+  /** A file at one of these does not move the note, which has left it in Quire. */
+  readonly ownPaths: readonly string[]
+}
+
+/** A file that cannot be told yet is left out. */
+export async function identify(
+  session: Session,
+  files: readonly NoteFile[],
+  differences: readonly Difference[],
+): Promise<readonly Identified[]> {
+  const { records } = session
+  const ownerOf = (path: string) => records.contents.get(path)?.noteId ?? null
+  const inodes = new Map(differences.map(({ path }) => [path, records.contents.get(path)?.inode]))
+  const gone = new Set(differences.flatMap(({ path, file }) => (file === null ? [path] : [])))
+  // After `mv a b`, what is being written to `a` decides whether `b` is a backup or the note.
+  const undecided = new Set(
+    differences.flatMap(({ path, file, isSettled }) =>
+      file === null || isSettled ? [] : (inodes.get(path) ?? []),
+    ),
+  )
+  const recordedInodes = new Map(differences.map(({ path }) => [inodes.get(path) ?? '', path]))
+  const formerOwners = formerOwnersOf(records, files)
+  const edited: Identified[] = []
+  const unknown: NoteFile[] = []
+  for (const file of files) {
+    const { path, inode, hash } = file
+    if (inode !== null && undecided.has(inode)) continue
+    const noteId = ownerOf(path)
+    const isKnownContent = records.contents.get(path)?.hash === hash
+    const isFromElsewhere = (recordedInodes.get(inode ?? path) ?? path) !== path
+    const isEmptied = file.size === 0 && inode !== null && inodes.get(path) === inode
+    if (
+      noteId !== null &&
+      !isFromElsewhere &&
+      (isKnownContent || isEmptied || (await closestAtPath(session, file, formerOwners)) === noteId)
+    )
+      edited.push({ file, noteId, movedFrom: null, isKnownContent })
+    else unknown.push(file)
+  }
+  if (unknown.length === 0) return edited
+  for (const { path } of unknown) gone.add(path)
+  // A file that was overwritten in place has not moved.
+  const inPlace = new Set(
+    unknown.filter(({ path, inode }) => inodes.get(path) === inode).map(({ path }) => path),
+  )
+  const inodeOf = (path: string) => (inPlace.has(path) ? null : (inodes.get(path) ?? null))
+  const matches = await matchFiles(
+    unknown,
+    await candidatesFor(session, unknown, gone, inodeOf, formerOwners),
+  )
+  const placed = new Set<NoteId>()
+  const matched = [...matches].map(([file, note]): Identified => {
+    const movedFrom = placed.has(note.id) ? null : sourceOf(session, file, note)
+    placed.add(note.id)
+    const isKnownContent = file.hashes.some((hash) => note.hashes.includes(hash))
+    return { file, noteId: note.id, movedFrom, isKnownContent }
+  })
+  const moved = new Set(
+    matched.flatMap(({ noteId, movedFrom }) => (movedFrom === null ? [] : noteId)),
+  )
+  const others = unknown
+    .filter((file) => !matches.has(file))
+    .map((file) => {
+      const noteId = moved.has(ownerOf(file.path)) ? null : ownerOf(file.path)
+      return { file, noteId, movedFrom: null, isKnownContent: false, isRewritten: noteId !== null }
+    })
+  return [...edited, ...matched, ...others]
+}
+
+/** The notes that once had each file's path, in any spelling: many disks ignore case. */
+type FormerOwners = ReadonlyMap<string, ReadonlySet<NoteId>>
+
+function formerOwnersOf({ pasts }: Records, files: readonly NoteFile[]): FormerOwners {
+  const byKey = new Map(files.map(({ path }) => [folded(path), new Set<NoteId>()]))
+  for (const [path, past] of files.length === 0 ? [] : pasts)
+    for (const { noteId } of past) if (noteId !== null) byKey.get(folded(path))?.add(noteId)
+  return new Map(files.map(({ path }) => [path, byKey.get(folded(path)) ?? new Set()]))
+}
+
+/** Of the notes that have or had the file's path, the one with the closest version. */
+async function closestAtPath(
+  { records }: Session,
+  file: NoteFile,
+  formerOwners: FormerOwners,
+): Promise<NoteId | null> {
+  const words = comparedWords(await file.text())
+  const ids = new Set(
+    [records.contents.get(file.path)?.noteId ?? [], ...(formerOwners.get(file.path) ?? [])].flat(),
+  )
+  let [closest, least]: [NoteId | null, number] = [null, Number.POSITIVE_INFINITY]
+  for (const id of ids) {
+    for (const { base } of (await records.entriesOf(id)).toReversed()) {
+      const version = comparedWords(base?.text ?? '')
+      if (!isVersion(version, words)) continue
+      if (ids.size === 1) return id
+      if (differsBy(version, words) < least) [closest, least] = [id, differsBy(version, words)]
+    }
+  }
+  return closest
+}
+
+/** The notes whose file is gone, that have none yet, or that had one of these paths. */
+async function candidatesFor(
+  session: Session,
+  files: readonly NoteFile[],
+  gone: ReadonlySet<string>,
+  inodeOf: (path: string) => string | null,
+  formerOwners: FormerOwners,
+): Promise<readonly Candidate[]> {
+  const { records, layout, notes } = session
+  const recorded = new Map<NoteId, string>()
+  for (const [path, { noteId }] of records.contents)
+    if (noteId !== null && (!recorded.has(noteId) || layout.notePaths.get(noteId) === path))
+      recorded.set(noteId, path)
+  const formerPaths = new Map<NoteId, string[]>()
+  for (const { path } of files)
+    for (const id of formerOwners.get(path) ?? [])
+      formerPaths.set(id, [...(formerPaths.get(id) ?? []), path])
+  const ids = new Set([
+    ...[...gone].flatMap((path) => records.contents.get(path)?.noteId ?? []),
+    ...formerPaths.keys(),
+    ...[...layout.notePaths.keys()].filter((id) => !recorded.has(id)),
+  ])
+  const sources = layout.sourcesAmong(
+    new Set([...records.contents.keys(), ...files.map(({ path }) => path)]),
+  )
+  const candidates: Candidate[] = []
+  for (const id of [...ids].filter(notes.exists)) {
+    await session.pause()
+    const [recordedPath, path, note] = [
+      recorded.get(id),
+      layout.notePaths.get(id),
+      await notes.read(id),
+    ]
+    const entries = records
+      .pathsOf(id)
+      .flatMap((at) => [records.contents.get(at), ...(records.pasts.get(at) ?? [])])
+    const paths = [
+      ...new Set(
+        [recordedPath ?? path ?? [], records.pathsOf(id), formerPaths.get(id) ?? []].flat(),
+      ),
+    ]
+    // An imported note's first file is known by its origin.
+    const origin = entries.length === 0 ? (note?.origin ?? null) : null
+    const texts = note === null ? [] : [note.body, layout.textOf(path ?? '', note).text]
+    const hadFile = entries.length > 0 || (origin !== null && sources.has(origin.imported.source))
+    // Between the two steps of a rename in Quire, a similar file elsewhere is still a copy.
+    const pasts = records.pathsOf(id).flatMap((at) => records.pasts.get(at) ?? [])
+    const latest = pasts.filter(({ noteId }) => noteId === id).sort((a, b) => b.until - a.until)[0]
+    const isGone =
+      recordedPath === undefined ? path !== undefined && !latest?.isRemoved : gone.has(recordedPath)
+    candidates.push({
+      id,
+      recordedPath,
+      paths,
+      ownPaths: note && origin && !notes.isInDestination(note) ? [...paths, origin.path] : paths,
+      originPath: origin?.path ?? null,
+      inode: inodeOf(recordedPath ?? ''),
+      file: !isGone ? 'present' : hadFile ? 'gone' : 'none',
+      hashes: [
+        ...entries.flatMap((entry) => (entry?.noteId === id ? entry.hash : [])),
+        ...texts.flatMap((text) => hashesOf(text, [...paths, origin?.path ?? ''])),
+        ...(origin === null ? [] : [origin.imported.text]),
+      ],
+      versions: async () => [
+        ...(await records.entriesOf(id)).flatMap(({ base }) => base?.text ?? []),
+        ...[
+          (await notes.read(id))?.body ?? [],
+          (origin && (await notes.importedText(id, origin))) ?? [],
+        ].flat(),
+      ],
+    })
+  }
+  return candidates
+}
+
+/** Null if the file does not move its note: it is at the note's path, or at an old one. */
+function sourceOf(session: Session, { path, title }: NoteFile, note: Candidate): string | null {
+  if (note.file === 'present') return null
+  if (note.recordedPath !== undefined) return note.recordedPath === path ? null : note.recordedPath
+  const [from = path] = note.paths
+  if (note.ownPaths.some((own) => own.normalize() === path.normalize())) return null
+  // A file keeps its name when its first line changes, so that name is no new title.
+  return session.layout.isNamedBy(note.id, title) ? posix.join(folderOf(from), nameOf(path)) : from
+}

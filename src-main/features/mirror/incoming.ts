@@ -1,0 +1,145 @@
+/** Applies what other programs did in the folder to the notes. */
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { takeAttachment } from './attachment-files.ts'
+import { MirrorError } from './folder.ts'
+import { identify } from './identify.ts'
+import { LateWrites } from './late-writes.ts'
+import { type Identified, type NoteFile, readNoteFile, takeNoteFile } from './note-files.ts'
+import { type Difference, Scanner } from './scanner.ts'
+import type { Session } from './session.ts'
+
+/** A scan is a runaway if it would create or rewrite more notes than this, and more than half as many as there are. */
+export const runawayNotesMin = 200
+/** Or more than this. */
+export const runawayNotesMax = 1_000
+
+/** How long a missing file may turn out to be one of the files that are still changing. */
+const movingMsMax = 60_000
+
+export function isRunaway(changed: number, total: number): boolean {
+  return changed > runawayNotesMax || (changed > runawayNotesMin && changed > total / 2)
+}
+
+export class Incoming {
+  readonly #session: Session
+  readonly #clock: Clock
+  readonly #late: LateWrites
+  readonly scanner: Scanner
+  /** The runaway that waits for the user: its number of notes, and the differences that it consists of. */
+  held: { readonly notes: number; readonly differences: string } | null = null
+
+  constructor(session: Session, clock: Clock) {
+    this.#session = session
+    this.#clock = clock
+    this.#late = new LateWrites(session)
+    this.scanner = new Scanner(session, clock)
+  }
+
+  get hasDoubts(): boolean {
+    const paths = [...this.scanner.doubts.keys(), ...this.#late.doubts.keys()]
+    return paths.some((path) => !this.#session.skipped.has(path))
+  }
+
+  /** Returns how long looking took, in ms. `isConfirmed`: no number of notes is too many. */
+  async scan(isConfirmed: boolean): Promise<number> {
+    const { records, skipped } = this.#session
+    const began = this.#clock.now()
+    const differences = await this.scanner.scan()
+    const lookedMs = this.#clock.now() - began
+    const signature = differences.map(({ path, file }) => `${path} ${file?.stamp}`).join('\n')
+    if (!isConfirmed && this.held?.differences === signature) return lookedMs
+    const isDue = ({ path, file, isSettled }: Difference) =>
+      isSettled && !skipped.get(path)?.waitsFor(file?.stamp ?? null)
+    const files: NoteFile[] = []
+    for (const { path, file } of differences.filter(isDue)) {
+      if (file === null || !this.#session.isNotePath(path)) continue
+      const read = await this.#session.attempt(path, file.stamp, () =>
+        readNoteFile(this.#session, path, file),
+      )
+      if (read !== null) files.push(read)
+    }
+    const identified = this.#decided(await identify(this.#session, files, differences), differences)
+    const notes = identified.filter(({ isKnownContent }) => !isKnownContent).length
+    const isHeld = !isConfirmed && isRunaway(notes, this.#session.layout.notePaths.size)
+    this.held = isHeld ? { notes, differences: signature } : null
+    if (isHeld) return lookedMs
+
+    for (const each of await this.#afterMoves(identified))
+      await this.#take(each.file.path, each.file.stamp, () => takeNoteFile(this.#session, each))
+    const missing = differences.flatMap(({ path, file }) => (file === null ? [path] : []))
+    for (const { path, file } of differences.filter(isDue)) {
+      if (file !== null && !this.#session.isNotePath(path))
+        await this.#take(path, file.stamp, () => takeAttachment(this.#session, path, file, missing))
+    }
+    const mayBeMoving = differences.some(
+      ({ path, file }) => file !== null && this.scanner.doubts.has(path) && !skipped.has(path),
+    )
+    for (const { path, file, isSettled } of differences) {
+      if (file !== null) continue
+      // Deleted there: the note stays, and its file is written again.
+      if (isSettled && !(mayBeMoving && this.#isRecent(path))) await this.#session.forget(path)
+      if (!records.contents.has(path)) this.scanner.doubts.delete(path)
+    }
+    await this.#late.scan()
+    return lookedMs
+  }
+
+  /** Without the files whose meaning depends on others that are still arriving. */
+  #decided(files: readonly Identified[], all: readonly Difference[]): readonly Identified[] {
+    const { records } = this.#session
+    const arriving = all.filter(({ path, isSettled }) => !isSettled && !records.contents.has(path))
+    // A file with a wholly new text may stand where its note's file was moved away from.
+    const isNoteArriving = arriving.some(({ path }) => this.#session.isNotePath(path))
+    // A move of many files is one change, also if they are moved one by one.
+    const isStillMoving =
+      arriving.length > 0 && all.some(({ file, isSettled }) => file === null && !isSettled)
+    return files.filter(({ file, isRewritten, movedFrom }) => {
+      const waits = (isRewritten && isNoteArriving) || (movedFrom !== null && isStillMoving)
+      return !(waits && this.#isRecent(file.path))
+    })
+  }
+
+  /** A file that never settles must not keep the deleted ones away for ever. */
+  #isRecent(path: string): boolean {
+    return this.#clock.now() - (this.scanner.doubts.get(path)?.since ?? 0) < movingMsMax
+  }
+
+  /** `work` returns false if the file changed meanwhile. */
+  async #take(path: string, stamp: string, work: () => Promise<boolean>): Promise<void> {
+    if (await this.#session.attempt(path, stamp, work)) this.scanner.doubts.delete(path)
+  }
+
+  /** Moves the notes in one change, and frees their paths. Returns the files without those whose move was rejected. */
+  async #afterMoves(identified: readonly Identified[]): Promise<readonly Identified[]> {
+    const session = this.#session
+    const moveOf = ({ noteId, file, movedFrom }: Identified) =>
+      noteId === null || movedFrom === null || session.layout.notePaths.get(noteId) === file.path
+        ? []
+        : [{ id: noteId, from: movedFrom, to: file.path }]
+    const isMoved = await session.notes.move(identified.flatMap(moveOf)).then(
+      () => true,
+      (error: unknown) => {
+        if (!(error instanceof MirrorError)) throw error
+        return false
+      },
+    )
+    const accepted: Identified[] = []
+    for (const each of identified) {
+      const { noteId, file, movedFrom } = each
+      const leave = async (id: NoteId, from: string) => {
+        // One by one, to tell which file was rejected.
+        if (!isMoved) await session.notes.move(moveOf(each))
+        if (session.records.contents.get(from)?.noteId === id) await session.forget(from)
+        return true
+      }
+      if (
+        noteId === null ||
+        movedFrom === null ||
+        (await session.attempt(file.path, file.stamp, () => leave(noteId, movedFrom)))
+      )
+        accepted.push(each)
+    }
+    return accepted
+  }
+}

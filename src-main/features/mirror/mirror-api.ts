@@ -1,0 +1,203 @@
+import { randomUUID } from 'node:crypto'
+import { isAbsolute, resolve } from 'node:path'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
+import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { MirrorStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import { failWith, type Result } from '../../core/requests/errors.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import { readSmallFile, removeForGood } from '../../storage/disk/durable.ts'
+import { isWithin } from '../../storage/host/paths.ts'
+import { type FileSystem, nodeFileSystem } from './file-system.ts'
+import { MirrorError, MirrorFolder } from './folder.ts'
+import { KeptFiles } from './kept-files.ts'
+import { Mirror, messageOf } from './mirror.ts'
+import type { MirroredNotes, MirrorParts } from './mirrored-notes.ts'
+import { Records } from './records.ts'
+import { loadSettings, type MirrorSettings, saveSettings, settingsFile } from './settings.ts'
+import { StoppedMirror } from './stopped-mirror.ts'
+
+export interface MirrorApiPorts {
+  readonly clock: Clock
+  parts(): Promise<MirrorParts>
+  readonly dataDir: string
+  readonly disk: Disk
+  readonly install: string
+  readonly files?: FileSystem
+  /** Returns the function that unsubscribes. */
+  subscribe(mirror: Pick<Mirror, 'changed' | 'reset'>): () => void
+  changed(): void
+}
+
+/** The API for the mirror: a plain folder that this device keeps up to date. */
+export class MirrorApi {
+  readonly #ports: MirrorApiPorts
+  #running: Mirror | StoppedMirror | null = null
+  /** Why a mirror that was asked for at the start does not run. */
+  #failed: MirrorStatus | null = null
+  #unsubscribe: () => void = () => undefined
+  #turn: Promise<unknown> = Promise.resolve()
+
+  constructor(ports: MirrorApiPorts) {
+    this.#ports = ports
+  }
+
+  get #mirror(): Mirror | null {
+    return this.#running instanceof Mirror ? this.#running : null
+  }
+
+  /** Null: there is no mirror. */
+  get status(): MirrorStatus | null {
+    return this.#failed ?? this.#mirror?.status ?? null
+  }
+
+  /** Whether the note's file was in the folder before the mirror wrote one. Known until the mirror stops. */
+  hasFoundFile(id: NoteId): boolean {
+    return this.#mirror?.found.has(id) ?? false
+  }
+
+  /** Resumes the stored mirror, unless another folder is `requested`. A folder that cannot be used does not stop the device. */
+  async start(requested: string | undefined): Promise<void> {
+    let error: Text | null = null
+    const resuming = this.#turn.then(() => this.#resume(requested))
+    this.#turn = resuming.catch(() => {
+      error = message('mirror.settings', '{file} can’t be read. Choose the mirror folder again.', {
+        file: settingsFile,
+      })
+    })
+    await this.#turn
+    if (requested !== undefined) {
+      const chosen = await this.choose(requested)
+      error = chosen.ok ? null : causeOf(chosen.error)
+    }
+    if (error !== null)
+      this.#failed = {
+        folder: requested ?? '',
+        isUpToDate: false,
+        ...textField('error', error),
+        skipped: [],
+      }
+  }
+
+  /** Null turns the mirror off. The old folder keeps its files. `confirm`: take in the changes that the mirror has stopped at. */
+  choose(folder: string | null, confirm = false): Result<MirrorStatus | null> {
+    const choosing = this.#turn.then(async () => {
+      await this.#choose(folder)
+      if (confirm) this.#mirror?.confirm()
+    })
+    this.#turn = choosing.catch(() => undefined)
+    return choosing.then(
+      () => ok(this.status),
+      (error: unknown) =>
+        failWith('not-now', messageOf(error, folder ?? message('mirror.name', 'The mirror'))),
+    )
+  }
+
+  async close(): Promise<void> {
+    await this.#turn
+    await this.#stop()
+  }
+
+  async #resume(requested: string | undefined): Promise<void> {
+    // A request may have chosen a folder while the device still read its log.
+    const stored = this.#running === null ? await loadSettings(this.#ports.disk) : null
+    if (stored !== null && (requested ?? stored.folder) === stored.folder) this.#run(stored)
+  }
+
+  async #choose(given: string | null): Promise<void> {
+    const { disk, dataDir, changed } = this.#ports
+    if (given !== null && !isAbsolute(given))
+      throw new MirrorError(
+        message('mirror.full-path', 'Enter the full path of the mirror folder.'),
+      )
+    const folder = given === null ? null : resolve(given)
+    if (folder !== null && folder === this.#mirror?.status.folder) return
+    if (folder !== null && (isWithin(folder, dataDir) || isWithin(dataDir, folder))) {
+      throw new MirrorError(
+        message('mirror.inside-data', 'Choose a mirror folder outside Quire’s data folder.'),
+      )
+    }
+    const before = await loadSettings(disk).catch(() => null)
+    const settings =
+      folder === null
+        ? before && { ...before, state: 'off' as const }
+        : await this.#claim(folder, before)
+    await this.#stop()
+    this.#failed = null
+    if (settings === null) await removeForGood(disk, settingsFile)
+    else {
+      if (settings.token !== before?.token) await this.#leave(before)
+      await saveSettings(disk, settings)
+      this.#run(settings)
+    }
+    changed()
+  }
+
+  /** A folder with the token that the records belong to is the same one, even if it was moved. */
+  async #claim(folder: string, before: MirrorSettings | null): Promise<MirrorSettings> {
+    const opened = this.#open(folder)
+    const isSame = before !== null && (await opened.token()) === before.token
+    const token = isSame ? before.token : randomUUID()
+    return {
+      folder,
+      token,
+      fileSystem: await opened.claim(token),
+      state: isSame ? 'on' : 'adopting',
+    }
+  }
+
+  /** The settings go first, so that the records of one folder are never taken for those of another. */
+  async #leave(before: MirrorSettings | null): Promise<void> {
+    const { disk, clock } = this.#ports
+    await removeForGood(disk, settingsFile)
+    await (await new Records(disk, clock).load()).leaveFolder()
+    if (before !== null) await this.#removeKept(before.folder)
+  }
+
+  /** Its disk may be gone. */
+  async #removeKept(folder: string): Promise<void> {
+    await new KeptFiles(this.#open(folder), this.#ports.clock)
+      .remove(() => true)
+      .catch(() => undefined)
+  }
+
+  #open(folder: string): MirrorFolder {
+    const { files = nodeFileSystem, install } = this.#ports
+    return new MirrorFolder(files, folder, install)
+  }
+
+  #run(settings: MirrorSettings): void {
+    const { disk, subscribe, files = nodeFileSystem } = this.#ports
+    const ports = {
+      ...{ ...this.#ports, files, settings },
+      folder: this.#open(settings.folder),
+      notes: () => this.#notes(settings.folder),
+      adopted: () => saveSettings(disk, { ...settings, state: 'on' }),
+    }
+    this.#running = settings.state === 'off' ? new StoppedMirror(ports) : new Mirror(ports)
+    this.#unsubscribe = subscribe(this.#running)
+  }
+
+  async #stop(): Promise<void> {
+    this.#unsubscribe()
+    await this.#running?.stop()
+    this.#running = null
+  }
+
+  async #notes(folder: string): Promise<MirroredNotes> {
+    const { mirroredNotes } = await import('./mirrored-notes.ts')
+    const parts = await this.#ports.parts()
+    // Erasing the device removes the settings. Its files must not come back as new notes.
+    if ((await readSmallFile(this.#ports.disk, settingsFile)) === null) {
+      const running = this.#running
+      await this.#removeKept(folder)
+      this.#turn = this.#turn
+        .then(() => (this.#running === running ? this.#choose(null) : undefined))
+        .catch(() => undefined)
+      throw new MirrorError(message('mirror.off', 'Mirroring is off.'))
+    }
+    return mirroredNotes(parts, this.#ports.clock)
+  }
+}

@@ -1,0 +1,279 @@
+/** Keeps one folder up to date with the notes, in both directions, until it is stopped. README.md has the rules. */
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { MirrorStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import type { Disk } from '../../storage/disk/disk.ts'
+import { removeDeletedAttachments, removeDeletedTexts } from './deleted-texts.ts'
+import type { FileSystem } from './file-system.ts'
+import { MirrorError, type MirrorFolder } from './folder.ts'
+import { isGitBusy } from './git.ts'
+import { Incoming } from './incoming.ts'
+import { loadRecords } from './interrupted-writes.ts'
+import { KeptFiles } from './kept-files.ts'
+import type { MirroredNotes } from './mirrored-notes.ts'
+import { writeChanges } from './outgoing.ts'
+import { Records } from './records.ts'
+import { Session } from './session.ts'
+import type { MirrorSettings } from './settings.ts'
+import { foldTwins } from './twins.ts'
+
+/** From an edit to its file, and between two checks of a file that is changing. */
+export const settleMs = 500
+/** The folder is scanned this often, or more seldom if that would take over a fiftieth of the time. */
+export const scanMs = 1_500
+const scanMsMax = 15_000
+const scanShare = 50
+const retryMs = 3_000
+/** After a start or a join, the notes of the records get this long to arrive. Otherwise their files become new notes. */
+export const foreignNotesMs = 30_000
+export const skippedListedMax = 1_000
+
+const gitBusy = message(
+  'mirror.git-busy',
+  'Git has a detached HEAD, or a rebase or bisect under way. The mirror continues when Git is back on a branch.',
+)
+
+const runaway = (count: number): Text =>
+  message(
+    'mirror.runaway',
+    '{count, plural, one {# file} other {# files}} in the mirror folder would create or change notes at once. Import them if that’s what you want, or undo the change in the folder.',
+    { count },
+  )
+
+export interface MirrorPorts {
+  readonly folder: MirrorFolder
+  readonly files: FileSystem
+  readonly settings: MirrorSettings
+  readonly disk: Disk
+  readonly clock: Clock
+  notes(): Promise<MirroredNotes>
+  changed(): void
+  /** The files that the folder had when it was chosen are taken in. */
+  adopted(): Promise<void>
+}
+
+interface Open {
+  readonly session: Session
+  readonly incoming: Incoming
+  readonly since: number
+}
+
+export class Mirror {
+  /** Existing notes that were matched with a file of the folder. */
+  readonly found = new Set<NoteId>()
+  readonly #ports: MirrorPorts
+  readonly #stopping = new AbortController()
+  readonly #running: Promise<void>
+  #open: Open | null = null
+  #isAdopting: boolean
+  /** The user has accepted the runaway that the mirror stopped at. */
+  #isConfirmed = false
+  /** Notes that may have been deleted for good, in whole or in part. */
+  readonly #unchecked = new Set<NoteId>()
+  #areFilesUnchecked = true
+  readonly #folded = new Set<NoteId>()
+  #error: Text | null = null
+  /** Replaced attachments that the group does not have yet. */
+  #pending: readonly (readonly [string, { readonly reason: Text }])[] = []
+  /** As last reported. */
+  #reported = ''
+  #isBehind = true
+  #hasNews = false
+  #scanAt = 0
+  #wake: () => void = () => undefined
+
+  constructor(ports: MirrorPorts) {
+    this.#ports = ports
+    this.#isAdopting = ports.settings.state === 'adopting'
+    this.#running = this.#run()
+  }
+
+  get status(): MirrorStatus {
+    const leftOut = [...(this.#open?.incoming.scanner.leftOut ?? [])]
+    const failed = [...(this.#open?.session.skipped ?? []), ...this.#pending]
+    const isComplete = failed.length === 0 && !leftOut.some(([, { isError }]) => isError)
+    const held = this.#isConfirmed ? null : (this.#open?.incoming.held ?? null)
+    return {
+      folder: this.#ports.folder.root,
+      isUpToDate: isComplete && !this.#isBehind && !this.#hasNews && this.#error === null,
+      ...textField('error', this.#error ?? (held && runaway(held.notes))),
+      ...(held === null ? {} : { unconfirmed: held.notes }),
+      skipped: [...failed, ...leftOut]
+        .slice(0, skippedListedMax)
+        .map(([path, { reason }]) => ({ path, ...textField('reason', reason) })),
+    }
+  }
+
+  /** Null: the attachments have changed. */
+  changed(ids: readonly NoteId[] | null): void {
+    const layout = this.#open?.session.layout
+    if (ids === null) layout?.filesChanged()
+    else for (const id of ids) layout?.noteChanged(id)
+    for (const id of ids ?? []) this.#unchecked.add(id)
+    this.#areFilesUnchecked ||= ids === null
+    this.#hasNews = true
+    // A window may be sent the status in between, so the next round reports even an equal one.
+    this.#reported = ''
+    this.#wake()
+  }
+
+  confirm(): void {
+    this.#isConfirmed = Boolean(this.#open?.incoming.held)
+    this.#scanAt = 0
+    this.changed([])
+  }
+
+  /** The device has changed groups. */
+  reset(): void {
+    this.#open = null
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort()
+    this.#wake()
+    await this.#running
+  }
+
+  async #run(): Promise<void> {
+    const { clock, changed } = this.#ports
+    const { signal } = this.#stopping
+    while (!signal.aborted) {
+      let waitMs = retryMs
+      try {
+        waitMs = await this.#round()
+        this.#error = null
+      } catch (error) {
+        if (signal.aborted) return
+        // The next round starts from the records, as after a crash.
+        this.#open = null
+        this.#error = messageOf(error, this.#ports.folder.root)
+      }
+      const status = JSON.stringify(this.status)
+      if (status !== this.#reported) changed()
+      this.#reported = status
+      const began = clock.now()
+      const isDue = () =>
+        clock.now() - began >=
+        (this.#hasNews && this.#error === null ? Math.min(waitMs, settleMs) : waitMs)
+      while (!signal.aborted && !isDue())
+        await this.#sleep(Math.min(waitMs, this.#hasNews ? settleMs : waitMs))
+    }
+  }
+
+  #sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => {
+      const stop = this.#ports.clock.after(ms, resolve)
+      this.#wake = () => {
+        stop()
+        resolve()
+      }
+    })
+  }
+
+  /** Returns how long to wait for the next one. */
+  async #round(): Promise<number> {
+    const { folder, files, settings, clock } = this.#ports
+    this.#isBehind ||= this.#hasNews
+    this.#hasNews = false
+    const ensureAvailable = () => folder.ensureAvailable(settings.fileSystem, settings.token)
+    await ensureAvailable()
+    if (await isGitBusy(files, folder.root)) throw new MirrorError(gitBusy)
+    const isFirst = this.#open === null
+    const open = this.#open ?? (await this.#begin())
+    const { session, incoming } = open
+    const pause = () => session.pause()
+    await session.layout.update(pause)
+    const hasForeign = await this.#dropForeign(open)
+    if (clock.now() >= this.#scanAt) {
+      const isConfirmed = this.#isConfirmed
+      const lastScanMs = await incoming.scan(isConfirmed || this.#isAdopting)
+      if (isConfirmed) this.#isConfirmed = false
+      // If the disk went away during the scan, its files only seemed deleted.
+      await ensureAvailable()
+      const idleMs = Math.min(scanMsMax, Math.max(scanMs, scanShare * lastScanMs))
+      this.#scanAt =
+        clock.now() + (incoming.hasDoubts && incoming.held === null ? settleMs : idleMs)
+      await session.records.expire()
+      await session.layout.update(pause)
+      if (this.#isAdopting && !isFirst) await this.#ports.adopted()
+      this.#isAdopting &&= isFirst
+    }
+    // The files that are there may be these very notes, under other names.
+    const isWaiting = incoming.held !== null || (isFirst && incoming.hasDoubts)
+    // No note may enter the layout between this check and the writing.
+    while (!isWaiting && (await foldTwins(session, this.#folded)))
+      await session.layout.update(pause)
+    const hasMore =
+      !isWaiting && (await writeChanges(session, (path) => incoming.scanner.doubts.has(path)))
+    await this.#removeDeleted(session)
+    const { layout, records, notes } = session
+    const attachments = [...layout.files]
+    this.#pending = attachments.flatMap(([path, file]) => {
+      const reason = notes.pendingReason(file)
+      return reason === null ? [] : [[path, { reason }] as const]
+    })
+    this.#isBehind =
+      hasMore ||
+      hasForeign ||
+      incoming.hasDoubts ||
+      layout.dirty.size > 0 ||
+      [...records.contents.keys()].some((path) => !layout.has(path)) ||
+      attachments.some(([path, { hash }]) => records.contents.get(path)?.hash !== hash)
+    return hasMore ? 0 : Math.max(0, this.#scanAt - clock.now())
+  }
+
+  /** Returns whether records of unknown notes are left. */
+  async #dropForeign({ session: { records, notes, layout }, since }: Open): Promise<boolean> {
+    const unowned = [...records.contents].filter(([path]) => !layout.has(path))
+    const foreign = unowned.filter(([, { noteId }]) => noteId !== null && notes.isForeign(noteId))
+    if (this.#ports.clock.now() - since < foreignNotesMs) return foreign.length > 0
+    for (const [path] of foreign) await records.write({ path, now: null, past: [] })
+    return foreign.length > 0
+  }
+
+  /** A note stays unchecked until its file is up to date, because the replaced file is kept too. */
+  async #removeDeleted(session: Session): Promise<void> {
+    const { records, layout } = session
+    const ids = [...this.#unchecked]
+    const isCurrent = (id: NoteId) =>
+      !layout.dirty.has(id) &&
+      records
+        .pathsOf(id)
+        .every((path) => records.contents.get(path)?.noteId !== id || layout.noteAt(path) === id)
+    if (!this.#hasNews) for (const id of ids.filter(isCurrent)) this.#unchecked.delete(id)
+    await removeDeletedTexts(session, ids)
+    if (!this.#areFilesUnchecked) return
+    this.#areFilesUnchecked = this.#hasNews
+    await removeDeletedAttachments(session)
+  }
+
+  async #begin(): Promise<Open> {
+    const { folder, disk, clock } = this.#ports
+    const { signal } = this.#stopping
+    const notes = await this.#ports.notes()
+    const records = await loadRecords(new Records(disk, clock), folder, signal)
+    for (const id of records.noteIds()) this.#unchecked.add(id)
+    const kept = new KeptFiles(folder, clock)
+    const session = new Session({ folder, records, notes, kept, found: this.found, clock, signal })
+    this.#open = { session, incoming: new Incoming(session, clock), since: clock.now() }
+    this.#scanAt = 0
+    return this.#open
+  }
+}
+
+export function messageOf(error: unknown, folder: Text): Text {
+  if (error instanceof MirrorError) return causeOf(error)
+  const { code } = error as NodeJS.ErrnoException
+  if (code === 'ENOSPC' || code === 'EDQUOT')
+    return message(
+      'mirror.disk-full',
+      'The disk containing {folder} is full. Free up some space.',
+      { folder },
+    )
+  return message('mirror.failed', '{folder} can’t be updated: {cause}.', {
+    folder,
+    cause: causeOf(error),
+  })
+}

@@ -1,0 +1,170 @@
+/** The notes, as the mirror reads and writes them. Loaded on first use, because it needs the importers' text handling. */
+import { posix } from 'node:path'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
+import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
+import { toStoredFields } from '../../../src-shared/notes/fields.ts'
+import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
+import type { Documents } from '../../core/notes/editing/documents.ts'
+import type { NotesView } from '../../core/notes/reading/notes-view.ts'
+import type { Writes } from '../../core/notes/writes/writes.ts'
+import type { ApiError } from '../../core/requests/errors.ts'
+import type { Attachments } from '../attachments/attachments.ts'
+import type { FilesOut } from '../attachments/exported-files.ts'
+import type { ExportedNote } from '../export/export-paths.ts'
+import { decodedMarkdown, type MarkdownText } from '../export/markdown-file.ts'
+import { capture, type NoteSource } from '../export/note-outlines.ts'
+import type { HistoryView } from '../history/history-view.ts'
+import { rootOf } from '../import/apply/moved-note.ts'
+import { validMetadata } from '../import/apply/note-metadata.ts'
+import { importedText, type NoteTexts } from '../import/apply/same-note.ts'
+import { decodeText, systemLanguage, wideEncodingOf } from '../import/text/encoding.ts'
+import { datesOf, frontMatterMetadataOf } from '../import/text/front-matter-metadata.ts'
+import type { Links } from '../links/links.ts'
+import { derivedId } from '../matching/derived-id.ts'
+import { mirrorSource } from '../matching/mirror-twins.ts'
+import { MirrorError } from './folder.ts'
+
+const saved = { ms: 0 }
+
+export interface Move {
+  readonly id: NoteId
+  readonly from: string
+  readonly to: string
+}
+
+/** What the mirror needs of the current membership. */
+export interface MirrorParts {
+  readonly source: NoteSource
+  readonly attachments: Pick<Attachments, 'out' | 'put' | 'replace' | 'pendingReplacement'>
+  readonly view: Pick<NotesView, 'metadata'>
+  readonly documents: Pick<Documents, 'isGiven'>
+  readonly historyView: Pick<HistoryView, 'version' | 'revisionOf'>
+  readonly links: Pick<Links, 'renames' | 'watchCreation'>
+  writes(): Writes
+}
+
+/** A write resolves when it is durable, and otherwise rejects with `MirrorError`. */
+export type MirroredNotes = ReturnType<typeof mirroredNotes>
+
+export function mirroredNotes(member: MirrorParts, clock: Clock) {
+  const { attachments, view, documents, historyView } = member
+  const { renames } = member.links
+  const writes = member.writes()
+  const exists = (id: NoteId): boolean => view.metadata(id) !== null
+  /** A note that is purged before it was ever sent leaves no trace. */
+  const known = new Set(member.source.ids())
+  const wasHere = (id: NoteId): boolean => known.has(id) || documents.isGiven(id)
+  const restore = async (id: NoteId): Promise<void> => {
+    if (view.metadata(id)?.trashed)
+      accepted(await writes.editMetadata(id, { kind: 'restore' }, saved))
+  }
+  const texts: NoteTexts = {
+    text: async (id) => (await capture(member.source, id)())?.body ?? null,
+    async version(id, rev) {
+      const version = await historyView.version(id, rev)
+      return version.ok ? version.value.text : null
+    },
+  }
+  return {
+    ids: member.source.ids,
+    /** With pending edits; null if the note is in the trash or purged. */
+    read(id: NoteId): Promise<ExportedNote | null> {
+      if (exists(id)) known.add(id)
+      return capture(member.source, id)()
+    },
+    exists,
+    isPurged: (id: NoteId): boolean => !exists(id) && wasHere(id),
+    /** It belongs to another group, or to a later state of this one. */
+    isForeign: (id: NoteId): boolean => !exists(id) && !wasHere(id),
+    /** The first version that is kept, if earlier ones were deleted. */
+    historyFrom: (id: NoteId): number | undefined => member.source.note(id)?.historyStart?.rev,
+    hadText: async (id: NoteId, text: string): Promise<boolean> =>
+      (await historyView.revisionOf(id, text)) !== null,
+    /** The text of the note's original file at its last import; null if the history lacks it. */
+    importedText: (id: NoteId, origin: Origin): Promise<string | null> =>
+      importedText({ id, origin }, texts),
+    /** Whether the note is elsewhere than its original file only because its import went into a notebook. */
+    isInDestination: (note: ExportedNote): boolean => typeof rootOf(note, null) === 'string',
+    restore,
+    async trash(id: NoteId): Promise<void> {
+      accepted(await writes.editMetadata(id, { kind: 'trash' }, saved))
+    },
+    files: (): FilesOut => attachments.out,
+    /** Throws if the bytes are not text. */
+    decode(bytes: Uint8Array): MarkdownText {
+      const utf8 = decodedMarkdown(bytes)
+      if (utf8.ok && wideEncodingOf(bytes) === null) return utf8.value
+      const other = decodeText(bytes, systemLanguage())
+      if (other?.encoding) return { text: other.text, bom: false }
+      if (utf8.ok) return utf8.value
+      throw new MirrorError(utf8.error)
+    },
+    async create(path: string, { text, bom }: MarkdownText, modifiedAt: string): Promise<NoteId> {
+      const metadata = frontMatterMetadataOf(text)
+      const { tags = [] } = validMetadata({ path, title: null, text, tags: metadata.tags })
+      const note = {
+        title: null,
+        body: text,
+        tags,
+        fields: toStoredFields({ notebook: notebookOfPath(path) }),
+        origin: { path, bom, imported: { source: mirrorSource, text: textHash(text), rev: 1 } },
+        ...datesOf(metadata, { modifiedAt }, clock.wall()),
+      }
+      const created = member.links.watchCreation()
+      const preferredId = derivedId(path, text, (id) => documents.isGiven(id))
+      const { id } = accepted(await writes.create(note, saved, preferredId))
+      known.add(id)
+      created([id])
+      return id
+    },
+    /**
+     * Merges the change from `base` to `text`, and takes the note out of the trash. False: it was deleted permanently.
+     * `listsRemoved`: a conflict holds the words that it removes.
+     */
+    async merge(id: NoteId, base: string, text: string, listsRemoved: boolean): Promise<boolean> {
+      if (!exists(id)) return false
+      if (base === text) return true
+      await restore(id)
+      accepted(await writes.mergeText(id, { base, body: text, listsRemoved }, saved))
+      return true
+    },
+    /** One change, so that links among the moved notes stay as they are. */
+    async move(moves: readonly Move[]): Promise<void> {
+      const requests = moves.flatMap(({ id, from, to }) => {
+        const [notebook, title] = [notebookOfPath(to), posix.parse(to).name]
+        const request = {
+          ...(notebook === notebookOfPath(from) ? {} : { notebook }),
+          ...(title === posix.parse(from).name ? {} : { naming: { title, isRenamed: true } }),
+        }
+        const isChange = Object.keys(request).length > 0 && view.metadata(id)?.trashed === false
+        return isChange ? [{ id, ...request }] : []
+      })
+      if (requests.length > 0) accepted(await renames.change(requests))
+    },
+    /** `baseHash`: the content that the other program started from. */
+    async replaceFile(
+      file: FileRecord,
+      baseHash: string,
+      bytes: AsyncIterable<Uint8Array>,
+    ): Promise<void> {
+      accepted(await attachments.replace(addressOf(file), bytes, { baseHash }))
+    },
+    /** Why the group does not have the attachment's new content yet, or null. */
+    pendingReason: (file: FileRecord): Text | null =>
+      attachments.pendingReplacement(addressOf(file))?.reason ?? null,
+    /** Returns the attachment's address. */
+    async addFile(path: string, bytes: AsyncIterable<Uint8Array>): Promise<string> {
+      return addressOf(accepted(await attachments.put({ source: mirrorSource, path }, bytes)))
+    },
+  }
+}
+
+function accepted<T>(outcome: Outcome<T, ApiError>): T {
+  if (!outcome.ok) throw new MirrorError(causeOf(outcome.error))
+  return outcome.value
+}

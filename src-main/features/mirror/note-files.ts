@@ -1,0 +1,184 @@
+/** Reads the text that another program saved, and merges it into its note. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { copyString } from '../../../src-shared/notes/evicted-text.ts'
+import { tooLong } from '../../../src-shared/notes/file-path.ts'
+import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import { withOriginalLinks } from '../export/export-links.ts'
+import type { MarkdownText } from '../export/markdown-file.ts'
+import type { FileToMatch } from '../matching/match-files.ts'
+import { type FoundFile, MirrorError, partsOf, timeStepMs } from './folder.ts'
+import { chooseBase } from './merge-base.ts'
+import { type Base, sha256 } from './record-codec.ts'
+import type { NewEntry } from './records.ts'
+import type { Session } from './session.ts'
+
+const byteOrderMarkBytes = 3
+const noteBytesMax = mergedBodyBytesMax + byteOrderMarkBytes
+
+/** Without its text, because a whole vault may be new at once. */
+export interface NoteFile extends FileToMatch, FoundFile {
+  readonly inode: string | null
+  readonly hash: string
+  readonly title: string
+}
+
+export interface Identified {
+  readonly file: NoteFile
+  /** Null: a new note. */
+  readonly noteId: NoteId | null
+  /** The note's path before another program moved its file. */
+  readonly movedFrom: string | null
+  /** It is a version of its note. */
+  readonly isKnownContent: boolean
+  /** Only its record speaks for the note. */
+  readonly isRewritten?: boolean
+}
+
+export interface Saved extends FoundFile, MarkdownText {
+  readonly hash: string
+}
+
+/** A blank text is known only together with its path. */
+export function hashesOf(text: string, paths: readonly string[]): readonly string[] {
+  return text.trim() === '' ? paths.map((path) => `blank ${path}`) : [sha256(text)]
+}
+
+/** Null: the file changed meanwhile. */
+export async function readSaved(
+  { folder, notes }: Session,
+  path: string,
+  file: FoundFile,
+): Promise<Saved | null> {
+  if (file.size > noteBytesMax) throw new MirrorError(tooLong)
+  const bytes = await folder.readIfThere(path)
+  if (bytes === null || (await folder.find(path))?.stamp !== file.stamp) return null
+  return { ...file, ...notes.decode(bytes), hash: sha256(bytes) }
+}
+
+export async function readNoteFile(
+  session: Session,
+  path: string,
+  file: FoundFile,
+): Promise<NoteFile | null> {
+  const saved = await readSaved(session, path, file)
+  if (saved === null) return null
+  const { hash, text } = saved
+  return {
+    ...{ ...file, path, hash },
+    hashes: [...hashesOf(text, [path]), ...(text.trim() === '' ? [] : [hash])],
+    title: copyString(derivedTitle(text)),
+    text: async () => (await readSaved(session, path, file))?.text ?? '',
+  }
+}
+
+/**
+ * False: the file changed meanwhile. The record is replaced only after the note is durable. A crash in between repeats the merge,
+ * which changes nothing more.
+ */
+export async function takeNoteFile(
+  session: Session,
+  { file, noteId, movedFrom }: Identified,
+): Promise<boolean> {
+  const { records, layout, notes } = session
+  const { path, hash, stamp, inode } = file
+  const record = await records.read(path)
+  const isOwn = noteId !== null && record.now?.noteId === noteId
+  if (isOwn && record.now?.hash === hash) {
+    await records.write({ ...record, now: { ...record.now, stamp, inode } })
+    return true
+  }
+  const saved = await readSaved(session, path, file)
+  if (saved === null) return false
+  if (noteId !== null && records.pathsOf(noteId).length === 0) session.found.add(noteId)
+  // Somebody has put back the file that Quire removed.
+  if (
+    noteId !== null &&
+    !isOwn &&
+    record.past.findLast((entry) => entry.noteId === noteId)?.isRemoved
+  )
+    await notes.restore(noteId)
+  const entry = await mergeSaved(session, path, saved, noteId, isOwn || movedFrom !== null)
+  await records.advance(path, entry)
+  for (const id of [entry.noteId, record.now?.noteId]) if (id) layout.noteChanged(id)
+  if (!isOwn || entry.noteId !== noteId) layout.filesChanged()
+  return true
+}
+
+/** Creates a note if there is none. `isLatest`: the save has replaced the note's own file. */
+export async function mergeSaved(
+  session: Session,
+  path: string,
+  saved: Saved,
+  id: NoteId | null,
+  isLatest: boolean,
+): Promise<NewEntry> {
+  const { notes } = session
+  const seen =
+    id === null || !notes.exists(id) ? null : await seenBy(session, path, saved, id, isLatest)
+  const links = seen?.links ?? []
+  const text = withOriginalLinks(saved.text, links)
+  const isMerged =
+    id !== null && seen !== null && (await notes.merge(id, seen.text, text, seen.isUnsure))
+  const noteId = isMerged
+    ? id
+    : await notes.create(path, { bom: saved.bom, text }, saved.modifiedAt)
+  const { hash, stamp, inode } = saved
+  return {
+    hash,
+    stamp,
+    inode,
+    noteId,
+    base: { text, links },
+    isRead: true,
+    historyFrom: notes.historyFrom(noteId),
+  }
+}
+
+/** [I7] */
+async function seenBy(
+  session: Session,
+  path: string,
+  saved: Saved,
+  id: NoteId,
+  isLatest: boolean,
+): Promise<Base & { readonly isUnsure: boolean }> {
+  const entries = (await session.records.entriesOf(id)).flatMap((entry) =>
+    entry.base === null ? [] : [{ ...entry, ...entry.base }],
+  )
+  const last = entries.at(-1)
+  if (last === undefined)
+    return { ...(await firstBase(session, path, saved.text, id)), isUnsure: false }
+  const isOlderThan = ({ stamp }: { readonly stamp: string }) =>
+    partsOf(saved.stamp).modifiedMs < partsOf(stamp).modifiedMs - timeStepMs
+  const same = entries.findLast(({ hash }) => hash === saved.hash)
+  // A file that was only moved, or put back with its time.
+  if (same !== undefined && (same === last || same.stamp === saved.stamp))
+    return { ...same, isUnsure: false }
+  const text = withOriginalLinks(saved.text, (same ?? last).links)
+  const { index, isUnsure } = chooseBase(entries, text, isLatest && !isOlderThan(last))
+  const base = entries[index] ?? last
+  // One text may have been written twice, with other paths in its links.
+  const { links } = entries.findLast((entry) => entry.text === base.text) ?? base
+  return { text: base.text, links, isUnsure: isUnsure || isOlderThan(base) }
+}
+
+/** For a note that the mirror has no text of. Merging from the empty text keeps all words. */
+async function firstBase(
+  { notes, layout }: Session,
+  path: string,
+  saved: string,
+  id: NoteId,
+): Promise<Base> {
+  const note = await notes.read(id)
+  if (note === null) return { text: '', links: [] }
+  const { links } = layout.textOf(path, note)
+  const text = withOriginalLinks(saved, links)
+  if (
+    text === note.body ||
+    note.origin?.imported.text === sha256(text) ||
+    (await notes.hadText(id, text))
+  )
+    return { text, links }
+  return { text: (note.origin && (await notes.importedText(id, note.origin))) ?? '', links }
+}

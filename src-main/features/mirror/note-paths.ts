@@ -1,0 +1,84 @@
+/** [I6] Which path each note has in the mirror. */
+import { folded } from '../../../src-shared/base/fold.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import {
+  notebookOfPath,
+  portableName,
+  splitNoteEnding,
+} from '../../../src-shared/notes/file-names.ts'
+import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
+import {
+  type ExportPath,
+  exportPaths,
+  fileNameOf,
+  foldersOf,
+  type NamedNote,
+  preferredPath,
+} from '../export/export-paths.ts'
+
+/** A path that a note has or recently had. */
+export interface OwnedPath {
+  readonly path: string
+  readonly noteId: NoteId
+  /** The title that the file's own text gives; null: it is not known. */
+  readonly title: string | null
+  /** They come after the present paths, the latest first. */
+  readonly isFormer?: boolean
+}
+
+/**
+ * A note keeps its path until it is renamed or moved in Quire. The others are placed as in an export, around all owned paths.
+ * `isNamedByText`: the note has neither a title nor an original file name, so its first line names it.
+ */
+export function mirrorPaths<N extends NamedNote>(
+  notes: Iterable<N>,
+  owned: readonly OwnedPath[],
+  isNamedByText: (id: NoteId) => boolean,
+): ExportPath<N>[] {
+  const byNote = new Map<NoteId, OwnedPath[]>()
+  const owners = new Map<string, NoteId>()
+  for (const each of owned) {
+    // Two files may differ only in case, but a former path is not taken up again beside such a one.
+    const owner = owners.get(folded(each.path)) ?? each.noteId
+    owners.set(folded(each.path), owner)
+    if (!each.isFormer || owner === each.noteId)
+      byNote.set(each.noteId, [...(byNote.get(each.noteId) ?? []), each])
+  }
+  const kept: ExportPath<N>[] = []
+  const others: N[] = []
+  for (const note of notes) {
+    const path = keptPath(note, byNote.get(note.id) ?? [], isNamedByText(note.id))
+    if (path === null) others.push(note)
+    else kept.push({ path, note })
+  }
+  const taken = [...owned.map(({ path }) => path), ...kept.flatMap(({ path }) => foldersOf(path))]
+  return [...kept, ...exportPaths(others, taken)]
+}
+
+function keptPath(
+  note: NamedNote,
+  owned: readonly OwnedPath[],
+  isNamedByText: boolean,
+): string | null {
+  if (owned.length === 0) return null
+  const preferred = preferredPath(note)
+  const fitting = owned.find(
+    ({ path, title }) =>
+      (folderOf(path) === folderOf(preferred) || notebookOfPath(path) === note.notebook) &&
+      ((isNamedByText && title === note.title) || hasNameOf(path, preferred)),
+  )
+  if (fitting !== undefined) return fitting.path
+  // A rename that changes only upper and lower case.
+  return owned.some(({ path }) => folded(path) === folded(preferred)) ? preferred : null
+}
+
+/** Whether the name is the preferred one, but for a number or for characters that some systems reject. */
+function hasNameOf(path: string, preferred: string): boolean {
+  const stemOf = (name: string) => splitNoteEnding(name).stem.normalize()
+  const stem = stemOf(nameOf(path))
+  return [
+    stem.replace(/ \(\d+\)$/, ''),
+    stemOf(portableName(nameOf(path))),
+    fileNameOf({ title: stem, body: '' }),
+  ].includes(stemOf(nameOf(preferred)))
+}

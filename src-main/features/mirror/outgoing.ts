@@ -1,0 +1,120 @@
+/** Brings the mirror's files up to date with the notes. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import { encodedMarkdown } from '../export/markdown-file.ts'
+import { nullIfMissing } from './file-system.ts'
+import { MirrorError } from './folder.ts'
+import { sha256 } from './record-codec.ts'
+import type { NewEntry } from './records.ts'
+import type { Session } from './session.ts'
+
+/** Writes of one round. Between rounds, fresh edits and changes in the folder get their turn. */
+export const roundWritesMax = 200
+
+/** `isInDoubt`: another program has changed the file, and that is not taken in yet. Returns whether more is to write at once. */
+export async function writeChanges(
+  session: Session,
+  isInDoubt: (path: string) => boolean,
+): Promise<boolean> {
+  const { layout, records, notes, skipped } = session
+  const mayTouch = (path: string) => !isInDoubt(path) && !skipped.get(path)?.waitsFor(null)
+  for (const [path, { noteId }] of [...records.contents]) {
+    if (!layout.has(path) && mayTouch(path) && !(noteId !== null && notes.isForeign(noteId)))
+      await session.attempt(path, null, () => remove(session, path))
+  }
+  let writes = 0
+  const turn = async (path: string, work: () => Promise<boolean>): Promise<void> => {
+    if (writes < roundWritesMax && mayTouch(path) && (await session.attempt(path, null, work)))
+      writes++
+  }
+  // The latest edit first: it must not wait for a whole vault.
+  for (const id of [...layout.dirty].reverse()) {
+    const path = layout.notePaths.get(id)
+    if (path === undefined) layout.dirty.delete(id)
+    else await turn(path, () => writeNote(session, id, path))
+  }
+  for (const [path, file] of layout.files) {
+    if (records.contents.get(path)?.hash === file.hash) continue
+    await turn(path, async () => {
+      const files = notes.files()
+      const { address } = records.contents.get(path) ?? {}
+      const entry = { hash: file.hash, noteId: null, address, base: null }
+      return (
+        (await files.isHere(file)) && replace(session, path, entry, files.stream(file), file.at)
+      )
+    })
+  }
+  return writes >= roundWritesMax
+}
+
+/** Whether it wrote. */
+async function writeNote(session: Session, noteId: NoteId, path: string): Promise<boolean> {
+  const { layout, notes, records } = session
+  // The old file goes first. If another program has moved it, a second one would make that a copy.
+  const isLeft = (old: string) =>
+    records.contents.get(old)?.noteId === noteId && !session.skipped.has(old)
+  if (!records.contents.has(path) && records.pathsOf(noteId).some(isLeft)) return false
+  const note = await notes.read(noteId)
+  if (note === null) return false
+  const { text, links } = layout.textOf(path, note)
+  const bytes = encodedMarkdown(text, note.origin?.bom ?? false)
+  const entry = {
+    hash: sha256(bytes),
+    noteId,
+    base: { text: note.body, links },
+    historyFrom: notes.historyFrom(noteId),
+  }
+  const there = records.contents.get(path)
+  const isCurrent = there?.hash === entry.hash && there.noteId === noteId
+  const isWritten = !isCurrent && (await replace(session, path, entry, bytes, note.updatedAt))
+  if (isCurrent || isWritten) layout.dirty.delete(noteId)
+  return isWritten
+}
+
+/** [I2] The record is written between staging and placing, so a staged file that is left tells a start which content is in place. */
+async function replace(
+  session: Session,
+  path: string,
+  entry: Omit<NewEntry, 'stamp'>,
+  bytes: Uint8Array | AsyncIterable<Uint8Array>,
+  modifiedAt: string,
+): Promise<boolean> {
+  const { folder, records, kept } = session
+  if (!(await isAsRecorded(session, path))) return false
+  const before = records.contents.get(path)
+  const staged = await folder.stage(path, entry.hash, bytes, new Date(Date.parse(modifiedAt) || 0))
+  const { stamp, inode } = staged
+  const record = await records.advance(path, { ...entry, stamp, inode }, { isStaged: true })
+  let isPlaced = false
+  try {
+    const replaced =
+      before === undefined ? null : { stamp: before.stamp, keptAt: kept.placeFor(path, before) }
+    isPlaced = await folder.install(staged, path, replaced)
+  } finally {
+    if (!isPlaced) {
+      await records.write(record)
+      await folder.clearStaged()
+    }
+  }
+  if (!isPlaced && before === undefined && (await folder.find(path)) === null)
+    throw new MirrorError(message('mirror.name-taken', 'A folder or a link already has this name.'))
+  return isPlaced
+}
+
+async function remove(session: Session, path: string): Promise<void> {
+  const { folder, records, kept } = session
+  const content = records.contents.get(path)
+  if (content === undefined || !(await isAsRecorded(session, path))) return
+  if (await folder.move(path, content.stamp, kept.placeFor(path, content)))
+    await session.forget(path, true)
+}
+
+/** Compares the bytes too: on some file systems a change keeps size and time. A file that differs is left to the next scan. */
+async function isAsRecorded({ folder, records }: Session, path: string): Promise<boolean> {
+  const [file, recorded] = [await folder.find(path), records.contents.get(path)]
+  if (file === null || recorded === undefined) return file === null && recorded === undefined
+  if (file.stamp !== recorded.stamp) return false
+  if ((await folder.hash(path).catch(nullIfMissing)) === recorded.hash) return true
+  records.contents.set(path, { ...recorded, stamp: '' })
+  return false
+}

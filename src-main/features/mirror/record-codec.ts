@@ -1,0 +1,145 @@
+/** The stored form of what the mirror knows about one path. docs/formats.md describes it. */
+import { createHash } from 'node:crypto'
+import { z } from 'zod'
+import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
+import type { ChangedLink } from '../export/export-links.ts'
+
+export const recordVersion = 2
+
+export interface Content {
+  /** SHA-256 of the file's bytes. */
+  readonly hash: string
+  /** Size and time of the file: while they stay, it is not read. */
+  readonly stamp: string
+  /** To know a note's file again after a move. */
+  readonly inode?: string | null | undefined
+  /** Null: an attachment. */
+  readonly noteId: NoteId | null
+  /** The attachment that stays at this path, because another program put it there. */
+  readonly address?: string | undefined
+}
+
+/** The note's text that a file stands for, which is the base when another program's change is merged. */
+export interface Base {
+  readonly text: string
+  readonly links: readonly ChangedLink[]
+}
+
+export interface Entry extends Content {
+  /** Null for an attachment, and after the text was deleted from the history. */
+  readonly base: Base | null
+  /** When it was recorded, in ms since 1970. */
+  readonly at: number
+  /** Another program wrote it. */
+  readonly isRead?: boolean | undefined
+  /** The first revision that the note's history had then, if earlier ones were deleted. */
+  readonly historyFrom?: number | undefined
+}
+
+export interface PastEntry extends Entry {
+  /** When it stopped being at the path. */
+  readonly until: number
+  /** The entries just before it were dropped. */
+  readonly hasGap?: boolean | undefined
+  /** Quire took the file away. */
+  readonly isRemoved?: boolean | undefined
+}
+
+export interface MirrorRecord {
+  readonly path: string
+  /** Null: a former path. */
+  readonly now: Entry | null
+  /** Oldest first. */
+  readonly past: readonly PastEntry[]
+  /** [I2] `now` was staged, and may not be in place. A replacement's predecessor is the last of `past`. */
+  readonly staged?: 'new' | 'replacement' | undefined
+}
+
+const links = z.array(z.tuple([z.string(), z.string()]))
+const content = z.object({
+  hash: z.string(),
+  stamp: z.string(),
+  noteId: z.string().refine(isNoteId).nullable(),
+})
+const entry1 = content.extend({ base: z.object({ text: z.string(), links }).nullable() })
+const entry2 = entry1.extend({
+  inode: z.string().nullable().optional(),
+  address: z.string().optional(),
+  at: z.number(),
+  isRead: z.boolean().optional(),
+  historyFrom: z.number().optional(),
+})
+const pastEntry = entry2.extend({
+  /** The text lacks the start and the end that it shares with the next newer one. These are their lengths. */
+  shared: z.tuple([z.number(), z.number()]),
+  until: z.number(),
+  hasGap: z.boolean().optional(),
+  isRemoved: z.boolean().optional(),
+})
+const recordSchema = z.discriminatedUnion('version', [
+  z.object({ version: z.literal(1), path: z.string(), now: entry1, before: entry1.nullable() }),
+  z.object({
+    version: z.literal(recordVersion),
+    path: z.string(),
+    now: entry2.nullable(),
+    past: z.array(pastEntry),
+    staged: z.enum(['new', 'replacement']).optional(),
+  }),
+])
+
+export function encodeRecord({ past, ...record }: MirrorRecord): Uint8Array {
+  let newer = record.now?.base?.text ?? ''
+  const stored = past.toReversed().map((entry) => {
+    if (entry.base === null) return { ...entry, shared: [0, 0] }
+    const { text } = entry.base
+    const [start, end] = sharedEnds(text, newer)
+    newer = text
+    const base = { ...entry.base, text: text.slice(start, text.length - end) }
+    return { ...entry, base, shared: [start, end] }
+  })
+  return writeJson({ version: recordVersion, ...record, past: stored.reverse() })
+}
+
+/** Null: it cannot be read. `now`: version 1 has no times, and its entries count as recorded then. */
+export function decodeRecord(bytes: Uint8Array | null, now: number): MirrorRecord | null {
+  const stored = parseJson(bytes, recordSchema)
+  if (stored === null) return null
+  const { path } = stored
+  if (stored.version === 1) {
+    const past = stored.before === null ? [] : [{ ...stored.before, at: now - 1, until: now }]
+    return {
+      path,
+      now: { ...stored.now, at: now },
+      past,
+      staged: past.length > 0 ? 'replacement' : 'new',
+    }
+  }
+  let newer = stored.now?.base?.text ?? ''
+  const past = stored.past.toReversed().map(({ shared: [start, end], ...entry }) => {
+    if (entry.base === null) return entry
+    newer = newer.slice(0, start) + entry.base.text + newer.slice(newer.length - end)
+    return { ...entry, base: { ...entry.base, text: newer } }
+  })
+  return { path, now: stored.now, past: past.reverse(), staged: stored.staged }
+}
+
+/** JSON keeps half a surrogate pair, so a cut may fall anywhere. */
+function sharedEnds(one: string, other: string): readonly [number, number] {
+  const most = Math.min(one.length, other.length)
+  let [start, end] = [0, 0]
+  while (start < most && one.charCodeAt(start) === other.charCodeAt(start)) start++
+  const isSame = () =>
+    one.charCodeAt(one.length - end - 1) === other.charCodeAt(other.length - end - 1)
+  while (start + end < most && isSame()) end++
+  return [start, end]
+}
+
+export function sha256(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('hex')
+}
+
+/** Names a path without showing it. */
+export function keyOf(path: string): string {
+  return sha256(path).slice(0, 24)
+}

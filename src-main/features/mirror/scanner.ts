@@ -1,0 +1,97 @@
+/** [I4] Finds the files that differ from their records, and says when a difference has settled. */
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { folded } from '../../../src-shared/base/fold.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
+import { isDenied } from './file-system.ts'
+import { type FoundFile, noAccess, type OnLeftOut, partsOf } from './folder.ts'
+import type { Session } from './session.ts'
+
+/** A program may create or empty a file long before it writes to it. */
+export const emptyFileMs = 30_000
+/** A file that has lost half its bytes may still be growing. */
+export const shrunkFileMs = 5_000
+
+export interface Difference {
+  readonly path: string
+  /** Null: it is missing. */
+  readonly file: FoundFile | null
+  /** The scan before found it alike, because a file may be half written or half moved. */
+  readonly isSettled: boolean
+}
+
+export class Scanner {
+  readonly #session: Session
+  readonly #clock: Clock
+  /** The differences that are not dealt with yet, and since when each has its stamp. */
+  doubts = new Map<string, { readonly stamp: string | null; readonly since: number }>()
+  /** What the last scan passed over. */
+  leftOut = new Map<string, { readonly reason: Text; readonly isError: boolean }>()
+
+  constructor(session: Session, clock: Clock) {
+    this.#session = session
+    this.#clock = clock
+  }
+
+  async scan(): Promise<readonly Difference[]> {
+    const found = await this.#differences()
+    const [last, now] = [this.doubts, this.#clock.now()]
+    for (const path of last.keys()) if (!found.has(path)) this.#session.skipped.delete(path)
+    this.doubts = new Map()
+    return [...found].map(([path, file]) => {
+      const [before, stamp] = [last.get(path), file?.stamp ?? null]
+      const doubt = before?.stamp === stamp ? before : { stamp, since: now }
+      this.doubts.set(path, doubt)
+      return {
+        path,
+        file,
+        isSettled: doubt === before && now - doubt.since >= this.#waitMs(path, file),
+      }
+    })
+  }
+
+  #waitMs(path: string, file: FoundFile | null): number {
+    if (file === null) return 0
+    const ageMs = Date.parse(this.#clock.wall()) - Date.parse(file.modifiedAt)
+    const { size } = partsOf(this.#session.records.contents.get(path)?.stamp ?? '')
+    const waitMs = file.size === 0 ? emptyFileMs : file.size <= size / 2 ? shrunkFileMs : 0
+    return ageMs < waitMs ? waitMs : 0
+  }
+
+  /** Files that are new or changed, and recorded files that are missing (null). */
+  async #differences(): Promise<ReadonlyMap<string, FoundFile | null>> {
+    const { folder, records } = this.#session
+    const found = new Map<string, FoundFile | null>()
+    const present = new Set<string | null>()
+    const leftOut: typeof this.leftOut = new Map()
+    const onLeftOut: OnLeftOut = (path, reason, isError) => leftOut.set(path, { reason, isError })
+    const find = (path: string) =>
+      folder.find(path).catch((error: NodeJS.ErrnoException) => {
+        if (!isDenied(error)) throw error
+        onLeftOut(path, noAccess(error.code ?? ''), true)
+        return undefined
+      })
+    const listed = new Set<string>()
+    for await (const path of folder.paths(onLeftOut)) listed.add(path)
+    /** Recorded files that the folder lists under another spelling, because it ignores case. */
+    const respelled = new Set<string>()
+    for (const [path, content] of records.contents) {
+      const { stamp, inode } = content
+      const file = await find(path)
+      if (file !== undefined && file?.stamp !== stamp) found.set(path, file)
+      if (!file) continue
+      if (file.stamp === stamp) {
+        // Some disks number their files anew when they are mounted.
+        if (file.inode !== inode) records.contents.set(path, { ...content, inode: file.inode })
+        present.add(file.inode)
+      }
+      if (!listed.has(path)) respelled.add(folded(path.normalize()))
+    }
+    for (const path of listed) {
+      if (records.contents.has(path) || respelled.has(folded(path.normalize()))) continue
+      const file = await find(path)
+      if (file && (file.inode === null || !present.has(file.inode))) found.set(path, file)
+    }
+    this.leftOut = leftOut
+    return found
+  }
+}

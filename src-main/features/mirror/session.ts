@@ -1,0 +1,144 @@
+/** One folder while it is available: what both directions of the mirror share. */
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
+import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
+import { DiskFailed } from '../../storage/disk/disk.ts'
+import { MirrorError, type MirrorFolder, noAccess } from './folder.ts'
+import type { KeptFiles } from './kept-files.ts'
+import { Layout } from './layout.ts'
+import type { MirroredNotes } from './mirrored-notes.ts'
+import type { OwnedPath } from './note-paths.ts'
+import type { Records } from './records.ts'
+
+/** How long a file that could not be read or written is left alone, unless it changes. */
+export const skipMs = 30_000
+/** How long no other note is given a path that a note has left. */
+export const reservedMs = 24 * 60 * 60_000
+const sliceMs = 8
+/** Errors of one file. All others concern the whole folder. */
+const fileErrors = new Set([
+  'EACCES',
+  'EPERM',
+  'EBUSY',
+  'ENAMETOOLONG',
+  'EISDIR',
+  'EEXIST',
+  'EINVAL',
+  'EILSEQ',
+])
+
+export interface Skipped {
+  readonly reason: Text
+  /** Whether a file with this stamp is not tried again yet. */
+  waitsFor(stamp: string | null): boolean
+}
+
+interface SessionPorts {
+  readonly folder: MirrorFolder
+  readonly records: Records
+  readonly notes: MirroredNotes
+  readonly kept: KeptFiles
+  readonly found: Set<NoteId>
+  readonly clock: Clock
+  readonly signal: AbortSignal
+}
+
+export class Session {
+  readonly folder: MirrorFolder
+  readonly records: Records
+  readonly notes: MirroredNotes
+  readonly layout: Layout
+  readonly found: Set<NoteId>
+  readonly kept: KeptFiles
+  readonly skipped = new Map<string, Skipped>()
+  readonly #clock: Clock
+  readonly #signal: AbortSignal
+  #pausedAt = 0
+
+  constructor({ folder, records, notes, kept, found, clock, signal }: SessionPorts) {
+    this.folder = folder
+    this.records = records
+    this.notes = notes
+    this.layout = new Layout(notes, {
+      notes: () => this.#ownedPaths(),
+      attachments: () => this.#pinned(),
+    })
+    this.kept = kept
+    this.found = found
+    this.#clock = clock
+    this.#signal = signal
+  }
+
+  /** Gives other work a turn now and then. Throws when the mirror is stopped. */
+  async pause(): Promise<void> {
+    this.#signal.throwIfAborted()
+    if (this.#clock.now() - this.#pausedAt < sliceMs) return
+    await new Promise<void>((resume) => this.#clock.after(0, resume))
+    this.#pausedAt = this.#clock.now()
+  }
+
+  /** Works on one file. An error of that file is noted for the status, and stops nothing else. */
+  async attempt<T>(path: string, stamp: string | null, work: () => Promise<T>): Promise<T | null> {
+    await this.pause()
+    try {
+      const result = await work()
+      this.skipped.delete(path)
+      return result
+    } catch (error) {
+      const { code = '' } = error as NodeJS.ErrnoException
+      if (error instanceof DiskFailed || !(error instanceof MirrorError || fileErrors.has(code)))
+        throw error
+      const until = this.#clock.now() + skipMs
+      const reason = error instanceof MirrorError ? causeOf(error) : noAccess(code)
+      this.skipped.set(path, {
+        reason,
+        waitsFor: (now) => now === stamp && this.#clock.now() < until,
+      })
+      return null
+    }
+  }
+
+  /** An attachment may have a note's ending. */
+  isNotePath(path: string): boolean {
+    return (
+      isNoteFile(path) &&
+      this.records.contents.get(path)?.noteId !== null &&
+      !this.layout.files.has(path)
+    )
+  }
+
+  /** The file is gone, so it is written again if it still belongs there. `isRemoved`: Quire took it away. */
+  async forget(path: string, isRemoved = false): Promise<void> {
+    await this.pause()
+    const { now } = await this.records.advance(path, null, { isRemoved })
+    if (now?.noteId) this.layout.noteChanged(now.noteId)
+    this.layout.filesChanged()
+  }
+
+  #ownedPaths(): readonly OwnedPath[] {
+    const { contents, titles, pasts } = this.records
+    const present = [...contents].flatMap(([path, { noteId }]) =>
+      noteId === null ? [] : [{ path, noteId, title: titles.get(path) ?? null }],
+    )
+    const since = Date.parse(this.#clock.wall()) - reservedMs
+    const former = [...pasts].flatMap(([path, past]) => {
+      const latest = new Map(past.map((entry) => [entry.noteId, entry]))
+      return [...latest.values()].flatMap(({ noteId, until, title = null }) =>
+        noteId === null || until <= since || noteId === contents.get(path)?.noteId
+          ? []
+          : [{ path, noteId, title, isFormer: true, until }],
+      )
+    })
+    return [...present, ...former.sort((a, b) => b.until - a.until)]
+  }
+
+  #pinned(): ReadonlyMap<string, string> {
+    const { contents } = this.records
+    return new Map(
+      [...contents].flatMap(([path, { address }]) =>
+        address === undefined ? [] : [[path, address] as const],
+      ),
+    )
+  }
+}

@@ -1,0 +1,81 @@
+/** While mirroring is off its records stay, so that it can go on. What is deleted for good or too old still leaves them. */
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { removeDeletedAttachments, removeDeletedTexts } from './deleted-texts.ts'
+import { KeptFiles } from './kept-files.ts'
+import type { MirrorPorts } from './mirror.ts'
+import type { MirroredNotes } from './mirrored-notes.ts'
+import { Records } from './records.ts'
+
+const delayMs = 1_000
+const expiryMs = 60 * 60_000
+
+type Ports = Pick<MirrorPorts, 'folder' | 'disk' | 'notes'> & { readonly clock: Clock }
+
+export class StoppedMirror {
+  readonly #ports: Ports
+  #open: { readonly records: Records; readonly notes: MirroredNotes } | null = null
+  readonly #changed = new Set<NoteId>()
+  #haveFilesChanged = true
+  #expireAt = 0
+  #cleaning: Promise<void> = Promise.resolve()
+  #cancel: (() => void) | null = null
+  readonly #cancelExpiry: () => void
+
+  constructor(ports: Ports) {
+    this.#ports = ports
+    this.#cancelExpiry = ports.clock.every(expiryMs, () => this.#schedule())
+    this.#schedule()
+  }
+
+  changed(ids: readonly NoteId[] | null): void {
+    this.#haveFilesChanged ||= ids === null
+    for (const id of ids ?? []) this.#changed.add(id)
+    this.#schedule()
+  }
+
+  reset(): void {
+    this.#open = null
+    this.#schedule()
+  }
+
+  async stop(): Promise<void> {
+    this.#cancelExpiry()
+    this.#cancel?.()
+    await this.#cleaning
+  }
+
+  #schedule(): void {
+    this.#cancel ??= this.#ports.clock.after(delayMs, () => {
+      this.#cancel = null
+      // After an error, such as an unplugged disk, the next time starts anew.
+      this.#cleaning = this.#cleaning.then(() => this.#clean()).catch(() => void this.#close())
+    })
+  }
+
+  #close(): void {
+    this.#open = null
+    this.#haveFilesChanged = true
+  }
+
+  async #clean(): Promise<void> {
+    const { disk, clock, folder } = this.#ports
+    const isFirst = this.#open === null
+    const open = this.#open ?? {
+      notes: await this.#ports.notes(),
+      records: await new Records(disk, clock).load(),
+    }
+    this.#open = open
+    const ports = { ...open, kept: new KeptFiles(folder, clock) }
+    const ids = [...(isFirst ? open.records.noteIds() : this.#changed)]
+    const haveFilesChanged = this.#haveFilesChanged
+    this.#changed.clear()
+    this.#haveFilesChanged = false
+    await removeDeletedTexts(ports, ids)
+    if (haveFilesChanged) await removeDeletedAttachments(ports)
+    if (clock.now() < this.#expireAt) return
+    this.#expireAt = clock.now() + expiryMs / 2
+    await open.records.expire()
+    await ports.kept.expire()
+  }
+}

@@ -1,0 +1,65 @@
+/** Another tool may bring a note's file into this folder before the note itself arrives. The file is then a second note. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { type ExportedNote, preferredPath } from '../export/export-paths.ts'
+import { mirrorSource } from '../matching/mirror-twins.ts'
+import { timeStepMs } from './folder.ts'
+import { sha256 } from './record-codec.ts'
+import type { Session } from './session.ts'
+
+/**
+ * Moves such a second note to Trash when the two meet, if nobody has edited it. `folded`: those that it did so with, once each.
+ * Returns whether the layout has to be updated.
+ */
+export async function foldTwins(session: Session, folded: Set<NoteId>): Promise<boolean> {
+  const { layout, records, notes } = session
+  let isChanged = false
+  for (const id of [...layout.dirty]) {
+    const hasFile = records.pathsOf(id).some((at) => records.contents.get(at)?.noteId === id)
+    const path = hasFile ? undefined : layout.contestedPath(id)
+    const holderId = records.contents.get(path ?? '')?.noteId
+    if (path === undefined || !holderId || holderId === id) continue
+    const [arrived, holder] = [await notes.read(id), await notes.read(holderId)]
+    if (arrived === null) continue
+    if (holder === null) {
+      // The other device has moved the second note to Trash already, or it is still on its way after a join.
+      const text = (await records.read(path)).now?.base?.text
+      if (!text || (text !== arrived.body && !(await notes.hadText(id, text)))) continue
+      await handOver(session, path, id)
+      isChanged = true
+      continue
+    }
+    for (const [twin, original] of [
+      [holder, arrived],
+      [arrived, holder],
+    ] as const) {
+      if (folded.has(twin.id) || !mayBeTwin(twin, original)) continue
+      if (original.body !== twin.body && !(await notes.hadText(original.id, twin.body))) continue
+      folded.add(twin.id)
+      if (twin === holder) await handOver(session, path, id)
+      await notes.trash(twin.id)
+      for (const each of [id, holderId]) layout.noteChanged(each)
+      layout.filesChanged()
+      isChanged = true
+      break
+    }
+  }
+  return isChanged
+}
+
+async function handOver({ records, layout }: Session, path: string, noteId: NoteId): Promise<void> {
+  const { now } = await records.read(path)
+  if (now !== null) await records.advance(path, { ...now, noteId })
+  layout.filesChanged()
+}
+
+/** A duplicate that somebody made in Quire is younger than its model; the note that a file was written for is not. */
+function mayBeTwin(twin: ExportedNote, original: ExportedNote): boolean {
+  const { origin } = twin
+  return (
+    origin?.imported.source === mirrorSource &&
+    origin.imported.text === sha256(twin.body) &&
+    origin.path === preferredPath(twin) &&
+    original.origin?.imported.source !== mirrorSource &&
+    Date.parse(original.createdAt) <= Date.parse(twin.createdAt) + timeStepMs
+  )
+}

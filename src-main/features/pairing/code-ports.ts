@@ -1,0 +1,37 @@
+/** What the two classes that show a code, `Joiner` and `Hosting`, have in common. */
+
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import type { PairingState } from '../../../src-shared/ipc/devices.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
+import type { PeerListener } from '../../network/net/listener.ts'
+import type { PairingMember } from './pairing-member.ts'
+
+export interface CodePorts {
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  readonly listener: PeerListener
+  name(): string
+  /** "HOST:PORT" where a neighbour can reach this device, best first. */
+  addresses(): readonly string[]
+  /** The current membership. */
+  member(): PairingMember
+  /** Whether wrong guesses used up the last code of either kind. Persists across restarts. */
+  isGuessedAt(): boolean
+  guessedAt(isGuessedAt: boolean): void
+  /** Publishes the pairing state. */
+  emit(state: PairingState): void
+  /** Called when the listener or the announcement may need an update. */
+  changed(): void
+}
+
+/** A state without a code, an address or progress. */
+export function pairingState(
+  state: PairingState['state'],
+  detail: Text | null = null,
+): PairingState {
+  const empty = { code: null, expiresAt: null, address: null, progress: null }
+  return { state, ...empty, ...textField('detail', detail) }
+}

@@ -1,0 +1,65 @@
+/** Messages for the user of a device that joins a group. */
+
+import { listOf } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+
+export function noResponseMessage(host: string): Message {
+  return message(
+    'joining.host-silent',
+    '{host} stopped responding while adding this device. Joining will continue when one of your devices is online; nothing has changed here.',
+    { host },
+  )
+}
+
+export function revokedMessage(host: string): Message {
+  return message(
+    'joining.cancelled',
+    '{host} couldn’t reach this device and canceled adding it. Your notes are unchanged; show a new code to try again.',
+    { host },
+  )
+}
+
+/** `hosts`: the addresses from which the wrong codes came. */
+export function burnt(hosts: readonly string[]): Message {
+  return message(
+    'pairing.guessed',
+    'A wrong code was entered three times from {hosts}. If that wasn’t you, someone on this network may be guessing; the next code will have ten digits.',
+    { hosts: listOf(hosts) },
+  )
+}
+
+export function joinedWith(host: string): Message {
+  return message('joining.joined', 'This device is now in a group with {host}.', { host })
+}
+
+export function linkedWith(host: string): Message {
+  return message(
+    'joining.reconnected',
+    'This device was already in a group with {host}. They are connected again.',
+    { host },
+  )
+}
+
+export function alreadyWith(host: string): Message {
+  return message(
+    'joining.already',
+    'This device is already in a group with {host}. Keep both online for a moment and they will reconnect.',
+    { host },
+  )
+}
+
+export function addedBy(host: string): Message {
+  return message('joining.adding', '{host} is adding this device.', { host })
+}
+
+export const expired = message('joining.expired', 'The code has expired. Show a new one.')
+
+export const alsoAdding = message(
+  'joining.busy-adding',
+  'This device is adding another device right now. Try again when that is done.',
+)
+
+export const hasLocalNotes = message(
+  'joining.has-notes',
+  'This device already has notes. To join, include its notes; the code is still valid.',
+)

@@ -1,0 +1,60 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { JoiningProgress } from '../../../src-shared/ipc/devices.ts'
+import type { ReplicationStatus } from '../../core/cluster/replication/replication-status.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
+import type { PeerNetwork } from '../../network/net/peer-network.ts'
+
+/** What shows how far a new membership has caught up. */
+export interface JoiningMember {
+  readonly network: Pick<PeerNetwork, 'incoming'>
+  readonly replication: Pick<ReplicationStatus, 'commit'>
+  readonly machine: Pick<StateMachine, 'index'>
+}
+
+/** Interval between progress updates. */
+export const progressIntervalMs = 250
+
+export interface JoinProgressPorts {
+  readonly clock: Clock
+  /** Settles when there is nothing more to wait for. */
+  readonly over: Promise<unknown>
+  /** Timeout without progress. There is no overall timeout, so that a slow link can finish. */
+  readonly idleMs: number
+  progress(): JoiningProgress | null
+  emit(progress: JoiningProgress): void
+}
+
+/** Reports progress while a joining device catches up. Resolves to false if the transfer stalls. */
+export function reportJoinProgress(ports: JoinProgressPorts): Promise<boolean> {
+  const { clock, over, idleMs, emit } = ports
+  return new Promise((resolve) => {
+    let seen = ''
+    const end = (isOver: boolean): void => {
+      stopPolling()
+      stopWaiting()
+      resolve(isOver)
+    }
+    const waitAgain = () => clock.after(idleMs, () => end(false))
+    let stopWaiting = waitAgain()
+    const stopPolling = clock.every(progressIntervalMs, () => {
+      const progress = ports.progress()
+      const now = JSON.stringify(progress)
+      if (progress === null || now === seen) return
+      seen = now
+      stopWaiting()
+      stopWaiting = waitAgain()
+      emit(progress)
+    })
+    void over.then(() => end(true))
+  })
+}
+
+/** Catch-up progress; null until the total is known. */
+export function joinProgressOf(member: JoiningMember): JoiningProgress | null {
+  const { network, replication, machine } = member
+  const { incoming } = network
+  if (incoming !== null) return { unit: 'bytes', ...incoming }
+  const total = replication.commit
+  if (total === 0) return null
+  return { unit: 'changes', done: Math.min(machine.index, total), total }
+}

@@ -1,0 +1,297 @@
+/** The joining side of pairing, with a code shown either by this device or by a member. */
+
+import { type DeviceId, newDeviceId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { causeOf, englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { JoiningProgress, PairingState } from '../../../src-shared/ipc/devices.ts'
+import { commandVersion } from '../../../src-shared/notes/replicated/command-codec.ts'
+import { nameList } from '../../core/cluster/status-sentence.ts'
+import { type ApiError, failWith } from '../../core/requests/errors.ts'
+import { codeCheck } from '../../network/identity/code-check.ts'
+import { type Credential, newCredential } from '../../network/identity/credential.ts'
+import { updateFirst, wrongCode } from '../../network/identity/error-messages.ts'
+import {
+  type Invitation,
+  type JoinerInfo,
+  joiningMs,
+  type PairingWindowState,
+  triesMax,
+  windowMs,
+} from '../../network/identity/pairing.ts'
+import { openPairing, type PairingWindow } from '../../network/identity/pairing-window.ts'
+import { type CodePorts, pairingState } from './code-ports.ts'
+import { type Added, type EntryByCode, mayJoin } from './inviting.ts'
+import * as messages from './join-messages.ts'
+import { toApiError } from './pairing-errors.ts'
+import type { Entering, Joining } from './pairing-member.ts'
+
+export interface JoinerPorts extends CodePorts {
+  /** The command that lets others in through the firewall of this machine; null: none is known to be on. */
+  firewallCommand(): string | null
+  hasNotes(): boolean
+  /** True while this device is adding another device. */
+  isAdding(): boolean
+  /** Another code is being tried here, besides the one that turned out to be a member's. */
+  addsAnother(): boolean
+  /**
+   * Starts the new membership beside the old one. Resolves once the addition is committed and the new membership has taken over,
+   * or with an error message.
+   */
+  join(joining: Joining): Promise<Outcome<null, Text>>
+  /** The join that continues in the background, if any. */
+  entering(): Entering | null
+}
+
+/** Shows a pairing code. Any device that knows the code may add this device to its group. */
+export class Joiner {
+  readonly #ports: JoinerPorts
+  #window: PairingWindow | null = null
+  #credential: Credential | null = null
+  #state = pairingState('closed')
+  #stopClock: () => void = () => undefined
+
+  constructor(ports: JoinerPorts) {
+    this.#ports = ports
+  }
+
+  get state(): PairingState {
+    return this.#state
+  }
+
+  get isWaiting(): boolean {
+    return this.#state.state === 'waiting'
+  }
+
+  /** The key that this device will have as a member, new for each code. Null while pairing is closed. */
+  get credential(): Credential | null {
+    return this.#credential
+  }
+
+  /** Each call shows a new code and invalidates the previous one. */
+  open(): Outcome<PairingState, ApiError> {
+    const error = this.#pairingBlocker()
+    if (error !== null) return failWith('not-now', error)
+    this.#window?.close()
+    const isLong = this.#ports.isGuessedAt()
+    const { random, clock, listener } = this.#ports
+    const id = newDeviceId(random)
+    const credential = newCredential(random)
+    const window: PairingWindow = openPairing({
+      random,
+      clock,
+      check: codeCheck(random),
+      pin: credential.pin,
+      isLong,
+      pairingBlocker: () => this.#joinBlocker()?.text ?? null,
+      describe: () => this.#describeSelf(id, credential.pin),
+      join: async (invitation, { id: hostId, name: host }) => {
+        if (this.#isMemberOf(invitation, hostId)) return fail(messages.alreadyWith(host))
+        const joined = await this.#join(invitation, host, credential)
+        if (!joined.ok) void this.#follow()
+        return joined
+      },
+      changed: (state) => {
+        if (this.#window === window) this.#changed(state)
+      },
+    })
+    this.#window = window
+    this.#credential = credential
+    listener.admitPairing((link) => window.accept(link))
+    this.#stopClock()
+    this.#stopClock = clock.after(windowMs, () => {
+      if (this.#state.state === 'burnt') this.#shut()
+    })
+    this.#changed(window.state)
+    return ok(this.#state)
+  }
+
+  /** Reverse pairing: the user typed a member's code on this device, which now asks to join. */
+  async enter(entry: EntryByCode): Promise<Added> {
+    const { paired, credential, addresses, bring } = entry
+    const { id: hostId, name: host } = paired.joiner
+    const error = this.#ports.addsAnother() ? messages.alsoAdding : this.#pairingBlocker()
+    const info = this.#describeSelf(newDeviceId(this.#ports.random), credential.pin)
+    const isRelinking = info.present?.others.includes(hostId) ?? false
+    if (error !== null || (info.hasNotes && !bring && !isRelinking)) {
+      paired.abandon()
+      if (error !== null) return failWith('not-now', error)
+      return failWith('newcomer-has-notes', messages.hasLocalNotes)
+    }
+    this.close() // A code of its own would keep the port on that code's key.
+    const waiting = message('joining.waiting', 'Waiting for you to confirm on {host}.', { host })
+    this.#show(pairingState('joining', waiting))
+    const response = await paired.requestJoin({ joiner: info, bring })
+    if (!response.ok) {
+      this.#show(pairingState('failed', causeOf(response.error)))
+      return fail(toApiError(response.error))
+    }
+    if (response.value.kind === 'linked') {
+      await this.#ports.member().memberAddresses.link(hostId, addresses)
+      this.#show(pairingState('joined', messages.linkedWith(host)))
+      return ok({ deviceId: this.#ports.member().selfId })
+    }
+    const { invitation } = response.value
+    const joined = await this.#join(invitation, host, credential)
+    paired.joined(joined.ok ? null : englishOf(joined.error))
+    if (joined.ok) {
+      this.#show(pairingState('joined', messages.joinedWith(host)))
+      return ok({ deviceId: invitation.id })
+    }
+    this.#show(pairingState('failed', joined.error))
+    void this.#follow()
+    return failWith('not-now', joined.error)
+  }
+
+  #join(
+    invitation: Joining['invitation'],
+    host: string,
+    credential: Credential,
+  ): Promise<Outcome<null, Text>> {
+    const progressed = (progress: JoiningProgress) => this.#show({ ...this.#state, progress })
+    return this.#ports.join({ invitation, host, credential, idleMs: joiningMs, progressed })
+  }
+
+  /** Call at startup: shows the state of a join that an earlier run left unfinished. */
+  resume(): void {
+    const entering = this.#ports.entering()
+    if (entering === null) return
+    this.#show(pairingState('failed', messages.noResponseMessage(entering.host)))
+    void this.#follow()
+  }
+
+  /** Shows the result of a join that continues in the background. */
+  async #follow(): Promise<void> {
+    const entering = this.#ports.entering()
+    if (entering === null) return
+    const joined = await entering.ended
+    // Do not overwrite a newer state, such as a new code.
+    if (this.#state.state !== 'failed') return
+    if (joined.ok) this.#show(pairingState('joined', messages.joinedWith(entering.host)))
+    else this.#show(pairingState('failed', joined.error))
+  }
+
+  /** Dismisses the code or the result. A confirmed join continues. */
+  close(): PairingState {
+    this.#window?.close()
+    const { state } = this.#state
+    if (state === 'burnt') this.#shut()
+    if (state !== 'joining' && state !== 'closed') this.#show(pairingState('closed'))
+    return this.#state
+  }
+
+  #shut(): void {
+    this.#stopClock()
+    this.#credential = null
+    this.#ports.listener.admitPairing(null)
+  }
+
+  /** Two devices that add each other at the same time would swap groups. */
+  #joinBlocker(): Message | null {
+    const { isAdding, name } = this.#ports
+    if (!isAdding()) return this.#pairingBlocker()
+    return message(
+      'joining.both-adding',
+      '{name} is also adding a device. Enter a code on only one of the two; the code is still valid.',
+      { name: name() },
+    )
+  }
+
+  #pairingBlocker(): Message | null {
+    if (this.#state.state === 'joining')
+      return message('joining.in-progress', 'This device is already being added.')
+    const member = this.#ports.member()
+    if (mayJoin(member)) return null
+    const others = member.roster.members().filter(({ isSelf }) => !isSelf)
+    return message(
+      'joining.leave-first',
+      'This device is in a group with {names}. Leave that group before you join another.',
+      { names: nameList(others) },
+    )
+  }
+
+  /**
+   * True if this device and the host already list each other as members. Rejoining under a new id would lose this device's vote,
+   * and a group of two could never commit again. A clone that never connected to the host counts as a different device.
+   */
+  #isMemberOf({ members }: Invitation, hostId: DeviceId): boolean {
+    const { selfId, roster, self } = this.#ports.member()
+    const { isRemoved, isFenced } = self
+    const isOurs = hostId !== selfId && roster.memberIds().includes(hostId)
+    if (!isOurs || isRemoved || isFenced) return false
+    return members.some(({ id, removedAt }) => id === selfId && removedAt === null)
+  }
+
+  /** Warns the user that joining means leaving the current group. */
+  #warning(): Message | null {
+    const member = this.#ports.member()
+    const others = member.roster.members().filter(({ isSelf }) => !isSelf)
+    if (member.self.isRemoved || others.length === 0) return null
+    return message(
+      'joining.will-leave',
+      'If you use this code, this device leaves its group with {names} and brings its notes to the new one.',
+      { names: nameList(others) },
+    )
+  }
+
+  #describeSelf(id: DeviceId, pin: string): JoinerInfo {
+    const { name, listener, hasNotes } = this.#ports
+    const notes = { hasNotes: hasNotes(), reads: commandVersion }
+    const info = { id, name: name(), addresses: listener.addresses, pin, ...notes }
+    const { selfId, identity, roster, self } = this.#ports.member()
+    const { isRemoved, isFenced } = self
+    const others = roster.memberIds().filter((each) => each !== selfId)
+    if (others.length === 0 || isRemoved || isFenced) return info
+    return { ...info, present: { clusterId: identity.clusterId, id: selfId, others } }
+  }
+
+  #changed(state: PairingWindowState): void {
+    // Keep listening until a burnt code would have expired, so that a device that tries it learns why it fails.
+    const isOpen = state.kind === 'waiting' || state.kind === 'joining' || state.kind === 'burnt'
+    if (!isOpen) this.#shut()
+    const isOver = !isOpen || state.kind === 'burnt'
+    if (isOver) this.#ports.guessedAt(this.#window?.isGuessedAt ?? false)
+    this.#ports.log.info(`app: pairing ${state.kind}`)
+    this.#show(this.#toPairingState(state))
+    this.#ports.changed()
+  }
+
+  #show(state: PairingState): void {
+    this.#state = state
+    this.#ports.emit(state)
+  }
+
+  #toPairingState(state: PairingWindowState): PairingState {
+    const [address = null, ...otherAddresses] = this.#ports.addresses()
+    const withAddress = (name: PairingState['state'], detail: Text | null): PairingState => ({
+      ...pairingState(name, detail),
+      address,
+    })
+    switch (state.kind) {
+      case 'waiting': {
+        const { code, expiresAt, triesLeft, outdated } = state
+        const isUntried = triesLeft === null || triesLeft === triesMax
+        const usual = isUntried ? this.#warning() : wrongCode(triesLeft)
+        const detail = outdated === undefined ? usual : updateFirst(outdated)
+        const command = this.#ports.firewallCommand()
+        const more = command === null ? { otherAddresses } : { otherAddresses, opening: command }
+        return { ...withAddress('waiting', detail), code, expiresAt, ...more }
+      }
+      case 'joining':
+        return withAddress('joining', messages.addedBy(state.host.name))
+      case 'joined':
+        return withAddress('joined', messages.joinedWith(state.host.name))
+      case 'linked':
+        return withAddress('joined', messages.linkedWith(state.host.name))
+      case 'burnt':
+        return withAddress('burnt', messages.burnt(state.hosts))
+      case 'expired':
+        return withAddress('expired', messages.expired)
+      case 'failed':
+        return withAddress('failed', state.reason)
+      case 'closed':
+      case 'asked': // occurs only on a hosting member
+        return pairingState('closed')
+    }
+  }
+}

@@ -1,0 +1,98 @@
+import type { Credential } from '../../network/identity/credential.ts'
+import type { ChannelOf } from '../../network/net/channel.ts'
+import type { CodePorts } from './code-ports.ts'
+
+export interface ListeningPorts extends Pick<CodePorts, 'clock' | 'log' | 'listener'> {
+  readonly channel: ChannelOf
+  /** The key to listen with; null if the port should be closed. */
+  credential(): Credential | null
+  /** Called after the port has opened or closed. */
+  moved(): void
+}
+
+/** Delay before closing the port, so that a member that was just removed can still learn of its removal. */
+export const lingerMs = 2_000
+/** Retry delay after the port could not be opened. */
+export const retryMs = 5_000
+
+/** Keeps the peer port open only while the group has other members or a pairing code is shown. */
+export class Listening {
+  readonly #ports: ListeningPorts
+  #openWith: Credential | null = null
+  #moving: Promise<void> | null = null
+  #stopTimer: (() => void) | null = null
+  #isClosed = false
+
+  constructor(ports: ListeningPorts) {
+    this.#ports = ports
+  }
+
+  get isOpen(): boolean {
+    return this.#openWith !== null
+  }
+
+  /** Call when `credential` may have changed. Does not wait for a delayed close or retry. */
+  refresh(): Promise<void> {
+    if (this.#moving !== null) return this.#moving
+    if (this.#isClosed || this.#stopTimer !== null || !this.#needsChange()) return Promise.resolve()
+    if (this.#ports.credential() === null) {
+      this.#later(lingerMs)
+      return Promise.resolve()
+    }
+    return this.#move()
+  }
+
+  /** Like `refresh`, but skips the retry delay, because the user is waiting. True if the port is open with the wanted key. */
+  async hurry(): Promise<boolean> {
+    this.#stopTimer?.()
+    this.#stopTimer = null
+    await this.refresh()
+    while (this.#moving !== null) await this.#moving
+    return this.isOpen && !this.#needsChange()
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.#stopTimer?.()
+    await this.#moving
+    this.#openWith = null
+    await this.#ports.listener.close()
+  }
+
+  #needsChange(): boolean {
+    return this.#ports.credential()?.pin !== this.#openWith?.pin
+  }
+
+  #move(): Promise<void> {
+    this.#moving = this.#step().finally(() => {
+      this.#moving = null
+      this.#ports.moved()
+      if (this.#isClosed || !this.#needsChange() || this.#stopTimer !== null) return
+      if (this.#ports.credential() === null) this.#later(lingerMs)
+      else void this.#move()
+    })
+    return this.#moving
+  }
+
+  async #step(): Promise<void> {
+    const { listener, channel, log } = this.#ports
+    this.#openWith = null
+    await listener.close()
+    const credential = this.#ports.credential()
+    if (credential === null || this.#isClosed) return
+    const started = await listener.start(channel(credential))
+    if (started.ok) {
+      this.#openWith = credential
+      return
+    }
+    log.warn(`app: the port cannot be opened: ${started.error.message}`)
+    this.#later(retryMs)
+  }
+
+  #later(ms: number): void {
+    this.#stopTimer = this.#ports.clock.after(ms, () => {
+      this.#stopTimer = null
+      if (!this.#isClosed && this.#needsChange()) void this.#move()
+    })
+  }
+}

@@ -1,0 +1,58 @@
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { type NoteHistory, textAt, textsBefore } from '../../history/storage/note-history.ts'
+import type { NewGroup } from './new-group.ts'
+
+/** For all fetches together, in ms, because the user's writes wait meanwhile. */
+const fetchingMsMax = 20_000
+
+/**
+ * A device that was restored from a backup has old things that look new, and new things that look old. The histories of the
+ * group's notes tell which. They are fetched from the other members where needed.
+ */
+export class KnownToGroup {
+  readonly #member: NewGroup
+  readonly #end: number
+
+  constructor(member: NewGroup) {
+    this.#member = member
+    this.#end = member.clock.now() + fetchingMsMax
+  }
+
+  /** The text that the group's note had at this revision; null: unknown or forgotten. */
+  async textAt(id: NoteId, rev: number): Promise<string | null> {
+    const history = await this.history(id)
+    return history === null ? null : textAt(history, rev)
+  }
+
+  /** Whether any older version of the group's note had this text. */
+  async hadText(id: NoteId, text: string): Promise<boolean> {
+    const history = await this.history(id)
+    for (const older of history === null ? [] : textsBefore(history))
+      if (older === text) return true
+    return false
+  }
+
+  /** The commands that changed the group's note. */
+  async commands(id: NoteId): Promise<readonly NoteCommand[]> {
+    await this.history(id)
+    return this.#member.history.commands(id)
+  }
+
+  /** Null: the group has no such note. */
+  async history(id: NoteId): Promise<NoteHistory | null> {
+    const { texts, history, fetcher, clock } = this.#member
+    const read = async () => {
+      const note = await texts.note(id)
+      return note === undefined ? null : history.read(note)
+    }
+    const noteHistory = await read()
+    const leftMs = this.#end - clock.now()
+    if (noteHistory === null || noteHistory.isComplete || leftMs <= 0) return noteHistory
+    await new Promise((resolve, reject) => {
+      const stopClock = clock.after(leftMs, () => resolve(false))
+      fetcher.fetch(id).then(resolve, reject).finally(stopClock)
+    })
+    return read()
+  }
+}

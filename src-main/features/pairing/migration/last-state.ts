@@ -1,0 +1,157 @@
+import { assert } from '../../../../src-shared/base/assert.ts'
+import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NamedFile } from '../../../../src-shared/files/file.ts'
+import type { Replacement } from '../../../../src-shared/files/replacing.ts'
+import { openDocument } from '../../../../src-shared/notes/editing/opening.ts'
+import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
+import { applyEntry } from '../../../../src-shared/notes/replicated/apply-entry.ts'
+import type { LogPosition } from '../../../../src-shared/notes/replicated/chain.ts'
+import {
+  loadedNote,
+  type NotesState,
+  putSeries,
+} from '../../../../src-shared/notes/replicated/state.ts'
+import type { Replica } from '../../../consensus/replica/replica.ts'
+import type { LocalMember } from '../../../core/cluster/local-member.ts'
+import type { Documents } from '../../../core/notes/editing/documents.ts'
+import type { StateMachine } from '../../../core/state/machine.ts'
+import type { TextEviction } from '../../../core/state/text-eviction.ts'
+import type { Identity } from '../../../network/identity/identity.ts'
+import type { Attachments } from '../../attachments/attachments.ts'
+import type { HistoryFrame } from '../../history/storage/frames.ts'
+import type { History } from '../../history/storage/history.ts'
+import { LogTail } from '../../history/storage/log-tail.ts'
+
+/** The membership that is being replaced. */
+export interface OldGroup {
+  readonly selfId: DeviceId
+  readonly identity: Pick<Identity, 'clusterId'>
+  readonly self: Pick<LocalMember, 'leaderId' | 'failure'>
+  readonly machine: Pick<StateMachine, 'state' | 'index' | 'isWaiting'>
+  readonly replica: Pick<Replica, 'logEnd' | 'logAfter'>
+  readonly documents: Pick<Documents, 'withPending'>
+  readonly texts: Pick<TextEviction, 'loadAll'>
+  readonly attachments: Pick<Attachments, 'naming'>
+  readonly history: Pick<History, 'frames'>
+  isAlone(): boolean
+}
+
+/** The final state of a membership that is being replaced. All texts are in memory; `state` is a copy that the caller may change. */
+export interface LastState {
+  readonly clusterId: ClusterId
+  /** This device's id in the old group. */
+  readonly selfId: DeviceId
+  readonly state: NotesState
+  /** Pending edits on top of `state`; only notes that have some. */
+  readonly pending: ReadonlyMap<NoteId, PendingNote>
+  /** Files that had no name in the group yet. */
+  readonly pendingFiles: readonly NamedFile[]
+  /** New contents that the group had not committed. */
+  readonly replacements: readonly Replacement[]
+  /** The last index known to be committed. */
+  readonly committedIndex: number
+  /** The end of the old log; all zeros if the log is lost. */
+  readonly logEnd: LogPosition
+  /** False if the log has an entry that only a newer version of the app can read. */
+  readonly isWhole: boolean
+  /** The history of the entries after `committedIndex`. */
+  readonly tail: LogTail
+  /** A note's history, with that of the tail. */
+  frames(id: NoteId): Promise<readonly HistoryFrame[]>
+}
+
+/**
+ * With `isToLogEnd`, also applies entries not known to be committed: a lost leader may have committed them and shown them as
+ * safe. Use it only for a group that can no longer commit; a live group has all committed entries, and may have replaced the
+ * others. The membership is not modified, because it may still continue.
+ */
+export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promise<LastState> {
+  const { machine, replica, texts, identity, selfId, attachments, history } = member
+  await texts.loadAll()
+  const state = copyOf(machine.state)
+  const { index: committedIndex } = machine
+  const { logEnd } = replica
+  const tail = new LogTail(state.notes.values())
+  const isWhole =
+    !machine.isWaiting && (!isToLogEnd || applyRest(state, tail, replica.logAfter(committedIndex)))
+  // Drop incomplete multi-entry commands: their remaining parts will never arrive.
+  for (const client of [...state.series.keys()]) putSeries(state, client, null)
+  return {
+    clusterId: identity.clusterId,
+    selfId,
+    state,
+    pending: pendingOn(state, member),
+    pendingFiles: attachments.naming.pending,
+    replacements: attachments.naming.replacements.pending,
+    committedIndex,
+    logEnd,
+    isWhole,
+    tail,
+    frames: async (id) => {
+      // The membership may have applied more since.
+      const applied = (await history.frames(id)).filter(
+        (frame) => frame.kind === 'text' || frame.index <= committedIndex,
+      )
+      return [...applied, ...tail.steps(id)]
+    },
+  }
+}
+
+/** True if the group cannot have committed anything since the state was taken. */
+export function isStillLast({ committedIndex, logEnd }: LastState, member: OldGroup): boolean {
+  const { machine, replica } = member
+  const { leaderId } = member.self
+  const { index, term } = replica.logEnd
+  const isSame = machine.index === committedIndex && index === logEnd.index && term === logEnd.term
+  return (
+    isSame && (leaderId === null || member.isAlone() || member.self.failure?.kind === 'disputed')
+  )
+}
+
+function copyOf(state: NotesState): NotesState {
+  return {
+    notes: new Map(state.notes),
+    purged: new Map(state.purged),
+    series: new Map(state.series),
+    members: state.members,
+    files: new Map(state.files),
+    format: state.format,
+    renames: state.renames,
+    digest: state.digest.slice(),
+    hashes: state.hashes,
+  }
+}
+
+/** Skips configuration changes. Returns false at an entry from a newer version, because later entries may depend on it. */
+function applyRest(
+  state: NotesState,
+  tail: LogTail,
+  entries: ReturnType<Replica['logAfter']>,
+): boolean {
+  for (const { type, data, index, term } of entries) {
+    if (type !== 'EntryNormal') continue
+    const applied = applyEntry(state, data, { index, term })
+    assert(applied.kind !== 'evicted', 'all texts were loaded')
+    if (applied.kind === 'newer') return false
+    if (applied.kind === 'note') tail.add(applied, { index, term })
+    for (const { command, note } of applied.kind === 'rename' ? applied.moved : []) {
+      const result = { kind: 'applied', rev: note.rev, index } as const
+      tail.add({ command, note, result, change: null }, { index, term })
+    }
+  }
+  return true
+}
+
+/** The pending edits, without those that the log's tail has already applied to `state`. */
+function pendingOn(state: NotesState, { documents, selfId }: OldGroup): Map<NoteId, PendingNote> {
+  const pendings = new Map<NoteId, PendingNote>()
+  for (const document of documents.withPending()) {
+    const { noteId } = document
+    const note = loadedNote(state, noteId) ?? null
+    const isSame = note === null || note === document.note
+    const opening = { noteId, client: selfId, note, pending: document.pending, version: 0 }
+    const { pending } = isSame ? document : openDocument(opening)
+    if (pending.commands.length > 0) pendings.set(noteId, pending)
+  }
+  return pendings
+}

@@ -1,0 +1,124 @@
+/** The versions of a note in the old membership, as a sequence of changes that another group can apply. */
+import { diff } from '../../../../src-shared/notes/editing/diff.ts'
+import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
+import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
+import { resolvedBy } from '../../../../src-shared/notes/editing/resolving.ts'
+import { spliceAll } from '../../../../src-shared/notes/editing/text.ts'
+import type { MergedFrom } from '../../../../src-shared/notes/replicated/command.ts'
+import type { ConflictRecord, Note } from '../../../../src-shared/notes/replicated/note.ts'
+import { type Changes, replacing } from '../../../../src-shared/notes/replicated/splice.ts'
+import { type Author, Authors } from '../../history/storage/authors.ts'
+import type { HistoryFrame, StepFrame } from '../../history/storage/frames.ts'
+import { historyOf, type NoteHistory, textAt } from '../../history/storage/note-history.ts'
+
+export interface LocalVersion {
+  /** Its number in the old group. */
+  readonly rev: number
+  readonly at: string
+  /** Null: this device. */
+  readonly author: Required<Author> | null
+  /** From the previous version in the list; for the first, from the empty text. */
+  readonly changes: Changes
+  /** A merge that nobody has reviewed. Its revisions are the old group's. */
+  readonly receipt?: MergedFrom
+}
+
+export interface LocalNote {
+  /** Oldest first. The last one has the draft's text. */
+  readonly versions: readonly LocalVersion[]
+  /** A title that was overwritten, and waits for its review. */
+  readonly lostTitle: string | null
+  /** The applied commands, as far as known, and the pending ones, whose index is infinite. */
+  readonly steps: readonly Pick<StepFrame, 'index' | 'command'>[]
+  /** `steps` has every change of the note's title, tags and fields. */
+  readonly isComplete: boolean
+}
+
+export interface LocalSources {
+  readonly note: Note | null
+  readonly frames: readonly HistoryFrame[]
+  readonly pending: PendingNote | null
+  /** Has the text that the last version must have. */
+  readonly draft: NoteDraft
+  /** Null for this device, under any of its ids. */
+  named(author: Author): Required<Author> | null
+}
+
+export function localNote({ note, frames, pending, draft, named }: LocalSources): LocalNote {
+  const applied = frames.filter((frame) => frame.kind === 'step')
+  const unsent = pending?.commands ?? []
+  const resolved = new Set(unsent.map(resolvedBy))
+  const receipts = (note?.conflicts ?? []).filter(({ index }) => !resolved.has(index))
+  const history = note === null ? null : historyOf(note, frames)
+  const versions = history === null ? [] : appliedVersions(history, receipts, named)
+  let rev = note?.rev ?? 0
+  let text = textOfVersions(versions)
+  const reach = (requested: string, at: string): void => {
+    if (versions.length > 0 && requested === text) return
+    versions.push({ rev, at, author: null, changes: between(text, requested) })
+  }
+  const [first] = unsent
+  const isCreation = first?.kind === 'note.create'
+  if (isCreation) rev = 1
+  const start = isCreation ? first.body : (pending?.baseText ?? note?.body ?? '')
+  reach(start, isCreation ? first.at : (note?.updatedAt ?? draft.createdAt))
+  const authors = new Authors()
+  for (const { command } of applied) authors.of(command)
+  for (const command of unsent) {
+    const author = named(authors.of(command))
+    if (command.kind !== 'note.change') continue
+    const { at, changes, receipt } = command
+    versions.push({ rev: ++rev, at, author, changes, ...(receipt && { receipt }) })
+  }
+  text = textOfVersions(versions)
+  rev++
+  reach(draft.text, draft.updatedAt)
+  const later = unsent.map((command) => ({ index: Number.POSITIVE_INFINITY, command }))
+  return {
+    versions,
+    lostTitle: receipts.find((receipt) => receipt.kind === 'title')?.lost ?? null,
+    steps: [...applied, ...later],
+    isComplete:
+      note === null ||
+      (applied.at(-1)?.index === note.index && frames.every(({ kind }) => kind !== 'gap')),
+  }
+}
+
+export function textOfVersions(versions: readonly LocalVersion[]): string {
+  return spliceAll(
+    '',
+    versions.map(({ changes }) => changes),
+  )
+}
+
+/** Where versions are missing or forgotten, the next known one follows as a difference. */
+function appliedVersions(
+  history: NoteHistory,
+  receipts: readonly ConflictRecord[],
+  named: LocalSources['named'],
+): LocalVersion[] {
+  const versions: LocalVersion[] = []
+  for (const [rev, { version, changes: local }] of [...history.known].sort(([a], [b]) => a - b)) {
+    let changes = versions.at(-1)?.rev === rev - 1 ? local : null
+    if (changes === null) {
+      const text = textAt(history, rev)
+      if (text === null) continue
+      changes = between(textOfVersions(versions), text)
+    }
+    const open = receipts.find((receipt) => receipt.kind === 'text' && receipt.rev === rev)
+    const receipt =
+      open?.kind === 'text' ? { base: open.base, changes: open.changes, over: open.over } : null
+    versions.push({
+      rev,
+      at: version.at,
+      author: named(version),
+      changes,
+      ...(receipt && { receipt }),
+    })
+  }
+  return versions
+}
+
+function between(before: string, after: string): Changes {
+  return before === '' ? replacing(0, 0, 0, after) : diff(before, after)
+}

@@ -1,0 +1,122 @@
+/** Migrates single notes to another group with their versions. migrate-notes.ts decides which notes are brought. */
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
+import { resolvedBy } from '../../../../src-shared/notes/editing/resolving.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
+import { loadedNote } from '../../../../src-shared/notes/replicated/state.ts'
+import { type Author, authorField } from '../../history/storage/authors.ts'
+import { historyWith } from '../../history/storage/note-history.ts'
+import type { KnownToGroup } from './known-to-group.ts'
+import type { LastState } from './last-state.ts'
+import { type LocalNote, localNote } from './local-versions.ts'
+import type { NewGroup } from './new-group.ts'
+import { commonFirstVersion, commonVersion, replaySince, replayWhole } from './replay.ts'
+
+export interface Sides {
+  readonly from: LastState
+  readonly to: NewGroup
+}
+
+export type MigratedNote = NoteDraft & { readonly id: NoteId }
+
+/**
+ * Creates a note that the group lacks; under a new id, if it was deleted there. Resolves when it is durable. False: a version is
+ * too large, and nothing was migrated.
+ */
+export async function migrateWhole({ from, to }: Sides, draft: MigratedNote): Promise<boolean> {
+  const isPurged = to.machine.state.purged.has(draft.id)
+  const noteId = isPurged ? sha256Hex(`brought ${draft.id} ${to.selfId}`).slice(0, 32) : draft.id
+  if (isPurged && to.documents.isGiven(noteId)) return true // before a crash
+  const local = await readLocal(from, draft)
+  if (to.documents.isGiven(noteId)) return false
+  const pending = replayWhole({ noteId, client: to.selfId }, local, draft)
+  if (pending !== null) await to.documents.enqueue(pending)
+  return pending !== null
+}
+
+/**
+ * Adds to the group's note what happened here since the last common version, and the changes of its title, tags, fields and trash
+ * after log index `since`. Resolves when it is durable. `text`: those changes are not all known. `nothing`: no common version is.
+ */
+export async function migrateDiverged(
+  { from, to }: Sides,
+  draft: MigratedNote,
+  { known, since }: { readonly known: KnownToGroup; readonly since: number },
+): Promise<'all' | 'text' | 'nothing'> {
+  const { id } = draft
+  const local = await readLocal(from, draft)
+  const history = await known.history(id)
+  const theirs = new Set((await known.commands(id)).map(withoutSender))
+  await to.texts.load(id)
+  const note = loadedNote(to.machine.state, id)
+  if (history === null || note === undefined) return 'nothing'
+  const versions = historyWith(history, note)
+  const descended = commonVersion(local.versions, versions)
+  const common = descended ?? (draft.origin && commonFirstVersion(local.versions, versions))
+  if (common === null) return 'nothing'
+  // A whole history is the better witness: a note's share of a rename has no seq of its own.
+  const isWhole = history.isComplete && note.historyStart === undefined
+  const isMissing = (command: NoteCommand, index: number): boolean => {
+    const isCounted = command.seq <= (note.seqs[command.client]?.seq ?? 0)
+    return (
+      !theirs.has(withoutSender(command)) && (!isCounted || (isWhole && Number.isFinite(index)))
+    )
+  }
+  const isOpenThere = (receipt: number) =>
+    receipt <= since && note.conflicts.some(({ index }) => index === receipt)
+  // Of a note that was made apart from the same file, every change is new. But deleting it here has not deleted the group's.
+  const isNew = (command: NoteCommand, index: number) =>
+    descended === null ? command.kind !== 'note.trash' : index > since
+  const metadata = local.steps
+    .filter(({ index, command }) => isNew(command, index) && isMissing(command, index))
+    .flatMap(({ command }) => metadataCommands(command, isOpenThere))
+  const target = { noteId: id, client: to.selfId }
+  // The file would have become a new note, had this device known that the other is in the trash.
+  if (descended === null && note.trashed && !draft.trashed)
+    metadata.push({ kind: 'note.restore', ...target, seq: 0, at: draft.updatedAt })
+  const pending = replaySince(target, local.versions, { note, common }, metadata)
+  if (pending === null) return 'nothing'
+  if (pending.commands.length > 0) await to.documents.enqueue(pending)
+  return local.isComplete ? 'all' : 'text'
+}
+
+/** The part of a command that needs no revision of the text. */
+function metadataCommands(
+  command: NoteCommand,
+  isOpenThere: (receipt: number) => boolean,
+): NoteCommand[] {
+  switch (command.kind) {
+    case 'note.title':
+    case 'note.tags':
+    case 'note.trash':
+    case 'note.restore':
+      return [command]
+    case 'note.set':
+      return command.field === authorField ? [] : [command]
+    default: {
+      const receipt = resolvedBy(command)
+      if (receipt === null || !isOpenThere(receipt)) return []
+      const { noteId, client, seq, at } = command
+      const as = command.kind === 'note.resolve' ? command.as : 'done'
+      return [{ kind: 'note.resolve', noteId, client, seq, at, receipt, as }]
+    }
+  }
+}
+
+/** Equal for a pending command that was sent under two ids of a device. */
+function withoutSender(command: NoteCommand): string {
+  const { kind, at } = command
+  if (kind === 'note.set') return `${kind} ${at} ${command.field} ${command.value}`
+  return `${kind} ${at}`
+}
+
+async function readLocal(from: LastState, draft: MigratedNote): Promise<LocalNote> {
+  const { state, selfId } = from
+  const localName = state.members.get(selfId)?.name
+  const named = ({ deviceId, deviceName = state.members.get(deviceId)?.name }: Author) =>
+    deviceName === undefined || deviceName === localName ? null : { deviceId, deviceName }
+  const note = loadedNote(state, draft.id) ?? null
+  const frames = note === null ? [] : await from.frames(draft.id)
+  return localNote({ note, frames, pending: from.pending.get(draft.id) ?? null, draft, named })
+}

@@ -1,0 +1,62 @@
+/** Migrates what is not text to another group: titles, tags and fields, and permanent deletions. */
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import {
+  applyMetadataEdit,
+  type MetadataEdit,
+} from '../../../../src-shared/notes/editing/metadata-edits.ts'
+import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
+import { loadedNote } from '../../../../src-shared/notes/replicated/state.ts'
+import { authorField } from '../../history/storage/authors.ts'
+import type { MigratedNote, Sides } from './migrate-history.ts'
+import type { NewGroup } from './new-group.ts'
+
+/** True if an attempt before a crash already migrated the note. Other members may have edited it since. */
+export function wasMigrated(to: NewGroup, id: NoteId): boolean {
+  const isPending = (to.documents.get(id)?.pending.commands.length ?? 0) > 0
+  return isPending || loadedNote(to.machine.state, id)?.seqs[to.selfId] !== undefined
+}
+
+/** Gives the note in the new group the title, tags and fields that it lacks. Replaces nothing. */
+export async function setLacking(
+  to: NewGroup,
+  { id, title, tags, fields, origin }: MigratedNote,
+): Promise<void> {
+  await to.texts.load(id)
+  const open = to.documents.find(id)
+  const known = open === null ? null : draftOfDocument(open.document)
+  if (open === null || known === null) return
+  // Two imports of one file may differ by the top folder of a zip. That is no move.
+  const isUnmoved =
+    origin !== null && known.origin !== null && fields.notebook === notebookOfPath(origin.path)
+  const isLeft = (field: string) => field === authorField || (field === 'notebook' && isUnmoved)
+  const lacking = Object.entries(fields).filter(
+    ([field]) => !isLeft(field) && !Object.hasOwn(known.fields, field),
+  )
+  const edits: MetadataEdit[] = [
+    { kind: 'title', title: known.title ?? title },
+    { kind: 'tags', add: tags.filter((tag) => !known.tags.includes(tag)), remove: [] },
+    ...lacking.map(([field, value]) => ({ kind: 'set', field, value }) as const),
+  ]
+  const at = open.document.pending.commands.at(-1)?.at ?? open.document.note?.updatedAt ?? ''
+  let { document } = open
+  for (const edit of edits) {
+    const result = applyMetadataEdit(document, edit, at)
+    if (result.ok) document = result.value
+  }
+  if (document === open.document) to.documents.release(open)
+  else await to.documents.edit(open, document)
+}
+
+/** Deletes the notes that were deleted permanently here since the groups diverged, unless the group has changed them since. */
+export async function migratePurges({ from, to }: Sides, shared: number): Promise<void> {
+  const purging = [...from.state.purged.values()].map(async ({ id, index }) => {
+    if (index <= shared) return
+    const theirs = await to.texts.note(id)
+    if (theirs === undefined || theirs.index > shared || wasMigrated(to, id)) return
+    const open = to.documents.find(id)
+    const purged = open && applyMetadataEdit(open.document, { kind: 'purge' }, theirs.updatedAt)
+    if (open !== null && purged?.ok) await to.documents.edit(open, purged.value)
+  })
+  await Promise.all(purging)
+}

@@ -1,0 +1,267 @@
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
+import { draftOf } from '../../../../src-shared/notes/editing/draft.ts'
+import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
+import { raisesRev } from '../../../../src-shared/notes/editing/queue.ts'
+import { asLoaded } from '../../../../src-shared/notes/evicted-text.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { LastSeq, Note } from '../../../../src-shared/notes/replicated/note.ts'
+import { loadedNote } from '../../../../src-shared/notes/replicated/state.ts'
+import { planText, textAt } from '../../../core/notes/writes/based-edit.ts'
+import type { Parent } from '../../data-dir/parent-file.ts'
+import { KnownToGroup } from './known-to-group.ts'
+import { type LastState, lastStateOf, type OldGroup } from './last-state.ts'
+import { migrateFiles } from './migrate-attachments.ts'
+import { type MigratedNote, migrateDiverged, migrateWhole, type Sides } from './migrate-history.ts'
+import { migratePurges, setLacking, wasMigrated } from './migrate-metadata.ts'
+import type { NewGroup } from './new-group.ts'
+
+/** Whether the membership has a note with a title or text. Empty notes do not count. */
+export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'documents'>): boolean {
+  const isWritten = (document: Document): boolean => {
+    const draft = draftOfDocument(document)
+    return draft !== null && !draft.purged && (draft.title !== null || draft.text !== '')
+  }
+  for (const { id, title, body } of machine.state.notes.values()) {
+    const document = documents.get(id)
+    const isCommitted = document === undefined && (title !== null || body.length > 0)
+    if (isCommitted || (document !== undefined && isWritten(document))) return true
+  }
+  return [...documents.uncreated()].some(isWritten)
+}
+
+/**
+ * Proposes the old membership's notes to the new group, keeping their ids and versions. The same text is not migrated twice. For a
+ * note with shared history (a recovered group), only the missing edits are migrated; when the device rejoins the same group, only
+ * its unsent edits.
+ * Resolves when everything is durable in the new outbox; the old files are then no longer needed.
+ */
+export async function migrateNotes(
+  before: OldGroup,
+  to: NewGroup,
+  parents: Parents,
+): Promise<void> {
+  const isSameGroup = before.identity.clusterId === to.identity.clusterId
+  const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.loadAll()])
+  const shared = sharedIndex(from, to, parents)
+  const known = new KnownToGroup(to)
+  // Only a sole voter can have committed something that a related group has not. One that still has the id of that group, or of
+  // its parent, is a restored backup. Any other has recovered, and is probably just behind.
+  const isBackup = isSameGroup || parents.to?.clusterId === from.clusterId
+  const mayBeForked = before.isAlone() && (isBackup || shared > 0)
+  const forked = mayBeForked ? await forkedNotes({ from, to }, known, isBackup) : new Set()
+  const isContained = (id: NoteId): boolean =>
+    !forked.has(id) && isContainedInGroup({ from, to }, id, shared)
+  const isShared = (id: NoteId): boolean => isSameGroup && isContained(id)
+  // An index in the shared part of the log proves nothing alone: a restored directory may have gone on by itself.
+  const isNewer = (id: NoteId): boolean =>
+    (loadedNote(from.state, id)?.index ?? 0) > shared || !isContained(id)
+  const written = [...draftsOf(from)].filter(({ id }) => isNewer(id) || from.pending.has(id))
+  const notes = written.map(({ id, text, origin }) => ({ id, body: text, origin }))
+  const newNotes = notes.filter(({ id }) => !to.machine.state.notes.has(id))
+  const relink = await migrateFiles(from, to, { index: shared, notes, newNotes })
+  const older = new Set<NoteId>()
+  for (const { id, text } of written) {
+    // After a known split, an edit that gives an older text is a deliberate return to it.
+    if (isShared(id) || (shared > 0 && from.state.notes.has(id))) continue
+    const isOther = (to.machine.state.notes.get(id)?.body ?? text) !== text
+    if (isOther && (await known.hadText(id, text))) older.add(id)
+  }
+  const move = { from, to, histories: await historiesFor({ from, to }, known) }
+  const migrations: Promise<unknown>[] = [...pendingOf(from)]
+    .filter(({ id }) => isShared(id))
+    .map((draft) => migrateUnsent(move, draft))
+  // In an unrelated group, what was done here since a recovery or a conversion is still new.
+  const since = shared > 0 ? shared : (parents.from?.index ?? Number.POSITIVE_INFINITY)
+  const migrateNote = async (draft: MigratedNote): Promise<void> => {
+    const { id, text, origin } = draft
+    const isNew = isNewer(id) || !from.state.notes.has(id)
+    const relinked = { ...draft, text: relink(text, origin) }
+    const isInGroup = to.machine.state.notes.has(id)
+    if (isNew && isInGroup && !isBackup && !older.has(id) && !wasMigrated(to, id)) {
+      const migrated = await migrateDiverged(move, relinked, { known, since })
+      if (migrated === 'all' && shared > 0) return
+    }
+    await to.texts.load(id)
+    await migrateText(draft, relinked)
+    if (isNew) await setLacking(to, draft)
+  }
+  const migrateText = (
+    draft: MigratedNote,
+    relinked: MigratedNote,
+  ): Promise<unknown> | 'nothing' => {
+    const { id, text } = draft
+    if (wasMigrated(to, id)) return 'nothing'
+    const isSameText = loadedNote(to.machine.state, id)?.body === text
+    if (isSameText && !changesOnlyMetadata(from.pending.get(id))) return 'nothing'
+    const merged = migrateSince(move, draft, !isNewer(id))
+    return merged ?? (isSameText || older.has(id) ? 'nothing' : migrateAsNew(move, relinked))
+  }
+  for (const draft of draftsOf(from)) {
+    if (!isShared(draft.id) && !isBlank(from, draft)) migrations.push(migrateNote(draft))
+  }
+  if (!isBackup) migrations.push(migratePurges(move, shared))
+  await Promise.all(migrations)
+}
+
+/** A note that never had a text. One that was emptied has versions to keep. */
+function isBlank({ state }: LastState, { id, title, text }: MigratedNote): boolean {
+  return title === null && text === '' && (state.notes.get(id)?.rev ?? 1) === 1
+}
+
+/** Migrates a note without a known common version. If the group has its id, the lines of both texts are kept. */
+async function migrateAsNew(sides: Sides, draft: MigratedNote): Promise<void> {
+  const { id, title, text: body, tags, origin, createdAt: at, trashed } = draft
+  const { documents, machine, texts } = sides.to
+  if (!machine.state.notes.has(id) && (await migrateWhole(sides, draft))) return
+  await texts.load(id)
+  await documents.migrate(id, { title, body, tags, fields: {}, origin, at }, trashed)
+}
+
+interface Move extends Sides {
+  /** The commands of the notes for which the group has applied later numbers than the pending ones. */
+  readonly histories: ReadonlyMap<NoteId, readonly NoteCommand[]>
+}
+
+async function historiesFor({ from, to }: Sides, known: KnownToGroup) {
+  const histories = new Map<NoteId, readonly NoteCommand[]>()
+  for (const [id, { commands }] of from.pending) {
+    const used = to.machine.state.notes.get(id)?.seqs[from.selfId]?.seq ?? 0
+    if (commands.some(({ seq }) => seq < used)) histories.set(id, await known.commands(id))
+  }
+  return histories
+}
+
+/** The notes that `isContainedInGroup` cannot judge, because the group has changed them too often since, and whose text the group never had. */
+async function forkedNotes(
+  { from, to }: Sides,
+  known: KnownToGroup,
+  isUnknownForked: boolean,
+): Promise<Set<NoteId>> {
+  const forked = new Set<NoteId>()
+  for (const mine of Array.from(from.state.notes.values(), asLoaded)) {
+    const theirs = loadedNote(to.machine.state, mine.id)
+    if (theirs === undefined || textAt(theirs, mine.rev) !== null) continue
+    const then = await known.textAt(mine.id, mine.rev)
+    if (then === null ? isUnknownForked : then !== mine.body) forked.add(mine.id)
+  }
+  return forked
+}
+
+/** The groups that the old and the new membership's groups were recovered from. */
+export interface Parents {
+  readonly from: Parent | null
+  readonly to: Parent | null
+}
+
+/** The index up to which two different groups have the same log: one was recovered from the other, or both from a third. */
+function sharedIndex({ clusterId }: LastState, to: NewGroup, parents: Parents): number {
+  if (parents.to?.clusterId === clusterId) return parents.to.index
+  if (parents.from === null) return 0
+  if (parents.from.clusterId === to.identity.clusterId) return parents.from.index
+  const isSibling = parents.to?.clusterId === parents.from.clusterId
+  return isSibling ? Math.min(parents.from.index, parents.to?.index ?? 0) : 0
+}
+
+/** Whether there are pending edits, and none of the text: a title, tags, the trash. */
+function changesOnlyMetadata(pending: PendingNote | undefined): boolean {
+  return pending !== undefined && !pending.commands.some(raisesRev)
+}
+
+/**
+ * True if the group has every committed change of this note that the old membership has, or has purged the note. May be false
+ * for a cloned directory: both clones commit on their own under the same group id.
+ */
+function isContainedInGroup({ from, to }: Sides, id: NoteId, shared: number): boolean {
+  const mine = loadedNote(from.state, id)
+  if (mine === undefined || to.machine.state.purged.has(id)) return true
+  const theirs = loadedNote(to.machine.state, id)
+  if (theirs === undefined) return false
+  const isKnown = ([client, { seq, at, index }]: [string, LastSeq]): boolean => {
+    if (mine.index <= shared && index > shared) return true // a command after the split that changed nothing
+    const last = theirs.seqs[client]
+    return last !== undefined && (last.seq > seq || (last.seq === seq && last.at === at))
+  }
+  const then = textAt(theirs, mine.rev)
+  return Object.entries(mine.seqs).every(isKnown) && (then === null || then === mine.body)
+}
+
+/** For a device that recovers its group with its own copy. Resolves when all is durable in the new membership's outbox. */
+export async function migratePending(from: LastState, to: NewGroup): Promise<void> {
+  await to.texts.loadAll()
+  await to.attachments.naming.assignAll(from.pendingFiles)
+  await to.attachments.naming.replacements.adopt(from.replacements)
+  const move = { from, to, histories: new Map() }
+  await Promise.all([...pendingOf(from)].map((draft) => migrateUnsent(move, draft)))
+}
+
+/** Migrates a note's unsent edits from the old membership. */
+async function migrateUnsent(move: Move, draft: MigratedNote): Promise<void> {
+  const { from, to } = move
+  const { id, purged } = draft
+  const left = from.pending.get(id)
+  if (wasMigrated(to, id)) return
+  if (left === undefined || (await adopt(move, left)) || purged) return
+  await migrateAsNew(move, draft)
+  await setLacking(to, draft)
+}
+
+function adopt({ from, to, histories }: Move, left: PendingNote): Promise<boolean> {
+  const history = histories.get(left.noteId) ?? []
+  return to.documents.adopt(left, { before: from.selfId, history })
+}
+
+/**
+ * For a note with a common ancestor in both groups: merges the edits made since the groups diverged. Returns null if no common
+ * revision is known, and 'nothing' if there is nothing to migrate. `isOlder`: the group's note descends from ours, or was deleted.
+ */
+function migrateSince(
+  move: Move,
+  { id, text }: MigratedNote,
+  isOlder: boolean,
+): Promise<unknown> | 'nothing' | null {
+  const { from, to } = move
+  const mine = loadedNote(from.state, id)
+  const theirs = loadedNote(to.machine.state, id)
+  if (mine === undefined) return null
+  const left = from.pending.get(id)
+  const unsent = () => (left === undefined ? 'nothing' : adopt(move, left))
+  if (isOlder && (left === undefined || theirs !== undefined)) return unsent()
+  if (theirs === undefined) return null
+  const baseRev = commonRev(mine, theirs)
+  if (baseRev === null) return null
+  if (baseRev === mine.rev) return unsent()
+  const open = to.documents.find(id)
+  if (open === null) return null
+  const request = { baseRev, body: text, isLive: () => false }
+  const planned = planText(open.document, request)
+  if (!planned.ok) return null
+  // Not in a thread: the caller decides in this turn what becomes of the note.
+  const { work, args, finish } = planned.value
+  const merged = finish(open.document, work(...args), mine.updatedAt)
+  return merged.ok ? to.documents.edit(open, merged.value) : null
+}
+
+/** The newest revision at which both notes had the same text; null if they retain none. */
+function commonRev(mine: Note, theirs: Note): number | null {
+  for (let rev = Math.min(mine.rev, theirs.rev); rev > 0; rev--) {
+    const text = textAt(mine, rev)
+    const other = textAt(theirs, rev)
+    if (text === null || other === null) return null
+    if (text === other) return rev
+  }
+  return null
+}
+
+function* pendingOf(from: LastState) {
+  for (const draft of draftsOf(from, true)) if (from.pending.has(draft.id)) yield draft
+}
+
+/** Every note with its pending edits applied, including trashed notes. */
+function* draftsOf({ state, pending }: LastState, withPurged = false) {
+  for (const id of new Set([...state.notes.keys(), ...pending.keys()])) {
+    const draft = draftOf(loadedNote(state, id) ?? null, pending.get(id) ?? null)
+    if (draft === null || (draft.purged && !withPurged)) continue
+    yield { id, ...draft }
+  }
+}

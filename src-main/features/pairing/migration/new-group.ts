@@ -1,0 +1,22 @@
+import type { Clock } from '../../../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../../../src-shared/base/ids.ts'
+import type { Documents } from '../../../core/notes/editing/documents.ts'
+import type { StateMachine } from '../../../core/state/machine.ts'
+import type { TextEviction } from '../../../core/state/text-eviction.ts'
+import type { Identity } from '../../../network/identity/identity.ts'
+import type { Attachments } from '../../attachments/attachments.ts'
+import type { HistoryFetcher } from '../../history/history-fetcher.ts'
+import type { History } from '../../history/storage/history.ts'
+
+/** The membership that the notes are carried into. */
+export interface NewGroup {
+  readonly selfId: DeviceId
+  readonly identity: Pick<Identity, 'clusterId'>
+  readonly clock: Clock
+  readonly machine: Pick<StateMachine, 'state'>
+  readonly documents: Documents
+  readonly texts: Pick<TextEviction, 'note' | 'load' | 'loadAll'>
+  readonly attachments: Pick<Attachments, 'naming' | 'records'>
+  readonly history: Pick<History, 'read' | 'commands'>
+  readonly fetcher: Pick<HistoryFetcher, 'fetch'>
+}

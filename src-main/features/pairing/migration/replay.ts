@@ -1,0 +1,235 @@
+/** Turns the versions of a note into commands for another group. They are ordinary commands, which every release applies. */
+import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import { diff } from '../../../../src-shared/notes/editing/diff.ts'
+import type { NoteDraft } from '../../../../src-shared/notes/editing/draft.ts'
+import { openDocument } from '../../../../src-shared/notes/editing/opening.ts'
+import type { PendingNote } from '../../../../src-shared/notes/editing/pending.ts'
+import { mapOver, withCommands } from '../../../../src-shared/notes/editing/queue.ts'
+import { spliceAll } from '../../../../src-shared/notes/editing/text.ts'
+import type {
+  ChangeNote,
+  MergedFrom,
+  NoteCommand,
+} from '../../../../src-shared/notes/replicated/command.ts'
+import { validateCommand } from '../../../../src-shared/notes/replicated/command-check.ts'
+import { withField } from '../../../../src-shared/notes/replicated/field-map.ts'
+import { tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
+import { isIdle } from '../../../../src-shared/notes/replicated/splice.ts'
+import { authorField, authorValue } from '../../history/storage/authors.ts'
+import { type NoteHistory, textAt } from '../../history/storage/note-history.ts'
+import { type LocalNote, type LocalVersion, textOfVersions } from './local-versions.ts'
+
+/** The note, and this device's id in the new group. */
+export interface Target {
+  readonly noteId: NoteId
+  readonly client: DeviceId
+}
+
+/** The newest version that both groups have. */
+export interface CommonVersion {
+  /** How many of our versions lead to it. */
+  readonly count: number
+  /** Its number in the new group. */
+  readonly rev: number
+  readonly text: string
+}
+
+/** Each comparison rebuilds two texts. Versions with equal times nearly always have equal texts. */
+export const comparisonsMax = 32
+
+/** Compares times and texts, because the numbers and authors of replayed versions differ between groups. */
+export function commonVersion(
+  local: readonly LocalVersion[],
+  theirs: NoteHistory,
+): CommonVersion | null {
+  const revsAt = new Map<string, number[]>()
+  for (const [rev, { version }] of theirs.known) {
+    revsAt.set(version.at, [rev, ...(revsAt.get(version.at) ?? [])])
+  }
+  let comparisons = 0
+  for (let count = local.length; count > 0; count--) {
+    for (const rev of revsAt.get((local[count - 1] as LocalVersion).at) ?? []) {
+      if (++comparisons > comparisonsMax) return null
+      const text = textOfVersions(local.slice(0, count))
+      if (textAt(theirs, rev) === text) return { count, rev, text }
+    }
+  }
+  return null
+}
+
+/** For two notes that were made apart from the same file, and so have one id. Their times differ. */
+export function commonFirstVersion(
+  local: readonly LocalVersion[],
+  theirs: NoteHistory,
+): CommonVersion | null {
+  const text = textOfVersions(local.slice(0, 1))
+  return textAt(theirs, 1) === text ? { count: 1, rev: 1, text } : null
+}
+
+/** Creates a note that the group does not have. Null if a version is too large for one command. */
+export function replayWhole(
+  target: Target,
+  local: LocalNote,
+  draft: NoteDraft,
+): PendingNote | null {
+  const [first, ...later] = local.versions as readonly [LocalVersion, ...LocalVersion[]]
+  const { title, tags, createdAt, updatedAt, trashed } = draft
+  const head = { ...target, seq: 0, at: first.at }
+  const revs = new Map([[first.rev, 1]])
+  const changes = changeCommands(target, later, {
+    rev: 1,
+    revs,
+    author: first.author,
+    at: first.at,
+  })
+  const value = first.author && authorValue(target.client, first.author)
+  const imported = draft.origin && {
+    ...draft.origin.imported,
+    rev: revs.get(draft.origin.imported.rev) ?? 1,
+  }
+  const rest: NoteCommand[] = []
+  if (trashed) rest.push({ kind: 'note.trash', ...head })
+  for (let from = tagsMax; from < tags.length; from += tagsMax) {
+    rest.push({ kind: 'note.tags', ...head, add: tags.slice(from, from + tagsMax), remove: [] })
+  }
+  // Overwriting a title unseen gives the conflict record back.
+  if (local.lostTitle !== null) rest.push({ kind: 'note.title', ...head, title, before: null })
+  const dates: NoteCommand[] = [{ kind: 'note.dates', ...head, at: updatedAt, updatedAt }]
+  const creation: NoteCommand = {
+    kind: 'note.create',
+    ...head,
+    title: local.lostTitle ?? title,
+    body: textOfVersions([first]),
+    tags: tags.slice(0, tagsMax),
+    fields: withField(draft.fields, { field: authorField, value }),
+    origin: draft.origin && imported && { ...draft.origin, imported },
+    createdAt,
+    updatedAt,
+  }
+  const commands = [creation, ...rest, ...changes]
+  return queueOf(target, null, commands.length === 1 ? commands : [...commands, ...dates])
+}
+
+/** Adds our versions after `common`, and then `metadata`, to the group's note. Null if a version is too large for one command. */
+export function replaySince(
+  target: Target,
+  local: readonly LocalVersion[],
+  group: { readonly note: Note; readonly common: CommonVersion },
+  metadata: readonly NoteCommand[],
+): PendingNote | null {
+  const { note, common } = group
+  const later = textOfVersions(local) === note.body ? [] : local.slice(common.count)
+  const revs = new Map<number, number>()
+  const offset = common.rev - (local[common.count - 1] as LocalVersion).rev
+  for (const { rev } of local.slice(0, common.count)) revs.set(rev, rev + offset)
+  const isBehind = later.length > 0 && common.text !== note.body
+  const { versions, receipt } = isBehind ? merged(target, later, group) : { versions: later }
+  const changes = changeCommands(target, versions, {
+    rev: note.rev,
+    revs,
+    author: null,
+    at: note.updatedAt,
+  })
+  const last = changes.findLastIndex(({ kind }) => kind === 'note.change')
+  if (receipt && last >= 0) changes[last] = { ...(changes[last] as ChangeNote), receipt }
+  const steps = [...changes, ...metadata.map((command) => ({ ...command, ...target }))]
+  const at = [note.updatedAt, ...steps.filter(setsUpdatedAt).map(({ at }) => at)].sort().at(-1)
+  if (at !== undefined && at !== (steps.findLast(setsUpdatedAt)?.at ?? at)) {
+    steps.push({ kind: 'note.dates', ...target, seq: 0, at, updatedAt: at })
+  }
+  return queueOf(target, note, steps)
+}
+
+function setsUpdatedAt({ kind }: NoteCommand): boolean {
+  return kind === 'note.change' || kind === 'note.title' || kind === 'note.tags'
+}
+
+/**
+ * Both groups have changed the text. The last version is the merge of both, as after an offline edit; the earlier ones are
+ * mapped over the group's changes.
+ */
+function merged(
+  target: Target,
+  later: readonly LocalVersion[],
+  { note, common }: { readonly note: Note; readonly common: CommonVersion },
+): { readonly versions: readonly LocalVersion[]; readonly receipt?: MergedFrom | undefined } {
+  const commands = later.map(({ at, changes }, offset): NoteCommand => {
+    return {
+      kind: 'note.change',
+      ...target,
+      seq: offset + 1,
+      at,
+      base: common.rev + offset,
+      changes,
+    }
+  })
+  const start = { base: common.rev, baseText: common.text, sentCount: 0 }
+  const pending = { noteId: target.noteId, ...start, commands }
+  const result = openDocument({ ...target, note, pending, version: 0 })
+  if (result.text === note.body) return { versions: [] }
+  const foreign = diff(common.text, note.body)
+  const earlier = mapOver(commands.slice(0, -1), foreign, common.text).commands as ChangeNote[]
+  const changes = earlier.map((command) => command.changes)
+  changes.push(diff(spliceAll(note.body, changes), result.text))
+  const versions = later.map(({ rev, at, author }, offset) => {
+    return { rev, at, author, changes: changes[offset] ?? [] }
+  })
+  const receipts = result.pending.commands.map((each) => (each as ChangeNote).receipt)
+  return { versions, receipt: receipts.find((receipt) => receipt !== undefined) }
+}
+
+/** The state before the first of some versions. `revs` maps the old group's revisions to the new group's, and is extended. */
+interface Start {
+  readonly rev: number
+  readonly revs: Map<number, number>
+  readonly author: LocalVersion['author']
+  readonly at: string
+}
+
+function changeCommands(
+  target: Target,
+  versions: readonly LocalVersion[],
+  start: Start,
+): NoteCommand[] {
+  const commands: NoteCommand[] = []
+  let { rev, author } = start
+  const nameAuthor = (next: LocalVersion['author'], at: string): void => {
+    if (next?.deviceId === author?.deviceId) return
+    author = next
+    const value = next && authorValue(target.client, next)
+    const setting = { field: authorField, value, merge: 'last' } as const
+    commands.push({ kind: 'note.set', ...target, seq: 0, at, ...setting })
+  }
+  for (const version of versions) {
+    const { at, changes } = version
+    if (!isIdle(changes)) {
+      nameAuthor(version.author, at)
+      const change = { kind: 'note.change', ...target, seq: 0, at, base: rev++, changes } as const
+      commands.push(
+        version.receipt ? withConflictRecord(change, version.receipt, start.revs) : change,
+      )
+    }
+    start.revs.set(version.rev, rev)
+  }
+  nameAuthor(null, versions.at(-1)?.at ?? start.at)
+  return commands
+}
+
+/** Without the versions that it names a review is not possible; the text has both edits all the same. */
+function withConflictRecord(change: ChangeNote, old: MergedFrom, revs: Start['revs']): ChangeNote {
+  const [base, first, last] = [old.base, ...old.over].map((rev) => (rev === 0 ? 0 : revs.get(rev)))
+  if (base === undefined || first === undefined || last === undefined) return change
+  const command: ChangeNote = { ...change, receipt: { ...old, base, over: [first, last] } }
+  return validateCommand(command) === null ? command : change
+}
+
+function queueOf(
+  { noteId, client }: Target,
+  note: Note | null,
+  commands: readonly NoteCommand[],
+): PendingNote | null {
+  const start = { base: note?.rev ?? 0, baseText: note?.body ?? '', commands: [], sentCount: 0 }
+  const pending = withCommands({ noteId, ...start }, commands, (note?.seqs[client]?.seq ?? 0) + 1)
+  return pending.commands.every((command) => validateCommand(command) === null) ? pending : null
+}

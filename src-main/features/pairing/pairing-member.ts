@@ -1,0 +1,48 @@
+import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
+import type { JoiningProgress } from '../../../src-shared/ipc/devices.ts'
+import type { MemberAddresses } from '../../core/cluster/discovery/member-addresses.ts'
+import type { Group } from '../../core/cluster/group.ts'
+import type { LocalMember } from '../../core/cluster/local-member.ts'
+import type { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
+import type { Roster } from '../../core/cluster/roster.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
+import type { Credential } from '../../network/identity/credential.ts'
+import type { Identity } from '../../network/identity/identity.ts'
+import type { Invitation } from '../../network/identity/pairing.ts'
+import type { PeerNetwork } from '../../network/net/peer-network.ts'
+
+/** What both sides of pairing need of the current membership. */
+export interface PairingMember {
+  readonly selfId: DeviceId
+  readonly identity: Identity
+  readonly self: Pick<LocalMember, 'leaderId' | 'isRemoved' | 'isFenced' | 'writeBlocker'>
+  readonly machine: Pick<StateMachine, 'state'>
+  readonly roster: Pick<Roster, 'members' | 'memberIds' | 'addressBook' | 'joined'>
+  readonly group: Pick<Group, 'add' | 'remove' | 'canChange'>
+  readonly memberAddresses: Pick<MemberAddresses, 'link'>
+  readonly network: Pick<PeerNetwork, 'isOnline'>
+  readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
+  readonly conditions: ConditionWaiter
+}
+
+export interface Joining {
+  readonly invitation: Invitation
+  /** Name of the device that adds this one. */
+  readonly host: string
+  /** The new key, with which this device was paired. */
+  readonly credential: Credential
+  /** `join` returns after this long without progress; the join continues in the background. */
+  readonly idleMs: number
+  progressed(progress: JoiningProgress): void
+}
+
+/** A join that is under way. */
+export interface Entering {
+  /** Name of the device that adds this one. */
+  readonly host: string
+  /** Resolves when the new membership has taken over or was abandoned. The error is a message for the user. */
+  readonly ended: Promise<Outcome<null, Text>>
+}

@@ -1,0 +1,114 @@
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { DestructiveAction } from '../../../src-shared/ipc/devices.ts'
+import { consequences } from '../../core/cluster/removal.ts'
+import { type GroupView, nameList } from '../../core/cluster/status-sentence.ts'
+import type { NotesView } from '../../core/notes/reading/notes-view.ts'
+import { type ApiError, failWith } from '../../core/requests/errors.ts'
+
+function disallowed(name: string, reason: Message): DestructiveAction {
+  return { ...consequences(false, [reason]), confirm: name }
+}
+
+/** Whether "Recover with this copy" is allowed, and its consequences. */
+export function recovering(
+  { members, leaderId, pending, removed }: GroupView,
+  name: string,
+): DestructiveAction {
+  const others = members.filter(({ isSelf }) => !isSelf)
+  if (removed !== null) {
+    return disallowed(
+      name,
+      message(
+        'recover.removed',
+        'This device was removed. Add it to a group with a code, or erase it.',
+      ),
+    )
+  }
+  if (others.length === 0) {
+    return disallowed(
+      name,
+      message('recover.only-device', 'This is the only device, so there is nothing to recover.'),
+    )
+  }
+  if (leaderId !== null) {
+    return disallowed(
+      name,
+      message(
+        'recover.not-needed',
+        'Enough devices are online, so recovery isn’t needed. Remove a lost device instead.',
+      ),
+    )
+  }
+  const unsynced = message(
+    'recover.unsynced',
+    '{pending, plural, one {# unsynced edit} other {# unsynced edits}} on this device will be kept.',
+    { pending },
+  )
+  const lines = [
+    message(
+      'recover.new-group',
+      'This device starts a new group with all its notes, without {names}.',
+      { names: nameList(others) },
+    ),
+    pending === 0 ? null : unsynced,
+    message(
+      'recover.missing',
+      'Edits that never synced to this device will be missing until you add the other devices again. Edits that were only on a lost device can’t be recovered.',
+    ),
+    message('recover.wait', 'If your other devices may come back online, wait for them instead.'),
+    message('recover.backup', 'A copy of the current data is saved on this device first.'),
+  ]
+  return { ...consequences(true, lines), confirm: name }
+}
+
+export function erasing({ pending, removed }: GroupView, name: string): DestructiveAction {
+  if (removed === null)
+    return disallowed(
+      name,
+      message('erase.leave-first', 'Leave the group before you erase this device.'),
+    )
+  const unsynced = message(
+    'erase.unsynced',
+    '{pending, plural, one {# unsynced edit} other {# unsynced edits}} will be lost.',
+    { pending },
+  )
+  const lines = [
+    message(
+      'erase.everything',
+      'All notes, version history, keys and recovery copies on this device will be deleted. This can’t be undone.',
+    ),
+    pending === 0 ? null : unsynced,
+    message(
+      'erase.others-keep',
+      'Your other devices keep their notes. You can add this device again later.',
+    ),
+  ]
+  return { ...consequences(true, lines), confirm: name }
+}
+
+/** Runs an irreversible action if it is allowed, and the user has confirmed it by typing this device's name. */
+export async function ifConfirmed<T>(
+  { allowed, lines, linesI18n, confirm: name }: DestructiveAction,
+  typed: string,
+  run: () => Promise<Outcome<T, Text>>,
+): Promise<Outcome<T, ApiError>> {
+  if (!allowed) return failWith('not-now', linesI18n?.[0] ?? lines.join(' '))
+  if (typed.normalize().trim() !== name.normalize().trim()) {
+    return failWith(
+      'malformed',
+      message('recover.confirm', 'To confirm, type the name of this device: {name}', { name }),
+    )
+  }
+  const result = await run()
+  return result.ok ? result : failWith('not-now', result.error)
+}
+
+/** Notes with edits that never reached the others. */
+export function unsentOf(view: Pick<NotesView, 'all'>) {
+  return view
+    .all()
+    .filter(({ pending }) => pending > 0)
+    .map(({ id, title, pending, updatedAt }) => ({ id, title, pending, updatedAt }))
+}

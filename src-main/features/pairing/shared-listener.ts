@@ -1,0 +1,29 @@
+import type { MemberGate, PeerListener } from '../../network/net/listener.ts'
+
+/** The part of the listener through which a membership accepts connections from members. */
+export type MemberListener = Pick<PeerListener, 'addresses' | 'admitMembers' | 'zones'>
+
+/**
+ * Shares the install's listener between the current membership and a joining one. Incoming connections go to the membership that
+ * registered last; when it unregisters, they go to the previous one again. Returns the function that makes a membership's share.
+ */
+export function shareListener(listener: PeerListener): () => MemberListener {
+  /** In the order of registration. */
+  const gates = new Map<MemberListener, MemberGate>()
+  return () => {
+    const share: MemberListener = {
+      get addresses() {
+        return listener.addresses
+      },
+      get zones() {
+        return listener.zones
+      },
+      admitMembers: (gate) => {
+        gates.delete(share)
+        if (gate !== null) gates.set(share, gate)
+        listener.admitMembers([...gates.values()].at(-1) ?? null)
+      },
+    }
+    return share
+  }
+}

@@ -1,0 +1,78 @@
+/** The tasks of one text, with keys that find them again after the text has changed. */
+import { isDate } from '../../../src-shared/daily/local-time.ts'
+import type { ListedTask } from '../../../src-shared/ipc/daily-calls.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
+import { type Parse, parseOnce } from '../../../src-shared/markdown/parse.ts'
+import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
+import { headingsOf, type Task, tasksOf } from '../../../src-shared/markdown/structure.ts'
+import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
+
+export type TextTask = Omit<ListedTask, 'noteId' | 'noteTitle'>
+
+/** A task's words are cut off in the list after this many UTF-16 units. */
+export const taskTextLengthMax = 500
+
+const dueDate =
+  /(?:\[due::?[ \t]{0,4}(\d{4}-\d\d-\d\d)\]|(?:\bdue::?|📅\uFE0F?)[ \t]{0,4}(\d{4}-\d\d-\d\d)(?!\d))/iu
+
+/** Tasks without words, as a template leaves them, are left out. */
+export function openTasksOf(text: string): readonly TextTask[] {
+  return keyedTasks(text)
+    .filter((task) => !task.isDone && task.text !== '')
+    .map(({ key, text: source, to }) => {
+      const found = dueDate.exec(source)
+      const date = found?.[1] ?? found?.[2] ?? ''
+      const due = isDate(date) ? date : null
+      const undated = due === null ? source : source.replace(dueDate, '')
+      // With its box in front, the line cannot be read as a heading or a list.
+      const plain = plainTextOf(`- [ ] ${undated}`).replace(/\s+/g, ' ').trim()
+      const words = (plain || source).slice(0, taskTextLengthMax).replace(/[\ud800-\udbff]$/, '')
+      return { key, text: words, due, offset: to }
+    })
+}
+
+/** The edits that tick or untick the task; none if it is so already. Null: the text has no such task any more. */
+export function tickEdits(text: string, key: string, isDone: boolean): readonly Edit[] | null {
+  const task = keyedTasks(text).find((each) => each.key === key)
+  if (task === undefined) return null
+  return task.isDone === isDone ? [] : [{ ...task.stateSpan, insert: isDone ? 'x' : ' ' }]
+}
+
+/**
+ * A task is known by its words, so its key survives edits around it. Tasks with the same words are told apart by their order,
+ * their number, their heading, their parents and the task before them. If any of these changes, so does the key: a tick then fails, which is
+ * better than ticking the wrong line.
+ */
+function keyedTasks(text: string): readonly (Task & { readonly key: string })[] {
+  const parse = parseOnce()
+  const tasks = tasksOf(text, parse)
+  const totals = new Map<string, number>()
+  for (const task of tasks) totals.set(task.text, (totals.get(task.text) ?? 0) + 1)
+  const seen = new Map<string, number>()
+  const headings = totals.size < tasks.length ? headingsOf(text, parse) : []
+  let above = 0
+  return tasks.map((task, at) => {
+    const [total, index] = [totals.get(task.text), seen.get(task.text) ?? 0]
+    seen.set(task.text, index + 1)
+    if (total === 1) return { ...task, key: keyOf([task.text]) }
+    while ((headings[above]?.from ?? text.length) < task.from) above++
+    const context = [headings[above - 1]?.text, tasks[at - 1]?.text]
+    const parents = parentsOf(text, parse(text).resolveInner(task.from, 1))
+    return { ...task, key: keyOf([task.text, index, total, ...context, ...parents]) }
+  })
+}
+
+/** The first lines of the items that a task stands under, without their bullets and boxes. */
+function parentsOf(text: string, task: ReturnType<ReturnType<Parse>['resolveInner']>): string[] {
+  const lines: string[] = []
+  for (let node = task.parent; node !== null; node = node.parent) {
+    if (node.name !== 'ListItem') continue
+    const start = text.slice(node.from, Math.min(node.to, node.from + taskTextLengthMax))
+    lines.push(/^\s*\S+[ \t]*(?:\[.\])?(.*)/.exec(start)?.[1]?.trim() ?? '')
+  }
+  return lines.slice(1)
+}
+
+function keyOf(parts: readonly unknown[]): string {
+  return sha256Hex(JSON.stringify(parts)).slice(0, 16)
+}

@@ -1,0 +1,57 @@
+/** The open tasks of all notes. */
+
+import { compareCodeUnits } from '../../../src-shared/base/compare.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { isTemplate } from '../../../src-shared/daily/templates.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { ListedTask, TaskPage, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
+import { openTasksOf, type TextTask } from './note-tasks.ts'
+
+export interface TaskPorts {
+  /** The notes that may have open tasks. */
+  candidates(): Promise<readonly NoteId[]>
+  note(id: NoteId): NoteSummary | null
+  text(id: NoteId): Promise<string | null>
+  /** Lets other work run if this has taken a while. */
+  pause(): Promise<void> | null
+}
+
+interface Cached {
+  /** The log index of the note's last command. */
+  readonly index: number
+  readonly tasks: readonly TextTask[]
+}
+
+/** Reads a note again only after it has changed. */
+export class TaskList {
+  #cache = new Map<NoteId, Cached>()
+
+  async page(ports: TaskPorts, { by, limit }: TasksRequest): Promise<TaskPage> {
+    const cache = new Map<NoteId, Cached>()
+    const groups: { readonly note: NoteSummary; readonly tasks: readonly TextTask[] }[] = []
+    for (const id of await ports.candidates()) {
+      await ports.pause()
+      const note = ports.note(id)
+      if (note === null || note.trashed || isTemplate(note)) continue
+      const known = note.pending === 0 ? this.#cache.get(id) : undefined
+      const tasks =
+        known?.index === note.index ? known.tasks : openTasksOf((await ports.text(id)) ?? '')
+      if (note.pending === 0) cache.set(id, { index: note.index, tasks })
+      groups.push({ note, tasks })
+    }
+    this.#cache = cache
+    // Not by the time of the last edit, which a tick changes.
+    groups.sort(
+      ({ note: a }, { note: b }) =>
+        compareCodeUnits(b.createdAt, a.createdAt) || compareCodeUnits(a.id, b.id),
+    )
+    const tasks = groups.flatMap(({ note, tasks: noteTasks }) =>
+      noteTasks.map((task): ListedTask => ({ noteId: note.id, noteTitle: note.title, ...task })),
+    )
+    if (by === 'due')
+      tasks.sort((a, b) => compareCodeUnits(a.due ?? afterAllDates, b.due ?? afterAllDates))
+    return { tasks: tasks.slice(0, limit), total: tasks.length }
+  }
+}
+
+const afterAllDates = 'z'

@@ -1,0 +1,44 @@
+/**
+ * What travels to and from a thread. A change set holds an insertion as one string per line. Copying the 150,000 lines of 8 MB
+ * holds up the receiver for a tenth of a second, so a long insertion travels as one text, and is split on arrival.
+ */
+import {
+  insertedBy,
+  isLongInsertion,
+  splitInsertion,
+} from '../../../src-shared/notes/replicated/splice.ts'
+
+export interface Parcel<T> {
+  readonly value: T
+  /** The sections in `value` whose lines are joined. A structured clone keeps them the same objects. */
+  readonly joined: readonly [number, string][]
+}
+
+/** Leaves `value` as it is. It must have no cycles. */
+export function packed<T>(value: T): Parcel<T> {
+  const joined: [number, string][] = []
+  const copies = new Map<object, unknown>()
+  const copyOf = (part: object): unknown => {
+    if (isLongInsertion(part)) return joined[joined.push([part[0], insertedBy(part)]) - 1]
+    if (Array.isArray(part)) return part.some(isObject) ? part.map(pack) : part
+    if (Object.getPrototypeOf(part) !== Object.prototype) return part
+    return Object.fromEntries(Object.entries(part).map(([key, each]) => [key, pack(each)]))
+  }
+  const pack = (part: unknown): unknown => {
+    if (!isObject(part)) return part
+    const copy = copies.get(part) ?? copyOf(part)
+    if (copy !== part) copies.set(part, copy)
+    return copy
+  }
+  return { value: pack(value) as T, joined }
+}
+
+/** Uses up the parcel. */
+export function unpacked<T>({ value, joined }: Parcel<T>): T {
+  for (const section of joined) splitInsertion(section)
+  return value
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null
+}

@@ -1,0 +1,42 @@
+/** Moves the pending edits of a converted directory to the device's new id. */
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { pendingCreation } from '../../../src-shared/notes/editing/creation.ts'
+import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import { inherited } from '../../../src-shared/notes/editing/inherit.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { raisesRev, textOf, withCommands } from '../../../src-shared/notes/editing/queue.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { loadedNote } from '../../../src-shared/notes/replicated/state.ts'
+import type { OldNotes } from './old-directory.ts'
+
+/** Drops the commands that the log has already. A start turns the edits of a deleted note into a new note. */
+export function pendingUnder(
+  client: DeviceId,
+  old: Pick<OldNotes, 'state' | 'pending'>,
+): readonly PendingNote[] {
+  const moved = old.pending.map((pending): PendingNote => {
+    const { noteId, base } = pending
+    const note = loadedNote(old.state, noteId)
+    const before = (pending.commands[0] as NoteCommand).client
+    if (note !== undefined && note.rev >= base) {
+      return inherited(pending, note, { before, now: client })
+    }
+    const commands = pending.commands.map((command) => ({ ...command, client }))
+    if (base === 0 || old.state.purged.has(noteId)) {
+      return withCommands({ ...pending, sentCount: 0 }, commands, 1)
+    }
+    // The log has lost the revision that the edits are based on; the outbox has its text.
+    const body = textOf(pending)
+    const head = { noteId, client, seq: 1, at: (commands.at(-1) as NoteCommand).at }
+    const others = commands.filter((command) => !raisesRev(command))
+    if (note === undefined) {
+      const metadata = { title: null, tags: [], fields: {}, origin: null }
+      const creation = pendingCreation({ kind: 'note.create', ...head, ...metadata, body })
+      return withCommands(creation, [...creation.commands, ...others], 1)
+    }
+    const change = { kind: 'note.change', ...head, base, changes: diff(note.body, body) } as const
+    const start = { noteId, base: note.rev, baseText: note.body, commands: [], sentCount: 0 }
+    return withCommands(start, [change, ...others], 1)
+  })
+  return moved.filter(({ commands }) => commands.length > 0)
+}

@@ -1,0 +1,155 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { causeOf, type Text, userError } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { pairingErrorMessages, updateFirst } from './error-messages.ts'
+import {
+  type CodeCheck,
+  codeDigits,
+  type DialPairing,
+  type Invitation,
+  joiningMs,
+  joinRequestTimeoutMs,
+  longCodeDigits,
+  type PairedJoiner,
+  type PairingError,
+  type PairingErrorKind,
+  stepMs,
+} from './pairing.ts'
+import type { PairingMessage } from './pairing-message.ts'
+import { PairingSession, type Silence } from './pairing-session.ts'
+
+export interface PairWith {
+  /** "HOST:PORT" of the joiner's peer listener. */
+  readonly address: string
+  /** As it was typed: spaces and dashes do not matter. */
+  readonly code: string
+  /** Pin of this device's key. */
+  readonly pin: string
+  readonly dial: DialPairing
+  readonly check: CodeCheck
+  readonly clock: Clock
+}
+
+/** The side where the code is typed: proves the code and receives the other device's description. */
+export async function pairWith(request: PairWith): Promise<Outcome<PairedJoiner, PairingError>> {
+  const code = request.code.replace(/[\s-]/g, '')
+  if (!/^[0-9]+$/.test(code) || (code.length !== codeDigits && code.length !== longCodeDigits)) {
+    return reject(
+      'malformed',
+      message('pairing.code-length', 'Enter the code’s six or ten digits.'),
+    )
+  }
+  const dialled = await request.dial(request.address)
+  if (!dialled.ok) return reject(dialled.error.kind, causeOf(dialled.error))
+  const session = new PairingSession(dialled.value, request.clock)
+  const proven = await prove(session, request, code)
+  if (!proven.ok) session.close()
+  return proven
+}
+
+async function prove(
+  session: PairingSession,
+  request: PairWith,
+  code: string,
+): Promise<Outcome<PairedJoiner, PairingError>> {
+  const { link } = session
+  const typed = request.check.typed(code, {
+    typedPin: request.pin,
+    shownPin: link.pin,
+    exported: (label, length) => link.exported(label, length),
+  })
+  session.send({ kind: 'try', share: typed.share })
+  const shared = await expectReply(session, ['share'], stepMs)
+  if (!shared.ok) return shared
+  const proof = typed.prove(shared.value.share)
+  if (proof === null) return reject('malformed', notQuire)
+  session.send({ kind: 'proof', proof })
+  const welcome = await expectReply(session, ['welcome'], stepMs)
+  if (!welcome.ok) return welcome
+  const { joiner, proof: theirs } = welcome.value
+  // The peer must prove the code too: an impostor could simply accept any code.
+  if (!typed.accepts(theirs)) return reject('malformed', notQuire)
+  if (joiner.pin !== link.pin) return reject('malformed', notQuire)
+  if (link.isPeerOutdated()) {
+    session.send({ kind: 'abandon' })
+    return reject('not-allowed', updateFirst(joiner.name))
+  }
+  return ok({
+    joiner,
+    confirm: async (host) => {
+      session.send({ kind: 'confirm', host })
+      const confirmed = await expectReply(session, ['confirmed'], stepMs)
+      if (!confirmed.ok) session.close()
+      return confirmed.ok ? ok(null) : confirmed
+    },
+    complete: (invitation) => invited(session, invitation),
+    abandon: () => {
+      session.send({ kind: 'abandon' })
+      session.close()
+    },
+    linked: (host) => {
+      session.send({ kind: 'linked', host })
+      session.close()
+    },
+    requestJoin: async (request) => {
+      session.send({ kind: 'join-request', ...request })
+      const reply = await expectReply(session, ['invitation', 'linked'], joinRequestTimeoutMs)
+      if (reply.ok) return reply
+      session.close()
+      return fail({ ...reply.error, triesLeft: null })
+    },
+    joined: (error) => {
+      if (error === null) session.send({ kind: 'joined' })
+      else session.send({ kind: 'refused', refused: 'failed', message: error, triesLeft: null })
+      session.close()
+    },
+  })
+}
+
+/** Sends the invitation. Fails only if the joiner rejects it: without a response it may still have joined. */
+export async function invited(
+  session: PairingSession,
+  invitation: Invitation,
+): Promise<Outcome<null, PairingError>> {
+  session.send({ kind: 'invitation', invitation })
+  const received = await session.next(joiningMs)
+  session.close()
+  if (!received.ok || received.value.kind !== 'refused') return ok(null)
+  const { refused, message, triesLeft } = received.value
+  return fail({ kind: refused, message, triesLeft })
+}
+
+type Reply<K extends PairingMessage['kind']> = Extract<PairingMessage, { kind: K }>
+
+async function expectReply<K extends PairingMessage['kind']>(
+  session: PairingSession,
+  kinds: readonly K[],
+  ms: number,
+): Promise<Outcome<Reply<K>, PairingError>> {
+  const received = await session.next(ms)
+  if (!received.ok) return reject(...silenceErrors[received.error])
+  const response = received.value
+  if (kinds.some((kind) => kind === response.kind)) return ok(response as Reply<K>)
+  if (response.kind !== 'refused') return reject('malformed', notQuire)
+  return fail({ kind: response.refused, message: response.message, triesLeft: response.triesLeft })
+}
+
+const notQuire = message(
+  'pairing.not-quire',
+  'The device at that address didn’t respond like Quire. Check the address.',
+)
+
+const disconnected = message(
+  'pairing.disconnected',
+  'The other device closed the connection. Try again.',
+)
+const silenceErrors: Record<Silence, [PairingErrorKind, Message]> = {
+  closed: ['failed', disconnected],
+  'timed-out': ['timed-out', pairingErrorMessages['timed-out']],
+  malformed: ['malformed', notQuire],
+}
+
+function reject(kind: PairingErrorKind, text: Text): Outcome<never, PairingError> {
+  return fail({ ...userError(kind, text), triesLeft: null })
+}

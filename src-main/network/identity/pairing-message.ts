@@ -1,0 +1,85 @@
+import { z } from 'zod'
+import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
+import { serializeMember } from '../../../src-shared/members/member.ts'
+import {
+  hostSchema,
+  invitationSchema,
+  joinerSchema,
+  messageBytesMax,
+  pairingErrorKinds,
+} from './pairing.ts'
+import { textSchema } from './schemas.ts'
+
+/** Applies to shares as well. */
+const proofBytesMax = 256
+const messageLengthMax = 1_000
+const triesLeftMax = 9
+
+const bytesSchema = textSchema(proofBytesMax * 2)
+  .refine(isBase64)
+  .transform((text): Uint8Array => new Uint8Array(Buffer.from(text, 'base64')))
+
+// On the wire, `joiner` is spelled `newcomer`, and `join-request` is spelled `ask-in`.
+const messageSchema = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('try'), share: bytesSchema }),
+  z.object({ kind: z.literal('share'), share: bytesSchema }),
+  z.object({ kind: z.literal('proof'), proof: bytesSchema }),
+  z
+    .object({ kind: z.literal('welcome'), proof: bytesSchema, newcomer: joinerSchema })
+    .transform(({ kind, proof, newcomer }) => ({ kind, proof, joiner: newcomer })),
+  z.object({ kind: z.literal('confirm'), host: hostSchema }),
+  z.object({ kind: z.literal('linked'), host: hostSchema }),
+  z
+    .object({ kind: z.literal('ask-in'), newcomer: joinerSchema, bring: z.boolean() })
+    .transform(({ newcomer, bring }) => ({
+      kind: 'join-request' as const,
+      joiner: newcomer,
+      bring,
+    })),
+  z.object({ kind: z.literal('invitation'), invitation: invitationSchema }),
+  z.object({ kind: z.literal('confirmed') }),
+  z.object({ kind: z.enum(['abandon', 'joined']) }),
+  z.object({
+    kind: z.literal('refused'),
+    refused: z.enum(pairingErrorKinds),
+    message: textSchema(messageLengthMax),
+    triesLeft: z.number().min(0).max(triesLeftMax).transform(Math.floor).nullable().catch(null),
+  }),
+])
+
+/** The messages of a pairing; pairing.ts shows their order. JSON in UTF-8, bytes as base64. */
+export type PairingMessage = Readonly<z.infer<typeof messageSchema>>
+
+export function encodePairing(message: PairingMessage): Uint8Array {
+  switch (message.kind) {
+    case 'try':
+    case 'share':
+      return writeJson({ kind: message.kind, share: base64(message.share) })
+    case 'proof':
+      return writeJson({ kind: message.kind, proof: base64(message.proof) })
+    case 'welcome':
+      return writeJson({ kind: 'welcome', proof: base64(message.proof), newcomer: message.joiner })
+    case 'join-request':
+      return writeJson({ kind: 'ask-in', newcomer: message.joiner, bring: message.bring })
+    case 'invitation': {
+      const members = message.invitation.members.map(serializeMember)
+      return writeJson({ ...message, invitation: { ...message.invitation, members } })
+    }
+    default:
+      return writeJson(message)
+  }
+}
+
+/** Null: not a message of a pairing. */
+export function decodePairing(bytes: Uint8Array): PairingMessage | null {
+  return bytes.length > messageBytesMax ? null : parseJson(bytes, messageSchema)
+}
+
+function base64(bytes: Uint8Array): string {
+  return Buffer.from(bytes).toString('base64')
+}
+
+function isBase64(text: string): boolean {
+  const bytes = Buffer.from(text, 'base64')
+  return bytes.length <= proofBytesMax && base64(bytes) === text
+}

@@ -1,0 +1,83 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { PairingLink } from './pairing.ts'
+import { decodePairing, encodePairing, type PairingMessage } from './pairing-message.ts'
+
+/** Limit on buffered messages. More is a protocol violation. */
+export const unreadMax = 4
+
+export type Silence = 'closed' | 'timed-out' | 'malformed'
+
+/** One side of a pairing exchange: sends messages, and receives them with a timeout. */
+export class PairingSession {
+  readonly link: PairingLink
+  readonly #clock: Clock
+  readonly #unread: PairingMessage[] = []
+  #waiting: ((received: Outcome<PairingMessage, Silence>) => void) | null = null
+  #over: Silence | null = null
+  #closed: () => void = () => undefined
+  /** Resolves when the link has closed. */
+  readonly closed: Promise<void>
+
+  constructor(link: PairingLink, clock: Clock) {
+    this.link = link
+    this.#clock = clock
+    this.closed = new Promise((settle) => {
+      this.#closed = settle
+    })
+    link.listen({
+      message: (bytes) => this.#onMessage(bytes),
+      closed: () => {
+        this.#end('closed')
+        this.#closed()
+      },
+    })
+  }
+
+  /** Nothing more will be received. */
+  get isOver(): boolean {
+    return this.#over !== null
+  }
+
+  send(message: PairingMessage): void {
+    this.link.send(encodePairing(message))
+  }
+
+  /** The next message, buffered or arriving within `ms`. An error ends the conversation. */
+  async next(ms: number): Promise<Outcome<PairingMessage, Silence>> {
+    const message = this.#unread.shift()
+    if (message !== undefined) return ok(message)
+    if (this.#over !== null) return fail(this.#over)
+    let stopClock = () => {}
+    const received = await new Promise<Outcome<PairingMessage, Silence>>((settle) => {
+      this.#waiting = settle
+      stopClock = this.#clock.after(ms, () => this.#end('timed-out'))
+    })
+    stopClock()
+    return received
+  }
+
+  close(): void {
+    this.link.close()
+  }
+
+  #onMessage(bytes: Uint8Array): void {
+    if (this.#over !== null) return
+    const message = decodePairing(bytes)
+    if (message === null || this.#unread.length >= unreadMax) return this.#end('malformed')
+    if (this.#waiting === null) this.#unread.push(message)
+    else this.#deliver(ok(message))
+  }
+
+  #end(reason: Silence): void {
+    this.#over ??= reason
+    this.#deliver(fail(this.#over))
+    if (reason !== 'closed') this.link.close()
+  }
+
+  #deliver(received: Outcome<PairingMessage, Silence>): void {
+    const waiting = this.#waiting
+    this.#waiting = null
+    waiting?.(received)
+  }
+}

@@ -1,0 +1,243 @@
+/**
+ * Adding a device by code: the joiner shows six digits, a person types them on a member. This file has the types that both
+ * sides share; pairing-window.ts is the joiner, pair-with.ts the member, pairing-message.ts the messages.
+ *
+ *   member                              joiner
+ *   try {share}            ->                       counted before anything is answered, across connections
+ *                          <-  share {share}
+ *   proof {proof}          ->                       wrong: refused, and the third time the code is burnt
+ *                          <-  welcome {proof, joiner}
+ *   (asks the leader whether a change can commit; may abandon, and the code is still good)
+ *   confirm {host}         ->                       the code is spent
+ *                          <-  confirmed
+ *   (the leader commits the addition)
+ *   invitation {cluster…}  ->                       starts its new membership; forgets it when nothing comes for a minute
+ *                          <-  joined
+ *
+ * A device that is already in the member's group and only lost contact gets `linked {host}` instead of `confirm`.
+ *
+ * Where a firewall keeps the member out, the member shows the code and the joiner types it. Up to `welcome` all is the same;
+ * then the member sends no invitation until its user has agreed:
+ *
+ *   joiner                            member
+ *   ask-in {joiner}      ->                       the code is spent; a person is asked
+ *                          <-  invitation {cluster…}, or linked, or refused
+ *   joined                 ->
+ */
+
+import { z } from 'zod'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Text, Translatable, UserError } from '../../../src-shared/i18n/fields.ts'
+import { cleanName } from './name.ts'
+import {
+  addressesSchema,
+  clusterIdSchema,
+  countSchema,
+  deviceIdSchema,
+  deviceNameSchema,
+  lenient,
+  membersMax,
+  membersSchema,
+  pinSchema,
+  withoutAbsent,
+} from './schemas.ts'
+
+export const codeDigits = 6
+/** Used after wrong tries burnt a code. It cannot be burnt, and is at least as hard to guess over its whole lifetime. */
+export const longCodeDigits = 10
+export const windowMs = 120_000
+/** Applies to a short code only. */
+export const triesMax = 3
+/** Interval between tries of a long code: its lifetime allows 1,200 guesses out of 10^10. */
+export const longTryMs = 100
+/** Timeout of a step that needs no user action. */
+export const stepMs = 5_000
+/** From a right code to the confirmation: the member asks the leader whether a change can commit. */
+export const provenMs = 20_000
+/** Timeout from a join request to the invitation: a user must agree, and the leader must commit. */
+export const joinRequestTimeoutMs = windowMs + 60_000
+/** Timeout from the confirmation to the invitation, while the leader commits; then the idle timeout of the join. */
+export const joiningMs = 60_000
+export const messageBytesMax = 64 * 1024
+
+/** A connection to the other side of a pairing, on the joiner's peer listener. Messages are whole, in order. */
+export interface PairingLink {
+  /** The peer's address. */
+  readonly address: string
+  /** Pin of the peer's key. */
+  readonly pin: string
+  /** See ChannelProof. Binds the code to this channel. */
+  exported(label: string, length: number): Uint8Array
+  /** The peer runs a release that cannot share a group with this one. Reliable once it has responded to a message. */
+  isPeerOutdated(): boolean
+  send(bytes: Uint8Array): void
+  /** Call when the peer has proven the code: newer connections then cannot evict this one. */
+  proven(): void
+  /** Call once, immediately. `closed` is always the last event. */
+  listen(listener: { message(bytes: Uint8Array): void; closed(): void }): void
+  /** What was sent before still arrives. */
+  close(): void
+}
+
+/** Connects to a joiner's peer listener; the error is for a person. */
+export type DialPairing = (
+  address: string,
+) => Promise<Outcome<PairingLink, UserError<'not-allowed' | 'unreachable' | 'closed'>>>
+
+/**
+ * How the two sides show each other that they know the same code. Side A typed it, side B shows it; A proves first.
+ * code-check.ts does it by a password-authenticated key exchange.
+ */
+export interface CodeCheck {
+  typed(code: string, channel: Binding): TypedCode
+  responder(code: string, channel: Binding): CodeResponder
+}
+
+/** What ties a proof to the channel: both pins, and the channel's own secret. */
+export interface Binding {
+  readonly typedPin: string
+  readonly shownPin: string
+  exported(label: string, length: number): Uint8Array
+}
+
+export interface TypedCode {
+  readonly share: Uint8Array
+  /** Takes B's share and returns A's proof; null if the share is invalid. */
+  prove(share: Uint8Array): Uint8Array | null
+  /** Does B know the code too? */
+  accepts(proof: Uint8Array): boolean
+}
+
+export interface CodeResponder {
+  /** Takes A's share and returns B's; null if the share is invalid. */
+  respond(share: Uint8Array): Uint8Array | null
+  /** B's own proof, if A's was right. */
+  check(proof: Uint8Array): Uint8Array | null
+}
+
+const nameSchema = deviceNameSchema.transform(cleanName)
+
+const presentGroupSchema = z.object({
+  clusterId: clusterIdSchema,
+  /** The device's id in that group. */
+  id: deviceIdSchema,
+  /** The other members that the device knows. */
+  others: z.array(deviceIdSchema).max(membersMax).readonly(),
+})
+export type PresentGroup = Readonly<z.infer<typeof presentGroupSchema>>
+
+/** The device that wants to join. The id is new: no identity is used twice. */
+export const joinerSchema = z
+  .object({
+    id: deviceIdSchema,
+    name: nameSchema,
+    /** "HOST:PORT" of its peer listener, best first. */
+    addresses: addressesSchema.readonly(),
+    /** Pin of the key that the device pairs with and keeps as a member. */
+    pin: pinSchema,
+    /** It has notes of its own, to be brought along or left. */
+    hasNotes: z.boolean(),
+    /** The newest command format that it reads. Absent in release 64d3656, which also brings its notes without their versions. */
+    reads: lenient(countSchema),
+    /** This device shows the code to admit others, so the device that typed the code is the joiner. */
+    isHost: lenient(z.literal(true)),
+    /** The group that it is in now; absent: none, or an older version that does not say. */
+    present: lenient(presentGroupSchema),
+  })
+  .transform(withoutAbsent)
+export type JoinerInfo = Readonly<z.infer<typeof joinerSchema>>
+
+/** The member that admits the joiner, shown on the joiner's screen. `bring`: the joiner's own notes come along. */
+export const hostSchema = z.object({ id: deviceIdSchema, name: nameSchema, bring: z.boolean() })
+export type Host = Readonly<z.infer<typeof hostSchema>>
+
+/** What the joiner needs to find the others. Sent once its addition is committed. */
+export const invitationSchema = z.object({
+  clusterId: clusterIdSchema,
+  /** The id under which it was added. */
+  id: deviceIdSchema,
+  bring: z.boolean(),
+  members: membersSchema,
+  /** The group that this one was recovered from, and how far their logs are the same; null: none, or not known. */
+  parent: z.object({ clusterId: clusterIdSchema, index: countSchema }).nullable().catch(null),
+})
+export type Invitation = Readonly<z.infer<typeof invitationSchema>>
+
+export const pairingErrorKinds = [
+  'wrong-code',
+  'burnt',
+  'expired',
+  'closed',
+  'busy',
+  'not-allowed',
+  'unreachable',
+  'timed-out',
+  'malformed',
+  'failed',
+] as const
+export type PairingErrorKind = (typeof pairingErrorKinds)[number]
+
+/** As the local API says it: wrong-code 403; burnt, expired, closed 410; malformed code 400; the rest 409. */
+export interface PairingError extends Translatable<'message'> {
+  readonly kind: PairingErrorKind
+  readonly message: string
+  /** For `wrong-code`. */
+  readonly triesLeft: number | null
+}
+
+/** The member's side once the code was right. Until `confirm` the code is unspent, and `abandon` leaves it so. */
+export interface PairedJoiner {
+  readonly joiner: JoinerInfo
+  confirm(host: Host): Promise<Outcome<null, PairingError>>
+  /** Call after the addition is committed. Fails only if the joiner rejects it, not if it is silent. */
+  complete(invitation: Invitation): Promise<Outcome<null, PairingError>>
+  abandon(): void
+  /** Tells the device that it is already in our group. The code is spent, and the device keeps its old identity. */
+  linked(host: Host): void
+  /** Asks a device with `isHost` to admit us. After an invitation, call `joined`. */
+  requestJoin(request: JoinRequest): Promise<Outcome<JoinResult, PairingError>>
+  /** Null reports success; a string is the reason for failure, shown to the other device's user. */
+  joined(error: string | null): void
+}
+
+/** A request to join, using a code that a member shows. */
+export interface JoinRequest {
+  readonly joiner: JoinerInfo
+  /** Its own notes come along. */
+  readonly bring: boolean
+}
+
+export type JoinResult =
+  | { readonly kind: 'invitation'; readonly invitation: Invitation }
+  /** We are in its group already. */
+  | { readonly kind: 'linked'; readonly host: Host }
+
+/** A join request with the member's possible responses. */
+export interface PendingJoin extends JoinRequest {
+  complete: PairedJoiner['complete']
+  linked: PairedJoiner['linked']
+  reject(message: string): void
+}
+
+/** The state of the device that shows the code, as its user sees it. */
+export type PairingWindowState =
+  | {
+      readonly kind: 'waiting'
+      readonly code: string
+      readonly expiresAt: string
+      /** Null: wrong tries do not use it up. */
+      readonly triesLeft: number | null
+      /** The name of a device that knew the code, and was rejected because it needs an update. */
+      readonly outdated?: string
+    }
+  | { readonly kind: 'joining'; readonly host: Host }
+  | { readonly kind: 'joined'; readonly host: Host }
+  /** A joiner has proven this member's code and asks to join. */
+  | { readonly kind: 'asked'; readonly joiner: JoinerInfo }
+  /** The host is in the group that this device is in already. */
+  | { readonly kind: 'linked'; readonly host: Host }
+  /** `hosts`: where the wrong tries came from. */
+  | { readonly kind: 'burnt'; readonly hosts: readonly string[] }
+  | { readonly kind: 'expired' }
+  | { readonly kind: 'closed' }
+  | { readonly kind: 'failed'; readonly reason: Text }

@@ -1,0 +1,24 @@
+import { joined } from '../../../src-shared/base/bytes.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { decodeFrame, type FramePart, type WholeFrame } from './frame.ts'
+import { frameBytesMax } from './limits.ts'
+
+/** Reassembles a long frame from its parts. Parts of different frames never interleave. */
+export class FrameParts {
+  #parts: Uint8Array[] = []
+  #bytes = 0
+
+  /** Returns the frame after its last part, else null. An error is the reason to close the link. */
+  add({ bytes, isLast }: FramePart): Outcome<WholeFrame | null, string> {
+    this.#bytes += bytes.length
+    if (this.#bytes > frameBytesMax) return fail('parts of more than a frame')
+    this.#parts.push(bytes)
+    if (!isLast) return ok(null)
+    const whole = joined(this.#parts)
+    this.#parts = []
+    this.#bytes = 0
+    const frame = decodeFrame(whole)
+    if (!frame.ok) return frame
+    return frame.value.kind === 'part' ? fail('a part of a part') : ok(frame.value)
+  }
+}

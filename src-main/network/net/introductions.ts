@@ -1,0 +1,171 @@
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type Address, formatAddress, masked } from './address.ts'
+import { encodeFrame } from './frame.ts'
+import type { Bye, Hello } from './hello.ts'
+import { judgeHello } from './hello-verdict.ts'
+import { helloMs } from './limits.ts'
+import { PeerLink } from './link.ts'
+import type { Incoming } from './listener.ts'
+import type { PeerNetworkOptions } from './network.ts'
+import { dialUpgrade, memberProtocol } from './upgrade.ts'
+
+export interface IntroductionHandlers {
+  /** Whether any member is still offline. Checked after connecting, before we send our hello. */
+  isSearching(): boolean
+  /** The peer's hello was accepted and ours was sent. Call `link.listen` before returning. */
+  onConnected(link: PeerLink, hello: Hello, isNewIncarnation: boolean): void
+  onRejected(bye: Bye, link: PeerLink): void
+}
+
+/** Why a link ended without a hello. `bye` is the peer's, if it sent one. */
+interface NoHello {
+  readonly reason: string
+  readonly bye: Bye | null
+}
+
+/**
+ * Exchanges and checks hellos on new connections. The dialling side sends first, so that an unknown client does not even learn
+ * our id.
+ */
+export class Introductions {
+  readonly #options: PeerNetworkOptions
+  readonly #session: string
+  readonly #handlers: IntroductionHandlers
+  readonly #pending = new Set<PeerLink>()
+
+  constructor(options: PeerNetworkOptions, session: string, handlers: IntroductionHandlers) {
+    this.#options = options
+    this.#session = session
+    this.#handlers = handlers
+  }
+
+  /** Handles an incoming connection. */
+  accept({ link, vouched }: Incoming): void {
+    this.#awaitHello(link, (hello) => {
+      if (!hello.ok)
+        return this.#options.log.info(
+          `net: ${masked(link.address)} was no member: ${hello.error.reason}`,
+        )
+      if (!this.#judge(link, hello.value)) return
+      vouched()
+      this.#sendHello(link)
+      this.#connect(link, hello.value)
+    })
+  }
+
+  /** Resolves to true if a member is at the address. */
+  async dial(address: Address, ms: number): Promise<boolean> {
+    const { channel, clock, log } = this.#options
+    const text = formatAddress(address)
+    const dialled = await dialUpgrade(channel, clock, { address, protocol: memberProtocol, ms })
+    if (!dialled.ok) {
+      log.debug(`net: nobody at ${masked(text)}: ${dialled.error}`)
+      return false
+    }
+    const link = new PeerLink({ ...dialled.value, address: text, isDialled: true })
+    if (!this.#isMemberKey(link.proof.pin)) {
+      link.terminate('its key is no member’s')
+      return false
+    }
+    if (!this.#handlers.isSearching()) {
+      link.terminate('nobody is missing any more')
+      return true
+    }
+    return this.#introduce(link)
+  }
+
+  close(): void {
+    for (const link of this.#pending) link.terminate('closing')
+  }
+
+  /** Checked before our hello, so that an unknown device at a member's old address does not learn our id. */
+  #isMemberKey(pin: string): boolean {
+    return this.#options.members().some((member) => member.removedAt === null && member.pin === pin)
+  }
+
+  #introduce(link: PeerLink): Promise<boolean> {
+    this.#sendHello(link)
+    return new Promise((settle) => {
+      this.#awaitHello(link, (hello) => {
+        if (hello.ok) {
+          const isWelcome = this.#judge(link, hello.value)
+          if (isWelcome) this.#connect(link, hello.value)
+          return settle(isWelcome)
+        }
+        const { reason, bye } = hello.error
+        this.#options.log.info(`net: not taken in at ${masked(link.address)}: ${reason}`)
+        if (bye !== null) this.#handlers.onRejected(bye, link)
+        link.terminate(reason)
+        settle(false)
+      })
+    })
+  }
+
+  /**
+   * Waits for the first frame, which must be a hello. Calls `done` once, and synchronously: a promise would let the next frames
+   * arrive before the link's new owner listens.
+   */
+  #awaitHello(link: PeerLink, done: (hello: Outcome<Hello, NoHello>) => void): void {
+    this.#pending.add(link)
+    const stopClock = this.#options.clock.after(helloMs, () => link.terminate('no hello in time'))
+    const end = (hello: Outcome<Hello, NoHello>): void => {
+      if (!this.#pending.delete(link)) return
+      stopClock()
+      done(hello)
+    }
+    link.listen({
+      onActivity: () => undefined,
+      closed: (reason) => end(fail({ reason, bye: null })),
+      frame: (frame) => {
+        if (frame.kind === 'hello') end(ok(frame.hello))
+        else if (frame.kind === 'bye') end(fail({ reason: frame.bye.reason, bye: frame.bye }))
+        else if (this.#pending.has(link)) link.reject(`a ${frame.kind} before a hello`)
+      },
+    })
+  }
+
+  #sendHello(link: PeerLink): void {
+    const { self, listener, members, clock } = this.#options
+    const hello: Hello = {
+      cluster: self.clusterId,
+      id: self.nodeId,
+      name: self.name,
+      version: self.version,
+      boot: self.bootCounter,
+      session: this.#session,
+      lastIndex: this.#options.lastIndex(),
+      wall: clock.wall(),
+      isJoining: self.isJoining,
+      addresses: listener.addresses,
+      members: members(),
+    }
+    link.send(encodeFrame({ kind: 'hello', hello }))
+  }
+
+  /** False: the hello was refused, and the link was closed with the reason. */
+  #judge(link: PeerLink, hello: Hello): boolean {
+    const { self, members, log, events } = this.#options
+    const verdict = judgeHello(hello, link.proof, {
+      self: { ...self, boot: self.bootCounter, session: this.#session },
+      members: members(),
+      incarnations: this.#options.incarnations,
+    })
+    if (verdict.kind === 'welcome') return true
+    const { bye } = verdict
+    log.info(`net: refused ${hello.id} at ${masked(link.address)}: ${bye.reason}`)
+    link.close(bye)
+    const isOutdated = bye.reason === 'clone' || bye.reason === 'forgetful'
+    // A copy of this device says nothing against the files of this device.
+    const isMember = members().some(({ id, removedAt }) => id === hello.id && removedAt === null)
+    if (isOutdated && isMember && hello.id !== self.nodeId) events.onFenced(hello.id)
+    return false
+  }
+
+  #connect(link: PeerLink, hello: Hello): void {
+    const { incarnations } = this.#options
+    const before = incarnations.get(hello.id)
+    const { boot, session } = hello
+    incarnations.set(hello.id, { boot, session, acknowledged: before?.acknowledged ?? 0 })
+    this.#handlers.onConnected(link, hello, before !== undefined && before.session !== session)
+  }
+}

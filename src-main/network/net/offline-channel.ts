@@ -1,0 +1,14 @@
+import { createServer } from 'node:http'
+import { fail } from '../../../src-shared/base/outcome.ts'
+import type { SecureChannel } from './channel.ts'
+
+const offline = 'this device is offline'
+
+/** Connects to nobody, and drops whoever connects. */
+export function offlineChannel(): SecureChannel {
+  return {
+    createServer: (options) => createServer(options).on('connection', (socket) => socket.destroy()),
+    accepted: () => fail(offline),
+    connect: async () => fail(offline),
+  }
+}

@@ -1,0 +1,113 @@
+import type { Duplex } from 'node:stream'
+import type { RawData, WebSocket } from 'ws'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import type { DialPairing, PairingLink } from '../identity/pairing.ts'
+import { formatAddress, parseAddress } from './address.ts'
+import type { ChannelProof, SecureChannel } from './channel.ts'
+import { patienceMsMax } from './limits.ts'
+import { dialUpgrade, pairingProtocol } from './upgrade.ts'
+
+/** Adapts a WebSocket to PairingLink: whole messages in order, and one close event. */
+export function pairingLink(end: {
+  socket: WebSocket
+  stream: Duplex
+  address: string
+  proof: ChannelProof
+  proven?: () => void
+}): PairingLink {
+  const { socket, address, proof, proven = () => undefined } = end
+  // The close event that follows reports the failure.
+  socket.on('error', () => socket.terminate())
+  // Release 7101224 announces the same protocol and version as later ones. Only it answers a ping on a pairing link, and the
+  // pong precedes its response to our first message. So no later release may answer pings here.
+  let hasPonged = false
+  socket.once('pong', () => {
+    hasPonged = true
+  })
+  if (socket.readyState === socket.OPEN) socket.ping()
+  return {
+    address,
+    isPeerOutdated: () => hasPonged,
+    pin: proof.pin,
+    exported: (label, length) => proof.exported(label, length),
+    send: (bytes) => {
+      if (socket.readyState === socket.OPEN) socket.send(bytes, { binary: true })
+    },
+    listen: (handlers) => {
+      let isRejected = false
+      socket.on('message', (data: RawData, isBinary: boolean) => {
+        if (isRejected) return
+        isRejected = !isBinary
+        if (isBinary) handlers.message(data as Buffer)
+        else socket.terminate()
+      })
+      socket.once('close', () => handlers.closed())
+      if (socket.readyState === socket.CLOSED) handlers.closed()
+    },
+    proven,
+    close: () => socket.close(1000),
+  }
+}
+
+/** How long the first address is dialled alone, in ms. It may be typed, while anybody can announce the others. */
+export const headStartMs = 2_000
+
+/** Dials the first address of a joiner, then all others at once. The first connection is used; the others are closed without a message. */
+export function dialFirstAvailable(
+  dial: DialPairing,
+  addresses: readonly string[],
+  clock: Clock,
+): DialPairing {
+  return () =>
+    new Promise((settle) => {
+      const waiting = [...addresses]
+      let left = addresses.length
+      let isOver = false
+      const failures: Awaited<ReturnType<DialPairing>>[] = []
+      const dialNext = (count: number): void => {
+        for (const address of waiting.splice(0, count)) void dial(address).then(tried)
+      }
+      const stopClock = clock.after(headStartMs, () => dialNext(waiting.length))
+      const tried = (dialled: Awaited<ReturnType<DialPairing>>): void => {
+        stopClock()
+        left -= 1
+        if (isOver && dialled.ok) dialled.value.close()
+        if (isOver) return
+        if (!dialled.ok) failures.push(dialled)
+        isOver = dialled.ok || left === 0
+        // "The device shows no code" is a more useful error than "unreachable".
+        const specific = failures.find((each) => !each.ok && each.error.kind !== 'unreachable')
+        if (isOver) settle(dialled.ok ? dialled : (specific ?? dialled))
+        else dialNext(waiting.length)
+      }
+      dialNext(1)
+    })
+}
+
+export function pairingDialler(channel: SecureChannel, clock: Clock): DialPairing {
+  return async (text) => {
+    const parsed = parseAddress(text)
+    if (!parsed.ok) return fail(userError('not-allowed', parsed.error))
+    const address = formatAddress(parsed.value)
+    const to = { address: parsed.value, protocol: pairingProtocol, ms: patienceMsMax } as const
+    const dialled = await dialUpgrade(channel, clock, to)
+    if (dialled.ok) return ok(pairingLink({ ...dialled.value, address }))
+    if (/ 503$/.test(dialled.error)) return fail(userError('closed', noCodeAt(address)))
+    return fail(userError('unreachable', nobodyAt(address)))
+  }
+}
+
+function noCodeAt(address: string): Message {
+  return message('pairing.no-code-at', 'The device at {address} isn’t showing a code.', { address })
+}
+
+function nobodyAt(address: string): Message {
+  return message(
+    'pairing.nobody-at',
+    'Couldn’t reach Quire at {address}. Check the address and try again.',
+    { address },
+  )
+}

@@ -1,0 +1,50 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { parseAddress } from './address.ts'
+import type { SecureChannel } from './channel.ts'
+import { dialUpgrade, memberProtocol } from './upgrade.ts'
+
+/** The result of probing an address, for connection diagnostics. */
+export type Probed =
+  /** The expected member answered. */
+  | 'answers'
+  /** A device with another key answered. */
+  | 'somebody-else'
+  /** The device rejected our upgrade. */
+  | 'turns-away'
+  /** The machine says that nothing listens there. */
+  | 'refused'
+  /** The attempt timed out. */
+  | 'silent'
+  /** No route to the host, or its name does not resolve. */
+  | 'no-way'
+  /** The server speaks another protocol. */
+  | 'not-ours'
+
+const codes: Readonly<Record<string, Probed>> = {
+  ECONNREFUSED: 'refused',
+  ETIMEDOUT: 'silent',
+  EHOSTUNREACH: 'no-way',
+  ENETUNREACH: 'no-way',
+  EADDRNOTAVAIL: 'no-way',
+  ENOTFOUND: 'no-way',
+  EAI_AGAIN: 'no-way',
+  'no answer in time': 'silent',
+  'no upgrade in time': 'silent',
+  'Unexpected server response: 403': 'turns-away',
+  'Unexpected server response: 503': 'turns-away',
+}
+
+/** Connects and upgrades like a member, then disconnects without a hello. */
+export async function probe(
+  at: { readonly channel: SecureChannel; readonly clock: Clock },
+  text: string,
+  pin: string | null,
+): Promise<Probed> {
+  const address = parseAddress(text)
+  if (!address.ok) return 'no-way'
+  const to = { address: address.value, protocol: memberProtocol } as const
+  const dialled = await dialUpgrade(at.channel, at.clock, to)
+  if (!dialled.ok) return codes[dialled.error] ?? 'not-ours'
+  dialled.value.socket.on('error', () => undefined).terminate()
+  return dialled.value.proof.pin === pin ? 'answers' : 'somebody-else'
+}

@@ -1,0 +1,227 @@
+import { assert } from '../../../src-shared/base/assert.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { writeJson } from '../../../src-shared/base/json.ts'
+import { noOffload, type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+import type { BaseChange, PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import type { Disk } from '../disk/disk.ts'
+import { isTransient } from '../disk/durable.ts'
+import { payloadBytesMax } from './frame.ts'
+import { KnownNotes } from './known-notes.ts'
+import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
+import {
+  type CommitPosition,
+  commandCount,
+  noneOf,
+  type OutboxChange,
+  pendingLength,
+  updateFrom,
+  updateLength,
+} from './update.ts'
+import { toStoredUpdate } from './update-codec.ts'
+
+/** Garbage allowed before compaction, in a file with few pending notes. */
+export const garbageBytesMax = 4 * 1024 * 1024
+/** Approximate size limit of a batch. Further notes wait for the next batch. */
+export const batchLengthMax = 4 * 1024 * 1024
+/** File bytes per UTF-16 unit before compaction. Above six, because a JSON escape takes six bytes. */
+const bytesPerUnitMax = 8
+
+/** Counts durable data only, not queued puts. */
+export interface OutboxSizes {
+  readonly notes: number
+  readonly commands: number
+  /** Bytes of the log file, garbage included. */
+  readonly fileBytes: number
+}
+
+export interface LogOptions {
+  /** Relative to the disk's root, without a slash at the end. */
+  readonly dir: string
+  /** Instead of `garbageBytesMax`. */
+  readonly garbageBytesMax?: number
+  /** Encodes long updates. */
+  readonly offload?: Offload
+}
+
+/** This device's edits that the group has not committed yet. Survives a restart. One per data directory. */
+export class LoggedOutbox {
+  readonly #writer: OutboxWriter
+  #known = new KnownNotes()
+  #committed: CommitPosition
+  /** At most one state per note. The note's document holds the same state, so this costs little memory. */
+  #queue = new Map<NoteId, Waiting>()
+  /** Removals of committed commands, deferred to the next write. Safe, because a repeated command is recognized by its number. */
+  #deferred = new Map<NoteId, Waiting>()
+  /** The failure after which nothing is written any more. */
+  #failed: { readonly cause: unknown } | null = null
+  #draining: Promise<void> | null = null
+  #isClosed = false
+  /** After a full disk, compaction is postponed until the file has this size. */
+  #switchAtBytes = 0
+
+  readonly #garbageBytesMax: number
+  readonly #offload: Offload
+
+  constructor(disk: Disk, options: LogOptions, found: FoundPending) {
+    this.#offload = options.offload ?? noOffload
+    this.#writer = new OutboxWriter(disk, options.dir, found)
+    this.#garbageBytesMax = options.garbageBytesMax ?? garbageBytesMax
+    for (const pending of found.pending) this.#known.put(pending, 0)
+    this.#committed = found.committed
+  }
+
+  /**
+   * Replaces the note's whole pending state and resolves when it is durable. Exception: a put that only clears sent commands
+   * may resolve at once and be written at the next `settle`. Calls during a write share the next fsync, and the last put per
+   * note wins. Rejects with `DiskFailed`: after `full` and `read-only` the note is unchanged and the caller may retry; any
+   * other failure is final, also for later calls.
+   *
+   * `change` led to the note's base text, and is written in its place. Without it the old and the new text are compared.
+   */
+  put(pending: PendingNote, change: BaseChange | null = null): Promise<void> {
+    if (change !== null) this.#known.follow(pending, change)
+    const { noteId, commands } = pending
+    const isUrgent = this.#draining !== null || !this.#known.hasLeft(noteId)
+    if (commands.length === 0 && !isUrgent) {
+      this.#deferred.set(noteId, { pending, callers: [] })
+      return Promise.resolve()
+    }
+    return new Promise((resolve, reject) => {
+      assert(!this.#isClosed, 'nothing is put into a closed outbox')
+      if (this.#failed !== null) return reject(this.#failed.cause)
+      const callers = this.#queue.get(noteId)?.callers ?? []
+      callers.push({ resolve, reject })
+      // Move the note to the end of the queue, so that this put cannot become durable before earlier puts.
+      this.#queue.delete(noteId)
+      this.#queue.set(noteId, { pending, callers })
+      this.#draining ??= this.#drain()
+    })
+  }
+
+  /** Call when typing pauses: removes committed commands from the log, unless another write has done so. */
+  settle(): void {
+    if (this.#deferred.size > 0) this.#draining ??= this.#drain()
+  }
+
+  /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */
+  applied(at: CommitPosition): void {
+    if (at.index > this.#committed.index) this.#committed = at
+  }
+
+  sizes(): OutboxSizes {
+    const { pending } = this.#known
+    return { notes: pending.length, commands: commandCount(pending), fileBytes: this.#writer.size }
+  }
+
+  /** Waits for earlier puts. A put after closing is a bug. */
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.settle()
+    await this.#draining
+  }
+
+  /** Group commit: puts that arrive during a write form the next batch. */
+  async #drain(): Promise<void> {
+    await null // Puts of the same turn share one batch.
+    do {
+      const batch = this.#dequeueBatch()
+      try {
+        if (this.#failed !== null) throw this.#failed.cause
+        await this.#write(
+          Array.from(batch.values(), ({ pending }) => this.#known.withoutIdleText(pending)),
+        )
+        for (const { callers } of batch.values()) for (const each of callers) each.resolve()
+      } catch (cause) {
+        if (!isTransient(cause)) this.#failed ??= { cause }
+        for (const waiting of batch.values()) this.#reject(waiting, cause)
+      }
+    } while (this.#queue.size > 0)
+    this.#draining = null
+  }
+
+  #dequeueBatch(): Map<NoteId, Waiting> {
+    // Deferred removals join this write: text that moved to another note must not be in both notes after a crash.
+    const batch = this.#deferred
+    this.#deferred = new Map()
+    let length = 0
+    for (const [noteId, waiting] of this.#queue) {
+      const more = pendingLength(waiting.pending)
+      if (length > 0 && length + more > batchLengthMax) break
+      length += more
+      batch.set(noteId, waiting)
+      this.#queue.delete(noteId)
+    }
+    return batch
+  }
+
+  #reject({ pending, callers }: Waiting, cause: unknown): void {
+    if (pending.commands.length === 0) this.#deferred.set(pending.noteId, { pending, callers: [] })
+    for (const each of callers) each.reject(cause)
+  }
+
+  async #write(batch: readonly PendingNote[]): Promise<void> {
+    const updates = batch.flatMap((pending) => {
+      const update = this.#known.updateTo(pending, this.#committed)
+      return update === null ? [] : [{ pending, update }]
+    })
+    if (updates.length === 0) return
+    if (this.#isTimeToSwitch() && (await this.#switch(batch))) return
+    const bytes = await Promise.all(updates.map(({ update }) => this.#encoded(update)))
+    const sequence = await this.#writer.append(bytes)
+    for (const { pending, update } of updates) {
+      this.#known.put(pending, sequence, update)
+    }
+  }
+
+  #isTimeToSwitch(): boolean {
+    const { isAppendable, size, sizeAtSwitch } = this.#writer
+    if (!isAppendable) return true
+    if (size < this.#switchAtBytes) return false
+    const garbage = size - this.#garbageBytesMax
+    return garbage > 2 * sizeAtSwitch || garbage > bytesPerUnitMax * this.#known.length
+  }
+
+  /** Compacts into a new file. False if there is no space for it but the old file is still appendable. */
+  async #switch(batch: readonly PendingNote[]): Promise<boolean> {
+    const next = new KnownNotes()
+    for (const pending of [...this.#known.all, ...batch]) next.put(pending, 0)
+    try {
+      await this.#writer.switchTo(
+        this.#wholes(next.all, this.#committed),
+        ({ pending }, sequence) => next.put(pending, sequence),
+      )
+    } catch (failure) {
+      if (!isTransient(failure) || !this.#writer.isAppendable) throw failure
+      this.#switchAtBytes = this.#writer.size + this.#garbageBytesMax
+      return false
+    }
+    this.#known = next
+    this.#switchAtBytes = 0
+    return true
+  }
+
+  /** Encodes lazily, to limit memory use. */
+  async *#wholes(notes: readonly PendingNote[], committed: CommitPosition) {
+    for (const pending of notes) {
+      const update = { ...updateFrom(noneOf(pending.noteId), pending), after: 0, committed }
+      yield { pending, bytes: await this.#encoded(update) }
+    }
+  }
+
+  async #encoded(update: OutboxChange): Promise<Uint8Array> {
+    const stored = toStoredUpdate(update)
+    const bytes = await offloadFor(this.#offload, updateLength(update)).run(writeJson, stored)
+    assert(bytes.length + 2 <= payloadBytesMax, 'what is pending of one note fits one frame')
+    return bytes
+  }
+}
+
+interface FoundPending extends FoundLogs {
+  readonly pending: readonly PendingNote[]
+  readonly committed: CommitPosition
+}
+
+interface Waiting {
+  readonly pending: PendingNote
+  readonly callers: { resolve(): void; reject(cause: unknown): void }[]
+}

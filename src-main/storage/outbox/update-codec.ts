@@ -1,0 +1,38 @@
+/**
+ * An update as JSON. Each version only adds optional properties, so an older log is read as it is, and the first write of a run
+ * replaces it with a log of the current version. A new property needs a new version (frame.ts): an older release would ignore it.
+ *
+ *   1  the first version
+ *   2  release 64d3656: `changes` in an update
+ *   3  the conditions of a command: `seen`, `chain`, `replaces` and `renameId`. A purge without `seen` counts as having seen no
+ *      change of another device (withdrawal.ts).
+ */
+import { withLoadedNames, withStoredNames } from '../../../src-shared/notes/stored-names.ts'
+import type { OutboxChange } from './update.ts'
+
+type StoredUpdate = Omit<OutboxChange, 'committed' | 'retained'> & {
+  readonly agreed: OutboxChange['committed']
+  readonly kept: OutboxChange['retained']
+}
+
+export function toStoredUpdate(update: OutboxChange): object {
+  const { after, committed, retained, commands, ...rest } = update
+  return {
+    after,
+    agreed: committed,
+    ...rest,
+    kept: retained,
+    commands: commands.map(withStoredNames),
+  }
+}
+
+/** No validation needed: the checksum and the version show that we wrote this JSON. */
+export function decodeUpdates(payload: Uint8Array): readonly OutboxChange[] {
+  const stored = JSON.parse(new TextDecoder().decode(payload)) as StoredUpdate[]
+  return stored.map(({ agreed, kept, commands, ...rest }) => ({
+    ...rest,
+    committed: agreed,
+    retained: kept,
+    commands: commands.map(withLoadedNames),
+  }))
+}

@@ -1,0 +1,56 @@
+import type { Adapter } from 'lowdb'
+import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
+import type { Disk } from '../disk/disk.ts'
+import { writeAtomicallyInCleanDir } from '../disk/durable.ts'
+import { decodeRecord, encodeRecord, type RecordError, type RecordKind } from './record-file.ts'
+
+export interface FileLocation {
+  readonly disk: Disk
+  readonly name: string
+  /** File size in bytes; needed only for reading. */
+  readonly size?: number
+}
+
+/**
+ * Our lowdb adapter. lowdb's own renames without fsync, so a power cut leaves empty files. This one syncs before the rename, so
+ * a reader finds the complete old or new file. The rename is durable after `syncDir`, which the caller runs once for many
+ * files. The caller also removes what a failed write leaves behind: to look for that before each write is slow.
+ */
+export class DurableFile<T> implements Adapter<T> {
+  readonly #location: FileLocation
+  readonly #kind: RecordKind
+  readonly #offload: Offload
+  /** Bytes of the file as it was written last. */
+  size = 0
+
+  constructor(kind: RecordKind, location: FileLocation, offload = noOffload) {
+    this.#offload = offload
+    this.#kind = kind
+    this.#location = location
+  }
+
+  /** Rejects with `RecordUnreadable` if the content is damaged or newer, with `DiskFailed` if the read fails. */
+  async read(): Promise<T> {
+    const { disk, name, size = 0 } = this.#location
+    const record = decodeRecord(this.#kind, await disk.read(name, 0, size))
+    if (!record.ok) throw new RecordUnreadable(name, record.error)
+    return record.value as T
+  }
+
+  async write(data: T): Promise<void> {
+    const { disk, name } = this.#location
+    const bytes = await this.#offload.run(encodeRecord, this.#kind, data)
+    await writeAtomicallyInCleanDir(disk, name, bytes)
+    this.size = bytes.length
+  }
+}
+
+export class RecordUnreadable extends Error {
+  override readonly name = 'RecordUnreadable'
+  readonly error: RecordError
+
+  constructor(file: string, error: RecordError) {
+    super(`${file}: ${error.kind}`)
+    this.error = error
+  }
+}

@@ -1,0 +1,99 @@
+import { Low } from 'lowdb'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { type Disk, DiskFailed } from '../disk/disk.ts'
+import { DurableFile, RecordUnreadable } from './durable-file.ts'
+import { type Fingerprint, noteIdOf, quarantineDir, type StoredNote } from './note-file.ts'
+
+export interface DamagedFile {
+  readonly noteId: NoteId
+  readonly file: string
+  /** Shown to the user. */
+  readonly reason: string
+  /** Where the next write quarantines it. */
+  readonly quarantinedAs: string
+}
+
+export interface Scan {
+  readonly files: Map<NoteId, Fingerprint>
+  readonly damaged: readonly DamagedFile[]
+  /** Paths of half-written files. */
+  readonly staleFiles: readonly string[]
+}
+
+/** Files that are read at a time. */
+export const readersMax = 8
+
+/** Reads every note's file. Rejects only when the directory cannot be listed. */
+export async function scan(disk: Disk, dir: string): Promise<Scan> {
+  const entries = await disk.list(dir)
+  const files = new Map<NoteId, Fingerprint>()
+  const errors: Omit<DamagedFile, 'quarantinedAs'>[] = []
+  await inParallel(entries, readersMax, async ({ name, size }) => {
+    const noteId = noteIdOf(name)
+    if (noteId === null) return
+    const file = `${dir}/${name}`
+    const stored = await readNote(disk, { noteId, file, size })
+    if (typeof stored === 'string') return void errors.push({ noteId, file, reason: stored })
+    files.set(noteId, { index: stored.index, chain: stored.note.chain, size })
+  })
+  return {
+    files,
+    damaged: await withQuarantinePaths(disk, dir, errors),
+    staleFiles: entries.flatMap(({ name }) => (name.endsWith('.json.tmp') ? `${dir}/${name}` : [])),
+  }
+}
+
+/** The note still has its stored property names (`withLoadedNames`). A string result explains why the file is unreadable. */
+export async function readNote(
+  disk: Disk,
+  { noteId, file, size }: { noteId: NoteId; file: string; size: number },
+): Promise<StoredNote | string> {
+  try {
+    const location = { disk, name: file, size }
+    const low = new Low<StoredNote | null>(new DurableFile('note', location), null)
+    await low.read()
+    // A sound file under another note's name was moved, or written to the wrong place.
+    if (low.data?.note.id !== noteId) return 'It is the file of another note.'
+    return low.data
+  } catch (cause) {
+    if (cause instanceof DiskFailed) return `The disk cannot read it (${cause.message}).`
+    if (!(cause instanceof RecordUnreadable)) throw cause
+    if (cause.error.kind === 'damaged') return 'Its checksum is wrong.'
+    return `It was written by a later version of the app (format ${cause.error.version}).`
+  }
+}
+
+async function withQuarantinePaths(
+  disk: Disk,
+  dir: string,
+  errors: readonly Omit<DamagedFile, 'quarantinedAs'>[],
+): Promise<DamagedFile[]> {
+  if (errors.length === 0) return []
+  const used = new Set(await disk.names(`${dir}/${quarantineDir}`))
+  return errors.map((error) => {
+    let number = 1
+    while (used.has(`${error.noteId}-${number}.json`)) number += 1
+    return { ...error, quarantinedAs: `${dir}/${quarantineDir}/${error.noteId}-${number}.json` }
+  })
+}
+
+/** Rejects with the first failure, after all started work has ended. */
+export async function inParallel<T>(
+  items: Iterable<T>,
+  workers: number,
+  work: (item: T) => Promise<void>,
+): Promise<void> {
+  const source = items[Symbol.iterator]()
+  let failure: { readonly cause: unknown } | null = null
+  const worker = async (): Promise<void> => {
+    for (let next = source.next(); !next.done && failure === null; next = source.next()) {
+      try {
+        await work(next.value)
+      } catch (cause) {
+        failure ??= { cause }
+      }
+    }
+  }
+  await Promise.all(Array.from({ length: workers }, worker))
+  if (failure !== null) throw (failure as { readonly cause: unknown }).cause
+}

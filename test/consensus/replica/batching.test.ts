@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest'
+import { type MessageFields, newMessage } from '../../../src-main/consensus/raft/message.ts'
+import {
+  batchBytesMax,
+  batchEntriesMax,
+  batched,
+  Repetitions,
+} from '../../../src-main/consensus/replica/batching.ts'
+
+const entry = (index: number, bytes = 1) =>
+  ({ type: 'EntryNormal', term: 2, index, data: new Uint8Array(bytes) }) as const
+const between = { from: 1n, to: 2n, term: 2 }
+const append = (index: number, more: Partial<MessageFields> = {}) =>
+  newMessage('MsgApp', { ...between, index, logTerm: 2, entries: [entry(index + 1)], ...more })
+const response = (index: number, reject = false) =>
+  newMessage('MsgAppResp', { ...between, index, reject })
+
+test('consecutive appends to a member are merged, with the newest commit index', () => {
+  const sent = [append(4, { logTerm: 1 }), append(4, { to: 3n }), append(5, { commit: 4 })]
+  expect(batched(sent)).toEqual([
+    append(4, { logTerm: 1, commit: 4, entries: [entry(5), entry(6)] }),
+    append(4, { to: 3n }),
+  ])
+})
+
+test('proposals are joined in their order, and of acknowledgements the highest is enough', () => {
+  const proposal = (...sizes: number[]) =>
+    newMessage('MsgProp', { ...between, entries: sizes.map((size) => entry(0, size)) })
+  expect(batched([proposal(1), proposal(2)])).toEqual([proposal(1, 2)])
+  expect(batched([response(4), response(6)])).toEqual([response(6)])
+})
+
+test.each([
+  ['a gap', [append(4), append(6)]],
+  ['a repetition', [append(4), append(4)]],
+  ['another term', [append(4), append(5, { term: 3 })]],
+  ['another message between', [append(4), newMessage('MsgHeartbeat', between), append(5)]],
+  ['a rejection', [response(4), response(5, true), response(6)]],
+  ['a lower acknowledgement', [response(6), response(4)]],
+])('%s prevents batching', (_what, sent) => {
+  expect(batched(sent)).toEqual(sent)
+})
+
+test('a batch ends at its limits', () => {
+  const withBytes = (bytes: number) => [append(4), append(5, { entries: [entry(6, bytes - 1)] })]
+  expect(batched(withBytes(batchBytesMax))).toHaveLength(1)
+  expect(batched(withBytes(batchBytesMax + 1))).toHaveLength(2)
+  const many = Array.from({ length: batchEntriesMax + 1 }, (_, index) => append(index))
+  expect(batched(many).map(({ entries }) => entries.length)).toEqual([batchEntriesMax, 1])
+})
+
+test('an acknowledgement is repeated only once the first is forgotten, a rejection always', () => {
+  const repetitions = new Repetitions()
+  const sent = [response(4, true), response(4, true), response(4), response(4), response(5)]
+  expect(sent.map((each) => repetitions.isOne(each))).toEqual([false, false, false, true, false])
+  repetitions.forget()
+  expect(repetitions.isOne(response(5))).toBe(false)
+})

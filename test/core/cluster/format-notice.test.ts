@@ -1,0 +1,78 @@
+import { afterEach, expect, test } from 'vitest'
+import { FormatNotice, formatRetryMs } from '../../../src-main/core/cluster/format-notice.ts'
+import { applyMemberChange } from '../../../src-shared/members/table.ts'
+import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import { commandVersion } from '../../../src-shared/notes/replicated/command-codec.ts'
+import { newState } from '../../../src-shared/notes/replicated/state.ts'
+import { Household, until } from '../../app/support/devices.ts'
+import { ManualClock } from '../../network/net/manual-clock.ts'
+import { at } from '../../shared/notes/commands.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+const context = { id: '7', name: 'D7', addresses: [], pin: null, by: '7' }
+
+test('a device announces its format version until the log has it, and again after an app update', () => {
+  const clock = new ManualClock()
+  const state = newState()
+  const added = { added: ['7'], removed: [], kept: [] }
+  state.members = applyMemberChange(new Map(), added, context, 1)
+  const proposed: Uint8Array[] = []
+  let isLed = false
+  const notice = new FormatNotice({
+    selfId: '7',
+    clock,
+    selfEntry: () => state.members.get('7'),
+    isLed: () => isLed,
+    propose: (entry) => proposed.push(entry),
+  })
+  notice.tick()
+  expect(proposed).toEqual([])
+  isLed = true
+  notice.tick()
+  clock.advance(formatRetryMs - 1)
+  notice.tick()
+  expect(proposed).toHaveLength(1)
+  clock.advance(1)
+  notice.tick()
+  expect(proposed).toHaveLength(2)
+  const [entry] = proposed
+  if (entry === undefined) throw new Error('it was said')
+  for (const index of [2, 3]) applyEntry(state, entry, { index, term: 1 })
+  expect(state.members.get('7')?.reads).toBe(commandVersion)
+  clock.advance(formatRetryMs)
+  notice.tick()
+  expect(proposed).toHaveLength(2)
+})
+
+test('an invalid format announcement is rejected on every device alike', () => {
+  const state = newState()
+  const added = { added: ['7'], removed: [], kept: [] }
+  state.members = applyMemberChange(new Map(), added, context, 1)
+  for (const reads of [0, 256, 2 ** 40]) {
+    const text = JSON.stringify(['reads', '7', reads, at])
+    const entry = Uint8Array.of(1, ...new TextEncoder().encode(text))
+    const applied = applyEntry(state, entry, { index: 2, term: 1 })
+    expect(applied).toMatchObject({ kind: 'device', result: { kind: 'invalid' } })
+  }
+  expect(state.members.get('7')?.reads).toBeUndefined()
+})
+
+test('a joining device announces its format version', async () => {
+  const [laptop, desktop] = await house.group('Laptop', 'Desktop')
+  if (laptop === undefined || desktop === undefined) throw new Error('two')
+  const formats = async (device: typeof laptop) => {
+    const { details } = await device.status()
+    return details.find(({ label }) => label === 'Supported formats')?.value
+  }
+  const all = [`Laptop ${commandVersion}`, `Desktop ${commandVersion}`].sort()
+  for (const device of [laptop, desktop]) {
+    await until('both have said it', async () => {
+      return (await formats(device))?.split(', ').sort().join() === all.join()
+    })
+  }
+})

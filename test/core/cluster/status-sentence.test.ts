@@ -1,0 +1,217 @@
+import { expect, test } from 'vitest'
+import { removalBlocker, removalConsequences } from '../../../src-main/core/cluster/removal.ts'
+import {
+  type GroupView,
+  type MemberView,
+  recoverAfterHours,
+  sentence as sentenceOf,
+} from '../../../src-main/core/cluster/status-sentence.ts'
+import { englishOf } from '../../../src-shared/i18n/fields.ts'
+
+const sentence = (view: GroupView) => englishOf(sentenceOf(view))
+const self: MemberView = {
+  id: '1',
+  name: 'Laptop',
+  role: 'voter',
+  isSelf: true,
+  online: true,
+  holdsAll: true,
+}
+const other = (name: string, more: Partial<MemberView> = {}): MemberView => ({
+  ...self,
+  id: name,
+  name,
+  isSelf: false,
+  ...more,
+})
+const group = (members: MemberView[], more: Partial<GroupView> = {}): GroupView => ({
+  members,
+  leaderId: '1',
+  pending: 0,
+  failure: null,
+  removed: null,
+  ...more,
+})
+const away = { online: false, holdsAll: false } as const
+const unknown = { online: null, holdsAll: null } as const
+
+test('a single device reports only that notes are saved here', () => {
+  expect(sentence(group([self]))).toBe('All notes are saved on this device.')
+})
+
+test('reports when all devices have everything', () => {
+  expect(sentence(group([self, other('Desktop'), other('NAS')]))).toBe(
+    'All notes are on all 3 devices.',
+  )
+})
+
+test('reports notes as safe on two devices and names the one behind', () => {
+  expect(sentence(group([self, other('Desktop'), other('NAS', away)]))).toBe(
+    'All notes are safe (2 of 3). NAS is offline and will sync later.',
+  )
+})
+
+test('with two of three offline, names them and says what is kept and when sync resumes', () => {
+  const members = [self, other('Desktop', unknown), other('ThinkPad', unknown)]
+  expect(sentence(group(members, { leaderId: null }))).toBe(
+    'Desktop and ThinkPad are offline. Your edits are saved here. Syncing resumes when one of them is back.',
+  )
+})
+
+test('losing the leader with a majority left is reported as temporary', () => {
+  const members = [self, other('Desktop', unknown), other('NAS')]
+  expect(sentence(group(members, { leaderId: null, pending: 2 }))).toBe(
+    'Desktop is offline. 2 edits are saved here. Syncing resumes in a moment.',
+  )
+})
+
+const copy = (name: string, more: Partial<MemberView> = {}): MemberView =>
+  other(name, { role: 'learner', ...more })
+
+test('an offline learner is not listed as awaited', () => {
+  const leaderless = (...members: MemberView[]) => sentence(group(members, { leaderId: null }))
+  const savedHere = 'Your edits are saved here. Syncing resumes'
+  const three = [self, other('Desktop'), other('NAS', unknown)]
+  expect(leaderless(...three, copy('Old', unknown), copy('Tablet', unknown))).toBe(
+    `NAS is offline. ${savedHere} in a moment.`,
+  )
+  expect(leaderless(self, other('Desktop'), other('NAS'), copy('Old', unknown))).toBe(
+    `${savedHere} in a moment.`,
+  )
+  const two = [other('Desktop', unknown), other('NAS', unknown)]
+  expect(leaderless(self, ...two, copy('Old', unknown))).toBe(
+    `Desktop and NAS are offline. ${savedHere} when one of them is back.`,
+  )
+  // This device has no vote itself.
+  expect(leaderless({ ...self, role: 'learner' }, ...two, other('Attic', unknown))).toBe(
+    `Attic, Desktop and NAS are offline. ${savedHere} when 2 of them are back.`,
+  )
+  const old = copy('Old', { ...unknown, isFenced: true })
+  expect(leaderless(...three, old)).not.toContain('Recover')
+  const restored = other('Desktop', { ...unknown, isFenced: true })
+  expect(leaderless(self, restored, other('NAS', unknown))).toBe(
+    `Desktop reconnected with an older copy of the notes and can no longer sync. NAS is offline. ${savedHere} when it is back.`,
+  )
+})
+
+test('Recover is offered once a majority has been away for the limit, and not an hour before', () => {
+  const offers = (...hours: number[]) => {
+    const others = hours.map((awayHours, at) => other(`D${at}`, { ...unknown, awayHours }))
+    return sentence(group([self, ...others], { leaderId: null })).includes('Recover')
+  }
+  expect(offers(0)).toBe(false)
+  expect(offers(recoverAfterHours - 1)).toBe(false)
+  expect(offers(recoverAfterHours)).toBe(true)
+  expect(offers(10 * recoverAfterHours, 0)).toBe(false)
+  expect(offers(10 * recoverAfterHours, recoverAfterHours)).toBe(true)
+  const offline = other('NAS', { ...away, awayHours: 10 * recoverAfterHours })
+  expect(sentence(group([self, other('Desktop'), offline]))).not.toContain('Recover')
+})
+
+test('Recover is offered at once when waiting cannot help', () => {
+  const restored = other('Desktop', { ...unknown, isFenced: true })
+  expect(sentence(group([self, restored], { leaderId: null }))).toContain('Recover')
+})
+
+test('a device behind a firewall is not called offline', () => {
+  const members = [
+    self,
+    other('Desktop', { ...unknown, isUnreachable: true }),
+    other('NAS', unknown),
+  ]
+  expect(sentence(group(members, { leaderId: null }))).toBe(
+    'NAS is offline. A firewall is blocking Desktop. See Devices to troubleshoot. Your edits are saved here. Syncing resumes when one of them is back.',
+  )
+})
+
+test('a learner counts as a holder of the notes', () => {
+  const members = [self, other('Desktop', away), other('NAS', away), copy('Old'), copy('Tablet')]
+  expect(sentence(group(members))).toContain('All notes are safe (3 of 5).')
+  expect(sentence(group([self, other('NAS'), copy('Old')]))).toBe('All notes are on all 3 devices.')
+})
+
+test('the status makes no claim about files that a device may lack', () => {
+  const view = { ...group([self, other('NAS')]), isFileInDoubt: true }
+  expect(sentence(view)).toBe('The text of all notes is on all 2 devices.')
+})
+
+test('nobody has caught up yet', () => {
+  expect(sentence(group([self, other('NAS', { holdsAll: false })]))).toBe(
+    'All notes are saved here. NAS is catching up.',
+  )
+})
+
+test('a failure takes priority over every other status', () => {
+  expect(sentence(group([self], { failure: 'The disk is full.' }))).toBe('The disk is full.')
+})
+
+test('a removed device shows who removed it, what is kept and what was never synced', () => {
+  expect(sentence(group([self], { removed: { by: 'Laptop', hasLeft: true } }))).toBe(
+    'This device left its group. You can still read its notes.',
+  )
+  expect(sentence(group([self], { removed: { by: 'Desktop' }, pending: 3 }))).toBe(
+    'Desktop removed this device. You can still read its notes. 3 edits were never synced to your other devices.',
+  )
+})
+
+const removal = (members: MemberView[], targetId: string, leaderId: string | null = '1') =>
+  removalConsequences({
+    ...{ members, targetId, leaderId },
+    ...{ heldNowhereElse: 0, pending: 0, filesNowhereElse: [] },
+  })
+
+test('a lost third device can be removed', () => {
+  expect(removal([self, other('Desktop'), other('Lost', away)], 'Lost').allowed).toBe(true)
+})
+
+test('removing an online device is refused if the rest would have no majority', () => {
+  const { allowed, lines } = removal([self, other('Desktop'), other('NAS', away)], 'Desktop')
+  expect(allowed).toBe(false)
+  expect(lines).toEqual([
+    'Without Desktop, too few devices would be online to sync. Bring NAS online first.',
+  ])
+})
+
+test('with two devices, removing the one out of reach points to Recover', () => {
+  const { allowed, lines } = removal([self, other('Lost', away)], 'Lost', null)
+  expect(allowed).toBe(false)
+  expect(lines.join()).toContain('Recover with this copy')
+})
+
+test('the last device cannot leave, an unknown one cannot be removed', () => {
+  expect(removal([self], '1').allowed).toBe(false)
+  expect(removalBlocker({ members: [self], leaderId: '1' }, self)?.text).toContain(
+    'no group to leave',
+  )
+  expect(removal([self, other('NAS')], 'nobody').allowed).toBe(false)
+})
+
+test('an offline learner can be removed', () => {
+  const copy = other('Copy', { ...away, role: 'learner' })
+  expect(removal([self, other('NAS'), copy], 'Copy').allowed).toBe(true)
+})
+
+test('names the learner that replaces a voter when that is certain', () => {
+  const three = [self, other('Desktop'), other('NAS')]
+  const noteOn = (...copies: MemberView[]) =>
+    removal([...three, ...copies], 'NAS').lines.filter((line) => line.includes('in its place'))
+  expect(noteOn(copy('Old'), copy('Tablet', away))).toEqual(['Old will vote in its place.'])
+  expect(noteOn(copy('Old'), copy('Tablet'))).toEqual([
+    'One of Old and Tablet will vote in its place.',
+  ])
+  expect(noteOn(copy('Old', away))).toEqual([])
+})
+
+test('names data that no other device holds', () => {
+  const view = {
+    members: [self, other('Desktop'), other('NAS')],
+    targetId: 'NAS',
+    leaderId: '1',
+    heldNowhereElse: 2,
+    pending: 0,
+    filesNowhereElse: ['a.png', 'b.png', 'c.png', 'd.png', 'e.png', 'f.png', 'g.png'],
+  }
+  const lines = removalConsequences(view).lines.join(' ')
+  expect(lines).toContain('2 notes')
+  expect(lines).toContain('“d.png”, “e.png” and 2 more, so they would be lost')
+})

@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest'
+import { NotesByIndex } from '../../../../src-main/core/cluster/replication/notes-by-index.ts'
+import type { OpenNote } from '../../../../src-main/core/notes/editing/open-note.ts'
+import {
+  DebouncedStatus,
+  debounceMs,
+} from '../../../../src-main/core/notes/reading/debounced-status.ts'
+
+const note = 'a'.repeat(32)
+
+/** A clock and an index in the test's hands. */
+function scene() {
+  const byIndex = new NotesByIndex()
+  const reported: string[] = []
+  const now = { at: 5_000, index: 0, pending: [] as OpenNote[] }
+  const debounced = new DebouncedStatus({
+    clock: { now: () => now.at } as never,
+    byIndex,
+    applied: () => now.index,
+    pending: () => now.pending,
+    notes: (ids) => reported.push(...ids),
+    status: () => undefined,
+  })
+  const pass = (ms: number): void => {
+    for (let left = ms; left > 0; left -= 100) {
+      now.at += 100
+      debounced.tick()
+    }
+  }
+  return { debounced, byIndex, reported, now, pass }
+}
+
+const pending = (since: number) =>
+  ({
+    document: { noteId: note, pending: { commands: [{}] } },
+    made: [{ seq: 1, at: since }],
+  }) as unknown as OpenNote
+
+test('the debounced index is unlimited for the first second, then lags by a second', () => {
+  const { debounced, byIndex, reported, now, pass } = scene()
+  now.index = 7
+  debounced.tick()
+  expect(debounced.index).toBe(Number.POSITIVE_INFINITY)
+  pass(debounceMs)
+  expect(debounced.index).toBe(7)
+  now.index = 8
+  byIndex.touch(note, 8)
+  pass(debounceMs - 100)
+  expect(debounced.index).toBe(7)
+  expect(reported).toEqual([])
+  pass(200)
+  expect(debounced.index).toBe(8)
+  expect(reported).toEqual([note])
+})
+
+test('during typing the index lags by a second and keeps advancing', () => {
+  const { debounced, now, pass } = scene()
+  debounced.tick()
+  for (let key = 1; key <= 100; key++) {
+    now.index = key
+    pass(100)
+  }
+  expect(debounced.index).toBeGreaterThanOrEqual(100 - debounceMs / 100 - 1)
+  expect(debounced.index).toBeLessThan(100)
+})
+
+test('an edit pending for a second is reported as waiting, once', () => {
+  const { debounced, reported, now, pass } = scene()
+  debounced.tick()
+  now.pending = [pending(now.at)]
+  pass(debounceMs - 100)
+  expect(debounced.waiting).toBe(0)
+  pass(2 * debounceMs)
+  expect(debounced.waiting).toBe(1)
+  expect(reported).toEqual([note])
+})

@@ -1,0 +1,87 @@
+import { mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterEach, expect, test } from 'vitest'
+import { renameJobsMax } from '../../../../src-main/core/notes/renaming/rename-job.ts'
+import { applied, errorOf, Household, until, value, wait } from '../../../app/support/devices.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+const now = { ms: 0 }
+const rename = (device, what, from, to, ms = wait) => device.notes.renameAll({ what, from, to }, ms)
+const visibleNotes = async (device) =>
+  Object.fromEntries(
+    (await device.notes.all()).map(({ title, notebook, tags }) => [title, [notebook, ...tags]]),
+  )
+
+test('a lone device renames into a child, to another case, and in the trash, and stays in format 1', async () => {
+  const device = await house.start('Alone')
+  const { id } = applied(
+    await device.notes.create({ body: 'One', notebook: 'Cafe\u0301', tags: ['p', 'p/x'] }, wait),
+  )
+  applied(await device.notes.trash(id, wait))
+  value(await rename(device, 'notebook', 'Caf\u00e9', 'food'))
+  value(await rename(device, 'notebook', 'food', 'Food'))
+  value(await rename(device, 'tag', 'p', 'p/x'))
+  expect(await visibleNotes(device)).toEqual({ One: ['Food', 'p/x', 'p/x/x'] })
+  value(await rename(device, 'tag', 'p/x', 'p'))
+  expect(await visibleNotes(device)).toEqual({ One: ['Food', 'p', 'p/x'] })
+  expect((await device.status()).details).toContainEqual({ label: 'Format in use', value: '1' })
+})
+
+test('a start completes a rename that was stored and had moved no note yet', async () => {
+  const dir = await house.newDir()
+  const before = await house.start('Alone', dir)
+  applied(await before.notes.create({ body: 'One', notebook: 'Work/Roof' }, wait))
+  await house.stop(before)
+  const job = {
+    ...{
+      id: '0123456789abcdef',
+      what: 'notebook',
+      from: 'Work',
+      to: 'Job',
+      at: '2026-01-01T00:00:00.000Z',
+    },
+    ...{ seen: 0, stage: 'moving', checked: 0, visibleAt: null, knownSince: {} },
+  }
+  await mkdir(join(dir, 'names'), { recursive: true })
+  await writeFile(join(dir, 'names/renames.json'), JSON.stringify({ version: 1, items: [job] }))
+  const device = await house.start('Alone', dir)
+  await until('the rename is committed', async () => (await device.status()).outbox.pending === 0)
+  expect(await visibleNotes(device)).toEqual({ One: ['Job/Roof'] })
+})
+
+test('renames made offline apply in order, up to their limit, and history follows them', async () => {
+  const dir = await house.newDir()
+  const [a, offline] = [await house.start('A'), await house.start('B', dir)]
+  await house.pair(a, offline)
+  await house.settled([a, offline])
+  const { id } = applied(
+    await a.notes.create({ body: 'One', notebook: 'Left', tags: ['p', 'p/x'] }, wait),
+  )
+  applied(await a.notes.create({ body: 'Two', notebook: 'Right' }, wait))
+  await house.stop(offline)
+  const swap = [
+    ['Left', 'Spare'],
+    ['Right', 'Left'],
+    ['Spare', 'Right'],
+  ]
+  for (const [from, to] of swap)
+    expect(value(await rename(a, 'notebook', from, to, now)).index).toBe(null)
+  value(await rename(a, 'tag', 'p', 'p/x', now))
+  for (let n = 4; n < renameJobsMax; n++) value(await rename(a, 'tag', `t${n}`, 'u', now))
+  expect(errorOf(await rename(a, 'tag', 'one', 'more', now)).kind).toBe('not-now')
+  const expected = { One: ['Right', 'p/x', 'p/x/x'], Two: ['Left'] }
+  expect(await visibleNotes(a)).toEqual(expected)
+
+  const b = await house.start('B', dir)
+  await until('all is sent', async () => (await a.status()).outbox.pending === 0)
+  applied(await a.notes.putText(id, { body: 'One\nmore', baseRev: null }, wait))
+  value(await b.notes.read(id, { linearizable: true }))
+  expect([await visibleNotes(a), await visibleNotes(b)]).toEqual([expected, expected])
+  const history = value(await b.versions.list(id, { limit: 10, cursor: null }))
+  expect(history.versions).toHaveLength(2)
+})

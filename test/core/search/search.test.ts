@@ -1,0 +1,343 @@
+import { expect, test } from 'vitest'
+import {
+  Candidates,
+  type SearchCandidate,
+  type SearchRequest,
+  search as searchAmong,
+  searchBudgetMs,
+  searchSliceMs,
+} from '../../../src-main/core/search/search.ts'
+import { excerptParseLengthMax } from '../../../src-main/core/search/search-excerpts.ts'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { isWellFormed } from '../../../src-shared/base/utf8.ts'
+import { searchLimitMax } from '../../../src-shared/ipc/contract.ts'
+import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
+import { matchesInMarkdown } from '../../../src-shared/notes/search-matches.ts'
+
+function clockThatCosts(msPerClockRead: number): { clock: Clock; turns: () => number } {
+  let now = 0
+  let turns = 0
+  const clock: Clock = {
+    now: () => {
+      now += msPerClockRead
+      return now
+    },
+    wall: () => '2026-01-01T00:00:00.000Z',
+    after: (_ms, call) => {
+      turns += 1
+      queueMicrotask(call)
+      return () => undefined
+    },
+    every: () => () => undefined,
+  }
+  return { clock, turns: () => turns }
+}
+
+const free = clockThatCosts(0).clock
+const note = (
+  id: string,
+  title: string,
+  text: string,
+  part: Partial<SearchCandidate> = {},
+): SearchCandidate => {
+  const metadata = {
+    tags: [],
+    notebook: null,
+    pinned: false,
+    reviews: 0,
+    trashed: false,
+    signature: null,
+    titleSignature: null,
+  }
+  return { id, title, text, ...metadata, ...part }
+}
+const searchIn = (notes: readonly SearchCandidate[], request: SearchRequest, clock: Clock) =>
+  searchAmong(new Candidates(notes), request, clock)
+const search = async (...request: Parameters<typeof searchIn>) => (await searchIn(...request)).hits
+const ids = (hits: readonly { id: string }[]): readonly string[] => hits.map((hit) => hit.id)
+
+test('finds whatever the case, in titles and texts, titles first', async () => {
+  const notes = [note('a', 'Shopping', 'eggs and MILK'), note('b', 'Milk prices', 'nothing')]
+  expect(ids(await search(notes, { query: 'milk', limit: 10 }, free))).toEqual(['b', 'a'])
+})
+
+test('finds words inside text that has no spaces', async () => {
+  const notes = [note('a', '', '今日は天気がいい'), note('b', '', '明日は雨')]
+  expect(ids(await search(notes, { query: '天気', limit: 10 }, free))).toEqual(['a'])
+})
+
+test('an accent is the same accent composed and decomposed', async () => {
+  const notes = [note('a', '', 'cafe\u0301'), note('b', '', 'caf\u00e9')]
+  expect(ids(await search(notes, { query: 'CAF\u00c9', limit: 10 }, free))).toEqual(['a', 'b'])
+})
+
+test('an unaccented letter matches any accent, and a typed accent must match', async () => {
+  const notes = [
+    note('a', '', 'R\u00e9sum\u00e9'),
+    note('b', '', 're\u0301sume\u0301'),
+    note('c', '', 'resume'),
+    note('d', '', 'M\u00dcNCHEN, \u017d\u00ed\u017ekov'),
+  ]
+  const find = async (query: string) => ids(await search(notes, { query, limit: 10 }, free))
+  expect(await find('resume')).toEqual(['a', 'b', 'c'])
+  expect(await find('r\u00e9sume')).toEqual(['a', 'b'])
+  expect(await find('munchen zizkov')).toEqual(['d'])
+})
+
+test('combining accents inside a word are ignored, in every Unicode block of them', async () => {
+  const marks = [
+    ...'\u0300\u036f\u0483\u1ab0\u1dc0\u20d7\u2de0\ua66f\ua69e\ufe0f\ufe20',
+    '\u0323\u0302',
+  ]
+  const notes = marks.map((mark, n) => note(String(n), '', `vie${mark}t`))
+  expect(await search(notes, { query: 'viet', limit: 99 }, free)).toHaveLength(marks.length)
+})
+
+test('every term must be there, in any order', async () => {
+  const notes = [note('a', 'one', 'two three'), note('b', 'one', 'three')]
+  expect(ids(await search(notes, { query: 'two  one', limit: 10 }, free))).toEqual(['a'])
+})
+
+test('regular expression characters match literally', async () => {
+  const notes = [note('a', '', 'f(x) = [a-z]* {1} ^$ | \\d'), note('b', '', 'fx')]
+  for (const query of ['f(x)', '[a-z]*', '{1}', '^$', '|', '\\d', 'a-z']) {
+    expect(ids(await search(notes, { query, limit: 10 }, free))).toEqual(['a'])
+  }
+})
+
+test.each([
+  ['one two three four five six seven eight needle nine', '…six seven eight needle nine'],
+  ['## Plan\n\n- [ ] a **needle** in `hay`\n> and more', 'Plan a needle in hay and more'],
+  ['first line\rsecond line\rneedle\rlast', '…line second line needle last'],
+  ['[a needle](https://example.org/needle) here', 'a needle here'],
+  ['see [this](https://example.org/needle) here', '…https://example.org/needle) here'],
+  ['天気がいい'.repeat(20).concat('needle'), '…天気がいい天気がいい天気がいい天気がいいneedle'],
+  ['---\ntitle: Given\nkey: needle\n---\nwords', 'key: needle'],
+  ['---\nby:\n  - "[[Ann Needle]]"\n  - "[[Bo]]"\nyear: 1994\n---\nwords', 'by: Ann Needle, Bo'],
+  ['---\na: [needle, "hay"]\nb: 1\nc: \'A needle\'\n---', 'a: needle, hay · c: A needle'],
+  ['---\nby: "[[Needle|Ann]]"\n---', 'by: Needle|Ann'],
+  ['---\nneedle: []\nby: Ann\n---', 'needle'],
+  ['---\nby: "[[Ann]]"\n---\n%% needle %%', '%% needle %%'],
+  ['---\nby: "[[Ann]]"\n---\na needle', 'a needle'],
+])('the excerpt of %j is whole words around the match, without marks', async (text, excerpt) => {
+  expect(await search([note('a', 'Given', text)], { query: 'NEEDLE', limit: 1 }, free)).toEqual([
+    { id: 'a', excerpt },
+  ])
+})
+
+test('the excerpt of a very long note shows a matching property without YAML', async () => {
+  const text = `---\nby:\n  - "[[Needle]]"\n---\n${'hay\n'.repeat(20_000)}`
+  expect(await search([note('a', 'Given', text)], { query: 'needle', limit: 1 }, free)).toEqual([
+    { id: 'a', excerpt: 'by: Needle' },
+  ])
+})
+
+test('an excerpt never begins or ends with half a character', async () => {
+  const text = `${'😀'.repeat(900)}needle${'😀'.repeat(900)}`
+  for (let shift = 0; shift < 4; shift += 1) {
+    const shifted = 'a'.repeat(shift % 2) + text + 'a'.repeat(shift >> 1)
+    const [hit] = await search([note('a', '', shifted)], { query: 'needle', limit: 1 }, free)
+    expect(isWellFormed(hit?.excerpt ?? '')).toBe(true)
+    expect(hit?.excerpt.length).toBeLessThanOrEqual(161)
+  }
+})
+
+test('the excerpt does not repeat the title', async () => {
+  const notes = [note('a', 'Recipe', '# Recipe\nflour'), note('b', 'Recipe', 'recipe of flour')]
+  expect(await search(notes, { query: 'recipe', limit: 2 }, free)).toEqual([
+    { id: 'a', excerpt: '' },
+    { id: 'b', excerpt: 'recipe of flour' },
+  ])
+})
+
+test('a matching tag or notebook is named when nothing else shows the match', async () => {
+  const scope = { tags: ['Home', 'sync'], notebook: 'Office/Desk' }
+  const notes = [note('a', 'Router', 'settings for windows', scope)]
+  const excerpts = async (query: string) =>
+    (await search(notes, { query, limit: 1 }, free)).map(({ excerpt }) => excerpt)
+  expect(await excerpts('sync windows')).toEqual(['#sync · settings for windows'])
+  expect(await excerpts('desk router')).toEqual(['Office/Desk · settings for windows'])
+  expect(await excerpts('router')).toEqual([''])
+})
+
+test('results are limited, and an empty query finds nothing', async () => {
+  const notes = Array.from({ length: 50 }, (_, n) => note(String(n), '', 'same'))
+  expect(await search(notes, { query: 'same', limit: 7 }, free)).toHaveLength(7)
+  expect(await search(notes, { query: '  ', limit: 7 }, free)).toEqual([])
+})
+
+test('every term counts, however many there are', async () => {
+  const words = Array.from({ length: 150 }, (_, n) => `w${n}x`).join(' ')
+  const notes = [note('a', '', words), note('b', '', `${words} last`)]
+  expect(ids(await search(notes, { query: `${words} last`, limit: 9 }, free))).toEqual(['b'])
+})
+
+test('a search yields between slices, and returns partial results when its budget ends', async () => {
+  const { clock, turns } = clockThatCosts(searchSliceMs)
+  const notes = Array.from({ length: 10_000 }, (_, n) => note(String(n), '', 'same'))
+  const hits = await search(notes, { query: 'same', limit: 10_000 }, clock)
+  expect(turns()).toBeGreaterThan(10)
+  expect(hits.length).toBeGreaterThan(0)
+  expect(hits.length).toBeLessThanOrEqual(searchBudgetMs / searchSliceMs)
+  const all = await search(notes, { query: 'same', limit: searchLimitMax }, clock)
+  expect(all).toHaveLength(notes.length)
+})
+
+test('words may be in title, text, tags and notebook at once', async () => {
+  const notes = [
+    note('a', 'Router', 'settings for windows', { tags: ['sync'], notebook: 'Home/Office' }),
+    note('b', '', 'windows alone'),
+  ]
+  for (const query of ['sync windows', 'office router', '#sync', 'home/office settings']) {
+    expect(ids(await search(notes, { query, limit: 9 }, free)), query).toEqual(['a'])
+  }
+})
+
+test.each([
+  ['"plum cake"', ['phrase']],
+  ['"plum', ['phrase', 'words', 'street']],
+  ['plum -cake', ['street']],
+  ['plum -"plum cake"', ['words', 'street']],
+  ['tag:food', ['words']],
+  ['tag:#FOOD', ['words']],
+  ['tag:fo', []],
+  ['-tag:food plum', ['phrase', 'street']],
+  ['notebook:kitchen', ['phrase', 'task']],
+  ['notebook:"old kitchen"', ['street']],
+  ['notebook:sweet', ['phrase']],
+  ['is:open-task', ['task']],
+  ['IS:Open-Task', ['task']],
+  ['“plum cake”', ['phrase']],
+  ['is:unreviewed', ['words']],
+  ['is:anything', []],
+  ['strasse', ['street']],
+  ['STRASSE', ['street']],
+  ['gross', ['street']],
+  ['ребенок', ['far']],
+  ['και', ['far']],
+  ['שלום', ['far']],
+  ['plum tag:', ['phrase', 'words', 'street']],
+  ['plum -', ['phrase', 'words', 'street']],
+  ['"-"', ['task', 'done']],
+  ['http://pear.example', ['task']],
+  ['lodz', ['north']],
+  ['smorrebrod', ['north']],
+  ['coeur', ['north']],
+  ['cœur', ['north']],
+  ["don't", ['north']],
+  ['don’t', ['north']],
+])('%j finds %j', async (query, found) => {
+  const notes = [
+    note('phrase', '', 'a plum\ncake', { notebook: 'Kitchen/Sweet' }),
+    note('words', '', 'cake with plum', { tags: ['food/sweet'], reviews: 1 }),
+    note('street', '', 'Pflaumenstraße 3, plum, GROẞ', { notebook: 'Old kitchen' }),
+    note('task', '', 'see http://pear.example\n  - [ ] buy', { notebook: 'Kitchen' }),
+    note('done', '', '- [x] done, [ ] no task'),
+    note('far', '', 'Ребёнок, καί, שָׁלוֹם'),
+    note('north', '', 'Łódź, smørrebrød, cœur; don’t'),
+  ]
+  expect(ids(await search(notes, { query, limit: 9 }, free))).toEqual(found)
+})
+
+test('matches outside the scope and beyond the limit are counted', async () => {
+  const notes = Array.from({ length: 30 }, (_, n) =>
+    note(String(n), '', 'same', { pinned: n < 20 }),
+  )
+  const request = { query: 'same', limit: 7, within: { kind: 'pinned' }, isCounted: true } as const
+  const found = await searchIn(notes, request, free)
+  expect(found).toMatchObject({ total: 20, elsewhere: 10, isComplete: true })
+  expect(found.hits).toHaveLength(7)
+})
+
+test('without counting, the page is the same, and no text behind it is read', async () => {
+  const read = new Set<number>()
+  const notes = Array.from({ length: 30 }, (_, n) => ({
+    ...note(String(n), n === 29 ? 'Same' : '', ''),
+    get text() {
+      read.add(n)
+      return 'the same'
+    },
+  }))
+  const page = await searchIn(notes, { query: 'same', limit: 3 }, free)
+  expect([ids(page.hits), page.isComplete]).toEqual([['29', '0', '1'], false])
+  expect([...read]).toEqual([0, 1, 29])
+  const counted = await searchIn(notes, { query: 'same', limit: 3, isCounted: true }, free)
+  expect(counted).toEqual({ hits: page.hits, total: 30, elsewhere: 0, isComplete: true })
+})
+
+test.each([
+  ['"big red barn"', ['barn']],
+  ['"**big** red"', ['barn']],
+  ['"see the plan today"', ['plan']],
+  ['"see the plan today" example.org', ['plan']],
+  ['unusual', ['plan']],
+  ['red -"big red"', ['code']],
+  ['is:open-task', ['plan']],
+  ['barn OR fence', ['barn', 'code']],
+  ['red barn OR today', ['barn', 'plan']],
+  ['red (barn OR today)', ['barn']],
+  ['red -(barn OR today)', ['code']],
+  ['("red barn" OR is:open-task) see', ['plan']],
+  ['barn or fence', []],
+  ['barn OR', ['barn']],
+  ['"OR" fence', ['code']],
+  ['(sic)', ['code']],
+  ['[status:done]', ['barn']],
+  ['[STATUS: "in progress"]', ['plan']],
+  ['[status:in progress]', ['plan']],
+  ['[status:done OR undone]', ['barn', 'code']],
+  ['-[status:done] red', ['code']],
+  ['[status:done', ['barn']],
+  ['[read by:kelly]', ['barn']],
+  ['[read by:[[Kevin Kelly]]]', ['barn']],
+  ['[rating:7]', ['plan']],
+  ['[rating]', ['barn', 'plan']],
+  ['[rating:] OR [x]', ['barn', 'plan', 'code']],
+  ['[[Kevin', ['barn']],
+])('%j finds %j among notes with markup and properties', async (query, found) => {
+  const notes = [
+    note(
+      'barn',
+      '',
+      '---\nstatus: done\nrating: 17\nRead by:\n  - "[[Kevin Kelly]]"\n---\nthe **big** red barn',
+    ),
+    note(
+      'plan',
+      '',
+      '---\nstatus: "In progress"\nrating: 7\n---\n- [ ] see [the plan](https://example.org) today, un*usual*',
+    ),
+    note(
+      'code',
+      '',
+      '---\nstatus: undone\n---\nred fence or (sic) [x]\n```\n- [ ] no\nrating: 7\n```',
+    ),
+  ]
+  expect(ids(await search(notes, { query, limit: 9 }, free))).toEqual(found)
+})
+
+test('with OR, a note that has one of the words in its title comes first', async () => {
+  const notes = [note('a', 'Shopping', 'milk'), note('b', 'Bread', '')]
+  expect(ids(await search(notes, { query: 'milk OR bread', limit: 9 }, free))).toEqual(['b', 'a'])
+})
+
+test.each([0, excerptParseLengthMax])(
+  'the excerpt shows plain text, before %i more characters',
+  async (length) => {
+    const notes = [note('a', 'Farm', `see the **big** [red](a.md) barn\n${' '.repeat(length)}`)]
+    for (const query of ['"big red barn"', 'barn']) {
+      expect(await search(notes, { query, limit: 1 }, free)).toEqual([
+        { id: 'a', excerpt: 'see the big red barn' },
+      ])
+    }
+  },
+)
+
+test('a phrase is marked in the source across its markup', () => {
+  const text = '# the **big** [red](a.md) barn, a big red barn, caf&eacute;'
+  const marks = matchesInMarkdown(highlightPatterns(readQuery('"big red barn" OR café')), text)
+  expect(marks.map(({ from, to }) => text.slice(from, to))).toEqual([
+    'big** [red](a.md) barn',
+    'big red barn',
+    'caf&eacute;',
+  ])
+})

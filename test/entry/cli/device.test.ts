@@ -1,0 +1,172 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, expect, test } from 'vitest'
+import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { exitCodes } from '../../../src-main/entry/cli/command.ts'
+import { joiningLines } from '../../../src-main/entry/cli/device-lines.ts'
+import { removeApiFile, writeApiFile } from '../../../src-main/entry/serve/api-file.ts'
+import { type ApiServer, startServer } from '../../../src-main/entry/serve/server.ts'
+import { applied, Household, until, wait } from '../../app/support/devices.ts'
+import { quire } from './support.ts'
+
+const token = 'ab'.repeat(32)
+let house = new Household()
+let servers: ApiServer[] = []
+afterEach(async () => {
+  await Promise.all(servers.map((server) => server.close()))
+  servers = []
+  await house.close()
+  house = new Household()
+})
+
+interface Served {
+  readonly device: Device
+  readonly dir: string
+  stop(): Promise<void>
+}
+
+async function served(name: string): Promise<Served> {
+  const dir = await house.newDir()
+  const device = await house.start(name, dir)
+  const server = await startServer({
+    device,
+    port: 0,
+    token,
+    assets: dir,
+    log: device.log,
+    beforeResponse: () => device.checkOwner(),
+  })
+  servers.push(server)
+  const { id: deviceId, peerAddress: peer } = device
+  await writeApiFile(dir, { api: server.url, token, peer, deviceId, pid: process.pid })
+  const stop = async (): Promise<void> => {
+    await server.close()
+    servers = servers.filter((each) => each !== server)
+    await house.stop(device)
+    await removeApiFile(dir)
+  }
+  return { device, dir, stop }
+}
+
+async function run(dir: string, ...args: string[]) {
+  const result = await quire(['device', '--data-dir', dir, ...args])
+  return { ...result, output: result.lines }
+}
+
+test('two devices from the command line: code, add, status, rename, lead, outbox, leave, erase', async () => {
+  const [a, b] = [await served('A'), await served('B')]
+  applied(await a.device.notes.create({ body: 'one' }, wait))
+  const pairing = await run(b.dir, 'code')
+  const [, code = '', address = ''] = /^Code (\d{6}), address (\S+),/.exec(pairing.text) ?? []
+  const wrong = await run(a.dir, 'add', '--address', address, '--code', 'zzz')
+  expect(wrong.code).toBe(exitCodes.failed)
+  // Options may also stand before their verb.
+  const added = await run(a.dir, '--address', address, 'add', '--code', code)
+  expect(added).toMatchObject({ code: exitCodes.done })
+  await house.settled([a.device, b.device])
+
+  await until('B knows what A holds', async () => {
+    return (await b.device.status()).members.every(({ holds }) => holds === 1)
+  })
+  const status = await run(b.dir, 'status')
+  expect(status.output).toHaveLength(3)
+  expect(status.text).toMatch(/^A \(\d+\): online, voter, .*1 note$/m)
+  expect(status.text).toMatch(/^B \(\d+\): .*this device/m)
+  expect((await run(a.dir, 'rename', 'B', 'Study')).code).toBe(exitCodes.done)
+  await until('it is called so', async () => (await b.device.status()).device.name === 'Study')
+  expect((await run(a.dir, 'lead', 'Study')).output).toEqual(['Done.'])
+  expect((await a.device.status()).cluster.leaderId).toBe(b.device.id)
+  expect((await run(a.dir, 'vote', 'Study')).output).toEqual(['Done.'])
+  expect((await run(a.dir, 'voters', '4')).code).toBe(exitCodes.usage)
+  expect((await run(a.dir, 'voters', '5')).output).toEqual(['Done.'])
+  await until('both know it', async () => (await b.device.status()).voting.most === 5)
+  expect((await run(b.dir, 'voters', 'all')).output).toEqual(['Done.'])
+  expect((await run(a.dir, 'outbox')).output).toEqual(['All edits have synced.'])
+  expect((await run(a.dir, 'nearby')).code).toBe(exitCodes.done)
+  expect((await run(a.dir, 'doctor')).text).toMatch(/^\[(ok|warning|error)\] /)
+  expect((await run(a.dir, 'remove', 'nobody')).text).toContain('There is no device “nobody”')
+
+  expect((await run(b.dir, 'erase')).code).toBe(exitCodes.failed)
+  expect((await run(b.dir, 'leave')).output).toEqual(['Done.'])
+  const result = await run(b.dir, 'erase')
+  expect(result.code).toBe(exitCodes.failed)
+  expect(result.text).toContain('--confirm "Study"')
+  expect((await run(b.dir, 'erase', '--confirm', 'Study')).code).toBe(exitCodes.done)
+  expect(await b.device.notes.all()).toEqual([])
+})
+
+test('a waiting device prints its code, the device adding it, and when it has joined', async () => {
+  const [a, b] = [await served('A'), await served('B')]
+  const printed: string[] = []
+  const args = ['device', '--data-dir', b.dir, 'code', '--wait']
+  const waiting = quire(args, { onOutput: (text) => printed.push(text.trimEnd()) })
+  const pairing = await until('a code', () =>
+    /^Code (\d{6}), address (\S+),/.exec(printed[0] ?? ''),
+  )
+  const [, code = '', address = ''] = pairing
+  const added = await run(a.dir, 'add', '--address', address, '--code', code)
+  expect(added.code).toBe(exitCodes.done)
+  expect((await waiting).code).toBe(exitCodes.done)
+  expect(printed.at(-1)).toBe('This device is now in a group with A.')
+})
+
+test('waiting ends when the unused pairing code is withdrawn', async () => {
+  const { device, dir } = await served('A')
+  const waiting = run(dir, 'code', '--wait')
+  await until('a code', async () => (await device.pairing.state()).code)
+  await device.pairing.close()
+  expect(await waiting).toMatchObject({ code: exitCodes.failed })
+})
+
+test('status shows the progress of a device that is joining', () => {
+  const pairing = { code: null, expiresAt: null, address: null, detail: 'A is adding this device.' }
+  const progress = { unit: 'bytes', done: 12_300_000, total: 23_000_000 } as const
+  expect(joiningLines({ ...pairing, state: 'joining', progress })).toEqual([
+    'A is adding this device. 12.3 MB of 23.0 MB.',
+  ])
+  expect(joiningLines({ ...pairing, state: 'joining', progress: null })).toEqual([pairing.detail])
+  expect(joiningLines({ ...pairing, state: 'joined', progress: null })).toEqual([])
+})
+
+test('recover works on a running device and on a stopped one; anything else needs it to run', async () => {
+  const [a, b] = [await served('A'), await served('B')]
+  await house.pair(a.device, b.device)
+  await house.settled([a.device, b.device])
+  applied(await a.device.notes.create({ body: 'kept' }, wait))
+  await until('B has it', async () => (await b.device.notes.all()).length === 1)
+  expect((await run(a.dir, 'recover')).text).toContain('Remove a lost device instead')
+  await b.stop()
+  await until('nobody leads', async () => (await a.device.status()).cluster.leaderId === null)
+  const result = await run(a.dir, 'recover')
+  expect(result.code).toBe(exitCodes.failed)
+  expect(result.text).toContain('starts a new group with all its notes')
+  expect((await run(a.dir, 'recover', '--confirm', 'x')).code).toBe(exitCodes.failed)
+  const recovered = await run(a.dir, 'recover', '--confirm', 'A')
+  expect(recovered.code).toBe(exitCodes.done)
+  expect(recovered.output[1]).toContain(join(a.dir, 'old'))
+
+  expect((await run(b.dir, 'status')).code).toBe(exitCodes.notRunning)
+  expect((await run(b.dir, 'recover')).text).toContain('--confirm "B"')
+  expect((await run(b.dir, 'recover', '--confirm', 'B')).code).toBe(exitCodes.done)
+  const again = await house.start('B', b.dir)
+  await until('it goes on alone', async () => (await again.status()).cluster.leaderId === again.id)
+  expect(await again.notes.all()).toHaveLength(1)
+})
+
+test('an invalid command prints usage help and leaves an empty folder empty', async () => {
+  for (const args of [['fly'], ['rename', 'A'], ['add', '--code', '123456'], ['--no-such']]) {
+    const { device, dir } = await served('A')
+    expect(await run(dir, ...args)).toMatchObject({
+      code: exitCodes.usage,
+      stdout: '',
+      stderr: expect.stringMatching(/--help|--address/),
+    })
+    await house.stop(device)
+  }
+  expect((await run('/', '--data-dir')).code).toBe(exitCodes.usage)
+  const empty = await mkdtemp(join(tmpdir(), 'quire-none-'))
+  expect((await run(empty, 'recover', '--confirm', 'x')).code).toBe(exitCodes.failed)
+  expect((await run(empty, 'status')).code).toBe(exitCodes.notRunning)
+  await rm(empty, { recursive: true })
+})

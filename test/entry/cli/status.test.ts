@@ -1,0 +1,30 @@
+/** What `quire status` says of the mirror and of backups. */
+import { afterAll, expect, test } from 'vitest'
+import { statusLines } from '../../../src-main/entry/cli/device-lines.ts'
+import type { MirrorStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import { Household } from '../../app/support/devices.ts'
+
+const house = new Household()
+afterAll(() => house.close())
+
+test('a paused mirror, skipped files and a failed backup are named', async () => {
+  const status = await (await house.start('NAS')).status()
+  const usual = statusLines(status).length
+  const linesFor = (change: Partial<MirrorStatus>) => {
+    const mirror = { folder: '/notes', isUpToDate: false, error: null, skipped: [], ...change }
+    return statusLines({ ...status, mirror }).slice(usual)
+  }
+  expect(linesFor({ isUpToDate: true })).toEqual(['The mirror in /notes is up to date.'])
+  expect(linesFor({ error: 'Too many files.', unconfirmed: 2000 })).toEqual([
+    'The mirror in /notes is paused. Too many files.',
+    'To import them, open Settings → Mirror.',
+  ])
+  expect(linesFor({ skipped: [{ path: 'a\u001b.md', reason: 'It is a link.' }] })).toEqual([
+    'The mirror in /notes skipped some files.',
+    'Skipped a�.md: It is a link.',
+  ])
+  const backup = status.backup && { ...status.backup, error: 'The disk is full.' }
+  expect(statusLines({ ...status, backup }).slice(usual)).toEqual([
+    'The last backup failed: The disk is full.',
+  ])
+})

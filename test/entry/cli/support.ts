@@ -1,0 +1,42 @@
+import { resolve } from 'node:path'
+import { PassThrough, Readable } from 'node:stream'
+import { runCli } from '../../../src-main/entry/cli/run.ts'
+
+export interface RunOptions {
+  cwd?: string
+  env?: Record<string, string>
+  stdin?: string | Buffer
+  isTerminal?: boolean
+  /** Makes standard input a terminal, at which each prompt gets the next of these keystrokes. */
+  typed?: readonly string[]
+  /** Gets standard output as it is written. */
+  onOutput?(text: string): void
+}
+
+/** Runs a command in this process. `text` is both streams together. */
+export async function quire(args: readonly string[], options: RunOptions = {}) {
+  const { cwd = '/', env = {}, stdin = '', isTerminal: isTTY = false, onOutput } = options
+  const printed = { stdout: '', stderr: '', text: '' }
+  const typed = [...(options.typed ?? [])]
+  const keyboard = options.typed && Object.assign(new PassThrough(), { isTTY: true })
+  const stream = (name: 'stdout' | 'stderr') => ({
+    isTTY,
+    write(text: string) {
+      printed[name] += text
+      printed.text += text
+      if (name === 'stdout') onOutput?.(text)
+      else if (text.endsWith(': ')) keyboard?.write(typed.shift() ?? '\n')
+    },
+  })
+  const host = {
+    cwd,
+    // A command without --data-dir must never reach the notes of whoever runs the tests.
+    env: { PATH: process.env.PATH, XDG_CONFIG_HOME: '/dev/null/config', ...env },
+    dist: resolve(import.meta.dirname, '../../../dist'),
+    stdin: () => keyboard ?? Readable.from([Buffer.from(stdin)]),
+    loadEngine: () => import('../../../src-main/entry/cli/engine/entry.ts'),
+  }
+  const streams = { stdout: stream('stdout'), stderr: stream('stderr'), isStdoutFile: () => false }
+  const code = await runCli(args, host, streams)
+  return { code, ...printed, lines: printed.stdout.split('\n').slice(0, -1) }
+}

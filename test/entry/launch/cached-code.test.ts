@@ -1,0 +1,53 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+
+const root = resolve(import.meta.dirname, '../../..')
+const loader = new URL('../../../src-main/entry/launch/cached-code.ts', import.meta.url).href
+
+/** Each load needs a new process: V8 remembers what it has compiled, and then never looks at a cache. */
+function loaded(file: string, isWritten = false): { value: unknown; anew: string[] } {
+  const program = `
+    import { syncBuiltinESMExports } from 'node:module'
+    import vm from 'node:vm'
+    const anew = []
+    vm.Script = class extends vm.Script {
+      constructor(source, options) {
+        super(source, options)
+        if (this.cachedDataRejected !== false) anew.push(options.filename)
+      }
+    }
+    syncBuiltinESMExports()
+    const { loadCached, writeCaches } = await import(${JSON.stringify(loader)})
+    const { value } = loadCached(${JSON.stringify(file)})
+    if (${isWritten}) writeCaches()
+    console.log(JSON.stringify({ value, anew }))`
+  const args = ['--import', 'tsx', '--input-type=module', '--eval', program]
+  return JSON.parse(execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' }))
+}
+
+test('the built headless device starts from cached code', () => {
+  expect(loaded(join(root, 'dist/headless/main.cjs')).anew).toEqual([])
+})
+
+test('a cache that is cut short, or is no cache, only costs time', () => {
+  const dir = mkdtempSync(join(tmpdir(), 'quire-cached-'))
+  onTestFinished(() => rmSync(dir, { recursive: true, force: true }))
+  const [main, part] = [join(dir, 'main.cjs'), join(dir, 'part.cjs')]
+  writeFileSync(main, "exports.value = require('./part.cjs') === require('./part.cjs') // once")
+  writeFileSync(part, "exports.join = require('node:path').join")
+  expect(loaded(main, true)).toEqual({ value: true, anew: [main, part] })
+  expect(loaded(main)).toEqual({ value: true, anew: [] })
+  writeFileSync(`${main}.cache`, readFileSync(`${main}.cache`).subarray(0, -16))
+  writeFileSync(`${part}.cache`, 'not a cache')
+  expect(loaded(main)).toEqual({ value: true, anew: [main, part] })
+})
+
+test('the bundle’s files are in strict mode, and all but the entry have content-hashed names', () => {
+  const dir = join(root, 'dist/headless')
+  const names = readdirSync(dir).filter((name) => name.endsWith('.cjs'))
+  expect(names.filter((name) => !/-[\w-]{8}\.cjs$/.test(name))).toEqual(['main.cjs'])
+  for (const name of names) expect(readFileSync(join(dir, name), 'utf8')).toMatch(/^"use strict"/)
+})

@@ -1,0 +1,19 @@
+import { EventEmitter } from 'node:events'
+import { expect, test } from 'vitest'
+import { forwardSignals } from '../../../src-main/entry/launch/forward-signals.ts'
+
+test.each([
+  ['linux', [1, 1, 1]],
+  ['win32', [0, 1, 1]],
+])('on %s, three presses of Ctrl-C lead to %j kills', (platform, expected) => {
+  const parent = Object.assign(new EventEmitter(), { platform })
+  const sent: string[] = []
+  const wasSignalled = forwardSignals({ kill: (signal) => sent.push(signal) }, 'SIGTERM', parent)
+  expect(wasSignalled()).toBe(false)
+  const counts = expected.map(() => {
+    parent.emit('SIGINT')
+    expect(wasSignalled()).toBe(true)
+    return sent.length
+  })
+  expect([counts, sent]).toEqual([expected, ['SIGTERM']])
+})

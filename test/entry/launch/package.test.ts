@@ -1,0 +1,146 @@
+/** Packs the project, installs the tarball elsewhere, and uses only the installed `quire`. */
+import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { get } from 'node:http'
+import { tmpdir } from 'node:os'
+import { delimiter, dirname, join, resolve } from 'node:path'
+import { createInterface } from 'node:readline'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { until } from '../../support/headless-device.ts'
+
+const root = resolve(import.meta.dirname, '../../..')
+const folder = mkdtempSync(join(tmpdir(), 'quire-package-'))
+const installed = join(folder, 'lib/node_modules/quire')
+const quiet = ['--peer-host', '127.0.0.1', '--no-discovery']
+/** QUIRE_TEST_NODE names another Node executable to run the command with. */
+const node = process.env.QUIRE_TEST_NODE ?? process.execPath
+const env = {
+  PATH: [join(folder, 'bin'), dirname(node), process.env.PATH].join(delimiter),
+  HOME: join(folder, 'home'),
+  // Set by any npm script that calls the command, which must ignore it.
+  INIT_CWD: root,
+}
+const children: ChildProcess[] = []
+let filesAtInstall: string[]
+
+function installedFiles(): string[] {
+  const names = readdirSync(installed, { recursive: true, encoding: 'utf8' })
+  return names.map((name) => `${name} ${statSync(join(installed, name)).mtimeMs}`)
+}
+
+async function sh(script: string): Promise<string> {
+  const { stdout } = await promisify(execFile)('bash', ['-eo', 'pipefail', '-c', script], {
+    cwd: folder,
+    env,
+  })
+  return stdout
+}
+
+function start(...args: string[]) {
+  const child = spawn('quire', args, { cwd: folder, env, stdio: ['ignore', 'pipe', 'inherit'] })
+  children.push(child)
+  const exited = once(child, 'exit').then(([code]) => code)
+  const line = once(createInterface({ input: child.stdout }), 'line').then(([first]) => first)
+  return { child, exited, line: Promise.race([line, exited.then((code) => `exit ${code}`)]) }
+}
+
+beforeAll(() => {
+  const npm = (...args: string[]) => execFileSync('npm', args, { cwd: root, encoding: 'utf8' })
+  // `npm test` has built already, and other tests are using those files.
+  const [packed] = JSON.parse(
+    npm('pack', '--json', '--ignore-scripts', '--pack-destination', folder),
+  )
+  expect(packed.unpackedSize).toBeLessThan(15_000_000)
+  npm(
+    'install',
+    '--global',
+    '--prefix',
+    folder,
+    '--offline',
+    '--no-audit',
+    join(folder, packed.filename),
+  )
+  execFileSync('chmod', ['-R', 'a-w', installed])
+  mkdirSync(env.HOME)
+  filesAtInstall = installedFiles()
+})
+
+afterAll(() => {
+  for (const child of children) child.kill('SIGKILL')
+  if (existsSync(installed)) execFileSync('chmod', ['-R', 'u+w', installed])
+  rmSync(folder, { recursive: true, force: true, maxRetries: 10 })
+})
+
+test('the package has no dependencies, and --version loads no bundle', async () => {
+  expect(readdirSync(installed)).not.toContain('node_modules')
+  // Every command pays for this file, and for the locale data that Intl loads.
+  const commands = readFileSync(join(installed, 'dist/cli/main.cjs'), 'utf8')
+  expect(commands.length).toBeLessThan(200_000)
+  expect(commands.includes('new Intl.')).toBe(false)
+  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+  expect(await sh('quire --version')).toBe(`${version}\n`)
+  expect(await sh(`cp "${installed}/dist/quire.cjs" alone.cjs; node alone.cjs --version`)).toBe(
+    `${version}\n`,
+  )
+})
+
+test('notes are added, found, edited, imported and exported in the default directory', async () => {
+  await sh(
+    `printf 'Plum cake\\n\\n500 g plums\\n' | quire add & first=$!; quire add Roof; wait $first`,
+  )
+  expect(await sh('quire search plums | cut -f4')).toBe('Plum cake\n')
+  await sh(`EDITOR='sed -i s/500/750/' quire edit plum cake`)
+  mkdirSync(join(folder, 'vault'))
+  const long = `\u001b[31m${'A long line.\n'.repeat(50_000)}`
+  writeFileSync(join(folder, 'vault/Long.md'), long)
+  await sh('quire import vault; quire export out; quire show Long > long.md')
+  expect(readFileSync(join(folder, 'out/Plum cake.md'), 'utf8')).toContain('750 g plums')
+  expect(readFileSync(join(folder, 'out/Long.md'), 'utf8')).toBe(long)
+  expect(readFileSync(join(folder, 'long.md'), 'utf8')).toBe(long)
+  // With pipefail, this also checks that a closed pipe is no error.
+  expect(await sh('quire show Long | head -n 1')).toBe('\ufffd[31mA long line.\n')
+  expect(await sh('quire doctor')).toContain('No problems found')
+})
+
+test('two devices start, pair and sync; a tunnel’s Host is served; SIGHUP ends them cleanly', async () => {
+  const laptop = start('--data-dir', 'laptop', '--name', 'Laptop', ...quiet)
+  const nas = start('serve', '--data-dir', 'nas', '--name', 'NAS', ...quiet)
+  expect(await laptop.line).toMatch(/^Quire is running at http:\/\/127\.0\.0\.1:\d+\/#token=/)
+  const { api } = JSON.parse(await nas.line)
+  await sh('quire add --data-dir laptop Written on the laptop')
+  const joining = start('device', 'code', '--wait', '--data-dir', 'nas')
+  const [, code, address] = /^Code (\d+), address (\S+),/.exec(await joining.line) ?? []
+  await sh(`quire device add --data-dir laptop --address ${address} --code ${code}`)
+  expect(await joining.exited).toBe(0)
+  await until('the note on the NAS', async () =>
+    (await sh('quire list --data-dir nas')).includes('Written on the laptop'),
+  )
+  expect(await sh('quire status --data-dir nas')).toMatch(/^Laptop \(\d+\): /m)
+
+  const statusWith = async (host: string) => {
+    const [response] = await once(get(api, { headers: { host }, agent: false }), 'response')
+    return response.resume().statusCode
+  }
+  const hosts = ['localhost:9999', '127.0.0.1:9999', 'nas.example:9999']
+  expect(await Promise.all(hosts.map(statusWith))).toEqual([200, 200, 403])
+
+  for (const { child, exited } of [nas, laptop]) {
+    child.kill('SIGHUP')
+    expect(await exited).toBe(0)
+  }
+  expect(
+    readdirSync(join(folder, 'nas')).filter((name) => /^(lock|api\.json)$/.test(name)),
+  ).toEqual([])
+  expect(installedFiles()).toEqual(filesAtInstall)
+})

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest'
+import {
+  deviceOptions,
+  parseStartRequest,
+  textToAdd,
+} from '../../../src-main/entry/shell/arguments.ts'
+import { noteInLink, noteLink } from '../../../src-shared/ipc/note-link.ts'
+
+const id = '0123456789abcdef0123456789abcdef'
+
+test('a note link is found among Chromium’s arguments', () => {
+  expect(
+    parseStartRequest(['/opt/quire', '--original-process-start-time=1', noteLink(id)]),
+  ).toEqual({
+    note: id,
+    isQuickNote: false,
+    isBackground: false,
+    isAdding: false,
+  })
+  expect(parseStartRequest(['--quick-note'])).toMatchObject({ note: null, isQuickNote: true })
+})
+
+test('a note link is accepted as other programs rewrite it, and other arguments are not links', () => {
+  for (const link of [
+    `quire-note://${id}`,
+    `QUIRE-NOTE:${id.toUpperCase()}`,
+    `quire-note://${id}/`,
+  ]) {
+    expect(noteInLink(link), link).toBe(id)
+  }
+  for (const other of [
+    '',
+    `quire://window/#note=${id}`,
+    `quire-note:${id}0`,
+    'quire-note:../etc',
+  ]) {
+    expect(noteInLink(other), other).toBe(null)
+  }
+})
+
+test('quire add takes its text from the arguments, or from standard input', () => {
+  expect(textToAdd(['add', 'buy', 'milk'])).toBe('buy milk')
+  expect(textToAdd(['--no-sandbox', 'add', 'a', '--b'])).toBe('a --b')
+  expect(textToAdd(['add'])).toBe('')
+  expect(textToAdd([])).toBe(null)
+  expect(textToAdd(['--name', 'x'])).toBe(null)
+  expect(textToAdd(['--name', 'add'])).toBe(null)
+  expect(parseStartRequest(['quire', '--name', 'add']).isAdding).toBe(false)
+  expect(textToAdd(['--data-dir', 'notes', 'add', 'milk'])).toBe('milk')
+})
+
+test('the options of a device are those of the headless one, beside Chromium’s', () => {
+  const defaults = { from: '/home/a', dataDir: '/home/a/.config/Quire' }
+  const read = (...args: string[]) => deviceOptions(args, defaults)
+  expect(read('--no-sandbox', '--remote-debugging-port=1')).toMatchObject({
+    ok: true,
+    value: { dataDir: defaults.dataDir, discovery: true, peerPort: 0 },
+  })
+  expect(read('--data-dir', 'b', '--ozone-platform=x11', '--no-discovery')).toMatchObject({
+    ok: true,
+    value: { dataDir: '/home/a/b', discovery: false },
+  })
+  expect(read('--peer-port=x').ok).toBe(false)
+})

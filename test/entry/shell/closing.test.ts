@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import { type ClosingState, closingOf } from '../../../src-main/entry/shell/closing.ts'
+
+const usual: ClosingState = {
+  keepsRunning: 'ask',
+  hasTray: true,
+  hasKeys: false,
+  others: 1,
+  unsent: 0,
+}
+const unsent = 1
+
+function choices(standing: Partial<ClosingState>): string | readonly string[] {
+  const closing = closingOf({ ...usual, ...standing })
+  return typeof closing === 'string' ? closing : closing.choices.map(([, choice]) => choice)
+}
+
+test('a lone device quits with its last window, and a group member asks once whether to keep running', () => {
+  expect(choices({ others: 0 })).toBe('quit')
+  expect(choices({})).toEqual(['quit', 'stay', 'hide'])
+  expect(choices({ others: 0, hasKeys: true })).toEqual(['quit', 'stay', 'hide'])
+  expect(choices({ keepsRunning: 'yes' })).toBe('hide')
+  expect(choices({ keepsRunning: 'no' })).toBe('quit')
+})
+
+test('without a tray the only window is never hidden', () => {
+  const withoutTray = (['ask', 'yes', 'no'] as const).map((keepsRunning) =>
+    choices({ keepsRunning, hasTray: false }),
+  )
+  expect(withoutTray).toEqual([['quit', 'stay', 'minimise'], 'minimise', 'quit'])
+})
+
+test('quitting with unsynced edits prompts and can be cancelled', () => {
+  expect(choices({ keepsRunning: 'no', unsent })).toEqual(['quit', 'stay'])
+  expect(choices({ unsent })).toEqual(['quit', 'stay', 'hide'])
+  expect(choices({ keepsRunning: 'yes', unsent })).toBe('hide')
+})

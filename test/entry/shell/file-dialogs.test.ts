@@ -1,0 +1,53 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Readable } from 'node:stream'
+import { afterAll, expect, test, vi } from 'vitest'
+import { askForFolder } from '../../../src-main/entry/shell/file-dialogs.ts'
+import { saveFile } from '../../../src-main/entry/shell/files-out.ts'
+import { saveHtml, savePdf } from '../../../src-main/entry/shell/note-out.ts'
+import { app, BrowserWindow, stand } from './stand-in/electron.ts'
+
+vi.mock('electron', () => import('./stand-in/electron.ts'))
+
+const folder = mkdtempSync(join(tmpdir(), 'quire-dialogs-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+vi.stubEnv('XDG_CONFIG_HOME', folder)
+app.becomeReady()
+const window = new BrowserWindow({})
+const sender = window.webContents
+const documents = app.getPath('documents')
+
+test('every file dialog belongs to the window that asked, and saving asks before it replaces', async () => {
+  new BrowserWindow({})
+  window.minimize()
+  sender.printToPDF = async () => Buffer.from('%PDF')
+  const files = { content: async () => ({ info: { size: 1 }, stream: () => Readable.from(['a']) }) }
+  await saveFile(sender, files, { hash: 'a'.repeat(64), name: 'lease.txt' })
+  await saveHtml(sender, 'Plan', '<p>Plan</p>')
+  await savePdf(sender, 'Plan')
+  await askForFolder(sender)
+  const having = (name) => ({ parent: sender.id, properties: expect.arrayContaining([name]) })
+  expect(stand.fileDialogs).toEqual([
+    ...Array(3).fill(having('showOverwriteConfirmation')),
+    having('openDirectory'),
+  ])
+})
+
+test('a PDF holds what the page showed when it was asked for', async () => {
+  let shown = 'Buy milk'
+  sender.printToPDF = async () => Buffer.from(shown)
+  const saved = savePdf(sender, 'Buy milk')
+  shown = 'Private diary'
+  await saved
+  expect(readFileSync(join(documents, 'Buy milk.pdf'), 'utf8')).toBe('Buy milk')
+})
+
+test('a PDF that cannot be made is reported, and no other file is touched', async () => {
+  for (const name of ['Trip.pdf', 'Trip.pdf.part']) writeFileSync(join(documents, name), 'mine')
+  const before = readdirSync(documents)
+  sender.printToPDF = () => Promise.reject(new Error('Printing failed'))
+  expect((await savePdf(sender, 'Trip')).error.message).toContain('Printing failed')
+  expect(readdirSync(documents)).toEqual(before)
+  expect(readFileSync(join(documents, 'Trip.pdf'), 'utf8')).toBe('mine')
+})

@@ -1,0 +1,172 @@
+/** What the shell does on macOS and Windows, against the stand-in without a browser. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest'
+import { parse } from 'yaml'
+import { closingOf, quitQuestion } from '../../../src-main/entry/shell/closing.ts'
+import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
+import { lossQuestion } from '../../../src-main/entry/shell/flushing.ts'
+import { keyRing } from '../../../src-main/entry/shell/key-ring.ts'
+import { applyLanguage } from '../../../src-main/entry/shell/language.ts'
+import { openAtLogin, opensAtLogin } from '../../../src-main/entry/shell/login-item.ts'
+import { prepareSession } from '../../../src-main/entry/shell/pages.ts'
+import { preparePlatform } from '../../../src-main/entry/shell/platform-setup.ts'
+import { Preferences } from '../../../src-main/entry/shell/preferences.ts'
+import {
+  failureQuestion,
+  openErrorQuestion,
+  openKeyQuestion,
+} from '../../../src-main/entry/shell/problem.ts'
+import { notice, showQuestion } from '../../../src-main/entry/shell/question.ts'
+import { afterPack } from '../../../src-main/entry/shell/resources/after-pack.mjs'
+import { currentLocale, setLanguage } from '../../../src-shared/i18n/translate.ts'
+import { app, BrowserWindow, safeStorage, stand } from './stand-in/electron.ts'
+
+vi.mock('electron', () => import('./stand-in/electron.ts'))
+
+const folder = mkdtempSync(join(tmpdir(), 'quire-platforms-'))
+const builder = parse(readFileSync('electron-builder.yml', 'utf8'))
+const { platform, argv } = process
+const runOn = (value: string) => Object.defineProperty(process, 'platform', { value })
+afterAll(() => rmSync(folder, { recursive: true }))
+afterEach(() => {
+  runOn(platform)
+  process.argv = argv
+})
+app.on('window-all-closed', () => undefined)
+app.becomeReady()
+
+test('on macOS a dialog never blocks the device, with a minimised window or with none', async () => {
+  runOn('darwin')
+  const minimised = new BrowserWindow({})
+  minimised.minimize()
+  for (const window of [null, minimised]) {
+    const withdraw = new AbortController()
+    const response = showQuestion(notice('Title', 'Detail'), window, withdraw.signal)
+    expect([stand.dialogs.length, stand.isBlocked]).toEqual([1, false])
+    withdraw.abort()
+    expect(await response).toBe('ok')
+    expect(BrowserWindow.getAllWindows()).toEqual([minimised])
+  }
+})
+
+test('a keychain that the user denies counts as no key ring', async () => {
+  runOn('darwin')
+  stand.ring = null
+  const { vault, caution } = await keyRing(safeStorage, 'darwin')
+  expect([vault.name, caution === null]).toEqual(['file', false])
+})
+
+test('on macOS the app opts out of App Nap, from source and when packaged', () => {
+  runOn('darwin')
+  preparePlatform()
+  expect(stand.userDefaults.get('NSAppSleepDisabled')).toBe(true)
+  expect(builder.mac.extendInfo.NSAppSleepDisabled).toBe(true)
+})
+
+test('the macOS app is signed again after its fuses are changed', () => {
+  expect(builder.electronFuses.resetAdHocDarwinSignature).toBe(true)
+})
+
+/** A Mach-O file with one other load command before its UUID, which is at byte 56. */
+function executable(cpuType: number): Buffer {
+  const words = [0xfeedfacf, cpuType, 0, 2, 2, 40, 0, 0, 0x2a, 16, 1, 2, 0x1b, 24, 7, 7, 7, 7, 9]
+  return Buffer.from(Uint32Array.from(words).buffer)
+}
+
+async function pack(id: string, bytes: Buffer): Promise<Buffer> {
+  const path = join(folder, 'Quire.app/Contents/MacOS/Quire')
+  mkdirSync(dirname(path), { recursive: true })
+  writeFileSync(path, bytes)
+  const packager = { appInfo: { id, productFilename: 'Quire' } }
+  await afterPack({ electronPlatformName: 'darwin', appOutDir: folder, packager })
+  return readFileSync(path)
+}
+
+test('packing gives the macOS executable a stable UUID of its own, and changes nothing else', async () => {
+  expect(builder.afterPack).toBe('src-main/entry/shell/resources/after-pack.mjs')
+  const [arm, intel] = [executable(0x100000c), executable(0x1000007)]
+  const packed = await pack('app.quire.Quire', arm)
+  const rest = (file: Buffer) => [file.subarray(0, 56), file.subarray(72)]
+  expect(rest(packed)).toEqual(rest(arm))
+  expect(packed).not.toEqual(arm)
+  expect(await pack('app.quire.Quire', packed)).toEqual(packed)
+  expect(await pack('app.other', arm)).not.toEqual(packed)
+
+  const fatWords = [0xcafebabe, 2, 0, 0, 48, 76, 0, 0, 0, 124, 76, 0]
+  const header = Buffer.from(Uint32Array.from(fatWords).buffer).swap32()
+  expect(await pack('app.quire.Quire', Buffer.concat([header, arm, intel]))).toEqual(
+    Buffer.concat([header, packed, await pack('app.quire.Quire', intel)]),
+  )
+  await expect(pack('app.quire.Quire', Buffer.alloc(80))).rejects.toThrow('not 64-bit Mach-O')
+})
+
+test('on Windows a data folder with a space is quoted once in the command that runs at login', () => {
+  process.argv = ['quire', '--data-dir', '/my notes']
+  openAtLogin('win32', true)
+  expect(stand.loginCommand).toBe('"--data-dir=/my notes" --background')
+  expect(opensAtLogin('win32')).toBe(true)
+})
+
+test('on Windows Ctrl-C quits in order', () => {
+  runOn('win32')
+  const once = vi.spyOn(process, 'once').mockReturnValue(process)
+  preparePlatform()
+  const [[signal, listener]] = once.mock.calls
+  once.mockRestore()
+  app.once('before-quit', (event) => event.preventDefault())
+  listener()
+  expect([signal, stand.log.at(-1)]).toEqual(['SIGINT', 'quit asked'])
+})
+
+test('the packaged app takes its About icon from outside the archive', () => {
+  app.isPackaged = true
+  Object.assign(process, { resourcesPath: '/opt/Quire/resources' })
+  const built = '/opt/Quire/resources/app.asar/dist'
+  new Preferences({ settings: new SettingsFile(folder), notes: folder, built })
+  app.isPackaged = false
+  expect(stand.log).toContain('about icon /opt/Quire/resources/icon.png')
+})
+
+test('web images use the proxy that the system names', async () => {
+  const setProxyResolver = vi.fn()
+  prepareSession(folder, { setProxyResolver })
+  Object.assign(stand.setting, { proxy: 'PROXY cache.example:3128' })
+  const [[proxyFor]] = setProxyResolver.mock.calls
+  expect(await proxyFor('https://example.com/')).toEqual({ host: 'cache.example', port: 3128 })
+})
+
+test('the shell speaks the chosen language, else the first of the system’s that it knows', async () => {
+  onTestFinished(() => setLanguage('en', {}))
+  Object.assign(stand.setting, { languages: ['fr-FR', 'de-AT', 'en-GB'] })
+  await applyLanguage('system')
+  expect(currentLocale()).toBe('de')
+  await Promise.all([applyLanguage('zh-Hans'), applyLanguage('en')])
+  expect(currentLocale()).toBe('en')
+})
+
+test('every text of the dialogs comes from the catalogue', () => {
+  setLanguage('en-XA', {})
+  onTestFinished(() => setLanguage('en', {}))
+  const closing = { keepsRunning: 'ask', hasKeys: true }
+  const questions = [
+    closingOf({ ...closing, hasTray: true, others: 1, unsent: 2 }),
+    closingOf({ ...closing, hasTray: false, others: 0, unsent: 0 }),
+    quitQuestion(1),
+    lossQuestion({ notes: 2, why: '⟦why⟧' }),
+    failureQuestion(new Error('⟦why⟧'), true),
+    failureQuestion(new Error('⟦why⟧'), false),
+    openErrorQuestion({ kind: 'damaged', message: '⟦why⟧' }, 'linux'),
+    ...['linux', 'darwin', 'win32'].flatMap((each) => [
+      openKeyQuestion(each),
+      openErrorQuestion({ kind: 'locked', message: '' }, each),
+    ]),
+  ]
+  const texts = questions.flatMap(({ message, detail, choices }) => [
+    message,
+    ...detail.split('\n\n'),
+    ...choices.map(([label]) => label),
+  ])
+  expect(texts.filter((text) => !/^⟦.*⟧$/.test(text))).toEqual([])
+})

@@ -1,0 +1,249 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { afterEach, expect, test, vi } from 'vitest'
+import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { sha256 } from '../../../src-main/features/backup/checked-json.ts'
+import { fileVault, type Vault } from '../../../src-main/network/identity/vault.ts'
+import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
+import {
+  passphraseLengthMax,
+  passphraseLengthMin,
+  validatePassphrase,
+} from '../../../src-shared/ipc/backup-passphrase.ts'
+import { errorOf, Household, textOf, until, value } from '../../app/support/devices.ts'
+import { isInstalled, testIf } from '../../support/skipping.ts'
+import {
+  bytesOf,
+  cheap,
+  filesIn,
+  fill,
+  passphrase,
+  picture,
+  soup,
+  unpackFixture,
+} from './support.ts'
+
+let house = new Household()
+afterEach(async () => {
+  vi.restoreAllMocks()
+  await house.close()
+  house = new Household()
+})
+
+const inverted = (bytes: Uint8Array): Uint8Array => bytes.map((byte) => ~byte)
+const keychain: Vault = {
+  name: 'keychain',
+  seal: async (secret) => inverted(secret),
+  open: async (sealed, by) => (by === 'keychain' ? inverted(sealed) : null),
+}
+
+async function laptop(options = {}) {
+  const [dir, disk] = [await house.newDir(), await house.newDir()]
+  const device = await house.start('Kitchen laptop', dir, { ...cheap, ...options })
+  return { device, dir, disk, id: await fill(device) }
+}
+
+const restoredFrom = (restoreFrom: string, given: string) =>
+  house.start('New', undefined, { restoreFrom, restore: { passphrase: () => given } })
+
+async function opens(device: Device, path: string, given?: string): Promise<true | string> {
+  const read = await device.backup.contents(path, { passphrase: given })
+  return read.ok || read.error.kind
+}
+
+test('[K8] nothing that is ever written to the disk holds a text, a name, a hash or a key', async () => {
+  const { device, disk, id } = await laptop()
+  const write = vi.spyOn(NodeDisk.prototype, 'write')
+  value(await device.backup.setPassphrase(passphrase))
+  const { path } = value(await device.backup.create(disk))
+  value(await device.backup.verify(path))
+  value(await device.backup.restore(path, [id]))
+  // The set's disk is the one that writes an unfinished backup. Its temporary files pass here too.
+  const { calls, contexts } = write.mock
+  const set = contexts[calls.findIndex(([name]) => name.includes('.partial/'))]
+  const written = calls.filter((_call, at) => contexts[at] === set)
+  expect(written.map(([name]) => name)).toContainEqual(expect.stringMatching(/^files.*\.tmp$/))
+  const seen = Buffer.concat([
+    ...written.flatMap(([name, _at, bytes]) => [Buffer.from(name), bytes]),
+    ...filesIn(disk).flatMap((file) => [Buffer.from(file), readFileSync(file)]),
+  ])
+  const secrets = ['Lentil', 'Cumin', 'Parsley', 'recipes', 'pond.png', 'lilies', 'Kitchen', id]
+  for (const secret of [...secrets, sha256(picture), passphrase, 'AGE-SECRET-KEY'])
+    expect(seen.includes(secret), secret).toBe(false)
+})
+
+test('the passphrase alone restores a new device, which goes on encrypting', async () => {
+  const { device, disk, id } = await laptop()
+  value(await device.backup.create(disk, passphrase))
+  const restored = await restoredFrom(disk, passphrase.normalize('NFD'))
+  expect(await textOf(restored, id)).toBe(soup)
+  expect(value(await restored.versions.read(id, 1)).text).toContain('Parsley')
+  expect(await bytesOf(restored, 'pond.png')).toEqual(picture)
+  const { path, isEncrypted } = value(await restored.backup.create(disk))
+  expect(isEncrypted).toBe(true)
+  expect(await opens(await house.start('Other'), path, passphrase)).toBe(true)
+})
+
+test('another device lists the backup as locked, and is told that a passphrase is needed or wrong', async () => {
+  const { encrypted: path, disk } = unpackFixture(await house.newDir())
+  const other = await house.start('Other')
+  expect((await other.backup.list(disk))[0]).toMatchObject({ path, isLocked: true, device: '' })
+  expect(await opens(other, path)).toBe('passphrase-needed')
+  expect(errorOf(await other.backup.verify(path, 'Tee um fünf'))).toMatchObject({
+    kind: 'wrong-passphrase',
+    message: 'Wrong passphrase.',
+  })
+  expect((await other.backup.list(disk))[0].verified).toBe(true)
+  expect(value(await other.backup.verify(path, passphrase))).toMatchObject({ notes: 1 })
+  await expect(restoredFrom(path, 'Tee um fünf')).rejects.toThrow('Wrong passphrase.')
+})
+
+test.each(['plain', 'encrypted'])('the %s fixture of version 2 restores', async (kind) => {
+  const restored = await restoredFrom(unpackFixture(await house.newDir())[kind], passphrase)
+  const [{ id, tags }] = await restored.notes.all()
+  expect([await textOf(restored, id), tags]).toEqual([soup, ['recipes']])
+  expect(await bytesOf(restored, 'pond.png')).toEqual(picture)
+})
+
+test('a new passphrase opens all backups, and the old one none, also on a disk that was away', async () => {
+  const { device, disk } = await laptop()
+  const [away, other] = [join(await house.newDir(), 'usb'), await house.start('Other')]
+  const [near, far] = [
+    value(await device.backup.create(disk, passphrase)).path,
+    value(await device.backup.create(away)).path,
+  ]
+  const formerKey = readFileSync(join(near, 'identity.age'))
+  renameSync(away, `${away}-unplugged`)
+  value(await device.backup.setPassphrase('black coffee'))
+  renameSync(`${away}-unplugged`, away)
+  expect(await opens(other, far, passphrase)).toBe(true)
+  const later = value(await device.backup.create(away)).path
+  for (const path of [near, far, later]) {
+    expect(await opens(other, path, 'black coffee')).toBe(true)
+    expect(await opens(device, path, passphrase)).toBe('wrong-passphrase')
+    value(await device.backup.verify(path))
+  }
+  writeFileSync(join(later, 'identity.age'), formerKey)
+  expect(await opens(other, later, passphrase)).toBe('wrong-passphrase')
+  expect(errorOf(await device.backup.create(disk, passphrase)).kind).toBe('wrong-passphrase')
+})
+
+test('after the passphrase is removed, new backups are plain and the older ones still open', async () => {
+  const { device, dir, disk } = await laptop()
+  const { path } = value(await device.backup.create(disk, passphrase))
+  value(await device.backup.setPassphrase(null))
+  await house.stop(device)
+  const restarted = await house.start('Kitchen laptop', dir)
+  expect(value(await restarted.backup.create(disk)).isEncrypted).toBe(false)
+  value(await restarted.backup.verify(path))
+  expect(await opens(await house.start('Other'), path, passphrase)).toBe(true)
+})
+
+test('older plain backups get a warning until they are deleted, and their attachments then go', async () => {
+  const { device, disk } = await laptop()
+  const { path } = value(await device.backup.create(disk))
+  const warning = expect.stringContaining('1 older backup isn’t encrypted')
+  expect(value(await device.backup.setPassphrase(passphrase))).toMatchObject({ warning })
+  value(await device.backup.create(disk))
+  expect(device.backup.backups.status).toMatchObject({ warning })
+  value(await device.backup.verify(path))
+  rmSync(path, { recursive: true })
+  value(await device.backup.create(disk))
+  expect(device.backup.backups.status.warning).toBeNull()
+  expect(filesIn(disk).filter((file) => readFileSync(file).includes('lilies'))).toEqual([])
+})
+
+test('the key moves into the keychain, and without it a backup needs the passphrase', async () => {
+  const { device, dir, disk } = await laptop()
+  value(await device.backup.setPassphrase(passphrase))
+  await house.stop(device)
+  const desktop = await house.start('Kitchen laptop', dir, { vault: keychain })
+  value(await desktop.backup.create(disk))
+  await house.stop(desktop)
+  const { sealed } = JSON.parse(readFileSync(join(dir, 'backup-keys/keys.json'), 'utf8'))
+  expect(Buffer.from(sealed, 'base64').includes('AGE-SECRET-KEY')).toBe(false)
+  const terminal = await house.start('Kitchen laptop', dir, { vault: fileVault, isOffline: true })
+  expect(errorOf(await terminal.backup.create(disk)).message).toContain('keychain')
+  expect(value(await terminal.backup.create(disk, passphrase)).isEncrypted).toBe(true)
+})
+
+test('erasing a device removes the keys of its backups', async () => {
+  const { device, dir, disk } = await laptop()
+  value(await device.backup.setPassphrase(passphrase))
+  const { path } = value(await device.backup.create(disk))
+  const desktop = await house.start('Desktop')
+  await house.pair(device, desktop)
+  await house.settled([device, desktop])
+  value(await desktop.group.remove(device.id))
+  await until('it knows', async () => (await device.status()).device.role === 'removed')
+  expect(existsSync(join(dir, 'backup-keys/keys.json'))).toBe(true)
+  value(await device.group.erase('Kitchen laptop'))
+  expect(filesIn(dir).filter((file) => file.includes('backup-keys'))).toEqual([])
+  expect((await device.backup.contents(path)).ok).toBe(false)
+  expect(await opens(device, path, passphrase)).toBe(true)
+})
+
+test.each([
+  ['its key file is deleted', (dir) => rmSync(join(dir, 'backup-keys/keys.json'))],
+  ['its key file is damaged', (dir) => writeFileSync(join(dir, 'backup-keys/keys.json'), '{}')],
+  ['its settings are damaged', (dir) => writeFileSync(join(dir, 'backups.json'), 'x')],
+])('[K8] a device makes no plain backup after %s', async (_what, damage) => {
+  const { device, dir, disk } = await laptop()
+  const { path } = value(await device.backup.create(disk, passphrase))
+  await house.stop(device)
+  damage(dir)
+  const restarted = await house.start('Kitchen laptop', dir, cheap)
+  await restarted.backup.create(disk)
+  value(await restarted.backup.setPassphrase('black coffee'))
+  value(await restarted.backup.create(disk))
+  expect((await restarted.backup.list(disk)).filter((each) => !each.isEncrypted)).toEqual([])
+  const verified = [passphrase, 'black coffee'].map((each) => restarted.backup.verify(path, each))
+  expect((await Promise.all(verified)).filter(({ ok }) => ok)).toHaveLength(1)
+})
+
+test('a damaged copy of the key fails the verification, and the next backup repairs it', async () => {
+  const { device, disk } = await laptop()
+  const { path } = value(await device.backup.create(disk, passphrase))
+  writeFileSync(join(path, 'identity.age'), 'damaged')
+  expect(errorOf(await device.backup.verify(path)).message).toContain('identity.age')
+  expect(await opens(device, path, passphrase)).toBe(true)
+  rmSync(join(dirname(path), 'identity.age'))
+  expect(errorOf(await device.backup.contents(path, { passphrase })).message).toContain('damaged')
+  value(await device.backup.create(disk))
+  value(await device.backup.verify(path, passphrase))
+})
+
+test('a new passphrase is one line within the limits', () => {
+  const isValid = (text: string) => validatePassphrase(text) === null
+  const lengths = [passphraseLengthMin - 1, passphraseLengthMin, passphraseLengthMax]
+  expect([...lengths, passphraseLengthMax + 1].map((n) => isValid('x'.repeat(n)))).toEqual([
+    false,
+    true,
+    true,
+    false,
+  ])
+  expect(isValid('two long\nlines')).toBe(false)
+})
+
+// `age` reads a passphrase only from a terminal, which `script` provides.
+testIf(isInstalled('age') && isInstalled('script'), 'it needs age, and script of util-linux')(
+  'age decrypts a backup with the commands of the manual, at the full cost of the passphrase',
+  async () => {
+    const { device, disk } = await laptop({ workFactor: undefined })
+    const { path } = value(await device.backup.create(disk, passphrase))
+    expect(readFileSync(join(path, 'identity.age'), 'latin1')).toMatch(/^-> scrypt \S+ 18$/m)
+    const manual = readFileSync(join(import.meta.dirname, '../../../docs/backup.md'), 'utf8')
+    const [, commands] = /### Decrypt without Quire.*?```sh\n(.*?)```/s.exec(manual)
+    const out = join(await house.newDir(), 'plain')
+    const env = { PATH: process.env.PATH, SHELL: '/bin/sh', OUT: out }
+    const shell = spawn('script', ['-qec', `set -e\n${commands}`, '/dev/null'], { cwd: path, env })
+    shell.stdout.once('data', () => shell.stdin.write(`${passphrase}\n`))
+    expect((await once(shell, 'close'))[0]).toBe(0)
+    const { hashes, files } = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'))
+    const data = readFileSync(join(out, 'data'))
+    expect([sha256(data), data.includes(soup)]).toEqual([hashes.data, true])
+    expect(readFileSync(join(out, 'files', files[0].name.replace('.age', '')))).toEqual(picture)
+  },
+)

@@ -1,0 +1,43 @@
+import { afterAll, expect, test } from 'vitest'
+import { applied, Household, value, wait } from '../../app/support/devices.ts'
+
+const house = new Household()
+afterAll(() => house.close())
+
+test.each([
+  ['alone, and then with all others', (roof, all) => [[roof], all]],
+  ['together with the note that links to it', (_roof, all) => [all, all]],
+])('links reach a purged note that is restored %s', async (how, roundsOf) => {
+  const device = await house.start('Laptop')
+  const create = async (note) => applied(await device.notes.create(note, wait)).id
+  const roof = await create({ title: 'Roof', body: 'Tiles.\n' })
+  const body = `[[Roof]], [by path](Roof.md) and [by id](quire-note:${roof})\n`
+  const garden = await create({ title: 'Garden', body })
+  const { path } = value(await device.backup.create(await house.newDir()))
+  for (const id of how.startsWith('alone') ? [roof] : [roof, garden]) {
+    applied(await device.notes.trash(id, wait))
+    value(await device.notes.purge(id, wait))
+  }
+  for (const ids of roundsOf(roof, [garden, roof])) {
+    value(await device.backup.restore(path, ids, { wait }))
+    const notes = await device.notes.all()
+    const idOf = (name) => notes.find(({ title }) => title === name).id
+    expect(notes).toHaveLength(2)
+    const { links } = value(await device.links.of(idOf('Garden')))
+    expect(links.map(({ noteId }) => noteId)).toEqual(Array(3).fill(idOf('Roof')))
+  }
+})
+
+test('a restored note has the backlinks of its former id', async () => {
+  const device = await house.start('Laptop')
+  const create = async (note) => applied(await device.notes.create(note, wait)).id
+  const roof = await create({ title: 'Roof', body: 'Tiles.\n' })
+  const garden = await create({ title: 'Garden', body: `[by id](quire-note:${roof})\n` })
+  const { path } = value(await device.backup.create(await house.newDir()))
+  applied(await device.notes.trash(roof, wait))
+  value(await device.notes.purge(roof, wait))
+  value(await device.backup.restore(path, [roof], { wait }))
+  const { id } = (await device.notes.all()).find(({ title }) => title === 'Roof')
+  expect(id).not.toBe(roof)
+  expect(value(await device.links.of(id)).backlinks).toMatchObject([{ id: garden }])
+})

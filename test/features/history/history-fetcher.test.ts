@@ -1,0 +1,109 @@
+import { expect, test } from 'vitest'
+import {
+  chunkBytesMax,
+  firstScanMs,
+  HistoryFetcher,
+  idleScanMs,
+  snapshotScanMs,
+} from '../../../src-main/features/history/history-fetcher.ts'
+import type { History } from '../../../src-main/features/history/storage/history.ts'
+import { Peers } from '../../../src-main/network/net/peer-requests.ts'
+import { fail } from '../../../src-shared/base/outcome.ts'
+import { turns } from '../../app/support/desk.ts'
+import { LyingDisk } from '../../support/lying-disk.ts'
+import { Author, noteId, openHistory } from './storage/support.ts'
+
+const log = { debug() {}, info() {}, warn() {}, error() {} }
+
+interface Member {
+  readonly fetcher: HistoryFetcher
+  readonly peers: Peers
+  readonly history: History
+  advance(ms: number): void
+}
+
+/** Members that ask one another directly; `requests` tells who was. */
+function members(histories: Record<string, ReturnType<typeof openHistory>>) {
+  const requests: string[] = []
+  const offline = new Set<string>()
+  const all = new Map<string, Member>()
+  for (const [id, { history, clock }] of Object.entries(histories)) {
+    const peers = new Peers({
+      online: () => [...all.keys()].filter((other) => other !== id && !offline.has(other)),
+      request: async (to, name, body) => {
+        requests.push(to)
+        const response = await all.get(to)?.peers.handle(id, name, body)
+        if (response === undefined) return fail({ kind: 'unreachable' })
+        return response.ok ? response : fail({ kind: 'rejected', error: response.error })
+      },
+    })
+    const fetcher = new HistoryFetcher({ history, clock, log, peers })
+    all.set(id, { fetcher, peers, history, advance: (ms) => clock.advance(ms) })
+  }
+  const member = (id: string): Member => all.get(id) as Member
+  return { member, requests, offline }
+}
+
+function withHistory(body = 'one'): { author: Author; holder: ReturnType<typeof openHistory> } {
+  const holder = openHistory(new LyingDisk())
+  const author = new Author().begin(body, holder.history)
+  for (let n = 0; n < 5; n++) author.edit(0, 0, `${n} `, holder.history)
+  return { author, holder }
+}
+
+async function settle(): Promise<void> {
+  for (let n = 0; n < 5; n++) await turns()
+}
+
+test('a note received in a snapshot gets its history from a peer that has it', async () => {
+  const { author, holder } = withHistory()
+  const empty = openHistory(new LyingDisk(), [author.note])
+  const joiner = openHistory(new LyingDisk(), [author.note])
+  const { member, requests } = members({ '1': empty, '2': holder, '3': joiner })
+  member('3').fetcher.scheduleScan(snapshotScanMs)
+  member('3').advance(snapshotScanMs)
+  await settle()
+  expect(requests).toEqual(['1', '2'])
+  expect((await joiner.history.read(author.note)).isComplete).toBe(true)
+  member('3').advance(idleScanMs)
+  await settle()
+  expect(requests).toHaveLength(2)
+})
+
+test('a long history is fetched in chunks', async () => {
+  const { author, holder } = withHistory('x'.repeat(2 * chunkBytesMax))
+  const joiner = openHistory(new LyingDisk(), [author.note])
+  const { member, requests } = members({ '2': holder, '3': joiner })
+  expect(await member('3').fetcher.fetch(noteId)).toBe(true)
+  expect(requests.length).toBeGreaterThanOrEqual(3)
+})
+
+test('nothing is requested while no peer is connected, and the fetch is retried later', async () => {
+  const { author, holder } = withHistory()
+  const joiner = openHistory(new LyingDisk(), [author.note])
+  const { member, requests, offline } = members({ '2': holder, '3': joiner })
+  offline.add('2')
+  member('3').fetcher.scheduleScan(firstScanMs)
+  member('3').advance(firstScanMs)
+  await settle()
+  expect(requests).toEqual([])
+  offline.delete('2')
+  member('3').advance(idleScanMs)
+  await settle()
+  expect(requests).toEqual(['2'])
+  expect(await joiner.history.lacking(1)).toEqual([])
+})
+
+test('a peer’s response is verified, and a malformed request is rejected', async () => {
+  const { author, holder } = withHistory()
+  const { author: other, holder: forger } = withHistory('another')
+  const joiner = openHistory(new LyingDisk(), [author.note])
+  const { member } = members({ '1': forger, '3': joiner })
+  expect(other.note.id).toBe(author.note.id)
+  expect(await member('3').fetcher.fetch(noteId)).toBe(false)
+  expect(await joiner.history.lacking(1)).toEqual([noteId])
+  const honest = members({ '2': holder, '3': joiner }).member('2').peers
+  for (const body of [null, {}, { id: noteId }, { id: 'x', from: 0 }, { id: noteId, from: -1 }]) {
+    expect(await honest.handle('3', 'history/read', body)).toMatchObject({ ok: false })
+  }
+})

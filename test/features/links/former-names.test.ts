@@ -1,0 +1,102 @@
+/** Links that a rename did not rewrite, because an offline device wrote them under the old name. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, expect, test } from 'vitest'
+import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
+import { upload, zipOf } from '../import/exports.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+const create = async (device, note) => applied(await device.notes.create(note, wait)).id
+const reached = async (device, id) =>
+  value(await device.links.of(id)).links.map(({ noteId }) => noteId)
+
+test.each([
+  ['a new note', (device) => create(device, { title: 'Garden' })],
+  [
+    'an import',
+    async (device) => {
+      value(await upload(device, 'a.zip', zipOf({ 'Garden.md': 'new', 'Own.md': '[[Garden]]' })))
+      await until('the import to commit', async () => (await device.status()).outbox.pending === 0)
+      const idOf = async (title) =>
+        (await device.notes.all()).find((note) => note.title === title).id
+      await reached(device, await idOf('Own'))
+      expect(await device.links.text(await idOf('Own'))).toBe('[[Garden]]')
+      return idOf('Garden')
+    },
+  ],
+  [
+    'an import in batches',
+    async (device) => {
+      const run = { run: 'one', source: 'Vault' }
+      for (const [path, text] of [
+        ['Own.md', '[[Garden]]'],
+        ['Garden.md', 'new'],
+      ]) {
+        const file = { path, bytes: Buffer.from(text), modifiedAt: null }
+        value(await device.transfer.importFiles(run, [file]))
+      }
+      const idOf = async (title) =>
+        (await device.notes.all()).find((note) => note.title === title).id
+      await reached(device, await idOf('Own'))
+      expect(await device.links.text(await idOf('Own'))).toBe('[[Garden]]')
+      return idOf('Garden')
+    },
+  ],
+  [
+    'a file in the mirror folder',
+    async (device) => {
+      const folder = await house.newDir()
+      value(await device.mirror.choose(folder))
+      writeFileSync(join(folder, 'Garden.md'), 'Garden')
+      const find = async () => (await device.notes.all()).find(({ title }) => title === 'Garden')
+      await until('the file to be read', async () => (await find()) !== undefined)
+      await until('the note to commit', async () => (await device.status()).outbox.pending === 0)
+      return (await find()).id
+    },
+  ],
+  [
+    'a note from the inbox',
+    async (device) => {
+      const id = await create(await house.start('Other'), { title: 'Only for its id' })
+      value(await device.notes.importText(id, 'Garden'))
+      await until('the note to commit', async () => (await device.status()).outbox.pending === 0)
+      return id
+    },
+  ],
+  [
+    'a note from a backup',
+    async (device) => {
+      const other = await house.start('Other')
+      const id = await create(other, { title: 'Garden' })
+      const { path } = value(await other.backup.create(await house.newDir()))
+      const [restored] = value(await device.backup.restore(path, [id])).restored
+      await until('the note to commit', async () => (await device.status()).outbox.pending === 0)
+      return restored.id
+    },
+  ],
+  [
+    'a rename',
+    async (device) => {
+      const id = await create(device, { title: 'Draft' })
+      value(await device.links.rename(id, 'Garden'))
+      return id
+    },
+  ],
+])('a link by a former name keeps its note when %s takes that name', async (_how, reuse) => {
+  const device = await house.start('Laptop')
+  const yard = await create(device, { title: 'Garden' })
+  value(await device.links.rename(yard, 'Back yard'))
+  const late = await create(device, { title: 'Late', body: '[[Garden#Beds]] [it](Garden.md)' })
+  const garden = await reuse(device)
+  const later = await create(device, { title: 'Later', body: '[[Garden]]' })
+  expect([await reached(device, late), await reached(device, later)]).toEqual([
+    [yard, yard],
+    [garden],
+  ])
+  expect(await device.links.text(late)).toBe('[[Back yard#Beds]] [it](Back%20yard.md)')
+})

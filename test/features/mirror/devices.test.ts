@@ -1,0 +1,138 @@
+/** The mirror together with conflicts, attachments, backups and a second mirror, on real devices and folders. */
+import * as fs from 'node:fs'
+import { dirname, join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
+import { FastClock } from '../../app/support/fast-clock.ts'
+
+let house: Household
+beforeEach(() => {
+  house = new Household()
+})
+afterEach(() => house.close())
+
+const soon = (read) => expect.poll(read, { timeout: 120_000, interval: 20 })
+const filesIn = (dir) =>
+  fs
+    .readdirSync(dir, { recursive: true })
+    .filter((path) => !path.startsWith('.') && fs.statSync(join(dir, path)).isFile())
+    .sort()
+const write = (dir, path, text) => {
+  fs.mkdirSync(dirname(join(dir, path)), { recursive: true })
+  fs.writeFileSync(join(dir, path), text)
+}
+const read = (dir, path) => fs.readFileSync(join(dir, path), 'utf8')
+const settled = (device) => until('the mirror', () => device.mirror.status.isUpToDate)
+const mirrored = async (device, folder?: string) => {
+  const dir = folder ?? (await house.newDir())
+  value(await device.mirror.choose(dir))
+  await settled(device)
+  return dir
+}
+const alone = async (options = {}) => {
+  const clock = new FastClock()
+  const device = await house.start('Laptop', undefined, { clock, ...options })
+  clock.hurry(8)
+  return device
+}
+const create = async (device, body) => applied(await device.notes.create({ body }, wait)).id
+const live = async (device) =>
+  (await device.notes.all()).filter(({ trashed }) => !trashed).map(({ id }) => id)
+
+test('the conflict of an untouched stale buffer shows the removed line, and brings it back', async () => {
+  const device = await alone()
+  const id = await create(device, 'List\n\nMilk\n')
+  const dir = await mirrored(device)
+  applied(await device.notes.appendText(id, 'Tea', wait))
+  await soon(() => read(dir, 'List.md')).toContain('Tea')
+  write(dir, 'List.md', 'List\n\nMilk\n')
+  const review = await until(
+    'the conflict',
+    async () => value(await device.versions.reviews(id))[0],
+  )
+  expect(review.places).toMatchObject([{ mine: '', theirs: 'Tea\n' }])
+  value(await device.versions.resolve(id, { review: review.id, as: 'theirs' }, wait))
+  await soon(() => read(dir, 'List.md')).toBe('List\n\nMilk\nTea\n')
+})
+
+test('attachments keep their names, and stay in a folder that is moved', async () => {
+  const [device, dir] = [await alone(), await house.newDir()]
+  const text = '![map](./map.png)\n'
+  write(dir, 'Trip/a.md', text)
+  for (const name of ['map.png', 'Why?.pdf']) write(dir, `Trip/${name}`, name)
+  await mirrored(device, dir)
+  fs.renameSync(join(dir, 'Trip'), join(dir, 'Japan'))
+  await soon(async () => (await device.notes.all()).map(({ notebook }) => notebook)).toEqual([
+    'Japan',
+  ])
+  await settled(device)
+  expect([filesIn(dir), read(dir, 'Japan/a.md')]).toEqual([
+    ['Japan/Why?.pdf', 'Japan/a.md', 'Japan/map.png'],
+    text,
+  ])
+})
+
+test('a restored device takes up its old folder, with what was written after the backup', async () => {
+  const first = await alone()
+  const text = '# Books\n\nDune, Emma, Ulysses and Walden\n'
+  const id = await create(first, text)
+  const dir = await mirrored(first)
+  const { path } = value(await first.backup.create(await house.newDir()))
+  applied(await first.notes.appendText(id, 'Middlemarch', wait))
+  await create(first, 'Later\n')
+  await soon(() => [filesIn(dir), read(dir, 'Books.md')]).toEqual([
+    ['Books.md', 'Later.md'],
+    `${text}Middlemarch\n`,
+  ])
+  await house.stop(first)
+  const restored = await alone({ restoreFrom: path })
+  await mirrored(restored, dir)
+  await soon(() => textOf(restored, id)).toBe(`${text}Middlemarch\n`)
+  expect([(await live(restored)).length, filesIn(dir)]).toEqual([2, ['Books.md', 'Later.md']])
+})
+
+test('a note that is purged and restored at once gets its file back', async () => {
+  const device = await house.start('Laptop')
+  const id = await create(device, 'Plan\n\nDig the beds\n')
+  const dir = await mirrored(device)
+  const { path } = value(await device.backup.create(await house.newDir()))
+  applied(await device.notes.trash(id, wait))
+  applied(await device.notes.purge(id, wait))
+  value(await device.backup.restore(path, [id]))
+  const [restored] = await live(device)
+  applied(await device.notes.appendText(restored, 'Sow', wait))
+  await soon(() => filesIn(dir).map((name) => [name, read(dir, name)])).toEqual([
+    ['Plan.md', 'Plan\n\nDig the beds\nSow\n'],
+  ])
+})
+
+test('two mirrors that another tool keeps alike give one note for a file, even if it comes before its note', async () => {
+  const [one, two] = await Promise.all([house.start('Laptop'), house.start('Desktop')])
+  const [here, there] = [await mirrored(one), await mirrored(two)]
+  // The other disk rounds times down, as FAT does.
+  const copy = (path) => {
+    const seconds = Math.floor(fs.statSync(join(here, path)).mtimeMs / 1_000)
+    fs.copyFileSync(join(here, path), join(there, path))
+    fs.utimesSync(join(there, path), seconds, seconds)
+  }
+  const id = await create(one, 'Plan\n\nDig the beds\n')
+  write(here, 'Outside.md', 'From an editor\n')
+  await soon(async () => [(await live(one)).length, filesIn(here)]).toEqual([
+    2,
+    ['Outside.md', 'Plan.md'],
+  ])
+  for (const path of filesIn(here)) copy(path)
+  await soon(() => live(two)).toHaveLength(2)
+  await house.pair(one, two, true)
+  await create(two, 'Joined\n')
+  for (const [device, dir] of [
+    [one, here],
+    [two, there],
+  ]) {
+    await soon(async () => [(await live(device)).length, filesIn(dir)]).toEqual([
+      3,
+      ['Joined.md', 'Outside.md', 'Plan.md'],
+    ])
+    expect(await live(device)).toContain(id)
+  }
+})

@@ -1,0 +1,30 @@
+/** `RUNS=2000 SEED=7 npx vitest run test/features/mirror/model.test.ts` tries other seeds. */
+
+import { readFileSync } from 'node:fs'
+import fc from 'fast-check'
+import { test } from 'vitest'
+import { Model } from './support/model.ts'
+import { disk, steps } from './support/model-steps.ts'
+
+test(
+  'no word is lost, no note doubles, and an idle mirror writes nothing',
+  { timeout: 3_600_000 },
+  () =>
+    fc.assert(
+      fc.asyncProperty(disk, steps, (kind, all) => Model.run(kind, all)),
+      {
+        seed: Number(process.env.SEED ?? 1),
+        numRuns: Number(process.env.RUNS ?? 100),
+        includeErrorInReport: true,
+      },
+    ),
+)
+
+const found = JSON.parse(readFileSync(new URL('support/found-cases.json', import.meta.url), 'utf8'))
+
+test.for(Object.entries(found))('%s', ([, { kind, steps }]) =>
+  Model.run(
+    kind,
+    steps.map(([op, a, b, ms, race]) => ({ op, a, b, ms, race })),
+  ),
+)

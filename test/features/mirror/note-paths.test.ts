@@ -1,0 +1,48 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { mirrorPaths } from '../../../src-main/features/mirror/note-paths.ts'
+
+const title = fc.constantFrom('Meeting', 'meeting', 'Plan', 'Plan (2)', 'Why?', 'Work')
+const notebook = fc.constantFrom(null, 'Work', 'work')
+const step = fc.record({
+  id: fc.constantFrom('a', 'b', 'c', 'd'),
+  kind: fc.constantFrom('edit in Quire', 'edit the file', 'trash'),
+  title,
+  notebook,
+})
+
+test('[I6] only a change of a note in Quire changes its path, and no path changes its note', () => {
+  const run = (steps) => {
+    const notes = new Map()
+    const owners = new Map()
+    let files = new Map()
+    for (const { id, kind, title, notebook } of steps) {
+      const note = notes.get(id)
+      if (kind === 'trash') notes.delete(id)
+      else if (kind === 'edit in Quire')
+        notes.set(id, { id, title, notebook, body: '', origin: null, createdAt: id })
+      else if (note !== undefined) {
+        notes.set(id, { ...note, title })
+        files.set(id, { ...files.get(id), title })
+      }
+      const present = [...files.values()]
+      const former = [...owners.values()].filter(
+        ({ path }) => !present.some((f) => f.path === path),
+      )
+      const placed = mirrorPaths(notes.values(), [...present, ...former], () => true)
+      expect(placed).toHaveLength(notes.size)
+      for (const { path, note } of placed) {
+        if (note.id !== id || kind === 'edit the file') expect(path).toBe(files.get(note.id).path)
+        expect(owners.get(path.toLowerCase())?.noteId ?? note.id).toBe(note.id)
+        owners.set(path.toLowerCase(), { path, noteId: note.id, title: null })
+      }
+      files = new Map(
+        placed.map(({ path, note }) => [note.id, { path, noteId: note.id, title: note.title }]),
+      )
+    }
+  }
+  fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), run), {
+    seed: 1,
+    numRuns: 500,
+  })
+})

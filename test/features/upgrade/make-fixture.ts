@@ -1,0 +1,189 @@
+/** `npm run fixture -- COMMIT` runs that release, and stores its data directories in fixtures/COMMIT.json.gz. */
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { hostname, tmpdir } from 'node:os'
+import { join as joinPath, sep } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { gzipSync } from 'node:zlib'
+import { ZipFile } from 'yazl'
+import { HeadlessDevice, until } from '../../support/headless-device.ts'
+import { releaseProgram } from '../../support/releases.ts'
+import { type Fixture, fixturesDir, type StoredDevice } from './fixture.ts'
+import { filesWithPaths, readFolder, rootMark } from './folders.ts'
+import { writeFolders } from './make-folders.ts'
+import { create, edit, get, join, observe, send, settled } from './observe.ts'
+
+const [commit] = process.argv.slice(2)
+if (commit === undefined) throw new Error('Usage: npm run fixture -- COMMIT')
+const program = await releaseProgram(commit)
+const folder = mkdtempSync(joinPath(tmpdir(), 'quire-fixture-'))
+const devices: HeadlessDevice[] = []
+const offline = '?wait=0'
+
+/** The ports are stored in the directories. They are below those that a system gives to other programs. */
+async function start(name: string) {
+  const port = ['--peer-port', String(29_410 + devices.length)]
+  const device = new HeadlessDevice(name, joinPath(folder, name), port).use(program)
+  devices.push(device)
+  return device.start()
+}
+
+const patch = (device: HeadlessDevice, id: string, metadata: object, query = '') =>
+  send(device, 'PATCH', `/v1/notes/${id}${query}`, metadata)
+
+/** One note for each thing that a note can have. */
+async function writeVaried(device: HeadlessDevice, label: string) {
+  const diary = await create(device, { body: `# Diary ${label}\n`, tags: ['daily', 'home/garden'] })
+  for (const day of [1, 2, 3])
+    await edit(device, diary, (text) => `${text}\n${day} May\n- [ ] walk\n`)
+  await patch(device, diary, { pinned: true, notebook: 'Home' })
+  const long = await create(device, {
+    title: `Long ${label}`,
+    body: 'Grüße, 世界 🌍\n'.repeat(4_000),
+  })
+  await edit(device, long, (text) => `${text}${'and so on\n'.repeat(7_000)}`)
+  const trashed = await create(device, { body: `Old plan ${label}` })
+  await send(device, 'DELETE', `/v1/notes/${trashed}`)
+  const purged = await create(device, { body: `Secret ${label}` })
+  await send(device, 'DELETE', `/v1/notes/${purged}?purge=true`)
+  const letter = await create(device, { body: `Letter ${label}\nfirst draft` })
+  for (const draft of ['second', 'third', 'last']) {
+    await edit(device, letter, (text) => text.replace(/\w+ draft/, `${draft} draft`))
+  }
+  await send(device, 'DELETE', `/v1/notes/${letter}/history?before=3`)
+  const zip = new ZipFile()
+  zip.addBuffer(Buffer.from(`\ufeff# Soup ${label}\r\n\r\n- salt\r\n`), `recipes/soup ${label}.md`)
+  zip.end()
+  const headers = {
+    authorization: `Bearer ${device.apiFile().token}`,
+    'content-type': 'application/zip',
+  }
+  await device.call('POST', '/v1/import', undefined, {
+    headers,
+    body: await buffer(zip.outputStream),
+  })
+  return { diary, trashed, long }
+}
+
+async function stop(device: HeadlessDevice, remaining: HeadlessDevice) {
+  await device.end('SIGTERM')
+  await until(
+    'no leader',
+    async () => (await get(remaining, '/v1/status')).cluster.leaderId === null,
+  )
+}
+
+/** Leaves a note with a text receipt and a title receipt. */
+async function writeConflict(one: HeadlessDevice, other: HeadlessDevice) {
+  const id = await create(one, { title: 'Trip', body: 'We meet at noon.\n' })
+  await settled(one, other)
+  await stop(other, one)
+  await edit(one, id, (text) => text.replace('noon', 'ten'), offline)
+  await patch(one, id, { title: 'Trip to Oslo' }, offline)
+  await one.end('SIGTERM')
+  await other.start()
+  await edit(other, id, (text) => text.replace('noon', 'three'), offline)
+  await patch(other, id, { title: 'Trip to Bergen' }, offline)
+  await one.start()
+  await settled(one, other)
+}
+
+async function store(device: HeadlessDevice, signal: NodeJS.Signals): Promise<StoredDevice> {
+  const notes = await observe(device)
+  await device.end(signal)
+  const files: Record<string, string> = {}
+  for (const name of readdirSync(device.dataDir, { recursive: true, encoding: 'utf8' })) {
+    const path = joinPath(device.dataDir, name)
+    if (/^(logs|lock|old|api\.json|wal.reserve)/.test(name) || !statSync(path).isFile()) continue
+    const key = name.replaceAll(sep, '/')
+    const bytes = filesWithPaths.includes(key)
+      ? Buffer.from(readFileSync(path, 'utf8').replaceAll(folder, rootMark))
+      : readFileSync(path)
+    if (bytes.includes(folder) || bytes.includes(`"${hostname()}"`)) {
+      throw new Error(`${name} names this machine`)
+    }
+    files[key] = bytes.toString('base64')
+  }
+  return { files, notes }
+}
+
+/** Recover writes a snapshot, so every kind of note is both in a snapshot and in the log after it. */
+async function solo() {
+  const [device, lost] = [await start('Solo'), await start('Tablet')]
+  await join(device, lost)
+  await settled(device, lost)
+  const { diary } = await writeVaried(device, 'one')
+  await settled(device, lost)
+  await edit(lost, diary, (text) => `${text}\nWritten on the tablet.\n`)
+  await writeConflict(device, lost)
+  await stop(lost, device)
+  await send(device, 'POST', '/v1/recover', { confirm: 'Solo' })
+  await until('the new id', async () => (await get(device, '/v1/status')).cluster.leaderId !== null)
+  await writeVaried(device, 'two')
+  await edit(device, diary, (text) => `${text}\nWritten after the snapshot.\n`)
+  // Release 7101224 has no attachments.
+  await device.call('PUT', '/v1/files/plan.txt', undefined, { body: 'a plan' })
+  return store(device, 'SIGTERM')
+}
+
+async function pair() {
+  const [laptop, desktop] = [await start('Laptop'), await start('Desktop')]
+  await join(laptop, desktop)
+  await settled(laptop, desktop)
+  const { diary, trashed, long } = await writeVaried(laptop, 'shared')
+  const list = await create(desktop, {
+    body: 'Shopping\n- milk\n- eggs\n',
+    tags: ['errands', 'old'],
+  })
+  await patch(desktop, list, { pinned: true, notebook: 'Home' })
+  const done = await create(desktop, { body: 'Call the plumber' })
+  await writeConflict(laptop, desktop)
+  await stop(desktop, laptop)
+  await edit(laptop, diary, (text) => text.replace('1 May\n- [ ]', '1 May\n- [x]'), offline)
+  await create(laptop, { body: 'Only on the laptop', tags: ['new'] }, offline)
+  await send(laptop, 'POST', `/v1/notes/${trashed}/restore${offline}`)
+  const Laptop = await store(laptop, 'SIGTERM')
+  await desktop.start()
+  await edit(desktop, diary, (text) => `${text}\n4 May\n- [x] walk\n`, offline)
+  await edit(desktop, list, (text) => text.replace('milk', 'oat milk'), offline)
+  await patch(
+    desktop,
+    list,
+    { title: 'Groceries', tags: ['errands', 'food'], pinned: false, notebook: 'Town' },
+    offline,
+  )
+  await send(desktop, 'DELETE', `/v1/notes/${done}${offline}`)
+  // Long texts make the outbox store differences.
+  const body = `Only on the desktop\n${'a line\n'.repeat(500)}`
+  const local = await create(desktop, { body }, offline)
+  for (const word of ['one', 'two', 'three']) {
+    for (const id of [local, long]) {
+      await edit(
+        desktop,
+        id,
+        (text) => `${text}${`${word} `.repeat(word === 'one' ? 400 : 1)}`,
+        offline,
+      )
+    }
+  }
+  return { Laptop, Desktop: await store(desktop, 'SIGKILL') }
+}
+
+async function mirrorAndBackup(): Promise<Pick<Fixture, 'folders'>> {
+  const keeper = await start('Keeper')
+  const written = await writeFolders(keeper, folder)
+  if (written === null) return {}
+  const device = await store(keeper, 'SIGTERM')
+  const [mirror, disk] = [readFolder(written.mirror), readFolder(written.disk)]
+  return { folders: { ...written, device, mirror, disk } }
+}
+
+try {
+  const fixture: Fixture = { Solo: await solo(), ...(await pair()), ...(await mirrorAndBackup()) }
+  writeFileSync(
+    joinPath(fixturesDir, `${commit}.json.gz`),
+    gzipSync(JSON.stringify(fixture), { level: 9 }),
+  )
+} finally {
+  await Promise.all(devices.map((device) => device.end('SIGKILL')))
+  rmSync(folder, { recursive: true, force: true })
+}

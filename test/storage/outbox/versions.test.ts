@@ -1,0 +1,69 @@
+/** The fixtures are logs as each version wrote them. They never change. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { decodeHeader } from '../../../src-main/storage/outbox/frame.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { WatchedDisk } from '../../support/watched-disk.ts'
+import { dir, noteId, opened, pendingNote, reopened, typed } from './examples.ts'
+
+const file = `${dir}/0000000001.log`
+const committed = { index: 9, term: 2, reporterTerm: 3 }
+const [a, b] = [noteId(1), noteId(2)]
+const header = { client: '7', seq: 2, at: '2026-01-01T00:00:00.000Z' }
+const purge = { kind: 'note.purge', noteId: a, ...header } as const
+const move = { kind: 'note.tags', noteId: b, ...header, add: ['new'], remove: ['old'] } as const
+
+function fixture(version: number): Buffer {
+  const path = join(import.meta.dirname, `version-${version}.base64`)
+  return Buffer.from(readFileSync(path, 'utf8'), 'base64')
+}
+
+/** Two notes in full, then a delta that retains a command. */
+function states(version: number): PendingNote[] {
+  const seen = version === 2 ? {} : { seen: 8, chain: 'c' }
+  const rename = version === 2 ? {} : { replaces: 'old', renameId: 'r' }
+  const edit = typed(b, 1, 1, [1_100, [0, 'x']])
+  const long = pendingNote(b, { baseText: 'a'.repeat(1_100), commands: [edit] })
+  return [
+    pendingNote(a, { commands: [{ ...purge, ...seen }] }),
+    long,
+    { ...long, commands: [edit, { ...move, ...rename }] },
+  ]
+}
+
+async function diskWith(bytes: Uint8Array): Promise<WatchedDisk> {
+  const disk = new WatchedDisk()
+  await disk.makeDir(dir)
+  disk.put(file, bytes)
+  return disk
+}
+
+test('a log with conditional commands is written as exactly the bytes of version 3', async () => {
+  const disk = new WatchedDisk()
+  const { outbox } = await opened(disk)
+  outbox.applied(committed)
+  for (const state of states(3)) await outbox.put(state)
+  expect(Buffer.from(disk.get(file)).toString('latin1')).toBe(fixture(3).toString('latin1'))
+})
+
+test.each([2, 3])(
+  'a log of version %i opens unchanged, and the first write makes it version 3',
+  async (version) => {
+    const disk = await diskWith(fixture(version))
+    expect(decodeHeader(disk.get(file))?.version).toBe(version)
+    const [purged, , moved] = states(version)
+    const first = await opened(disk)
+    expect([first.pending, first.committed, first.notices]).toEqual([
+      [purged, moved],
+      committed,
+      [],
+    ])
+    expect(Buffer.from(disk.get(file))).toEqual(fixture(version))
+    const added = pendingNote(noteId(3))
+    await first.outbox.put(added)
+    expect(disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)).toEqual([3])
+    const second = await reopened(first.outbox, disk)
+    expect([second.pending, second.committed]).toEqual([[purged, moved, added], committed])
+  },
+)

@@ -1,0 +1,34 @@
+import { expect, test, vi } from 'vitest'
+import { NoteStore, putOffMsMax } from '../../../src-main/storage/store/note-store.ts'
+import { settleMs } from '../../../src-main/storage/store/waiting-notes.ts'
+import { ManualClock } from '../../network/net/manual-clock.ts'
+import { LyingDisk } from '../../support/lying-disk.ts'
+import { note } from './examples.ts'
+
+const keyMs = 100
+
+/** When the disk is first asked for anything while somebody types for so long, in ms, and how many timers that took. */
+async function firstWrite(typingMs: number) {
+  const [clock, disk] = [new ManualClock(), new LyingDisk()]
+  const timers = vi.spyOn(clock, 'after')
+  const fault = vi.fn(() => null)
+  disk.fault = fault
+  const store = new NoteStore(disk, { clock, dir: 'notes' })
+  let ms = 0
+  for (; fault.mock.calls.length === 0; ms += keyMs) {
+    if (ms <= typingMs) store.reflect(note(1, 1 + ms))
+    clock.advance(keyMs)
+    await new Promise((resume) => setImmediate(resume))
+  }
+  return { ms, timers: timers.mock.calls.length }
+}
+
+test('files wait for a pause in the typing, without a timer for each key', async () => {
+  const { ms, timers } = await firstWrite(5_000)
+  expect(ms).toBe(5_000 + settleMs)
+  expect(timers).toBeLessThan(10)
+})
+
+test('files are written without a pause after the maximum delay', async () => {
+  expect((await firstWrite(2 * putOffMsMax)).ms).toBe(settleMs + putOffMsMax)
+})

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest'
+import { inParallel } from '../../../src-main/storage/store/scan.ts'
+
+test('concurrency stays within the limit', async () => {
+  let [busy, busiest] = [0, 0]
+  const done: number[] = []
+  await inParallel([1, 2, 3, 4, 5, 6, 7], 3, async (item) => {
+    busy += 1
+    busiest = Math.max(busiest, busy)
+    await null
+    await null
+    busy -= 1
+    done.push(item)
+  })
+  expect(busiest).toBe(3)
+  expect(done.sort()).toEqual([1, 2, 3, 4, 5, 6, 7])
+})
+
+test('after a failure no new work starts, and started work finishes', async () => {
+  const ended: number[] = []
+  const working = inParallel([1, 2, 3, 4, 5, 6], 2, async (item) => {
+    await null
+    if (item === 2) throw new Error(`item ${item}`)
+    await null
+    await null
+    ended.push(item)
+  })
+  await expect(working).rejects.toThrow('item 2')
+  expect(ended).toEqual([1])
+})
