@@ -15,7 +15,6 @@ interface Rule {
 const base = ['src-shared/base', 'src-shared/i18n']
 const raftLayer = [...base, 'src-main/consensus/raft']
 const stores = [...base, 'src-shared/notes', 'src-main/storage/disk']
-const windowLayer = ['src-shared', 'src-renderer/ui', 'src-renderer/bridge.ts']
 const windowPackages = [
   'react',
   'react-dom',
@@ -69,6 +68,13 @@ function below(name: string): readonly string[] {
 
 function deviceModule(name: string, ...packages: string[]): Rule {
   return { modules: [...below(name), named(name)], packages: ['zod', 'node:*', ...packages] }
+}
+
+function windowModule(...packages: string[]): Rule {
+  return {
+    modules: ['src-shared', 'src-renderer'],
+    packages: [...windowPackages, '@codemirror/*', '@lezer/*', ...packages],
+  }
 }
 
 /** The ways in call the device's API, whose requests and responses these modules define. */
@@ -311,62 +317,17 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: ['vite', '@electron/get', '@resvg/resvg-js', '@shockpkg/icon-encoder', 'node:*'],
   },
-  'src-renderer': {
-    modules: ['src-shared', 'src-renderer'],
-    packages: [...windowPackages, '@codemirror/*', '@fontsource-variable/*'],
-  },
+  'src-renderer': windowModule('@fontsource-variable/*'),
   'src-renderer/ui': { modules: base, packages: windowPackages },
-  'src-renderer/bridge.ts': {
-    modules: [
-      'src-shared',
-      'src-renderer/ui',
-      'src-renderer/socket-bridge.ts',
-      'src-renderer/process-check.ts',
-    ],
-    packages: [],
+  'src-renderer/bridge': { modules: ['src-shared', 'src-renderer/ui'], packages: [] },
+  'src-renderer/editor/preview': {
+    ...windowModule(),
+    packages: ['@codemirror/*', '@lezer/*', 'lucide-react', 'katex', 'mermaid'],
   },
-  'src-renderer/socket-bridge.ts': {
-    modules: [
-      'src-shared/i18n',
-      'src-shared/ipc',
-      'src-renderer/ui',
-      'src-renderer/process-check.ts',
-    ],
-    packages: [],
-  },
-  'src-renderer/notes': {
-    modules: windowLayer,
-    packages: [...windowPackages, '@codemirror/*', '@lezer/*'],
-  },
-  'src-renderer/notes/editor/preview': {
-    modules: [...windowLayer, 'src-renderer/notes'],
-    packages: ['@codemirror/*', '@lezer/*', 'lucide-react', 'katex', 'mermaid', 'dompurify'],
-  },
-  'src-renderer/notes/editor/properties': {
-    modules: [...windowLayer, 'src-renderer/notes'],
-    packages: [...windowPackages, '@codemirror/*', 'yaml'],
-  },
-  'src-renderer/notes/editor/vim': {
-    modules: [...windowLayer, 'src-renderer/notes'],
-    packages: ['@codemirror/*', '@replit/codemirror-vim'],
-  },
-  // A saved page carries the window's colours with it.
-  'src-renderer/notes/paper': {
-    modules: [...windowLayer, 'src-renderer/notes', 'src-renderer/styles'],
-    packages: [],
-  },
-  'src-renderer/notes/graph': {
-    modules: [...windowLayer, 'src-renderer/notes'],
-    packages: [...windowPackages, 'd3-force'],
-  },
-  'src-renderer/backup': { modules: windowLayer, packages: windowPackages },
-  // It gathers the settings of the features.
-  'src-renderer/settings': {
-    modules: [...windowLayer, 'src-renderer/notes', 'src-renderer/backup', 'src-renderer/status'],
-    packages: [...windowPackages, '@codemirror/view'],
-  },
-  'src-renderer/devices': { modules: windowLayer, packages: windowPackages },
-  'src-renderer/status': { modules: windowLayer, packages: windowPackages },
+  'src-renderer/editor/properties': windowModule('yaml'),
+  'src-renderer/editor/vim': windowModule('@replit/codemirror-vim'),
+  'src-renderer/markdown': windowModule('dompurify'),
+  'src-renderer/features/graph': windowModule('d3-force'),
 }
 
 const tracked = projectFiles().filter((file) => /^(src-|test\/).*\.tsx?$/.test(file))
@@ -433,6 +394,7 @@ const dependencies = new Map(
 /** A module of src-main, or a folder or file directly under src-shared or src-renderer. */
 function moduleOf(file: string): string {
   const module = layers.flat().find((each) => lies(file, each))
+  if (lies(file, 'src-renderer')) return 'src-renderer'
   return module ?? file.split('/').slice(0, 2).join('/')
 }
 

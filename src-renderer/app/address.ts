@@ -1,6 +1,6 @@
 import { freshPage, noteHash, noteInHash } from '../../src-shared/ipc/note-address.ts'
 import type { Notes } from '../notes/notes.ts'
-import type { Layout } from './layout-store.ts'
+import type { Layout } from '../workspace/layout-store.ts'
 
 /**
  * Keeps the URL fragment and the open note in sync, in both directions, so that a reload after a crash or restart opens the same

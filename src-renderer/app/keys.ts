@@ -1,8 +1,8 @@
 import { EditorView, runScopeHandlers } from '@codemirror/view'
 import { type CommandId, isCommandId } from '../../src-shared/ipc/commands.ts'
-import { activeCell } from '../notes/editor/tables/find-table.ts'
-import { pressedShortcuts } from '../settings/pressed-shortcuts.ts'
-import { type Shortcut, shortcutTable } from '../settings/shortcut-table.ts'
+import { activeCell } from '../editor/tables/find-table.ts'
+import { pressedShortcuts } from '../features/settings/pressed-shortcuts.ts'
+import { type Shortcut, shortcutTable } from '../features/settings/shortcut-table.ts'
 import { changedShortcuts, currentKeys, type ShortcutChanges } from '../ui/changed-shortcuts.ts'
 import { acceleratorOf, formatShortcut, isApple, matches, pressOf } from '../ui/keys.ts'
 

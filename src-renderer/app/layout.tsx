@@ -3,7 +3,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { classes } from '../ui/button.tsx'
 import { Splitter } from '../ui/splitter.tsx'
 import { useStore } from '../ui/store.ts'
-import { type Layout, visiblePanes, widths } from './layout-store.ts'
+import { type Layout, visiblePanes, widths } from '../workspace/layout-store.ts'
 import './layout.css'
 
 interface PanesProps {

@@ -1,10 +1,10 @@
 import { flushSync } from 'react-dom'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
-import { openToday } from '../notes/daily/daily-actions.ts'
+import { openToday } from '../features/daily/daily-actions.ts'
 import type { Notes } from '../notes/notes.ts'
-import { activePane, activeTab, allTabs, type Tab } from '../notes/workspace/tabs.ts'
-import type { Layout } from './layout-store.ts'
+import type { Layout } from '../workspace/layout-store.ts'
+import { activePane, activeTab, allTabs, type Tab } from '../workspace/tabs.ts'
 
 type NavigationCommand = Extract<
   CommandId,

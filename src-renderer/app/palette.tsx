@@ -1,10 +1,10 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 import { commands } from '../../src-shared/ipc/commands.ts'
-import { useNoteChoices } from '../notes/list/switcher.tsx'
+import { useNoteChoices } from '../features/list/switcher.tsx'
 import { useNotes } from '../notes/notes.ts'
 import { useCommands } from '../notes/window-context.ts'
-import { whereFor } from '../notes/workspace/open-options.ts'
 import { Picker, type PickerItem } from '../ui/picker.tsx'
+import { whereFor } from '../workspace/open-options.ts'
 
 /** Only a few notes are listed below the commands; the switcher lists more. */
 const notesMax = 8

@@ -4,16 +4,16 @@ import { openSearchPanel } from '@codemirror/search'
 import type { EditorView } from '@codemirror/view'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
-import { errorMessage, type WindowBridge } from '../bridge.ts'
-import { foldAll, toggleFold } from '../notes/editor/folding/fold-ranges.ts'
-import { insertTable, setLineKind } from '../notes/editor/formatting/block-commands.ts'
-import { makeLink, toggleMark, toggleTask } from '../notes/editor/markdown-keys.ts'
-import { followAtCursor } from '../notes/editor/preview/following.ts'
-import { toggleReading, toggleSource } from '../notes/editor/preview/mode-switch.ts'
-import { startProperty } from '../notes/editor/properties/properties.ts'
-import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../notes/editor/undo-groups.ts'
+import { errorMessage, type WindowBridge } from '../bridge/bridge.ts'
+import { foldAll, toggleFold } from '../editor/folding/fold-ranges.ts'
+import { insertTable, setLineKind } from '../editor/formatting/block-commands.ts'
+import { makeLink, toggleMark, toggleTask } from '../editor/markdown-keys.ts'
+import { followAtCursor } from '../editor/preview/following.ts'
+import { toggleReading, toggleSource } from '../editor/preview/mode-switch.ts'
+import { startProperty } from '../editor/properties/properties.ts'
+import type { PaperFormat } from '../features/export/paper.ts'
 import type { Notes } from '../notes/notes.ts'
-import type { PaperFormat } from '../notes/paper/paper.ts'
+import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../session/undo-groups.ts'
 
 /** The commands that edit, format, fold and print the open note. */
 export function writingActions(bridge: WindowBridge, notes: Notes) {
@@ -28,7 +28,7 @@ export function writingActions(bridge: WindowBridge, notes: Notes) {
     if (session === null || note === undefined) return
     const { notices } = notes
     const source = { id: note.id, text: session.state.doc.toString() }
-    import('../notes/paper/paper.ts')
+    import('../features/export/paper.ts')
       .then(({ putOnPaper }) =>
         putOnPaper(source, note.title || t('Untitled'), format, { bridge, notices }),
       )

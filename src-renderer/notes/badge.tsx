@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Durability, NoteSummary } from '../../src-shared/ipc/contract.ts'
+import type { NotSaved } from '../session/unconfirmed.ts'
 import { classes } from '../ui/button.tsx'
 import { useSelected } from '../ui/store.ts'
 import { settledMs } from '../ui/use-settled.ts'
 import { useNotes } from './notes.ts'
-import type { NotSaved } from './session/unconfirmed.ts'
 import './badge.css'
 
 /** How long an edit may be on this device alone before the badge says for how long, in ms. */

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { CallName, Calls } from '../../src-shared/ipc/calls.ts'
-import { unlessLost, whenConnected } from '../bridge.ts'
+import { unlessLost, whenConnected } from '../bridge/bridge.ts'
 import { useNotes } from './notes.ts'
 
 interface LiveQuery<T> {

@@ -2,7 +2,12 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Events, FirstRow, NoteEdit, NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'
-import { type ErrorMessage, errorMessageOf, type WindowBridge, whenConnected } from '../bridge.ts'
+import {
+  type ErrorMessage,
+  errorMessageOf,
+  type WindowBridge,
+  whenConnected,
+} from '../bridge/bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 
 export interface NotesStoreState {

@@ -4,7 +4,7 @@ import {
   colouredLinesMax,
   linesMax,
   nestingMax,
-} from '../../src-renderer/notes/editor/bounded-markdown.ts'
+} from '../../src-renderer/editor/bounded-markdown.ts'
 import { findChromium } from '../e2e/support/chromium.ts'
 import { startGroup } from '../support/headless-device.ts'
 import { inTurns } from './speed/turns.ts'

@@ -10,7 +10,7 @@ import {
   windowPath,
   windowProtocol,
 } from '../../src-main/entry/serve/window-socket.ts'
-import { searchHits } from '../../src-renderer/notes/list/browse-store.ts'
+import { searchHits } from '../../src-renderer/notes/browse-store.ts'
 import type { SearchResult } from '../../src-shared/ipc/contract.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { rounded, statsOf } from './editing/stats.ts'

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { endedHangMs } from '../../src-renderer/notes/editor/hang-mark.ts'
+import { endedHangMs } from '../../src-renderer/editor/hang-mark.ts'
 import { test } from './support/device-fixture.ts'
 
 /** Texts that nobody writes on purpose: they open, they are edited, and they come back as they were. */

@@ -4,7 +4,7 @@ import { EditorView } from '@codemirror/view'
 import { yCollab } from 'y-codemirror.next'
 import { WebsocketProvider } from 'y-websocket'
 import { Doc } from 'yjs'
-import { editorExtensions } from '../../src-renderer/notes/editor/editor-setup.ts'
+import { editorExtensions } from '../../src-renderer/editor/editor-setup.ts'
 
 const doc = new Doc()
 const server = new URLSearchParams(location.search).get('server')

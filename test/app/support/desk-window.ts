@@ -1,12 +1,12 @@
 import { EditorSelection, type Transaction, type TransactionSpec } from '@codemirror/state'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { handlers } from '../../../src-main/app/device/window-handlers.ts'
+import { NoteSession } from '../../../src-renderer/session/session.ts'
 import {
   redoWithGroups,
   undoGroupHistory,
   undoWithGroups,
-} from '../../../src-renderer/notes/editor/undo-groups.ts'
-import { NoteSession } from '../../../src-renderer/notes/session/session.ts'
+} from '../../../src-renderer/session/undo-groups.ts'
 import type { Bridge } from '../../../src-shared/ipc/calls.ts'
 
 let windows = 0

@@ -1,12 +1,12 @@
 /** Runs in the browser: shows a text in the reading view and as a saved HTML file, and reads the words of both. */
 import { ensureSyntaxTree } from '@codemirror/language'
 import { EditorView } from '@codemirror/view'
-import { editorExtensions } from '../../../src-renderer/notes/editor/editor-setup.ts'
-import { setMode } from '../../../src-renderer/notes/editor/preview/mode.ts'
-import { redraw } from '../../../src-renderer/notes/editor/preview/revealing.ts'
-import { tables } from '../../../src-renderer/notes/editor/tables/tables.ts'
-import { htmlFile } from '../../../src-renderer/notes/paper/html-file.ts'
-import { renderMarkdown } from '../../../src-renderer/notes/render/render-markdown.ts'
+import { editorExtensions } from '../../../src-renderer/editor/editor-setup.ts'
+import { setMode } from '../../../src-renderer/editor/preview/mode.ts'
+import { renderMarkdown } from '../../../src-renderer/editor/preview/render-markdown.ts'
+import { redraw } from '../../../src-renderer/editor/preview/revealing.ts'
+import { tables } from '../../../src-renderer/editor/tables/tables.ts'
+import { htmlFile } from '../../../src-renderer/features/export/html-file.ts'
 
 /** Marks of lists and footnotes are drawn by the browser in HTML. A fence's language, properties and a tag's source are not text. */
 const furniture = '.md-number, .md-fence, .md-footnote-label, .md-line-front, .md-html-source'

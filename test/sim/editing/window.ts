@@ -4,7 +4,7 @@ import {
   getSyncedVersion,
   receiveUpdates,
   sendableUpdates,
-} from '../../../src-renderer/notes/session/collab.ts'
+} from '../../../src-renderer/session/collab.ts'
 import type { Document, TextStep } from '../../../src-shared/notes/editing/document.ts'
 import { missedSince, push } from '../../../src-shared/notes/editing/window-steps.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'

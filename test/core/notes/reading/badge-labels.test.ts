@@ -10,8 +10,8 @@ import {
   quitWarning,
   sentence,
 } from '../../../../src-main/core/cluster/status-sentence.ts'
+import { memberLabel } from '../../../../src-renderer/features/status/member-label.ts'
 import { durabilityLabel, durabilitySentence } from '../../../../src-renderer/notes/badge.tsx'
-import { memberLabel } from '../../../../src-renderer/status/member-label.ts'
 import { englishOf } from '../../../../src-shared/i18n/fields.ts'
 import type { MemberStatus } from '../../../../src-shared/ipc/status.ts'
 

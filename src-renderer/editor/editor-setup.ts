@@ -1,0 +1,137 @@
+import {
+  defaultKeymap,
+  moveLineDown,
+  moveLineUp,
+  toggleBlockComment,
+  toggleComment,
+} from '@codemirror/commands'
+import { markdownKeymap } from '@codemirror/lang-markdown'
+import { highlightSelectionMatches, searchKeymap } from '@codemirror/search'
+import { Compartment, EditorState, type Extension, type StateCommand } from '@codemirror/state'
+import {
+  drawSelection,
+  dropCursor,
+  EditorView,
+  highlightSpecialChars,
+  keymap,
+  placeholder,
+} from '@codemirror/view'
+import { t } from '../../src-shared/i18n/translate.ts'
+import {
+  asOneUndoStep,
+  redoWithGroups,
+  undoGroupHistory,
+  undoWithGroups,
+} from '../session/undo-groups.ts'
+import { boundedMarkdown } from './bounded-markdown.ts'
+import { findPanel } from './find-panel.tsx'
+import { foundMarks } from './found-marks.ts'
+import { lineDirections } from './line-direction.ts'
+import { lineEnds } from './line-ends.ts'
+import { countedLists, indentAsWritten } from './list-keys.ts'
+import { longLines } from './long-lines.ts'
+import { markdownKeys, toggleTask } from './markdown-keys.ts'
+import { othersLayer } from './other-cursors.ts'
+import { editorPhrases } from './phrases.ts'
+import { linkPorts } from './preview/link-ports.ts'
+import { livePreview } from './preview/live-preview.ts'
+import { isLocked, locked } from './preview/mode.ts'
+import { shortenedLines } from './shortened-lines.ts'
+
+/** A note is read-only while it is in the trash, and on a removed device. */
+const writable = new Compartment()
+
+export interface EditorPorts {
+  /** For the editor's own style sheet, under the strict content security policy. */
+  readonly nonce: string
+  openLink(address: string): void
+  /** Pictures and attachments in the text. */
+  readonly files?: Extension
+}
+
+export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): Extension {
+  return [
+    EditorState.lineSeparator.of('\n'),
+    EditorState.allowMultipleSelections.of(true),
+    EditorView.cspNonce.of(nonce),
+    writable.of([]),
+    undoGroupHistory(),
+    drawSelection(),
+    dropCursor(),
+    EditorView.lineWrapping,
+    // Shows control characters, except tabs and carriage returns.
+    highlightSpecialChars({ specialChars: specialCharacters }),
+    boundedMarkdown(),
+    livePreview(),
+    linkPorts.of({ openAddress: openLink }),
+    longLines,
+    shortenedLines(),
+    lineEnds(),
+    lineDirections,
+    countedLists(),
+    indentAsWritten(),
+    findPanel,
+    editorPhrases,
+    foundMarks,
+    othersLayer(),
+    files,
+    highlightSelectionMatches({ minSelectionLength: 3, wholeWords: true }),
+    placeholder(t('Start writing.')),
+    EditorView.contentAttributes.of({
+      'aria-label': t('Note'),
+      'aria-description': t('Press Escape and then Tab to leave the editor.'),
+      tabindex: '0',
+      spellcheck: 'true',
+      autocorrect: 'on',
+      autocapitalize: 'sentences',
+    }),
+    // Normalises pasted CR LF, so that a text with LF line ends keeps them.
+    EditorView.clipboardInputFilter.of((text) => text.replaceAll('\r\n', '\n')),
+    keymap.of([...markdownKeys, ...markdownKeymap, ...editorKeys]),
+  ]
+}
+
+/** Excludes joiners and tag characters, which are part of emoji and of some scripts. */
+const specialCharacters =
+  /(?![\t\r]|\u200c|\u200d|[\u{e0020}-\u{e007f}])[\p{Cc}\p{Cf}\u2028\u2029]/gu
+
+/** CodeMirror's default bindings for these keys are dropped in favour of the app's commands, and of AltGr, which types `\`. */
+const claimed = new Set(['Mod-i', 'Shift-Mod-k', 'Mod-d', 'Mod-Shift-l', 'Mod-Alt-g', 'Mod-Alt-\\'])
+
+/** CodeMirror gives these edits no user event, by which the table guard knows the user's edits. */
+function commenting(command: StateCommand): StateCommand {
+  return ({ state, dispatch }) =>
+    command({
+      state,
+      dispatch: ({ changes, selection }) =>
+        dispatch(state.update({ changes, selection, userEvent: 'comment' })),
+    })
+}
+
+const editorKeys = [
+  { key: 'Mod-z', run: undoWithGroups, preventDefault: true },
+  { key: 'Mod-Shift-z', run: redoWithGroups, preventDefault: true },
+  { key: 'Mod-y', run: redoWithGroups, preventDefault: true },
+  { key: 'Alt-ArrowUp', run: asOneUndoStep(moveLineUp) },
+  { key: 'Alt-ArrowDown', run: asOneUndoStep(moveLineDown) },
+  { key: 'Mod-Enter', run: asOneUndoStep(toggleTask) },
+  ...[...defaultKeymap, ...searchKeymap]
+    .filter(({ key }) => !claimed.has(key ?? ''))
+    .map((binding) => {
+      const comment = [toggleComment, toggleBlockComment].find((each) => each === binding.run)
+      return comment === undefined ? binding : { ...binding, run: commenting(comment) }
+    }),
+]
+
+export function setWritable(view: EditorView, isWritable: boolean): void {
+  if (isLocked(view.state) !== isWritable) return
+  view.dispatch({ effects: writable.reconfigure(isWritable ? [] : closed) })
+}
+
+const closed = [
+  locked.of(true),
+  EditorState.readOnly.of(true),
+  EditorView.editable.of(false),
+  // A text that cannot be edited can still be reached and read by keyboard.
+  EditorView.contentAttributes.of({ 'aria-readonly': 'true' }),
+]

@@ -1,0 +1,87 @@
+/** Folding of headings and lists. One arrow follows the pointer, so that the text's lines carry nothing for it. */
+
+import { codeFolding, syntaxTree } from '@codemirror/language'
+import type { Extension } from '@codemirror/state'
+import { Direction, type EditorView } from '@codemirror/view'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { editorButton, element, setLabel } from '../preview/widgets.ts'
+import { scopedPlugin } from '../scoped-plugin.ts'
+import { foldMemory } from './fold-memory.ts'
+import { foldableOn, foldBehind, toggleFoldAt } from './fold-ranges.ts'
+import './folding.css'
+
+/** The arrow's width and height, in CSS pixels. */
+const size = 24
+
+interface ArrowPosition {
+  /** The start of the line that the arrow stands at. */
+  readonly at: number
+  readonly left: number
+  readonly top: number
+  readonly isFolded: boolean
+}
+
+const foldArrow = scopedPlugin((view, signal) => {
+  /** The pointer's height in the window; null while it is elsewhere or the user types. */
+  let pointerY: number | null = null
+  let at = 0
+  const button = editorButton('fold-arrow', t('Fold'), () => toggleFoldAt(view, at))
+  const show = (position: ArrowPosition | null): void => {
+    button.hidden = position === null
+    if (position === null) return
+    at = position.at
+    button.style.translate = `${position.left}px ${position.top}px`
+    button.classList.toggle('is-folded', position.isFolded)
+    setLabel(button, position.isFolded ? t('Unfold') : t('Fold'))
+  }
+  const follow = (y: number | null): void => {
+    pointerY = y
+    view.requestMeasure({ key: button, read: () => measureArrow(view, y), write: show })
+  }
+  const { scrollDOM } = view
+  scrollDOM.append(Object.assign(button, { tabIndex: -1, hidden: true }))
+  scrollDOM.addEventListener('mousemove', (e) => follow(e.buttons ? null : e.clientY), { signal })
+  scrollDOM.addEventListener('mouseleave', () => follow(null), { signal })
+  signal.addEventListener('abort', () => button.remove())
+  return {
+    update: ({ changes, docChanged, transactions, heightChanged }) => {
+      if (pointerY === null) return
+      at = changes.mapPos(at)
+      if (docChanged && transactions.some((each) => each.selection !== undefined)) follow(null)
+      else if (heightChanged || transactions.length > 0) follow(pointerY)
+    },
+  }
+})
+
+function measureArrow(view: EditorView, pointerY: number | null): ArrowPosition | null {
+  const { state, scrollDOM } = view
+  if (pointerY === null) return null
+  const line = state.doc.lineAt(view.lineBlockAtHeight(pointerY - view.documentTop).from)
+  const node = foldableOn(syntaxTree(state), line)
+  const start = node?.getChild('ListMark')?.from ?? line.from
+  const [mark, text] = [view.coordsAtPos(start, 1), view.coordsAtPos(line.to, -1)]
+  if (node === null || mark === null || text === null) return null
+  const frame = scrollDOM.getBoundingClientRect()
+  const isRightToLeft = view.textDirectionAt(line.from) === Direction.RTL
+  const left = (isRightToLeft ? mark.right + 2 : mark.left - size - 2) - frame.left
+  // A hidden mark may have no height, but the text of a one-line heading does.
+  const { top, bottom } = text.top < mark.bottom + 4 ? text : mark
+  return {
+    at: line.from,
+    left: Math.max(0, Math.min(left, scrollDOM.clientWidth - size)),
+    top: (top + bottom - size) / 2 - frame.top + scrollDOM.scrollTop,
+    isFolded: foldBehind(state, node) !== null,
+  }
+}
+
+function placeholderDOM(_view: EditorView, unfold: (event: Event) => void): HTMLElement {
+  const button = Object.assign(element('button', 'fold-placeholder', '…'), {
+    type: 'button',
+    tabIndex: -1,
+  })
+  button.setAttribute('aria-label', t('Show folded text'))
+  button.addEventListener('click', unfold)
+  return button
+}
+
+export const folding: Extension = [codeFolding({ placeholderDOM }), foldArrow, foldMemory]

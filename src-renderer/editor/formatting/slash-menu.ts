@@ -1,0 +1,172 @@
+/** The menu that `/` opens. */
+
+import { type Completion, type CompletionSource, startCompletion } from '@codemirror/autocomplete'
+import { EditorState, type Extension } from '@codemirror/state'
+import type { Command, EditorView } from '@codemirror/view'
+import {
+  Calendar,
+  Code,
+  FileText,
+  Heading1,
+  Heading2,
+  Heading3,
+  Info,
+  Link,
+  List,
+  ListChecks,
+  ListOrdered,
+  type LucideIcon,
+  Minus,
+  Paperclip,
+  Sigma,
+  Table,
+  TableProperties,
+  TextQuote,
+  Workflow,
+} from 'lucide-react'
+import { msg, t } from '../../../src-shared/i18n/translate.ts'
+import type { IconCompletion } from '../completion.tsx'
+import { makeLink } from '../markdown-keys.ts'
+import { startProperty } from '../properties/properties.ts'
+import { activeCell } from '../tables/find-table.ts'
+import { insertBlock, insertTable, setLineKind } from './block-commands.ts'
+import { isWithin, literalNodes } from './context.ts'
+
+interface Entry {
+  readonly label: string
+  readonly icon: LucideIcon
+  readonly run: Command
+  /** The Markdown that does the same. */
+  readonly marks?: string
+  /** Other words that find it. */
+  readonly also?: string
+  /** It fits into a table cell. */
+  readonly isInline?: boolean
+}
+
+function insertText(view: EditorView, text: string, back = 0): boolean {
+  const { from, to } = view.state.selection.main
+  const selection = { anchor: from + text.length - back }
+  view.dispatch({ changes: { from, to, insert: text }, selection, userEvent: 'input.complete' })
+  return true
+}
+
+function today(): string {
+  const now = new Date()
+  return new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
+}
+
+const linkToNote: Command = (view) => insertText(view, '[[]]', 2) && startCompletion(view)
+
+function entries(chooseFiles: () => void): readonly Entry[] {
+  const line = (kind: Parameters<typeof setLineKind>[0]) => setLineKind(kind, false)
+  const attach = (): boolean => {
+    chooseFiles()
+    return true
+  }
+  return [
+    { label: msg('Heading 1'), icon: Heading1, run: line('h1'), marks: '#', also: 'h1 title' },
+    { label: msg('Heading 2'), icon: Heading2, run: line('h2'), marks: '##', also: 'h2' },
+    { label: msg('Heading 3'), icon: Heading3, run: line('h3'), marks: '###', also: 'h3' },
+    { label: msg('Bulleted list'), icon: List, run: line('bullet'), marks: '-' },
+    {
+      label: msg('Numbered list'),
+      icon: ListOrdered,
+      run: line('numbered'),
+      marks: '1.',
+      also: 'ordered',
+    },
+    {
+      label: msg('Checklist'),
+      icon: ListChecks,
+      run: line('task'),
+      marks: '- [ ]',
+      also: 'task todo checkbox',
+    },
+    { label: msg('Table'), icon: Table, run: insertTable, also: 'grid' },
+    { label: msg('Quote'), icon: TextQuote, run: line('quote'), marks: '>' },
+    { label: msg('Callout'), icon: Info, run: insertBlock('> [!note]\n> ‸'), marks: '> [!note]' },
+    { label: msg('Code block'), icon: Code, run: insertBlock('```\n‸\n```'), marks: '```' },
+    {
+      label: msg('Divider'),
+      icon: Minus,
+      run: insertBlock('---\n‸'),
+      marks: '---',
+      also: 'rule line',
+    },
+    { label: msg('Link to a note'), icon: FileText, run: linkToNote, marks: '[[', isInline: true },
+    { label: msg('Web link'), icon: Link, run: makeLink, also: 'url', isInline: true },
+    {
+      label: msg('Image or file'),
+      icon: Paperclip,
+      run: attach,
+      also: 'picture photo attachment',
+      isInline: true,
+    },
+    {
+      label: msg('Formula'),
+      icon: Sigma,
+      run: insertBlock('$$\n‸\n$$'),
+      marks: '$$',
+      also: 'maths equation latex',
+    },
+    {
+      label: msg('Diagram'),
+      icon: Workflow,
+      run: insertBlock('```mermaid\nflowchart LR\n  ‸Start‸ --> End\n```'),
+      also: 'mermaid chart',
+    },
+    {
+      label: msg('Today’s date'),
+      icon: Calendar,
+      run: (view) => insertText(view, today()),
+      isInline: true,
+    },
+    {
+      label: msg('Property'),
+      icon: TableProperties,
+      run: startProperty,
+      also: 'properties frontmatter yaml',
+    },
+  ]
+}
+
+function completionOf({ label, icon, run, marks }: Entry): IconCompletion {
+  const apply: Completion['apply'] = (view, _completion, from, to) => {
+    view.dispatch({
+      changes: { from, to },
+      selection: { anchor: from },
+      userEvent: 'input.complete',
+    })
+    run(view)
+  }
+  return { label: t(label), icon, apply, detail: marks }
+}
+
+/** Every typed word must begin a word of the entry, so that a path or a fraction opens no menu. */
+function isMeant({ label, also = '' }: Entry, typed: string): boolean {
+  const words = `${t(label)} ${label} ${also}`.toLowerCase().split(' ')
+  return typed.split(' ').every((part) => words.some((word) => word.startsWith(part)))
+}
+
+const command = /(?<=^|\s)\/(?:\p{L}[\p{L}\d ]{0,20})?$/u
+
+export function slashMenu(chooseFiles: () => void): Extension {
+  const all = entries(chooseFiles).map((entry) => ({ entry, completion: completionOf(entry) }))
+  const autocomplete: CompletionSource = (context) => {
+    const { state, pos } = context
+    const found = context.matchBefore(command)
+    if (found === null || isWithin(state, pos, literalNodes)) return null
+    const typed = found.text.slice(1).toLowerCase()
+    const isInCell = activeCell(state) !== null
+    const options = all
+      .filter(({ entry }) => isMeant(entry, typed) && (entry.isInline === true || !isInCell))
+      .map(({ completion }) => completion)
+    return options.length === 0 ? null : { from: found.from, options, filter: false }
+  }
+  const data = [{ autocomplete }]
+  // A source that is always there would cost every key a second update.
+  return EditorState.languageData.of((state, at) =>
+    command.test(state.sliceDoc(Math.max(0, at - 24), at)) ? data : [],
+  )
+}

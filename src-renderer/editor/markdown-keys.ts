@@ -1,0 +1,245 @@
+import { indentLess, indentMore } from '@codemirror/commands'
+import { syntaxTree } from '@codemirror/language'
+import { EditorSelection, type EditorState, type StateCommand } from '@codemirror/state'
+import type { KeyBinding } from '@codemirror/view'
+import type { SyntaxNode } from '@lezer/common'
+import type { Span } from '../../src-shared/markdown/span.ts'
+import { listKeys, nest, onParsedText, unnest } from './list-keys.ts'
+import { closestNode } from './syntax-nodes.ts'
+import { tableAt } from './tables/find-table.ts'
+import { rowIndexAt, rowOf } from './tables/table-model.ts'
+
+/**
+ * Wraps the selected text in the mark, line by line, or removes the marks if the whole selection is inside marked text. With an
+ * empty selection, inserts two marks around the cursor; after typing, the same key moves past the closing mark.
+ */
+export function toggleMark(mark: string): StateCommand {
+  return onParsedText(({ state, dispatch }) => {
+    if (state.readOnly) return false
+    const changed = state.changeByRange((range) => {
+      const left = range.empty ? leaving(state, range.from, mark) : null
+      if (left !== null) return left
+      const spans = range.empty ? [range] : wordsIn(state, range)
+      const [first, last] = [spans[0], spans.at(-1)]
+      if (first === undefined || last === undefined) return { range }
+      const marks = spans.map(
+        (span) => marksAround(state, span, mark) ?? marksBeside(state, span, mark),
+      )
+      const isMarked = !marks.includes(null)
+      const unmarked = spans.filter((_, at) => marks[at] === null)
+      const changes = state.changes(
+        isMarked
+          ? distinct(marks.flatMap((both) => both ?? []))
+          : unmarked.flatMap(({ from, to }) => [
+              { from, insert: mark },
+              ...marksWithin(state, { from, to }, mark),
+              { from: to, insert: mark },
+            ]),
+      )
+      if (range.empty && !isMarked) {
+        return { changes, range: EditorSelection.cursor(range.from + mark.length) }
+      }
+      const [from, to] = [changes.mapPos(first.from, 1), changes.mapPos(last.to, -1)]
+      return { changes, range: EditorSelection.range(from, Math.max(from, to)) }
+    })
+    dispatch(state.update(changed, { userEvent: 'input', scrollIntoView: true }))
+    return true
+  })
+}
+
+/**
+ * Moves the cursor past the closing mark, or back inside it. Trailing spaces move after the mark, because Markdown treats `**so
+ * **` as plain text.
+ */
+function leaving(state: EditorState, at: number, mark: string) {
+  const line = state.doc.lineAt(at)
+  const before = line.text.slice(0, at - line.from)
+  const { parent } = syntaxTree(state).resolveInner(at, -1)
+  if (parent !== null && parent.name === markedNodes[mark] && parent.to === at) {
+    return { range: EditorSelection.cursor(at - mark.length) }
+  }
+  const isOpen = before.split(mark).length % 2 === 0 && !before.endsWith(mark)
+  if (!isOpen || state.sliceDoc(at, at + mark.length) !== mark) return null
+  const spaces = /\s*$/.exec(before)?.[0] ?? ''
+  const moved = { from: at - spaces.length, to: at + mark.length, insert: mark + spaces }
+  return {
+    changes: spaces === '' ? [] : moved,
+    range: EditorSelection.cursor(at + mark.length),
+  }
+}
+
+const lead = /^[\s>]*(?:#{1,6}\s+|(?:[-*+]|\d{1,9}[.)])\s+(?:\[[^[\]]\]\s+)?)?/
+
+/** The spans to mark: one per line or cell, without list, quote or heading prefixes and without outer spaces. */
+function wordsIn(state: EditorState, range: Span): readonly Span[] {
+  const { doc } = state
+  const spans: Span[] = []
+  for (let at = range.from; at <= range.to; ) {
+    const line = doc.lineAt(at)
+    const words = line.from + (lead.exec(line.text)?.[0].length ?? 0)
+    const start = Math.max(at, Math.min(words, range.to))
+    const text = doc.sliceString(start, Math.min(line.to, range.to))
+    const from = start + text.length - text.trimStart().length
+    const cells = cellsIn(state, line.from, range)
+    if (cells !== null) spans.push(...cells)
+    else if (text.trim() !== '') spans.push({ from, to: from + text.trim().length })
+    at = line.to + 1
+  }
+  return spans
+}
+
+/** The selected words of each cell on the line of a position. Null outside a table. */
+function cellsIn(state: EditorState, at: number, range: Span): readonly Span[] | null {
+  const table = tableAt(state, at)
+  if (table === null) return null
+  const row = rowIndexAt(table, at)
+  return (row === null ? [] : rowOf(table, row).cells).flatMap(({ start, end }) => {
+    const to = Math.min(end, range.to)
+    const words = state.sliceDoc(Math.min(to, Math.max(start, range.from)), to).trimStart()
+    const from = to - words.length
+    return words === '' ? [] : [{ from, to: from + words.trimEnd().length }]
+  })
+}
+
+/** Several lines of a paragraph may share one pair of marks. */
+function distinct(marks: readonly Span[]): readonly Span[] {
+  return [...new Map(marks.map((each) => [each.from, each])).values()]
+}
+
+/** The syntax node that each mark makes. */
+export const markedNodes: Readonly<Record<string, string>> = {
+  '**': 'StrongEmphasis',
+  '*': 'Emphasis',
+  '~~': 'Strikethrough',
+  '==': 'Highlight',
+  '`': 'InlineCode',
+}
+
+/** The marks of the span of this kind that contains the selection. */
+function marksAround(state: EditorState, chosen: Span, mark: string): readonly Span[] | null {
+  const range = withoutMarks(state, chosen)
+  const at = range.from === range.to ? range.from : range.from + 1
+  let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, range.from === range.to ? 0 : -1)
+  for (; node !== null; node = node.parent) {
+    const isAround = node.from <= range.from && node.to >= range.to
+    if (isAround && node.name === markedNodes[mark]) return endMarks(node, mark)
+  }
+  return null
+}
+
+/** The marks at both ends of a marked span. */
+function endMarks({ from, to }: Span, mark: string): readonly Span[] {
+  return [
+    { from, to: from + mark.length },
+    { from: to - mark.length, to },
+  ]
+}
+
+/** Trims marks from both ends of the span: text that is both bold and italic has nested marks. */
+function withoutMarks(state: EditorState, { from, to }: Span): Span {
+  const text = state.sliceDoc(from, to)
+  const words = text.replace(/^[*_~=`]+/, '')
+  const start = from + text.length - words.length
+  return words === ''
+    ? { from, to }
+    : { from: start, to: start + words.replace(/[*_~=`]+$/, '').length }
+}
+
+/** The marks that already exist inside the range. */
+function marksWithin(state: EditorState, range: Span, mark: string): readonly Span[] {
+  const marks: Span[] = []
+  syntaxTree(state).iterate({
+    ...range,
+    enter: ({ name, from, to }) => {
+      if (name !== markedNodes[mark] || from < range.from || to > range.to) return
+      marks.push(...endMarks({ from, to }, mark))
+    },
+  })
+  return marks
+}
+
+/** Marks directly beside the range. Needed for an empty pair, which Markdown does not parse as emphasis. */
+function marksBeside(state: EditorState, range: Span, mark: string): readonly Span[] | null {
+  const before = state.sliceDoc(range.from - mark.length, range.from)
+  const after = state.sliceDoc(range.to, range.to + mark.length)
+  if (before !== mark || after !== mark || isPartOfLonger(state, range, mark)) return null
+  return endMarks({ from: range.from - mark.length, to: range.to + mark.length }, mark)
+}
+
+/** `*` beside `**` is half of a bold mark, not an italic one. */
+function isPartOfLonger(state: EditorState, range: Span, mark: string): boolean {
+  if (mark.length !== 1) return false
+  const wide = state.sliceDoc(range.from - 2, range.from)
+  return wide === mark + mark && state.sliceDoc(range.from - 3, range.from) !== mark.repeat(3)
+}
+
+/** `[words](address)`: a selected address becomes the target, selected words the text. */
+export const makeLink: StateCommand = ({ state, dispatch }) => {
+  if (state.readOnly) return false
+  const changed = state.changeByRange((range) => {
+    const words = state.sliceDoc(range.from, range.to)
+    // A link cannot span cells.
+    const isInTable = [range.from, range.to].some((at) => tableAt(state, at) !== null)
+    if (isInTable && /\n|(?<!\\)\|/.test(words)) return { range }
+    const isAddress = /^(https?:\/\/|mailto:)\S+$/.test(words)
+    const insert = isAddress ? `[](${words})` : `[${words}]()`
+    const at = range.from + (isAddress ? 1 : insert.length - 1)
+    return {
+      changes: { from: range.from, to: range.to, insert },
+      range: EditorSelection.cursor(words === '' ? range.from + 1 : at),
+    }
+  })
+  dispatch(state.update(changed, { userEvent: 'input', scrollIntoView: true }))
+  return true
+}
+
+/** Ticks the tasks of the selected lines, or unticks them when all are ticked. */
+export const toggleTask: StateCommand = ({ state, dispatch }) => {
+  if (state.readOnly) return false
+  const boxes = new Map<number, string>()
+  for (const { from, to } of state.selection.ranges) {
+    for (let line = state.doc.lineAt(from); ; line = state.doc.line(line.number + 1)) {
+      const task =
+        /^(\s*(?:>\s*)*(?:[-*+]|\d+[.)])\s+\[)([^[\]\p{Surrogate}\u{10000}-\u{10ffff}])\](?=\s|$)/u.exec(
+          line.text,
+        )
+      if (task !== null) boxes.set(line.from + (task[1] ?? '').length, task[2] ?? ' ')
+      if (line.to >= to) break
+    }
+  }
+  if (boxes.size === 0) return false
+  const insert = [...boxes.values()].includes(' ') ? 'x' : ' '
+  const changes = [...boxes].map(([at]) => ({ from: at, to: at + 1, insert }))
+  dispatch(state.update({ changes, userEvent: 'input' }))
+  return true
+}
+
+function isInCode(state: EditorState): boolean {
+  const node = syntaxTree(state).resolveInner(state.selection.main.head, -1)
+  return closestNode(node, 'FencedCode', 'CodeBlock') !== null
+}
+
+/** Inserts a tab, except at the start of a line, where it would make a code block. Escape and then Tab leaves the editor. */
+const insertTab: StateCommand = ({ state, dispatch }) => {
+  const { from, empty } = state.selection.main
+  const line = state.doc.lineAt(from)
+  const isInside = state.sliceDoc(line.from, from).trim() !== ''
+  if (empty && isInside && !state.readOnly) {
+    dispatch(state.update(state.replaceSelection('\t'), { userEvent: 'input' }))
+  }
+  return !state.readOnly
+}
+
+export const markdownKeys: readonly KeyBinding[] = [
+  ...listKeys,
+  { key: 'Mod-b', run: toggleMark('**'), preventDefault: true },
+  { key: 'Mod-i', run: toggleMark('*'), preventDefault: true },
+  { key: 'Mod-Shift-k', run: makeLink, preventDefault: true },
+  // With a selection this key makes a link; without one it opens the palette.
+  { key: 'Mod-k', run: (view) => !view.state.selection.main.empty && makeLink(view) },
+  {
+    key: 'Tab',
+    run: onParsedText((at) => (isInCode(at.state) ? indentMore(at) : nest(at) || insertTab(at))),
+    shift: onParsedText((at) => (!isInCode(at.state) && unnest(at)) || indentLess(at)),
+  },
+]

@@ -1,0 +1,122 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { AddedFile, FileInfo } from '../../../src-shared/ipc/files.ts'
+import { attempt, unlessLost, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
+import { base64Of, importBatchBytes } from '../../features/import/sending.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { createStore, type Readable } from '../../ui/store.ts'
+
+/** The window's cache of file metadata. The store's value is a counter that increases with every change. */
+export interface FilesView extends Readable<number> {
+  /** The file that a link refers to. Null: there is none. Undefined: the lookup is pending. */
+  info(note: NoteId, link: string): FileInfo | null | undefined
+  /** The URL of the file's content; null if loading it has failed. */
+  url(file: FileInfo): string | null
+  /** Records that the file failed to load. The next `files` event or connection retries it. */
+  failed(file: FileInfo): void
+  /** The URL at which this device proxies a web picture. Use it only after the user has asked for the picture. */
+  webUrl(address: string): Promise<string>
+  /** URLs of the web pictures that the user asked to see in this window. */
+  readonly requested: Set<string>
+  /** Stores a web picture as a file of the note. */
+  saveFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, string>>
+  /** Uploads a file to the device. */
+  add(note: NoteId, file: File): Promise<Outcome<AddedFile, string>>
+  /** Whether another program or a new tab can open the file. */
+  opens(file: FileInfo): boolean
+}
+
+/** Maximum number of cached links. */
+const linksMax = 20_000
+export function createFileStore(bridge: WindowBridge): FilesView {
+  const changes = createStore(0)
+  const changed = (): void => changes.set(changes.get() + 1)
+  const known = new Map<string, { info: FileInfo | null | undefined; isFresh: boolean }>()
+  const pendingLookups = new Map<NoteId, Set<string>>()
+  /** Hashes of the files that failed to load. */
+  const broken = new Set<string>()
+
+  const resolveLinks = async (note: NoteId): Promise<void> => {
+    const links = [...(pendingLookups.get(note) ?? [])]
+    pendingLookups.delete(note)
+    const found = await bridge.call('files/look', { note, links })
+    links.forEach((link, at) => {
+      known.set(keyOf(note, link), { info: found[at] ?? null, isFresh: true })
+    })
+    changed()
+  }
+  const requestLookup = (note: NoteId, link: string): void => {
+    const links = pendingLookups.get(note)
+    if (links !== undefined) return void links.add(link)
+    pendingLookups.set(note, new Set([link]))
+    // Batches all links of one render into one call.
+    queueMicrotask(() => void resolveLinks(note).catch(unlessLost))
+  }
+  const renew = (): void => {
+    for (const each of known.values()) each.isFresh = false
+    broken.clear()
+    changed()
+  }
+  bridge.subscribe('files', renew)
+  whenConnected(bridge, renew)
+
+  return {
+    get: changes.get,
+    subscribe: changes.subscribe,
+    info: (note, link) => {
+      const key = keyOf(note, link)
+      const cached = known.get(key)
+      if (cached?.isFresh === true) return cached.info
+      if (known.size >= linksMax) known.clear()
+      // The stale value is shown until the reply arrives.
+      known.set(key, { info: cached?.info, isFresh: true })
+      requestLookup(note, link)
+      return cached?.info
+    },
+    url: ({ hash }) => (broken.has(hash) ? null : bridge.filesAt + hash),
+    failed: ({ hash }) => {
+      broken.add(hash)
+      changed()
+    },
+    requested: new Set(),
+    webUrl: async (address) => {
+      // If the call fails, the picture fails to load, which the user is told.
+      await bridge.call('files/want', { address }).catch(() => null)
+      return `${bridge.filesAt}web?address=${encodeURIComponent(address)}`
+    },
+    saveFromWeb: (note, address) => attempt(bridge.call('files/keep', { note, address })),
+    add: (note, file) => upload(bridge, note, file),
+    opens: (file) => bridge.opensFile(file),
+  }
+}
+
+/** The name to show, or to offer for a saved copy. */
+export function nameOf({ path }: Pick<FileInfo, 'path'>): string {
+  return escapeBidi(path.slice(path.lastIndexOf('/') + 1))
+}
+
+function keyOf(note: NoteId, link: string): string {
+  return `${note} ${link}`
+}
+
+async function upload(
+  bridge: Pick<WindowBridge, 'call'>,
+  note: NoteId,
+  file: File,
+): Promise<Outcome<AddedFile, string>> {
+  const run = crypto.randomUUID()
+  const { name, size } = file
+  for (let from = 0; from === 0 || from < size; from += importBatchBytes) {
+    const bytes = await base64Of(file.slice(from, from + importBatchBytes))
+    if (bytes === null) break
+    const isLast = from + importBatchBytes >= size
+    const response = await attempt(
+      bridge.call('files/add', { run, note, name, from, bytes, isLast }),
+    )
+    if (!response.ok) return response
+    if (response.value !== null) return ok(response.value)
+  }
+  return fail(t('Couldn’t read “{name}”.', { name }))
+}

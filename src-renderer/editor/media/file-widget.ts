@@ -1,0 +1,199 @@
+/** The editor widget for a file: a picture, a player, or a card with the file's name and actions. */
+
+import { type EditorView, WidgetType } from '@codemirror/view'
+import { mediaKindOf } from '../../../src-shared/files/media.ts'
+import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { decodePercents } from '../../../src-shared/markdown/destination.ts'
+import type { FoundLink } from '../../markdown/file-links.ts'
+import { icon } from '../preview/icons.ts'
+import { mediaSourceAt } from '../preview/inline-builder.ts'
+import { element, enterOnClick, enterSource, iconButton } from '../preview/widgets.ts'
+import type { FilesView } from './file-store.ts'
+import { nameOf } from './file-store.ts'
+import { pictureEdge } from './picture-edge.ts'
+import { limitHeight, rememberSize, sizeOf } from './picture-sizes.ts'
+
+export interface FilePorts {
+  readonly store: FilesView
+  enlarge(file: FileInfo, alt: string): void
+  save(file: FileInfo): void
+  open(file: FileInfo): void
+}
+
+export class FileWidget extends WidgetType {
+  readonly #found: FoundLink
+  /** Undefined while the lookup is pending. */
+  readonly #file: FileInfo | null | undefined
+  readonly #ports: FilePorts
+  readonly #url: string | null
+
+  constructor(found: FoundLink, file: FileInfo | null | undefined, ports: FilePorts) {
+    super()
+    this.#found = found
+    this.#file = file
+    this.#ports = ports
+    this.#url = file ? ports.store.url(file) : null
+  }
+
+  override eq(other: FileWidget): boolean {
+    const [mine, theirs] = [this.#file, other.#file]
+    return (
+      (mine === undefined) === (theirs === undefined) &&
+      this.#url === other.#url &&
+      this.#found.isEmbedded === other.#found.isEmbedded &&
+      this.#found.alt === other.#found.alt &&
+      this.#found.width === other.#found.width &&
+      this.#found.link === other.#found.link &&
+      mine?.hash === theirs?.hash &&
+      mine?.isHere === theirs?.isHere &&
+      mine?.isTrashed === theirs?.isTrashed &&
+      // Holders are shown only until the file arrives. Ignoring them afterwards avoids a redraw during resizing.
+      (mine?.isHere === true || mine?.on.join() === theirs?.on.join())
+    )
+  }
+
+  override get estimatedHeight(): number {
+    const size = sizeOf(this.#url)
+    if (size === null || !this.#found.isEmbedded) return -1
+    return (size.height * (this.#found.width ?? size.width)) / size.width
+  }
+
+  override toDOM(view: EditorView): HTMLElement {
+    const box = this.#content(view)
+    if (this.#found.isEmbedded) enterOnClick(view, box, () => 2)
+    return box
+  }
+
+  /** A new width keeps the picture, and the focus on its handle. */
+  override updateDOM(box: HTMLElement, _view: EditorView, old: FileWidget): boolean {
+    const picture = box.querySelector('img')
+    const { width, alt, link } = this.#found
+    const isSame = old.#url === this.#url && old.#found.alt === alt && old.#found.link === link
+    if (picture === null || width === null || !isSame || this.#file?.isTrashed) return false
+    picture.width = width
+    return true
+  }
+
+  #content(view: EditorView): HTMLElement {
+    const file = this.#file
+    if (file === undefined) return element('span', 'file-pending')
+    if (file === null) return card(nameIn(this.#found.link), t('File not found'))
+    if (file.isTrashed) return card(nameOf(file), t('Deleted. You can restore it in Attachments.'))
+    if (!file.isHere) return card(nameOf(file), locationLabel(file))
+    const mediaKind = this.#found.isEmbedded ? mediaKindOf(file.type) : null
+    if (mediaKind === null) return this.#attachment(file)
+    if (this.#url === null) {
+      return card(nameOf(file), t('This file is damaged or its format isn’t supported.'))
+    }
+    return mediaKind === 'picture'
+      ? this.#picture(file, this.#url, view)
+      : player(mediaKind, this.#url, file)
+  }
+
+  /** The widget handles its own clicks. */
+  override ignoreEvent(): boolean {
+    return true
+  }
+
+  #picture(file: FileInfo, url: string, view: EditorView): HTMLElement {
+    const { alt, width, from, to } = this.#found
+    const picture = document.createElement('img')
+    picture.alt = alt === '' ? nameOf(file) : alt
+    picture.decoding = 'async'
+    const size = sizeOf(url)
+    if (size !== null) picture.style.aspectRatio = `${size.width} / ${size.height}`
+    if (width !== null || size !== null) picture.width = width ?? size?.width ?? 0
+    picture.addEventListener('load', () => {
+      rememberSize(url, picture)
+      limitHeight(frame, sizeOf(url))
+      // An SVG may have proportions but no width.
+      if (!picture.hasAttribute('width')) picture.width = picture.naturalWidth
+      view.requestMeasure()
+    })
+    picture.addEventListener('error', () => this.#ports.store.failed(file))
+    picture.src = url
+    const enlarge = element('button', 'embedded-picture', picture)
+    enlarge.type = 'button'
+    enlarge.title = t('Enlarge')
+    enlarge.addEventListener('mousedown', (event) => event.preventDefault())
+    enlarge.addEventListener('click', () => this.#ports.enlarge(file, picture.alt))
+    const frame = element('span', 'picture-frame', enlarge)
+    limitHeight(frame, size)
+    // A picture inside other content has no link of its own to rewrite.
+    if (from === to) return frame
+    const source = iconButton('pencil', 'picture-source', t('Edit link'))
+    source.tabIndex = -1
+    source.addEventListener('click', () => enterSource(view, frame, 2))
+    frame.append(
+      source,
+      pictureEdge(view, picture, () => mediaSourceAt(view, view.posAtDOM(frame))),
+    )
+    return frame
+  }
+
+  #attachment(file: FileInfo): HTMLElement {
+    const name = nameOf(file)
+    const page = /#page=(\d{1,6})\b/.exec(this.#found.link)?.[1]
+    const info =
+      (page === undefined ? '' : `${t('Page {page}', { page })} · `) + formatSize(file.size)
+    const box = card(this.#found.isEmbedded ? name : '', info)
+    if (this.#ports.store.opens(file)) {
+      box.append(button(t('Open'), () => this.#ports.open(file), t('Open {name}', { name })))
+    }
+    box.append(button(t('Save'), () => this.#ports.save(file), t('Save {name}', { name })))
+    return box
+  }
+}
+
+export function button(text: string, action: () => void, label = text): HTMLElement {
+  const made = element('button', '', text)
+  made.type = 'button'
+  made.setAttribute('aria-label', label)
+  made.addEventListener('click', action)
+  return made
+}
+
+export function card(name: string, label: string): HTMLElement {
+  const title = name === '' ? [] : [icon('file'), element('b', '', name)]
+  return element('span', 'file-card', ...title, element('span', '', label))
+}
+
+function player(kind: 'sound' | 'film', url: string, file: FileInfo): HTMLElement {
+  const media = element(kind === 'sound' ? 'audio' : 'video', 'embedded-media')
+  media.controls = true
+  media.preload = 'metadata'
+  media.src = url
+  media.setAttribute('aria-label', nameOf(file))
+  return element('span', '', media)
+}
+
+function locationLabel({ on, addedOn }: FileInfo): string {
+  if (on.length === 0) {
+    return addedOn === undefined
+      ? t('Waiting to sync.')
+      : t('Waiting to sync. It was added on {device}.', { device: addedOn })
+  }
+  const devices = new Intl.ListFormat(currentLocale(), { type: 'disjunction' }).format(on)
+  return t('Syncing from {devices}…', { devices })
+}
+
+function nameIn(link: string): string {
+  return nameOf({ path: decodePercents(link.replace(/^\[\[|#.*|\]\]$/g, '')) })
+}
+
+export function formatSize(bytes: number): string {
+  if (bytes < 1_000) return t('{count, plural, one {# byte} other {# bytes}}', { count: bytes })
+  const steps = ['KB', 'MB', 'GB']
+  let [size, step] = [bytes / 1_000, 0]
+  while (size >= 1_000 && step < steps.length - 1) {
+    size /= 1_000
+    step += 1
+  }
+  const digits = size >= 100 ? 0 : 1
+  const formatted = size.toLocaleString(currentLocale(), {
+    minimumFractionDigits: digits,
+    maximumFractionDigits: digits,
+  })
+  return `${formatted} ${steps[step]}`
+}

@@ -1,0 +1,177 @@
+import { syntaxTree } from '@codemirror/language'
+import { type EditorState, MapMode, StateEffect, StateField } from '@codemirror/state'
+import { Decoration, type EditorView } from '@codemirror/view'
+import type { SyntaxNode } from '@lezer/common'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { renderBlocks, renderInlines } from '../../markdown/content.ts'
+import type { Rendering } from '../../markdown/rendering.ts'
+import { sourceOf } from '../../markdown/rendering.ts'
+import { closestNode } from '../syntax-nodes.ts'
+import { type CalloutKind, calloutIcon, calloutStyle } from './callout-types.ts'
+import type { Construct, InlineDraw } from './construct.ts'
+import { ems } from './line-layout.ts'
+import { redraw } from './revealing.ts'
+import { element, iconButton, PropsWidget, setLabel } from './widgets.ts'
+
+/** In ems. */
+const paddingWidth = 1.1
+
+const setFolded = StateEffect.define<{ readonly at: number; readonly isFolded: boolean }>()
+
+/** What the reader has folded or unfolded, by the start of the header. The text only says how a callout begins. */
+export const calloutFolds = StateField.define<ReadonlyMap<number, boolean>>({
+  create: () => new Map(),
+  update: (before, { changes, effects }) => {
+    const chosen = effects.filter((effect) => effect.is(setFolded))
+    if (before.size === 0 && chosen.length === 0) return before
+    const after = new Map<number, boolean>()
+    for (const [at, isFolded] of before) {
+      const moved = changes.mapPos(at, 1, MapMode.TrackAfter)
+      if (moved !== null) after.set(moved, isFolded)
+    }
+    for (const { value } of chosen) after.set(value.at, value.isFolded)
+    return after
+  },
+})
+
+function headerOf(quote: SyntaxNode): SyntaxNode | null {
+  const header = quote.name === 'Blockquote' ? quote.firstChild?.nextSibling : null
+  return header?.name === 'CalloutHeader' ? header : null
+}
+
+function startsFolded(state: EditorState, header: SyntaxNode): boolean {
+  const sign = header.getChild('CalloutFold')
+  if (sign === null) return false
+  return state.field(calloutFolds).get(header.from) ?? state.sliceDoc(sign.from, sign.to) === '-'
+}
+
+const folded = Decoration.replace({})
+
+export const callouts: Construct = {
+  nodes: ['Blockquote', 'CalloutHeader'],
+  block: (quote, draw) => {
+    const header = headerOf(quote)
+    if (header === null || header.to >= quote.to || !startsFolded(draw.state, header)) return true
+    if (draw.isRevealed(header.to + 1, quote.to)) return true
+    draw.add(folded, header.to, quote.to)
+    return false
+  },
+  inline: (quote, draw) => {
+    const header = headerOf(quote)
+    const type = header?.getChild('CalloutType')
+    if (header === null || !type) return
+    const style = calloutStyle(draw.text(type.from, type.to))
+    drawBox(quote, style.kind, draw)
+    drawHeader(quote, header, style, draw)
+  },
+  html: (rendering, node) => (node.name === 'CalloutHeader' ? null : calloutHtml(rendering, node)),
+}
+
+/** The style sheet has a box for a callout and one for a callout within it. Deeper ones are only tinted. */
+const boxes = ['callout', 'inner']
+
+function drawBox(quote: SyntaxNode, kind: CalloutKind, draw: InlineDraw): void {
+  const color = `var(--callout-${kind})`
+  draw.eachLine(quote.from, quote.to, (layout, line) => {
+    const { classes, styles, stripes, indent } = layout
+    const isFirst = line.from <= quote.from
+    if (isFirst) classes.add('md-callout-head')
+    const box = boxes.find((name) => !classes.has(`md-${name}`))
+    if (box === undefined) {
+      stripes.push({ color: `color-mix(in srgb, ${color} 9%, transparent)`, from: indent })
+    } else {
+      classes.add(`md-${box}`)
+      styles.push(`--${box}-box: ${color}`, `--${box}-start: ${ems(indent)}`)
+      if (isFirst) classes.add(`md-${box}-first`)
+      if (draw.drawnLineEnd(line.from) >= quote.to) classes.add(`md-${box}-last`)
+    }
+    styles.push(`--callout: ${color}`)
+    layout.indent += paddingWidth
+  })
+}
+
+function drawHeader(
+  quote: SyntaxNode,
+  header: SyntaxNode,
+  style: ReturnType<typeof calloutStyle>,
+  draw: InlineDraw,
+): void {
+  const title = header.getChild('CalloutTitle')
+  if (title !== null) draw.mark(title.from, title.to, 'md-callout-title')
+  const line = draw.state.doc.lineAt(header.from)
+  if (!draw.isRevealed(line.from, line.to)) {
+    const label = new Label({ kind: style.kind, title: title === null ? style.title : '' })
+    draw.replace(header.from, title?.from ?? header.to, label)
+  }
+  if (header.getChild('CalloutFold') === null || header.to >= quote.to) return
+  const arrow = new Arrow({ isFolded: draw.drawnLineEnd(header.from) >= quote.to })
+  // The style sheet puts it at the end of the line; there, a widget would border on the folded text.
+  if (draw.mode !== 'source') draw.add(Decoration.widget({ widget: arrow, side: -1 }), line.from)
+}
+
+class Label extends PropsWidget<{ kind: CalloutKind; title: string }> {
+  override toDOM(): HTMLElement {
+    return element('span', 'md-callout-title', calloutIcon(this.props.kind), this.props.title)
+  }
+
+  override ignoreEvent(): boolean {
+    return false
+  }
+}
+
+class Arrow extends PropsWidget<{ isFolded: boolean }> {
+  override toDOM(view: EditorView): HTMLElement {
+    const button = iconButton('chevron', 'md-callout-arrow', '')
+    const box = element('span', '', button)
+    button.addEventListener('click', () => {
+      fold(view, view.posAtDOM(box), button.getAttribute('aria-expanded') === 'true')
+    })
+    this.updateDOM(box)
+    return box
+  }
+
+  override updateDOM(box: HTMLElement): boolean {
+    const button = box.firstChild as HTMLElement
+    setLabel(button, this.props.isFolded ? t('Expand callout') : t('Collapse callout'))
+    button.setAttribute('aria-expanded', String(!this.props.isFolded))
+    return true
+  }
+}
+
+/** `at` is in the header's line. A cursor in the body would keep it open, so it moves to the header. */
+function fold(view: EditorView, at: number, isFolded: boolean): void {
+  const { state } = view
+  const header = closestNode(
+    syntaxTree(state).resolve(state.doc.lineAt(at).to, -1),
+    'CalloutHeader',
+  )
+  if (header === null) return
+  const { from, to } = state.selection.main
+  const isInside = to > header.to && from <= (header.parent?.to ?? 0)
+  view.dispatch({
+    effects: [setFolded.of({ at: header.from, isFolded }), redraw.of(null)],
+    ...(isFolded && isInside ? { selection: { anchor: header.to } } : {}),
+  })
+}
+
+function calloutHtml(rendering: Rendering, node: SyntaxNode): Node | undefined {
+  const header = node.getChild('CalloutHeader')
+  if (header === null) return undefined
+  const { kind, title } = calloutStyle(sourceOf(rendering, header.getChild('CalloutType')))
+  const written = header.getChild('CalloutTitle')
+  const content = element(
+    'strong',
+    '',
+    written === null ? title : renderInlines(rendering, written),
+  )
+  const { isDocument = false, isImmediate = false } = rendering.ports
+  const head = isImmediate ? [content] : [calloutIcon(kind), content]
+  const fold = isDocument || isImmediate ? '' : sourceOf(rendering, header.getChild('CalloutFold'))
+  const [tag, titleTag] =
+    fold === '' ? (['blockquote', 'p'] as const) : (['details', 'summary'] as const)
+  const caption = element(titleTag, 'rendered-callout-title', head)
+  const box = element(tag, 'rendered-callout', caption, renderBlocks(rendering, node))
+  if (!isImmediate) box.style.setProperty('--callout', `var(--callout-${kind})`)
+  if (fold === '+') box.setAttribute('open', '')
+  return box
+}

@@ -1,0 +1,45 @@
+import type { SyntaxNode } from '@lezer/common'
+import { renderInlines } from '../../markdown/content.ts'
+import { element } from '../../markdown/element.ts'
+import type { Rendering } from '../../markdown/rendering.ts'
+import { between } from '../../markdown/rendering.ts'
+import type { Construct, InlineDraw } from './construct.ts'
+
+/** Hides the first and the last child, unless the cursor touches the node. */
+export function hideEnclosingMarks(node: SyntaxNode, draw: InlineDraw): void {
+  if (draw.isRevealed(node.from, node.to)) return
+  for (const mark of [node.firstChild, node.lastChild]) {
+    if (mark !== null) draw.hide(mark.from, mark.to)
+  }
+}
+
+const classes: Readonly<Record<string, string>> = {
+  Emphasis: 'md-emphasis',
+  StrongEmphasis: 'md-strong',
+  Strikethrough: 'md-struck',
+  InlineCode: 'md-code',
+}
+
+export const emphasis: Construct = {
+  nodes: Object.keys(classes),
+  inline: (node, draw) => {
+    draw.mark(node.from, node.to, classes[node.name] ?? '')
+    hideEnclosingMarks(node, draw)
+  },
+  html: (rendering, node) => {
+    const tag = tags[node.name]
+    return tag ? element(tag, '', renderInlines(rendering, node)) : inlineCodeHtml(rendering, node)
+  },
+}
+
+const tags: Readonly<Record<string, 'em' | 'strong' | 'del'>> = {
+  Emphasis: 'em',
+  StrongEmphasis: 'strong',
+  Strikethrough: 'del',
+}
+
+function inlineCodeHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
+  const code = between(rendering, node).replace(/\n[ \t>]*/g, ' ')
+  const bare = /^ .*\S.* $/.test(code) ? code.slice(1, -1) : code
+  return element('code', '', node.matchContext(['TableCell']) ? bare.replaceAll('\\|', '|') : bare)
+}

@@ -1,0 +1,145 @@
+import type { EditorState } from '@codemirror/state'
+import type { EditorView } from '@codemirror/view'
+import type { SyntaxNode } from '@lezer/common'
+import { unescapeMarkdown } from '../../../src-shared/markdown/destination.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { linkAt } from '../../../src-shared/markdown/links.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import { renderInlines } from '../../markdown/content.ts'
+import { element } from '../../markdown/element.ts'
+import { labelOf } from '../../markdown/link-label.ts'
+import { embedOf, renderEmbed, renderLink } from '../../markdown/links.ts'
+import type { Rendering } from '../../markdown/rendering.ts'
+import { sourceOf } from '../../markdown/rendering.ts'
+import { fileOf, followToFile, hasFileEnding } from '../media/embedded-files.ts'
+import type { Construct, InlineDraw } from './construct.ts'
+import { linkPorts } from './link-ports.ts'
+import { asNoteLink, linkOf } from './link-targets.ts'
+import { drawAttachment, drawMedia } from './media.ts'
+import { TextWidget } from './widgets.ts'
+
+/** Wiki links, Markdown links, and embeds of notes and files. */
+export const links: Construct = {
+  nodes: ['WikiLink', 'WikiEmbed', 'Link', 'Image'],
+  inline: (node, draw) => {
+    const link = linkOf(draw.state, node)
+    if (link === null && draw.mode === 'reading' && isEmptyLink(node)) {
+      const label = markdownLabel(node)
+      draw.hide(node.from, label.from)
+      draw.hide(label.to, node.to)
+    }
+    if (link === null) return true
+    if (link.isEmbed && (drawMedia(link, draw) || drawNoteEmbed(link, draw))) return false
+    const isFile = drawAttachment(link, draw)
+    if (link.isLoose && !isFile) return true
+    drawLabel(node, link, isFile, draw)
+    return true
+  },
+  follow: (node, view, event) => {
+    const link = linkOf(view.state, node)
+    if (link === null) return false
+    if (!link.isLoose || fileOf(view.state, link)) followLink(view, link, event)
+    return true
+  },
+  html: linkHtml,
+}
+
+/** Opens an address, an attachment or a note. Only a missing note is created. */
+export function followLink(
+  view: EditorView,
+  link: MarkdownLink,
+  event: MouseEvent | KeyboardEvent,
+): void {
+  const ports = view.state.facet(linkPorts)
+  if (link.isExternal) ports.openAddress(link.path)
+  else followToFile(view.state, link, () => ports.openNote(asNoteLink(link), view, event))
+}
+
+function isNoteLink(link: MarkdownLink): boolean {
+  return !link.isExternal && !link.isLoose && !hasFileEnding(link.path)
+}
+
+export function isMissing(state: EditorState, link: MarkdownLink): boolean {
+  if (link.isExternal || fileOf(state, link) !== null) return false
+  return hasFileEnding(link.path) || state.facet(linkPorts).isMissing(asNoteLink(link), state)
+}
+
+function drawNoteEmbed(link: MarkdownLink, draw: InlineDraw): boolean {
+  if (!isNoteLink(link) || draw.mode === 'source') return false
+  const widget = draw.state.facet(linkPorts).embed(asNoteLink(link), draw.state)
+  if (widget === null) return false
+  if (draw.isRevealed(link.from, link.to)) {
+    draw.mark(link.from, link.to, 'md-link is-source')
+    draw.widget(link.to, widget)
+  } else draw.replace(link.from, link.to, widget)
+  return true
+}
+
+const separator = new TextWidget({ text: ' › ', className: 'md-separator' })
+
+function drawLabel(node: SyntaxNode, link: MarkdownLink, isFile: boolean, draw: InlineDraw): void {
+  const missing = !isFile && isMissing(draw.state, link) ? ' is-missing' : ''
+  const classes = `md-link${link.isExternal ? ' is-external' : ''}${missing}`
+  const isWiki = link.kind === 'wiki'
+  const label = isWiki ? wikiLabel(node) : markdownLabel(node)
+  if (label.from >= label.to || draw.isRevealed(link.from, link.to)) {
+    return draw.mark(link.from, link.to, `${classes} is-source`)
+  }
+  // A label may name another address than the one that it opens.
+  draw.clickable(link.from, link.to, classes, link.isExternal ? link.path : undefined)
+  draw.hide(link.from, label.from)
+  draw.hide(label.to, link.to)
+  if (!isWiki || label.isAlias) return
+  for (const { index } of draw.text(label.from, label.to).matchAll(/#/g)) {
+    const at = label.from + index
+    if (index === 0) draw.hide(at, at + 1)
+    else draw.replace(at, at + 1, separator)
+  }
+}
+
+interface Label extends Span {
+  readonly isAlias: boolean
+}
+
+function wikiLabel(node: SyntaxNode): Label {
+  const alias = node.getChild('WikiLabel')
+  if (alias !== null) return { from: alias.from, to: alias.to, isAlias: true }
+  const [open, next] = node.getChildren('WikiMark')
+  return { from: open?.to ?? 0, to: next?.from ?? 0, isAlias: false }
+}
+
+function markdownLabel(node: SyntaxNode): Label {
+  const [open, close] = node.getChildren('LinkMark')
+  return { from: open?.to ?? 0, to: close?.from ?? 0, isAlias: true }
+}
+
+function linkHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
+  const found = linkAt(node, rendering.read, rendering.definitions)
+  if (found === null || (found.isLoose && !found.isEmbed)) return unlinked(rendering, node)
+  if (found.isEmbed) return renderEmbed(rendering, embedOf(found))
+  const [open, close] = node.getChildren('LinkMark')
+  const hasWords = open !== undefined && close !== undefined && close.from > open.to
+  const label = hasWords ? renderInlines(rendering, node, open.to, close.from) : labelOf(found)
+  return renderLink(rendering, found, [label])
+}
+
+/** Brackets that link to nothing are text. */
+function unlinked(rendering: Rendering, node: SyntaxNode): Node | string {
+  const [open, close] = node.getChildren('LinkMark')
+  if (open === undefined || close === undefined) return sourceOf(rendering, node)
+  const content = renderInlines(rendering, node, open.to, close.from)
+  if (isEmptyLink(node)) return element('a', '', content)
+  return element(
+    'span',
+    '',
+    sourceOf(rendering, open),
+    content,
+    unescapeMarkdown(rendering.read(close.from, node.to)),
+  )
+}
+
+/** `[words]()` leads nowhere, and shows its words. */
+function isEmptyLink(node: SyntaxNode): boolean {
+  const parenthesis = node.getChildren('LinkMark')[2]
+  return parenthesis !== undefined && parenthesis.nextSibling?.name !== 'URL'
+}

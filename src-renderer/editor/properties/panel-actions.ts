@@ -1,0 +1,70 @@
+import { isolateHistory } from '@codemirror/commands'
+import type { EditorView } from '@codemirror/view'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
+import { frontMatterLengthMax } from '../../../src-shared/markdown/front-matter.ts'
+import { panelEdit, propertiesField } from './properties-state.ts'
+import { type Properties, type Property, readProperties } from './property-model.ts'
+
+/** Why an edit was not made; null if it was. */
+export type EditError = string | null
+
+/**
+ * Makes an edit of the front matter as it is now, not as it was drawn. `make` returns a string to reject it. Keys typed into a value
+ * join in the undo history; every other edit is a step of its own.
+ */
+export function editProperties(
+  view: EditorView,
+  make: (all: Properties) => Edit | string,
+  isTyping = false,
+): EditError {
+  const all = view.state.field(propertiesField).properties
+  if (all === null || view.state.readOnly) return t('This note can’t be edited right now.')
+  const change = make(all)
+  if (typeof change === 'string') return change
+  const after = all.source.slice(0, change.from) + change.insert + all.source.slice(change.to)
+  if (after === all.source) return null
+  if (after.length > frontMatterLengthMax)
+    return t('This note’s properties have reached their size limit.')
+  if (after !== '' && readProperties(after)?.problem !== null) {
+    return t('This can’t be saved as a property.')
+  }
+  const annotations = isTyping ? [] : isolateHistory.of('full')
+  view.dispatch({ changes: change, userEvent: panelEdit, annotations })
+  return null
+}
+
+export type EditProperty = (
+  make: (all: Properties, property: Property) => Edit | string,
+  isTyping?: boolean,
+) => EditError
+
+/** `editProperties` for the property of this name. */
+export function editorOf(view: EditorView, name: string): EditProperty {
+  return (make, isTyping) =>
+    editProperties(
+      view,
+      (all) => {
+        const property = all.list.find((each) => each.name === name)
+        return property === undefined ? t('“{name}” was removed.', { name }) : make(all, property)
+      },
+      isTyping,
+    )
+}
+
+/** Moves the focus to the value of the next or previous row; beyond the last, into the text. */
+export function focusRow(view: EditorView, from: Element, step: 1 | -1): void {
+  const stops = [
+    ...(from.closest('.properties')?.querySelectorAll<HTMLElement>('[data-stop]') ?? []),
+  ]
+  const row = from.closest('.property') ?? from
+  const next = stops[stops.findIndex((stop) => row.contains(stop)) + step]
+  if (next !== undefined) next.focus()
+  else if (step === 1) focusText(view)
+}
+
+export function focusText(view: EditorView): void {
+  const anchor = view.state.field(propertiesField).properties?.source.length ?? 0
+  view.focus()
+  view.dispatch({ selection: { anchor }, scrollIntoView: true })
+}

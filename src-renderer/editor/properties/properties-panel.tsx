@@ -1,0 +1,147 @@
+import type { EditorView } from '@codemirror/view'
+import { ChevronRight, Plus, TextAlignStart } from 'lucide-react'
+import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
+import { matches } from '../../ui/keys.ts'
+import { tryToStore } from '../../ui/storage.ts'
+import { type EditError, editorOf, editProperties, focusRow, focusText } from './panel-actions.ts'
+import { foldedKey, type PropertiesState, propertiesField, setPanel } from './properties-state.ts'
+import { addProperty, removeProperty, renameProperty } from './property-edits.ts'
+import type { Properties } from './property-model.ts'
+import { NameField, PropertyRow } from './property-row.tsx'
+
+interface PanelProps {
+  readonly view: EditorView
+  readonly state: PropertiesState
+}
+
+function validateUniqueName(all: Properties, name: string): string | null {
+  return all.list.some((each) => each.name === name)
+    ? t('A property named “{name}” already exists.', { name })
+    : null
+}
+
+export function PropertiesPanel({ view, state: { properties, isFolded, isAdding } }: PanelProps) {
+  const list = properties?.list ?? []
+  const panel = useRef<HTMLElement>(null)
+  const [problem, setProblem] = useState<EditError>(null)
+  /** React's key of each renamed row, so that the row keeps the focus. */
+  const [rowKeys] = useState(() => new Map<string, string>())
+  const added = useRef<string | null>(null)
+  useLayoutEffect(() => {
+    const name = added.current
+    const row = name === null ? null : `.property[data-name="${CSS.escape(name)}"] [data-stop]`
+    const field = row === null ? null : panel.current?.querySelector<HTMLElement>(row)
+    if (!field) return
+    added.current = null
+    field.focus()
+  })
+  useLayoutEffect(() => {
+    // Deferred: the editor may be about to put a new panel on the page.
+    const focus = () => panel.current?.querySelector<HTMLElement>('.is-new input')?.focus()
+    if (isAdding) queueMicrotask(focus)
+  }, [isAdding])
+
+  const report = (error: EditError): EditError => {
+    setProblem(error)
+    return error
+  }
+  const rename = (old: string, name: string): EditError => {
+    const make = (all: Properties, now: (typeof list)[number]) => {
+      const conflict = validateUniqueName(all, name)
+      if (conflict !== null) return conflict
+      rowKeys.set(name, rowKeys.get(old) ?? old)
+      rowKeys.set(old, crypto.randomUUID())
+      return renameProperty(all, now, name)
+    }
+    return report(editorOf(view, old)(make))
+  }
+  const add = (name: string): EditError => {
+    if (!view.state.field(propertiesField).isAdding) return null
+    const make = (all: Properties) => validateUniqueName(all, name) ?? addProperty(all, name)
+    const error = report(name === '' ? null : editProperties(view, make))
+    if (error !== null) return error
+    if (name !== '') added.current = name
+    view.dispatch({ effects: setPanel.of({ isAdding: false }) })
+    if (name === '' && list.length === 0) editProperties(view, (all) => removeProperty(all, null))
+    return null
+  }
+  const fold = (): void => {
+    tryToStore(localStorage, foldedKey, String(!isFolded))
+    view.dispatch({ effects: setPanel.of({ isFolded: !isFolded }) })
+  }
+  return (
+    <section
+      ref={panel}
+      className="properties"
+      aria-label={t('Properties')}
+      onKeyDown={(event) => panelKeys(view, event)}
+    >
+      <button
+        type="button"
+        className="properties-title"
+        aria-expanded={!isFolded}
+        data-stop
+        onClick={fold}
+      >
+        <ChevronRight size={14} aria-hidden />
+        {t('Properties')}
+        {isFolded ? <span className="properties-count">{list.length}</span> : null}
+      </button>
+      {(isFolded ? [] : list).map((property) => (
+        <PropertyRow
+          key={rowKeys.get(property.name) ?? property.name}
+          {...{ view, property, report }}
+          rename={(name) => rename(property.name, name)}
+        />
+      ))}
+      {isAdding ? (
+        <div className="property is-new">
+          <TextAlignStart className="property-icon" size={15} aria-hidden />
+          <NameField name="" isReadOnly={false} onDone={add} />
+        </div>
+      ) : null}
+      {isFolded || isAdding || view.state.readOnly ? null : (
+        <button
+          type="button"
+          className="properties-add"
+          data-stop
+          onClick={() => view.dispatch({ effects: setPanel.of({ isAdding: true }) })}
+        >
+          <Plus size={15} aria-hidden /> {t('Add property')}
+        </button>
+      )}
+      {problem === null ? null : (
+        <p className="properties-problem" role="alert">
+          {problem}
+        </p>
+      )}
+    </section>
+  )
+}
+
+/** Whether the arrow key has no use in the field itself. */
+function leavesField(field: Element, step: 1 | -1): boolean {
+  if (field instanceof HTMLInputElement) return !field.type.startsWith('date')
+  if (!(field instanceof HTMLTextAreaElement)) return true
+  const isOneLine = field.clientHeight < 2 * Number.parseFloat(getComputedStyle(field).lineHeight)
+  return isOneLine || field.selectionStart === (step === 1 ? field.value.length : 0)
+}
+
+function panelKeys(view: EditorView, event: KeyboardEvent): void {
+  const { key, target, nativeEvent } = event
+  if (event.defaultPrevented || nativeEvent.isComposing || !(target instanceof Element)) return
+  const step = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : null
+  // Names and list items have their own undo until they are written.
+  const isDraft = target instanceof HTMLInputElement && target.type === 'text'
+  const isWritten = !isDraft || target.value === target.defaultValue
+  if (matches('CmdOrCtrl+Z', event) && isWritten) undoWithGroups(view)
+  else if (matches('CmdOrCtrl+Shift+Z', event) && isWritten) redoWithGroups(view)
+  else if (key === 'Escape') focusText(view)
+  else if (key === 'Enter' && !event.shiftKey && !(target instanceof HTMLButtonElement)) {
+    focusRow(view, target, 1)
+  } else if (step !== null && leavesField(target, step)) focusRow(view, target, step)
+  else return
+  event.preventDefault()
+}

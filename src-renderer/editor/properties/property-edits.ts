@@ -1,0 +1,171 @@
+/** Edits of properties as small changes to the note. Comments, order, quotes and indentation around them stay as they are. */
+
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import {
+  dateTypeOf,
+  type Properties,
+  type Property,
+  type PropertyType,
+  type Scalar,
+} from './property-model.ts'
+
+/** How a text is written. `loose` is plain, and lets YAML read it as a number or a boolean. */
+export type Style = Scalar['style'] | 'loose'
+
+const number = /^[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?$/i
+const otherLiteral = /^(?:true|false|null|~|0x[\da-f]+|0o[0-7]+|[-+]?\.(?:inf|nan))$/i
+const special = /^[\s,[\]{}#&*!|>'"%@`]|^[-?:](?:\s|$)|:(?:\s|$)|\s#|\s$/
+const unprintable = /[\p{Cc}\u2028\u2029\ufeff]/u
+
+export function encode(text: string, style: Style, isInFlow = false): string {
+  if (style === 'single' && !unprintable.test(text)) return `'${text.replaceAll("'", "''")}'`
+  const isLiteral = number.test(text) || otherLiteral.test(text)
+  const isMeant = style === 'loose' && (number.test(text) || /^(?:true|false)$/.test(text))
+  const needsQuotes =
+    text === '' ||
+    special.test(text) ||
+    unprintable.test(text) ||
+    (isInFlow && /[,[\]{}]/.test(text)) ||
+    (isLiteral && !isMeant)
+  return needsQuotes || style === 'double' ? JSON.stringify(text) : text
+}
+
+/** Replaces only the part that differs. */
+function replace({ source }: Properties, { from, to }: Span, insert: string): Edit {
+  const [before, after] = [[...source.slice(from, to)], [...insert]]
+  const shorter = Math.min(before.length, after.length)
+  let [head, tail] = [0, 0]
+  while (head < shorter && before[head] === after[head]) head++
+  while (head + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail++
+  return {
+    from: from + before.slice(0, head).join('').length,
+    to: to - before.slice(before.length - tail).join('').length,
+    insert: after.slice(head, after.length - tail).join(''),
+  }
+}
+
+function lineStart({ source }: Properties, at: number): number {
+  return source.lastIndexOf('\n', at - 1) + 1
+}
+
+/** Before the line's CR LF or LF. */
+function lineEnd({ source }: Properties, at: number): number {
+  const end = source.indexOf('\n', at)
+  return source[end - 1] === '\r' ? end - 1 : end
+}
+
+function indentOf(all: Properties, at: number): string {
+  return /^ */.exec(all.source.slice(lineStart(all, at), at))?.[0] ?? ''
+}
+
+function writeValue(all: Properties, { colon, valueSpan, value }: Property, written: string): Edit {
+  if (written === '') return { from: colon, to: valueSpan.to, insert: '' }
+  if (value.kind === 'scalar') return replace(all, valueSpan, written)
+  const isSpaced = value.kind === 'empty' && lineEnd(all, colon) === colon + 1
+  if (isSpaced) return { from: colon + 1, to: colon + 1, insert: written }
+  return { from: colon, to: valueSpan.to, insert: ` ${written}` }
+}
+
+export function setText(all: Properties, property: Property, text: string, style: Style): Edit {
+  const { value, valueSpan } = property
+  if (text === '') return writeValue(all, property, '')
+  if (value.kind !== 'scalar' || value.scalar.style !== 'block') {
+    return writeValue(all, property, encode(text, style))
+  }
+  const [header = '', ...old] = all.source.slice(valueSpan.from, valueSpan.to).split(/\r?\n/)
+  const indent = /^ +/.exec(old.find((line) => line.trim() !== '') ?? '')?.[0]
+  const deeper = indent ?? `${indentOf(all, property.nameSpan.from)}  `
+  // A folded block needs an empty line for each line break.
+  const lines = (header.startsWith('>') ? text.replace(/\n+/g, '$&\n') : text).split('\n')
+  const block = [header, ...lines.map((line) => (line === '' ? '' : deeper + line))]
+  return replace(all, valueSpan, block.join(all.lineEnd))
+}
+
+function blockItems(all: Properties, { nameSpan }: Property, texts: readonly string[]): string {
+  const lead = `${all.lineEnd}${indentOf(all, nameSpan.from)}  - `
+  return texts.map((text) => lead + encode(text, 'plain')).join('')
+}
+
+export function addItem(all: Properties, property: Property, text: string): Edit {
+  const { value, valueSpan, colon } = property
+  const at = (from: number, insert: string): Edit => ({ from, to: from, insert })
+  if (value.kind === 'empty') return at(lineEnd(all, colon), blockItems(all, property, [text]))
+  if (value.kind !== 'list') {
+    const insert = blockItems(all, property, [...textsOf(property), text])
+    return { from: colon, to: valueSpan.to, insert }
+  }
+  const last = value.items.at(-1)
+  const written = encode(text, 'plain', value.isFlow)
+  if (last === undefined) return at(valueSpan.from + 1, written)
+  if (value.isFlow) return at(last.to, `, ${written}`)
+  return at(lineEnd(all, last.to), `${all.lineEnd}${indentOf(all, valueSpan.from)}- ${written}`)
+}
+
+export function setItem(all: Properties, { value }: Property, item: Scalar, text: string): Edit {
+  const isFlow = value.kind === 'list' && value.isFlow
+  const style = item.style === 'plain' && number.test(item.text) ? 'loose' : item.style
+  const gap = all.source[item.from - 1] === '-' ? ' ' : ''
+  return replace(all, item, gap + encode(text, style, isFlow))
+}
+
+export function removeItem(all: Properties, { value, valueSpan }: Property, item: Scalar): Edit {
+  if (value.kind !== 'list' || !value.isFlow) {
+    const dash = all.source.lastIndexOf('-', item.from - 1)
+    return { from: lineEnd(all, lineStart(all, dash) - 1), to: lineEnd(all, item.to), insert: '' }
+  }
+  const index = value.items.indexOf(item)
+  const [previous, next] = [value.items[index - 1], value.items[index + 1]]
+  if (next !== undefined) return { from: item.from, to: next.from, insert: '' }
+  if (previous !== undefined) return { from: previous.to, to: item.to, insert: '' }
+  return { from: valueSpan.from + 1, to: valueSpan.to - 1, insert: '' }
+}
+
+export function textsOf({ value }: Property): readonly string[] {
+  const scalars =
+    value.kind === 'list' ? value.items : value.kind === 'scalar' ? [value.scalar] : []
+  return scalars.map(({ text }) => text).filter((text) => text !== '')
+}
+
+/** Null if the value would be lost. */
+export function convert(all: Properties, property: Property, type: PropertyType): Edit | null {
+  const texts = textsOf(property)
+  const text = texts.join(', ')
+  const write = (written: string) => writeValue(all, property, written)
+  if (type === 'checkbox') {
+    if (/^(?:true|yes|1)$/i.test(text)) return write('true')
+    return /^(?:false|no|0|)$/i.test(text) ? write('false') : null
+  }
+  if (text === '') return write(type === 'list' ? '[]' : '')
+  switch (type) {
+    case 'list':
+      return { ...write(''), insert: blockItems(all, property, texts) }
+    case 'text':
+      return write(encode(text, 'plain'))
+    case 'number':
+      return number.test(text) ? write(text) : null
+    case 'date':
+      return dateTypeOf(text) === null ? null : write(text.slice(0, 10))
+    case 'datetime':
+      return dateTypeOf(text) === null ? null : write(text.length > 10 ? text : `${text}T00:00`)
+  }
+}
+
+export function renameProperty(all: Properties, { nameSpan }: Property, name: string): Edit {
+  return replace(all, nameSpan, encode(name, 'plain'))
+}
+
+export function addProperty(all: Properties, name: string): Edit {
+  const indent = indentOf(all, all.list[0]?.nameSpan.from ?? 0)
+  const insert = `${indent}${encode(name, 'plain')}:${all.lineEnd}`
+  return { from: all.closing, to: all.closing, insert }
+}
+
+/** The fences go with the last property, unless a comment stays between them. */
+export function removeProperty(all: Properties, property: Property | null): Edit {
+  const { source, closing } = all
+  const from = property === null ? closing : lineStart(all, property.nameSpan.from)
+  const to = property === null ? closing : source.indexOf('\n', property.valueSpan.to) + 1
+  const rest = source.slice(source.indexOf('\n'), from) + source.slice(to, closing)
+  return rest.trim() === '' ? { from: 0, to: source.length, insert: '' } : { from, to, insert: '' }
+}

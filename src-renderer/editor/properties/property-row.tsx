@@ -1,0 +1,181 @@
+import type { EditorView } from '@codemirror/view'
+import {
+  Braces,
+  Calendar,
+  Clock,
+  Hash,
+  Link,
+  List,
+  type LucideIcon,
+  SquareCheck,
+  Tags,
+  TextAlignStart,
+} from 'lucide-react'
+import { type KeyboardEvent, type MouseEvent, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { showMenu } from '../../ui/show-menu.tsx'
+import { ListField } from './list-field.tsx'
+import { type EditError, type EditProperty, editorOf, focusText } from './panel-actions.ts'
+import { setPanel } from './properties-state.ts'
+import { convert, removeProperty, textsOf } from './property-edits.ts'
+import { type Property, type PropertyType, typeOf } from './property-model.ts'
+import { CheckboxField, DateField, type FieldProps, TextField } from './scalar-fields.tsx'
+import { SuggestingBox } from './suggestions.tsx'
+import { isLink } from './value-link.tsx'
+
+interface TypeEntry {
+  readonly label: string
+  readonly Icon: LucideIcon
+  readonly Field: (props: FieldProps) => React.ReactNode
+}
+
+const types: Readonly<Record<PropertyType, TypeEntry>> = {
+  text: { label: t('Text'), Icon: TextAlignStart, Field: TextField },
+  list: { label: t('List'), Icon: List, Field: ListField },
+  number: { label: t('Number'), Icon: Hash, Field: TextField },
+  checkbox: { label: t('Checkbox'), Icon: SquareCheck, Field: CheckboxField },
+  date: { label: t('Date'), Icon: Calendar, Field: DateField },
+  datetime: { label: t('Date and time'), Icon: Clock, Field: DateField },
+}
+
+function iconOf(property: Property, type: PropertyType | null): LucideIcon {
+  if (type === null) return Braces
+  if (type === 'list' && property.name.toLowerCase() === 'tags') return Tags
+  return type === 'text' && isLink(textsOf(property)[0] ?? '') ? Link : types[type].Icon
+}
+
+interface PropertyRowProps {
+  readonly view: EditorView
+  readonly property: Property
+  readonly rename: (name: string) => EditError
+  readonly report: (error: EditError) => EditError
+}
+
+export function PropertyRow({ view, property, rename, report }: PropertyRowProps) {
+  const { name, value, valueSpan } = property
+  /** YAML has no type for an empty value, so the row remembers it. */
+  const [emptyType, setEmptyType] = useState<PropertyType | null>(null)
+  /** A field is not exchanged under the hand when its text comes to look like another type. */
+  const [typingIn, setTypingIn] = useState<PropertyType | null>(null)
+  const written = value.kind === 'empty' ? (emptyType ?? typeOf(property)) : typeOf(property)
+  const type = value.kind === 'scalar' && typingIn !== 'list' ? (typingIn ?? written) : written
+  const edit: EditProperty = (make, isTyping) => {
+    setEmptyType(type)
+    return report(editorOf(view, name)(make, isTyping))
+  }
+  const showSource = (): void => {
+    view.dispatch({ selection: { anchor: valueSpan.to }, effects: setPanel.of({ isSource: true }) })
+    view.focus()
+  }
+  const choose = (key: string): void => {
+    if (key === 'source') return showSource()
+    if (key === 'remove') {
+      focusText(view)
+      return void edit(removeProperty)
+    }
+    const requested = key as PropertyType
+    const error = t('This value can’t be converted to “{type}”. Clear it first.', {
+      type: types[requested].label,
+    })
+    if (requested !== type && edit((all, now) => convert(all, now, requested) ?? error) === null) {
+      setEmptyType(requested)
+    }
+  }
+  const openMenu = ({ currentTarget }: MouseEvent): void => {
+    const { left, bottom } = currentTarget.getBoundingClientRect()
+    const choices = Object.entries(type === null ? {} : types).map(([key, { label }]) => ({
+      key,
+      label,
+      keys: key === type ? '✓' : null,
+    }))
+    const more = [
+      { key: 'source', label: t('Edit as YAML'), keys: null, startsGroup: type !== null },
+      { key: 'remove', label: t('Remove property'), keys: null },
+    ]
+    showMenu(view.dom, { x: left, y: bottom }, [...choices, ...more], choose)
+  }
+  const Icon = iconOf(property, type)
+  const Field = type === null ? null : types[type].Field
+  return (
+    <div className="property" data-name={name}>
+      <button
+        type="button"
+        className="property-icon"
+        aria-label={t('Options for {property}', { property: name })}
+        aria-haspopup="menu"
+        title={type === null ? 'YAML' : types[type].label}
+        disabled={view.state.readOnly}
+        onClick={openMenu}
+      >
+        <Icon size={15} aria-hidden />
+      </button>
+      <NameField key={name} name={name} isReadOnly={view.state.readOnly} onDone={rename} />
+      <SuggestingBox
+        view={view}
+        isTags={name.toLowerCase() === 'tags'}
+        onFocusChange={(hasFocus) => setTypingIn(hasFocus ? type : null)}
+      >
+        {Field === null || type === null ? (
+          <button
+            type="button"
+            className="property-source"
+            title={t('Edit as YAML')}
+            disabled={view.state.readOnly}
+            data-stop
+            onClick={showSource}
+          >
+            {outdented(view.state.sliceDoc(property.colon, valueSpan.to))}
+          </button>
+        ) : (
+          <Field {...{ view, property, type, edit }} />
+        )}
+      </SuggestingBox>
+    </div>
+  )
+}
+
+function outdented(source: string): string {
+  const indent = /^[ \t]*\r?\n( *)/.exec(source)?.[1] ?? ''
+  return source.replaceAll(`\n${indent}`, '\n').trim() || '…'
+}
+
+interface NameFieldProps {
+  /** Empty for a new property. */
+  readonly name: string
+  readonly isReadOnly: boolean
+  readonly onDone: (name: string) => EditError
+}
+
+/** A name is written when it is finished: half of one may be the name of another property. */
+export function NameField({ name, isReadOnly, onDone }: NameFieldProps) {
+  const finish = (field: HTMLInputElement): EditError => {
+    const typed = field.value.trim()
+    return name !== '' && (typed === name || typed === '') ? null : onDone(typed)
+  }
+  const keys = (event: KeyboardEvent<HTMLInputElement>): void => {
+    const { key, currentTarget: field } = event
+    if (event.nativeEvent.isComposing) return
+    if (key === 'Escape') field.value = name
+    if (key !== 'Enter' && (key !== 'Tab' || event.shiftKey || name !== '')) return
+    event.preventDefault()
+    if (name === '') finish(field)
+    else field.closest('.property')?.querySelector<HTMLElement>('[data-stop]')?.focus()
+  }
+  return (
+    <input
+      className="property-input property-name"
+      aria-label={
+        name === '' ? t('Name of the new property') : t('Name of {property}', { property: name })
+      }
+      placeholder={t('Name')}
+      defaultValue={name}
+      dir="auto"
+      spellCheck={false}
+      readOnly={isReadOnly}
+      onKeyDown={keys}
+      onBlur={({ currentTarget: field }) => {
+        if (finish(field) !== null || field.value.trim() === '') field.value = name
+      }}
+    />
+  )
+}

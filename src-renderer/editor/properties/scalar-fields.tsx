@@ -1,0 +1,143 @@
+/** The fields for single values. Each key goes to the note at once; a field holds no text that the note lacks. */
+
+import type { EditorView } from '@codemirror/view'
+import { Pencil } from 'lucide-react'
+import { useLayoutEffect, useRef, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { EditProperty } from './panel-actions.ts'
+import { type Style, setText } from './property-edits.ts'
+import type { Property, PropertyType } from './property-model.ts'
+import { isLink, ValueLink } from './value-link.tsx'
+
+export interface FieldProps {
+  readonly view: EditorView
+  readonly property: Property
+  readonly type: PropertyType
+  readonly edit: EditProperty
+}
+
+function textOf({ value }: Property): string {
+  return value.kind === 'scalar' ? value.scalar.text : ''
+}
+
+function styleOf({ value }: Property): Style {
+  if (value.kind !== 'scalar') return 'loose'
+  const { style } = value.scalar
+  return style === 'plain' && value.type !== 'text' ? 'loose' : style
+}
+
+/** Shows what undo or another device has made of the value, and keeps the caret beside its words. */
+function showText(field: HTMLTextAreaElement, text: string): void {
+  const { value, selectionStart, selectionEnd } = field
+  if (value.trim() === text.trim()) return
+  let same = 0
+  while (same < value.length && value[same] === text[same]) same++
+  const move = (at: number) => (at <= same ? at : Math.max(same, at + text.length - value.length))
+  field.value = text
+  if (document.activeElement === field) {
+    field.setSelectionRange(move(selectionStart), move(selectionEnd))
+  }
+}
+
+export function TextField({ view, property, type, edit }: FieldProps) {
+  const text = textOf(property)
+  const field = useRef<HTMLTextAreaElement>(null)
+  /** As it was when the field got the focus, so that quotes which a half-typed text needs do not stay. */
+  const style = useRef<Style>('plain')
+  const isComposing = useRef(false)
+  const [isEditing, setEditing] = useState(false)
+  useLayoutEffect(() => {
+    if (field.current !== null && !isComposing.current) showText(field.current, text)
+    if (isEditing) field.current?.focus()
+  }, [text, isEditing])
+  const { readOnly } = view.state
+  if (!isEditing && isLink(text)) {
+    return (
+      <>
+        <ValueLink view={view} text={text} />
+        {readOnly ? null : (
+          <button
+            type="button"
+            className="property-edit"
+            aria-label={t('Edit {property}', { property: property.name })}
+            data-stop
+            onClick={() => setEditing(true)}
+          >
+            <Pencil size={13} aria-hidden />
+          </button>
+        )}
+      </>
+    )
+  }
+  const write = (typed: string): void => {
+    edit((all, now) => setText(all, now, typed.trim(), style.current), true)
+  }
+  return (
+    <textarea
+      ref={field}
+      className="property-input"
+      aria-label={property.name}
+      placeholder={t('Empty')}
+      inputMode={type === 'number' ? 'decimal' : 'text'}
+      rows={1}
+      dir="auto"
+      spellCheck={isEditing && type === 'text'}
+      readOnly={readOnly}
+      data-stop
+      onFocus={() => {
+        style.current = styleOf(property)
+        setEditing(true)
+      }}
+      onBlur={() => setEditing(false)}
+      onCompositionStart={() => {
+        isComposing.current = true
+      }}
+      onCompositionEnd={() => {
+        isComposing.current = false
+      }}
+      onInput={({ currentTarget }) => write(currentTarget.value)}
+    />
+  )
+}
+
+export function DateField({ view, property, type, edit }: FieldProps) {
+  const text = textOf(property)
+  const field = useRef<HTMLInputElement>(null)
+  useLayoutEffect(() => {
+    if (field.current !== null && field.current.value !== text) field.current.value = text
+  }, [text])
+  const write = ({ value, validity }: HTMLInputElement): void => {
+    // A date that is half typed is not written, and does not clear the old one.
+    if (!validity.badInput) edit((all, now) => setText(all, now, value, styleOf(now)), true)
+  }
+  return (
+    <input
+      ref={field}
+      type={type === 'date' ? 'date' : 'datetime-local'}
+      max={type === 'date' ? '9999-12-31' : '9999-12-31T23:59'}
+      className="property-input"
+      aria-label={property.name}
+      readOnly={view.state.readOnly}
+      data-stop
+      onInput={({ currentTarget }) => write(currentTarget)}
+      onBlur={({ currentTarget }) => {
+        currentTarget.value = text
+      }}
+    />
+  )
+}
+
+export function CheckboxField({ view, property, edit }: FieldProps) {
+  const isChecked = textOf(property).toLowerCase() === 'true'
+  return (
+    <input
+      type="checkbox"
+      className="md-checkbox"
+      aria-label={property.name}
+      checked={isChecked}
+      disabled={view.state.readOnly}
+      data-stop
+      onChange={() => edit((all, now) => setText(all, now, String(!isChecked), 'loose'))}
+    />
+  )
+}

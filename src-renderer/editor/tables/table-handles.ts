@@ -1,0 +1,154 @@
+/** The frame around the cursor's cell, the buttons at the edges of its table, and the table's menu. They float above the text. */
+
+import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { currentShortcutLabel } from '../../ui/changed-shortcuts.ts'
+import { isApple } from '../../ui/keys.ts'
+import { showMenu } from '../../ui/show-menu.tsx'
+import { editorButton, element } from '../preview/widgets.ts'
+import { cellElement } from './cell-geometry.ts'
+import { activeCell } from './find-table.ts'
+import { type TableCommand, tableCommand, tableCommands } from './table-commands.ts'
+import { addColumn, addRowBelow } from './table-edits.ts'
+import { pointAtCell } from './table-pointer.ts'
+import { tableShortcut } from './table-shortcuts.ts'
+
+type Point = { readonly x: number; readonly y: number }
+
+function openMenu(view: EditorView, at: Point, ...groups: TableCommand['group'][]): void {
+  const listed = tableCommands.filter(({ group }) => groups.length === 0 || groups.includes(group))
+  const items = listed.map((command, index) => ({
+    key: command.label,
+    label: command.label,
+    keys: currentShortcutLabel(tableShortcut(command, isApple())),
+    startsGroup: index > 0 && listed[index - 1]?.group !== command.group,
+  }))
+  // The frame stays, to show which cell the menu is about.
+  const handles = view.scrollDOM.querySelector('.grid-handles')
+  handles?.classList.add('has-menu')
+  view.contentDOM.addEventListener('focus', () => handles?.classList.remove('has-menu'), {
+    once: true,
+  })
+  showMenu(view.dom, at, items, (label) => {
+    view.focus()
+    listed.find((command) => command.label === label)?.run(view)
+  })
+}
+
+const appendRow = tableCommand((table) =>
+  addRowBelow(table, { row: table.rowCount - 1, column: 0 }),
+)
+const appendColumn = tableCommand((table) =>
+  addColumn('after')(table, { row: 0, column: table.alignments.length - 1 }),
+)
+
+type Box = Pick<DOMRect, 'left' | 'top' | 'width' | 'height'>
+
+/** The thickness of a button, in CSS pixels. */
+const size = 24
+
+class Handles {
+  readonly #view: EditorView
+  readonly #layer = element('div', 'grid-handles')
+  readonly #parts: readonly HTMLElement[]
+  #followsCursor = false
+
+  constructor(view: EditorView) {
+    this.#view = view
+    this.#parts = [
+      element('div', 'grid-frame'),
+      button('grid-handle is-row', t('Row options'), (at) => openMenu(view, at, 'row', 'table')),
+      button('grid-handle is-column', t('Column options'), (at) =>
+        openMenu(view, at, 'column', 'alignment'),
+      ),
+      button('grid-add is-row', t('Add row'), () => appendRow(view)),
+      button('grid-add is-column', t('Add column'), () => appendColumn(view)),
+    ]
+    this.#layer.hidden = true
+    this.#layer.append(...this.#parts)
+    view.scrollDOM.append(this.#layer)
+    view.contentDOM.addEventListener('scroll', this.#reposition, { capture: true, passive: true })
+  }
+
+  update({ transactions, geometryChanged, focusChanged, state }: ViewUpdate): void {
+    if (transactions.length === 0 && !geometryChanged && !focusChanged) return
+    if (this.#layer.hidden && activeCell(state) === null) return
+    this.#followsCursor ||= transactions.some((each) => each.scrollIntoView)
+    this.#reposition()
+  }
+
+  destroy(): void {
+    this.#view.contentDOM.removeEventListener('scroll', this.#reposition, { capture: true })
+    this.#layer.remove()
+  }
+
+  readonly #reposition = (): void => {
+    this.#view.requestMeasure({
+      key: this,
+      read: () => this.#measure(),
+      write: (boxes) => {
+        this.#layer.hidden = boxes === null
+        for (const [index, box] of (boxes ?? []).entries()) {
+          const { style } = this.#parts[index] as HTMLElement
+          style.display = box.width > 0 ? '' : 'none'
+          for (const [side, pixels] of Object.entries(box)) style.setProperty(side, `${pixels}px`)
+        }
+      },
+    })
+  }
+
+  /** One box for each part. */
+  #measure(): readonly Box[] | null {
+    const view = this.#view
+    const active = view.state.readOnly ? null : activeCell(view.state)
+    const cellBox = active && cellElement(view, active.table, active.address)
+    const [grid, scroller] = [cellBox?.closest('.grid'), cellBox?.closest('.grid-scroller')]
+    if (!cellBox || !grid || !scroller) return null
+    const clip = scroller.getBoundingClientRect()
+    if (this.#followsCursor) {
+      const { left, right } = cellBox.getBoundingClientRect()
+      scroller.scrollLeft += left < clip.left ? left - clip.left : Math.max(0, right - clip.right)
+      this.#followsCursor = false
+    }
+    const origin = view.scrollDOM.getBoundingClientRect()
+    const [x, y] = [view.scrollDOM.scrollLeft - origin.left, view.scrollDOM.scrollTop - origin.top]
+    const clipped = (of: Element): Box => {
+      const { left, right, top, height } = of.getBoundingClientRect()
+      const from = Math.max(left, clip.left)
+      return { left: from + x, top: top + y, width: Math.min(right, clip.right) - from, height }
+    }
+    const [cell, table] = [clipped(cellBox), clipped(grid)]
+    return [
+      cell,
+      { ...cell, left: table.left - size, width: size },
+      { ...cell, top: table.top - size, height: size },
+      { ...table, top: clip.bottom + y - size / 4, height: size },
+      { ...table, left: table.left + table.width, width: size },
+    ]
+  }
+}
+
+function button(className: string, label: string, run: (at: Point) => void): HTMLElement {
+  const handle = editorButton(className, label, () => {
+    const { left, top, width, height } = handle.getBoundingClientRect()
+    run({ x: left + width / 2 - size / 2, y: top + height / 2 + size / 2 })
+  })
+  handle.tabIndex = -1
+  return handle
+}
+
+export const tableHandles = [
+  ViewPlugin.fromClass(Handles),
+  EditorView.domEventHandlers({
+    // Selected words keep the system's menu, which copies and corrects spelling.
+    contextmenu: (event, view) => {
+      if (view.state.readOnly) return false
+      const isByKey = event.button !== 2 && !event.ctrlKey
+      if (!isByKey && (!view.state.selection.main.empty || !pointAtCell(view, event))) return false
+      if (activeCell(view.state) === null) return false
+      const cursor = isByKey ? view.coordsAtPos(view.state.selection.main.head) : null
+      openMenu(view, { x: cursor?.left ?? event.clientX, y: cursor?.bottom ?? event.clientY })
+      return true
+    },
+  }),
+]

@@ -1,0 +1,12 @@
+import { type Extension, Prec } from '@codemirror/state'
+import { CodeMirror, Vim, vim } from '@replit/codemirror-vim'
+import { redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
+import './vim.css'
+
+// The editor's own undo keeps what other devices have typed meanwhile.
+CodeMirror.commands.undo = ({ cm6 }) => void undoWithGroups(cm6)
+CodeMirror.commands.redo = ({ cm6 }) => void redoWithGroups(cm6)
+// Every key is saved already, but fingers type these anyway.
+for (const name of ['wq', 'xit']) Vim.defineEx(name, name === 'xit' ? 'x' : name, () => undefined)
+
+export const vimMode: Extension = Prec.highest(vim({ status: true }))

@@ -1,0 +1,37 @@
+import type { Extension } from '@codemirror/state'
+import type { Readable } from '../ui/store.ts'
+import { copying } from './clipboard/copy.ts'
+import { type PastePorts, pasting } from './clipboard/paste.ts'
+import { completion } from './completion.tsx'
+import { folding } from './folding/folding.ts'
+import { selectionToolbar } from './formatting/selection-toolbar.tsx'
+import { slashMenu } from './formatting/slash-menu.ts'
+import { propertiesPanel } from './properties/properties.ts'
+import { tables } from './tables/tables.ts'
+import { viewUpdates } from './view-updates.ts'
+import { vimKeys } from './vim/vim-keys.ts'
+
+export interface WritingPorts extends PastePorts {
+  readonly usesVimKeys: Readable<boolean>
+}
+
+/** Everything around the live preview. It must follow the extension for files, which takes a pasted picture first. */
+export function writingTools({ usesVimKeys, attach }: WritingPorts): Extension {
+  const chooseFiles = (): void => {
+    const input = Object.assign(document.createElement('input'), { type: 'file', multiple: true })
+    input.addEventListener('change', () => attach([...(input.files ?? [])]))
+    input.click()
+  }
+  return [
+    vimKeys(usesVimKeys),
+    completion,
+    tables,
+    propertiesPanel,
+    pasting({ attach }),
+    copying,
+    folding,
+    slashMenu(chooseFiles),
+    selectionToolbar,
+    viewUpdates,
+  ]
+}

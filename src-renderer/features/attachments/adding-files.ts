@@ -1,0 +1,190 @@
+/**
+ * Adds files to a note without blocking typing. A placeholder widget, which is not part of the text, marks the position during
+ * the upload. The link replaces it once the bytes are durable on this device.
+ */
+
+import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
+import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { AddedFile } from '../../../src-shared/ipc/files.ts'
+import type { FilesView } from '../../editor/media/file-store.ts'
+import { element } from '../../editor/preview/widgets.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { droppedPicture } from './dropped-picture.ts'
+
+interface Waiting {
+  readonly id: string
+  readonly at: number
+  readonly label: string
+}
+
+const begin = StateEffect.define<Waiting>({
+  map: (waiting, changes) => ({ ...waiting, at: changes.mapPos(waiting.at, -1) }),
+})
+const end = StateEffect.define<string>()
+
+class WaitingWidget extends WidgetType {
+  readonly #label: string
+
+  constructor(label: string) {
+    super()
+    this.#label = label
+  }
+
+  override eq(other: WaitingWidget): boolean {
+    return other.#label === this.#label
+  }
+
+  override toDOM(): HTMLElement {
+    const mark = element('span', 'file-waiting', this.#label)
+    mark.role = 'status'
+    return mark
+  }
+}
+
+const waitingFiles = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update: (before, transaction) => {
+    let after = before.map(transaction.changes)
+    for (const effect of transaction.effects) {
+      if (effect.is(begin)) {
+        const { id, at, label } = effect.value
+        const widget = Decoration.widget({ widget: new WaitingWidget(label), side: -1, id })
+        after = after.update({ add: [widget.range(at)], sort: true })
+      }
+      if (effect.is(end)) {
+        after = after.update({ filter: (_from, _to, { spec }) => spec.id !== effect.value })
+      }
+    }
+    return after
+  },
+  provide: (field) => EditorView.decorations.from(field),
+})
+
+/** Handles pasted files, and pictures dragged from a web page. */
+export function addingFiles(addFiles: (files: readonly File[], at: number) => void): Extension {
+  return [
+    waitingFiles,
+    EditorView.domEventHandlers({
+      drop: ({ dataTransfer, clientX: x, clientY: y }, view) => {
+        const insert = dataTransfer === null ? null : droppedPicture(dataTransfer)
+        if (insert === null || view.state.readOnly) return false
+        const from = view.posAtCoords({ x, y }, false)
+        view.dispatch({ changes: { from, insert }, userEvent: 'input.drop' })
+        return true
+      },
+      paste: (event, view) => {
+        const { clipboardData } = event
+        const files = [...(clipboardData?.files ?? [])]
+        // Prefer text: programs copy a table as both text and a picture.
+        const isText = !onlyNames(clipboardData?.getData('text/plain') ?? '', files)
+        if (files.length === 0 || isText || view.state.readOnly) return false
+        event.preventDefault()
+        addFiles(files.map(named), view.state.selection.main.head)
+        return true
+      },
+    }),
+  ]
+}
+
+/** Whether the text is no more than the files' names, paths or URLs, which file managers and browsers copy with them. */
+function onlyNames(text: string, files: readonly File[]): boolean {
+  const lines = text
+    .split(/[\r\n]/)
+    .map((line) => line.trim())
+    .filter((line) => line !== '')
+  const isName = (line: string) =>
+    /^(?:https?|file):\/\/\S+$/i.test(line) ||
+    files.some(({ name }) => name === line.split(/[/\\]/).at(-1))
+  return lines.length <= files.length && lines.every(isName)
+}
+
+/** Every clipboard picture is named `image.png`, so this names it by the current time. */
+function named(file: File): File {
+  if (!/^image\.\w+$/.test(file.name)) return file
+  const now = new Date()
+  const part = (number: number) => String(number).padStart(2, '0')
+  const day = [now.getFullYear(), part(now.getMonth() + 1), part(now.getDate())].join('-')
+  const time = [now.getHours(), now.getMinutes(), now.getSeconds()].map(part).join('')
+  return new File([file], `picture-${day}-${time}${file.name.slice(5)}`, { type: file.type })
+}
+
+/** Resolves when every file is linked or has failed. Returns all error messages as one text, or null. */
+export async function addFiles(
+  session: NoteSession,
+  store: Pick<FilesView, 'add'>,
+  { files, at }: { readonly files: readonly File[]; readonly at: number },
+): Promise<string | null> {
+  const id = crypto.randomUUID()
+  const waitFor = (left: readonly File[], at: number) => {
+    const label =
+      left.length === 1
+        ? t('Adding {name}…', { name: escapeBidi(left[0]?.name ?? '') })
+        : t('Adding {count, plural, one {# file} other {# files}}…', { count: left.length })
+    return left.length === 0 ? [] : [begin.of({ id, at, label })]
+  }
+  session.change((state) =>
+    state.update({ effects: waitFor(files, Math.min(at, state.doc.length)) }),
+  )
+  /** The names of the failed files by reason, so that a full disk is reported once. */
+  const errors = new Map<string, readonly string[]>()
+  let separator = ''
+  try {
+    const note = await session.ensureNote()
+    for (const [index, file] of files.entries()) {
+      const response = await store.add(note, file)
+      if (!response.ok) {
+        const { error } = response
+        const name = error.includes(file.name) ? [] : [`“${file.name}”`]
+        errors.set(error, [...(errors.get(error) ?? []), ...name])
+        continue
+      }
+      session.change((state) => {
+        const from = placeholderPosition(state, id)
+        const insert = padLink(state, from, separator + markdownFor(response.value))
+        const effects = [
+          end.of(id),
+          ...waitFor(files.slice(index + 1), from + insert.trimEnd().length),
+        ]
+        const isWaiting = state.selection.main.head === from
+        const selection = isWaiting ? { anchor: from + insert.length } : undefined
+        return state.update({
+          changes: { from, insert },
+          selection,
+          effects,
+          userEvent: 'input.paste',
+        })
+      })
+      separator = '\n'
+    }
+  } catch (error) {
+    errors.set(errorText(error), [])
+  }
+  session.change((state) => state.update({ effects: end.of(id) }))
+  const messages = [...errors].map(([reason, names]) =>
+    names.length === 0 ? reason : `${names.join(', ')}: ${reason}`,
+  )
+  return messages.join(' ') || null
+}
+
+/** The placeholder's current position, or the end of the text if the note was reopened meanwhile. */
+function placeholderPosition(state: EditorState, id: string): number {
+  for (const each = state.field(waitingFiles).iter(); each.value !== null; each.next()) {
+    if (each.value.spec.id === id) return each.from
+  }
+  return state.doc.length
+}
+
+/** Separates a link from adjacent words with spaces. A picture needs none: it is shown on its own line. */
+function padLink(state: EditorState, at: number, link: string): string {
+  const isWord = (from: number) => /\S/.test(state.sliceDoc(Math.max(0, from), from + 1))
+  if (!link.startsWith('[')) return link
+  return `${at > 0 && isWord(at - 1) ? ' ' : ''}${link}${isWord(at) ? ' ' : ''}`
+}
+
+function markdownFor({ link, name, type }: AddedFile): string {
+  if (/^(?:image|audio|video)\//.test(type)) return `![](${link})`
+  return `[${name.replace(/[[\]\\]/g, '\\$&')}](${link})`
+}

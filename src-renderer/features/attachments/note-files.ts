@@ -1,0 +1,121 @@
+import type { Extension } from '@codemirror/state'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { OutsideFile } from '../../../src-shared/ipc/desktop.ts'
+import type { AddedFile, FileInfo } from '../../../src-shared/ipc/files.ts'
+import type { WindowBridge } from '../../bridge/bridge.ts'
+import { errorMessage, errorMessageOf } from '../../bridge/bridge.ts'
+import { embeddedFiles } from '../../editor/media/embedded-files.ts'
+import { createFileStore, type FilesView, nameOf } from '../../editor/media/file-store.ts'
+import { relinking } from '../../markdown/file-links.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { type Notices, undoAction } from '../../ui/announce.ts'
+import { createStore, type Store } from '../../ui/store.ts'
+import { addFiles, addingFiles } from './adding-files.ts'
+
+interface Enlarged {
+  readonly file: FileInfo
+  readonly alt: string
+}
+
+/** Pictures and attachments in the window. */
+export interface NoteFiles {
+  readonly store: FilesView
+  /** The picture shown in the picture dialog. */
+  readonly enlarged: Store<Enlarged | null>
+  /** The running additions, each with its note. One resolves when its links are in the text. */
+  readonly additions: ReadonlyMap<Promise<unknown>, NoteSession>
+  /** For the editor. */
+  readonly inText: Extension
+  /** Saves a copy outside the app. */
+  save(file: FileInfo): void
+  /** Replaces the file everywhere in the open note. */
+  replace(file: FileInfo, other: File): Promise<void>
+  mark(file: FileInfo, as: 'kept' | 'trashed' | 'purged'): Promise<void>
+  /** Adds files to the open note, at a place in its text; absent: at the cursor. */
+  attach(files: readonly File[], at?: number): Promise<void>
+}
+
+interface NoteFilesPorts {
+  /** The note on the screen. */
+  open(): NoteSession | null
+  readonly notices: Notices
+}
+
+export function createNoteFiles(
+  bridge: WindowBridge,
+  { open, notices }: NoteFilesPorts,
+): NoteFiles {
+  const store = createFileStore(bridge)
+  const enlarged = createStore<Enlarged | null>(null)
+  const notifyError = (error: unknown): void => notices.notify(errorMessage(error))
+  const save = (file: FileInfo): void => {
+    bridge
+      .saveFile(outside(file))
+      .then((saved) => saved.kind === 'failed' && notifyError(saved), notifyError)
+  }
+  const additions = new Map<Promise<unknown>, NoteSession>()
+  const track = <T>(session: NoteSession, addition: Promise<T>): Promise<T> => {
+    additions.set(addition, session)
+    return addition.finally(() => additions.delete(addition))
+  }
+  /** Adds a file, then points the matching links of the open note to it. */
+  const relink = async (
+    adding: (note: NoteId) => Promise<Outcome<AddedFile, string>>,
+    isMeant: (note: NoteId, link: string) => boolean,
+  ): Promise<void> => {
+    const session = open()
+    const note = session?.id ?? null
+    if (session === null || note === null) return
+    const linking = adding(note).then((added) => {
+      if (!added.ok) return notices.notify(added.error)
+      session.change((state) => {
+        const changes = relinking(state.doc.toString(), (link) =>
+          isMeant(note, link) ? added.value.link : null,
+        )
+        return state.update({ changes, userEvent: 'input.paste' })
+      })
+    })
+    await track(session, linking)
+  }
+  const saveFromWeb = (address: string): void =>
+    void relink(
+      (note) => store.saveFromWeb(note, address),
+      (_note, link) => link === address,
+    )
+  const replace = (file: FileInfo, other: File): Promise<void> =>
+    relink(
+      (note) => store.add(note, other),
+      (note, link) => store.info(note, link)?.path === file.path,
+    )
+  const mark: NoteFiles['mark'] = async (file, as) => {
+    const error = await errorMessageOf(bridge.call('files/mark', { path: file.path, as }))
+    if (notices.report(error) && as === 'trashed') {
+      const back = undoAction(() => void mark(file, 'kept'))
+      notices.notify(t('Deleted {name}.', { name: nameOf(file) }), back)
+    }
+  }
+  const attach = async (files: readonly File[], at?: number): Promise<void> => {
+    const session = open()
+    if (session === null || files.length === 0) return
+    const position = at ?? session.state.selection.main.head
+    notices.report(await track(session, addFiles(session, store, { files, at: position })))
+  }
+  const inText = [
+    addingFiles((files, at) => void attach(files, at)),
+    embeddedFiles({
+      store,
+      enlarge: (file, alt) => enlarged.set({ file, alt }),
+      save,
+      open: (file) => void bridge.openFile(outside(file)).then(notices.report, notifyError),
+      saveFromWeb,
+      notify: notices.notify,
+    }),
+  ]
+  return { store, additions, enlarged, inText, save, replace, mark, attach }
+}
+
+function outside(file: FileInfo): OutsideFile {
+  return { hash: file.hash, name: nameOf(file) }
+}

@@ -1,0 +1,80 @@
+import { useRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { nameOf } from '../../editor/media/file-store.ts'
+import { formatSize } from '../../editor/media/file-widget.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { Button } from '../../ui/button.tsx'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { useStore } from '../../ui/store.ts'
+
+/** A picture as large as the window allows. */
+export function PictureDialog() {
+  const { files, notices } = useNotes()
+  const enlarged = useStore(files.enlarged)
+  useStore(files.store)
+  const chooser = useRef<HTMLInputElement>(null)
+  if (enlarged === null) return null
+  const { file, alt } = enlarged
+  const url = files.store.url(file)
+  const close = () => files.enlarged.set(null)
+  return (
+    <Dialog title={nameOf(file)} placement="wide" onClose={close}>
+      <div className="dialog-body">
+        {url === null ? (
+          <p>{t('This image can’t be displayed on this device.')}</p>
+        ) : (
+          <img className="large-picture" src={url} alt={alt} />
+        )}
+      </div>
+      <DialogActions>
+        <span className="file-size">{formatSize(file.size)}</span>
+        {url === null ? null : (
+          <Button onClick={() => void copied(url).then((label) => notices.notify(label))}>
+            {t('Copy')}
+          </Button>
+        )}
+        <Button onClick={() => chooser.current?.click()}>{t('Replace…')}</Button>
+        <Button onClick={() => files.save(file)}>{t('Save…')}</Button>
+        <Button variant="main" {...first} onClick={close}>
+          {t('Done')}
+        </Button>
+        <input
+          ref={chooser}
+          type="file"
+          accept="image/*"
+          hidden
+          aria-label={t('Replacement image')}
+          onChange={({ target }) => {
+            const [other] = target.files ?? []
+            if (other === undefined) return
+            void files.replace(file, other)
+            close()
+          }}
+        />
+      </DialogActions>
+    </Dialog>
+  )
+}
+
+/** Copies the picture as PNG, which the clipboard requires. Returns a message for the user. */
+async function copied(url: string): Promise<string> {
+  const picture = new Image()
+  picture.crossOrigin = 'anonymous'
+  picture.src = url
+  const png = async (): Promise<Blob> => {
+    await picture.decode()
+    const canvas = document.createElement('canvas')
+    canvas.width = picture.naturalWidth
+    canvas.height = picture.naturalHeight
+    canvas.getContext('2d')?.drawImage(picture, 0, 0)
+    return new Promise((resolve, reject) => {
+      canvas.toBlob((drawn) => (drawn === null ? reject(new Error('too large')) : resolve(drawn)))
+    })
+  }
+  try {
+    await navigator.clipboard.write([new ClipboardItem({ 'image/png': png() })])
+    return t('Image copied.')
+  } catch {
+    return t('Couldn’t copy the image.')
+  }
+}

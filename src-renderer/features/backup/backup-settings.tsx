@@ -1,0 +1,144 @@
+import { useState } from 'react'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { BackupInfo, BackupStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import type { CallError } from '../../../src-shared/ipc/call.ts'
+import { unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { Button, classes } from '../../ui/button.tsx'
+import { useNow } from '../../ui/time.ts'
+import { useLoaded } from '../../ui/use-loaded.ts'
+import { backupTime, summaryOf } from './backup-time.ts'
+import { EncryptionSettings } from './encryption-settings.tsx'
+import { FolderField } from './folder-field.tsx'
+import { RestoreNotes } from './restore-notes.tsx'
+import './backup.css'
+
+interface BackupSettingsProps {
+  readonly bridge: WindowBridge
+  readonly status: BackupStatus
+}
+
+export function BackupSettings({ bridge, status }: BackupSettingsProps) {
+  const [folder, setFolder] = useState(status.folder ?? status.lastFolder ?? '')
+  const [restoring, setRestoring] = useState<BackupInfo | null>(null)
+  const [result, setResult] = useState<{ text: string; isError: boolean } | null>(null)
+  const now = useNow()
+  const path = folder.trim()
+  const list = () => bridge.call('backups/list', { folder: path || null }).catch(unlessLost)
+  // Each backup or verification changes the list.
+  const backups = useLoaded(list, [path, status.verifiedAt, status.isEncrypted, result]) ?? []
+
+  const run = (
+    call: Promise<Outcome<unknown, CallError>>,
+    busy: string | null = null,
+    done: string | null = null,
+  ): void => {
+    const print = (text: string | null) =>
+      setResult(text === null ? null : { text, isError: false })
+    print(busy)
+    call.then(
+      (outcome) =>
+        outcome.ok ? print(done) : setResult({ text: errorText(outcome.error), isError: true }),
+      unlessLost,
+    )
+  }
+
+  if (restoring !== null) {
+    return (
+      <RestoreNotes key={restoring.path} bridge={bridge} backup={restoring} onOpen={setRestoring} />
+    )
+  }
+  const summary = summaryOf(status, now)
+  const noFolder = path === '' ? t('Choose a folder first.') : null
+  const isScheduled = status.folder !== null && (status.folder === path || path === '')
+  const message =
+    result ?? (status.error === null ? null : { text: fieldText(status, 'error'), isError: true })
+  return (
+    <div className="backups">
+      <p className={classes('backup-summary', summary.needsAttention && 'attention')} role="status">
+        {summary.text}
+      </p>
+      <p>
+        {t(
+          'A backup contains your notes, their version history and attachments. Quire verifies each backup with a test restore.',
+        )}
+      </p>
+      <FolderField label={t('Backup folder')} value={folder} bridge={bridge} onChange={setFolder} />
+      <div className="backup-actions">
+        <Button
+          variant={isScheduled ? 'plain' : 'main'}
+          blocked={isScheduled ? null : noFolder}
+          onClick={() =>
+            run(bridge.call('backups/schedule', { folder: isScheduled ? null : path }))
+          }
+        >
+          {isScheduled ? t('Turn off daily backups') : t('Back up daily')}
+        </Button>
+        <Button
+          blocked={status.isRunning ? t('A backup is running.') : noFolder}
+          onClick={() => run(bridge.call('backups/create', { folder: path }))}
+        >
+          {t('Back up now')}
+        </Button>
+      </div>
+      <p className={classes('backup-message', message?.isError && 'attention')} role="status">
+        {message?.text}
+      </p>
+      <EncryptionSettings
+        bridge={bridge}
+        isEncrypted={status.isEncrypted}
+        plainBackups={backups.filter(({ isEncrypted }) => !isEncrypted).length}
+      />
+      {backups.length === 0 ? null : (
+        <ul className="backup-list" aria-label={t('Backups')}>
+          {backups.map((backup) => (
+            <li key={backup.path}>
+              <div>
+                <span className="backup-when">{backupTime(backup.createdAt, now)}</span>
+                <span className={classes('backup-detail', !backup.verified && 'attention')}>
+                  {detailOf(backup, status.isEncrypted)}
+                </span>
+              </div>
+              <Button
+                variant="quiet"
+                blocked={
+                  backup.isLocked
+                    ? t('This backup needs its passphrase. Select Restore… to enter it.')
+                    : null
+                }
+                onClick={() =>
+                  run(
+                    bridge.call('backups/verify', { path: backup.path }),
+                    t('Verifying…'),
+                    t('This backup is intact.'),
+                  )
+                }
+              >
+                {t('Verify')}
+              </Button>
+              <Button variant="quiet" onClick={() => setRestoring(backup)}>
+                {t('Restore…')}
+              </Button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  )
+}
+
+function detailOf(backup: BackupInfo, shouldBeEncrypted: boolean): string {
+  const { verified, notes, device, missingFiles: count, missingNotes, isEncrypted } = backup
+  if (!verified) return t('Damaged')
+  if (backup.isLocked) return t('Encrypted')
+  const parts = [t('{count, plural, one {# note} other {# notes}}', { count: notes })]
+  if (count > 0)
+    parts.push(t('{count, plural, one {# attachment} other {# attachments}} missing', { count }))
+  if (missingNotes > 0)
+    parts.push(t('{count, plural, one {# note} other {# notes}} missing', { count: missingNotes }))
+  parts.push(device)
+  if (isEncrypted || shouldBeEncrypted)
+    parts.push(isEncrypted ? t('Encrypted') : t('Not encrypted'))
+  return parts.join(' · ')
+}

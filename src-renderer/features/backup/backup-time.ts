@@ -1,0 +1,33 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { BackupStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import { calendarDate, clockTime, sameDay } from '../../ui/time.ts'
+
+const dayMs = 86_400_000
+
+/** "today at 04:10", "yesterday at 04:10" or "3 May 2026 at 04:10". */
+export function backupTime(iso: string, now: number): string {
+  const [at, time] = [Date.parse(iso), clockTime(iso)]
+  if (Number.isNaN(at)) return t('unknown date')
+  if (sameDay(at, now)) return t('today at {time}', { time })
+  if (sameDay(at, now - dayMs)) return t('yesterday at {time}', { time })
+  return t('{date} at {time}', { date: calendarDate(iso), time })
+}
+
+export interface BackupSummary {
+  readonly text: string
+  readonly needsAttention: boolean
+}
+
+export function summaryOf(
+  { isRunning, error, isOverdue, verifiedAt }: BackupStatus,
+  now: number,
+): BackupSummary {
+  if (isRunning) return { text: t('Backing up…'), needsAttention: false }
+  if (error !== null) return { text: t('The last backup failed'), needsAttention: true }
+  if (isOverdue) return { text: t('Backup is overdue'), needsAttention: true }
+  const text =
+    verifiedAt === null
+      ? t('No backup yet')
+      : t('Backed up and verified {time}', { time: backupTime(verifiedAt, now) })
+  return { text, needsAttention: false }
+}

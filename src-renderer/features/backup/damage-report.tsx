@@ -1,0 +1,58 @@
+import { useState } from 'react'
+import { translateText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
+import { describeMissing } from '../../../src-shared/ipc/backup-missing.ts'
+import { Button, ShowMore } from '../../ui/button.tsx'
+import { useNow } from '../../ui/time.ts'
+import { backupTime } from './backup-time.ts'
+
+/** The others are behind a button. */
+const listedAtFirstMax = 8
+
+export interface Damage {
+  /** Null: nothing can be restored from this backup. */
+  readonly missing: readonly MissingPart[] | null
+  readonly older: BackupInfo | null
+}
+
+interface DamageReportProps {
+  readonly damage: Damage
+  readonly onOpen: (older: BackupInfo) => void
+}
+
+export function DamageReport({ damage: { missing, older }, onOpen }: DamageReportProps) {
+  const now = useNow()
+  const [isExpanded, setExpanded] = useState(false)
+  const offer =
+    older === null ? null : (
+      <Button onClick={() => onOpen(older)}>
+        {t('Open the older backup from {time}', { time: backupTime(older.createdAt, now) })}
+      </Button>
+    )
+  if (missing === null) return offer && <div className="backup-actions">{offer}</div>
+  const listed = isExpanded ? missing : missing.slice(0, listedAtFirstMax)
+  const count = missing.length - listed.length
+  return (
+    <div className="backup-damage" role="alert">
+      <p className="backup-summary">
+        {missing.length === 0
+          ? t('This backup is damaged, but these notes can still be restored.')
+          : t('This backup is damaged. These parts can’t be restored:')}
+      </p>
+      <ul>
+        {listed.map((part) => (
+          <li key={`${part.kind} ${part.id ?? part.name}`}>
+            {translateText(describeMissing(part))}
+          </li>
+        ))}
+      </ul>
+      {count === 0 && offer === null ? null : (
+        <div className="backup-actions">
+          <ShowMore count={count} onClick={() => setExpanded(true)} />
+          {offer}
+        </div>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,40 @@
+import { useId } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { WindowBridge } from '../../bridge/bridge.ts'
+import { Button } from '../../ui/button.tsx'
+
+interface FolderFieldProps {
+  readonly label: string
+  readonly value: string
+  readonly bridge: WindowBridge
+  readonly onChange: (folder: string) => void
+}
+
+/** A folder on the device. A browser cannot pick one, so there its path is typed. */
+export function FolderField({
+  label,
+  value,
+  bridge: { chooseFolder },
+  onChange,
+}: FolderFieldProps) {
+  const id = useId()
+  return (
+    <div className="folder-field">
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        value={value}
+        placeholder={t('Full path of a folder')}
+        spellCheck={false}
+        onChange={(event) => onChange(event.target.value)}
+      />
+      {chooseFolder === null ? null : (
+        <Button
+          onClick={() => void chooseFolder().then((folder) => folder !== null && onChange(folder))}
+        >
+          {t('Choose…')}
+        </Button>
+      )}
+    </div>
+  )
+}

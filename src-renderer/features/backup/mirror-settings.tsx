@@ -1,0 +1,81 @@
+import { useState } from 'react'
+import { errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { MirrorStatus } from '../../../src-shared/ipc/backup-calls.ts'
+import { unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { Button, classes } from '../../ui/button.tsx'
+import { FolderField } from './folder-field.tsx'
+import './backup.css'
+
+interface MirrorSettingsProps {
+  readonly bridge: WindowBridge
+  readonly status: MirrorStatus | null
+}
+
+export function MirrorSettings({ bridge, status }: MirrorSettingsProps) {
+  const [folder, setFolder] = useState(status?.folder ?? '')
+  const [rejection, setRejection] = useState<string | null>(null)
+  const path = folder.trim()
+  const isOn = status !== null && (path === status.folder || path === '')
+  const choose = (request: { folder: string | null; confirm?: boolean }): void => {
+    bridge
+      .call('mirror/choose', request)
+      .then((chosen) => setRejection(chosen.ok ? null : errorText(chosen.error)), unlessLost)
+  }
+  return (
+    <div className="backups">
+      <p className={classes('backup-summary', Boolean(status?.error) && 'attention')} role="status">
+        {summaryOf(status)}
+      </p>
+      <p className="mirror-pause" role="status">
+        {status && fieldText(status, 'error')}
+      </p>
+      {status?.unconfirmed === undefined ? null : (
+        <div className="backup-actions">
+          <Button variant="main" onClick={() => choose({ folder: status.folder, confirm: true })}>
+            {t('Import the changes')}
+          </Button>
+        </div>
+      )}
+      <p className={classes(Boolean(status?.error) && 'backup-section')}>
+        {t(
+          'Quire keeps a copy of your notes in this folder as Markdown files, for use with other apps or Git. Files that you add or edit there are imported. Deleting a file doesn’t delete its note.',
+        )}
+      </p>
+      <FolderField label={t('Mirror folder')} value={folder} bridge={bridge} onChange={setFolder} />
+      <div className="backup-actions">
+        <Button
+          variant={isOn ? 'plain' : 'main'}
+          blocked={isOn || path !== '' ? null : t('Choose a folder first.')}
+          onClick={() => choose({ folder: isOn ? null : path })}
+        >
+          {isOn ? t('Stop mirroring') : t('Start mirroring')}
+        </Button>
+      </div>
+      <p className="backup-message attention" role="status">
+        {rejection}
+      </p>
+      {status === null || status.skipped.length === 0 ? null : (
+        <ul className="backup-list" aria-label={t('Skipped files')}>
+          {status.skipped.map((file) => (
+            <li key={file.path}>
+              <div>
+                <bdi>{file.path}</bdi>
+                <span className="backup-detail">
+                  {t('Skipped: {reason}', { reason: fieldText(file, 'reason') })}
+                </span>
+              </div>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  )
+}
+
+function summaryOf(status: MirrorStatus | null): string {
+  if (status === null) return t('Mirroring is off')
+  if (status.error !== null) return t('The mirror is paused')
+  if (!status.isUpToDate && status.skipped.length > 0) return t('The mirror skipped some files')
+  return status.isUpToDate ? t('The mirror is up to date') : t('Updating the mirror…')
+}

@@ -1,0 +1,165 @@
+import { useEffect, useState } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type {
+  BackedUpNote,
+  BackupInfo,
+  RestoreError,
+} from '../../../src-shared/ipc/backup-calls.ts'
+import { unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { Button } from '../../ui/button.tsx'
+import { useNow } from '../../ui/time.ts'
+import { backupTime } from './backup-time.ts'
+import { type Damage, DamageReport } from './damage-report.tsx'
+import { PassphraseField } from './passphrase-field.tsx'
+
+/** More are found by typing. */
+const visibleMax = 200
+
+interface RestoreNotesProps {
+  readonly bridge: WindowBridge
+  readonly backup: BackupInfo
+  /** Shows another backup, or with null the list. */
+  readonly onOpen: (backup: BackupInfo | null) => void
+}
+
+export function RestoreNotes({ bridge, backup, onOpen }: RestoreNotesProps) {
+  const { path, createdAt } = backup
+  const now = useNow()
+  const [notes, setNotes] = useState<readonly BackedUpNote[]>([])
+  const [filter, setFilter] = useState('')
+  const [chosen, setChosen] = useState<ReadonlySet<NoteId>>(new Set())
+  const [message, setMessage] = useState('')
+  const [damage, setDamage] = useState<Damage | null>(null)
+  const [isLocked, setLocked] = useState(backup.isLocked)
+  const [typed, setTyped] = useState('')
+  /** A new object for each attempt to open the backup. */
+  const [access, setAccess] = useState<{ passphrase?: string } | null>(isLocked ? null : {})
+  useEffect(() => {
+    if (access === null) return
+    setMessage(t('Reading the backup…'))
+    bridge.call('backups/contents', { path, ...access }).then((read) => {
+      setMessage(read.ok ? '' : errorText(read.error))
+      setLocked(!read.ok && ['passphrase-needed', 'wrong-passphrase'].includes(read.error.kind))
+      if (!read.ok) return setDamage({ missing: null, older: read.error.older ?? null })
+      setNotes(read.value.notes)
+      setDamage(read.value.isDamaged ? read.value : null)
+    }, unlessLost)
+  }, [bridge, path, access])
+
+  const found = notes.filter(({ title }) =>
+    title.toLowerCase().includes(filter.trim().toLowerCase()),
+  )
+  const toggle = (id: NoteId): void => {
+    const next = new Set(chosen)
+    if (!next.delete(id)) next.add(id)
+    setChosen(next)
+  }
+  /** The user has seen what is missing. */
+  const isPartial = damage !== null && damage.missing !== null
+  const restored = (count: number): void => {
+    setMessage(t('{count, plural, one {# note} other {# notes}} restored.', { count }))
+  }
+  const refused = ({ missing = null, older = null, ...error }: RestoreError): void => {
+    setChosen(chosen)
+    setDamage({ missing, older })
+    setMessage(missing === null ? errorText(error) : t('Nothing has been restored yet.'))
+  }
+  const restore = async (): Promise<void> => {
+    const request = { path, ...access, ids: [...chosen] }
+    setChosen(new Set())
+    setMessage(t('Restoring…'))
+    if (!isPartial) {
+      const result = await bridge.call('backups/restore', request)
+      return result.ok ? restored(result.value.length) : refused(result.error)
+    }
+    const result = await bridge.call('backups/restore-partial', request)
+    if (!result.ok) return refused(result.error)
+    setDamage({ ...damage, missing: result.value.missing })
+    restored(result.value.restored.length)
+  }
+  const countLabel = isPartial
+    ? t('Restore what is intact')
+    : t('Restore {count, plural, one {# note} other {# notes}}', { count: chosen.size })
+  return (
+    <>
+      <div className="backups">
+        <p className="backup-summary">
+          {t('Backup from {time}', { time: backupTime(createdAt, now) })}
+        </p>
+        <p>
+          {t('Restoring replaces a note’s text. Your later edits stay in its version history.')}
+        </p>
+        {isLocked ? (
+          <form
+            onSubmit={(event) => {
+              event.preventDefault()
+              if (typed !== '') setAccess({ passphrase: typed })
+            }}
+          >
+            <PassphraseField
+              label={t('Passphrase of this backup')}
+              value={typed}
+              onChange={setTyped}
+              autoFocus
+            >
+              <Button type="submit">{t('Unlock')}</Button>
+            </PassphraseField>
+          </form>
+        ) : null}
+        <div className="folder-field" hidden={notes.length === 0}>
+          <input
+            type="search"
+            aria-label={t('Filter by title')}
+            placeholder={t('Filter by title')}
+            value={filter}
+            onChange={(event) => setFilter(event.target.value)}
+          />
+          <Button
+            onClick={() =>
+              setChosen(new Set(found.filter(({ trashed }) => !trashed).map(({ id }) => id)))
+            }
+          >
+            {t('Select all')}
+          </Button>
+        </div>
+        <p className="backup-message" role="status">
+          {message}
+        </p>
+        {damage === null ? null : <DamageReport damage={damage} onOpen={onOpen} />}
+        <ul className="backup-list" aria-label={t('Notes in this backup')}>
+          {found.slice(0, visibleMax).map(({ id, title, trashed }) => (
+            <li key={id}>
+              <label>
+                <input type="checkbox" checked={chosen.has(id)} onChange={() => toggle(id)} />
+                <bdi>{title || t('Untitled')}</bdi>
+                {trashed ? <span className="backup-detail">{t('In Trash')}</span> : null}
+              </label>
+            </li>
+          ))}
+        </ul>
+        {found.length > visibleMax ? (
+          <p>
+            {t(
+              '{count, plural, one {# more note} other {# more notes}}. Filter by title to narrow the list.',
+              { count: found.length - visibleMax },
+            )}
+          </p>
+        ) : null}
+      </div>
+      <div className="restore-actions">
+        <Button autoFocus={!backup.isLocked} onClick={() => onOpen(null)}>
+          {t('Back')}
+        </Button>
+        <Button
+          variant="main"
+          blocked={chosen.size === 0 ? t('Select the notes to restore.') : null}
+          onClick={() => restore().catch(unlessLost)}
+        >
+          {chosen.size === 0 ? t('Restore') : countLabel}
+        </Button>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,148 @@
+import { CircleCheck } from 'lucide-react'
+import { type SubmitEvent, useState } from 'react'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { fail } from '../../../src-shared/base/outcome.ts'
+import { errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { CallError } from '../../../src-shared/ipc/call.ts'
+import { isCatchingUp } from '../../../src-shared/ipc/catching-up.ts'
+import { errorMessage } from '../../bridge/bridge.ts'
+import { Button } from '../../ui/button.tsx'
+import { Confirm } from '../../ui/confirm.tsx'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { useStore } from '../../ui/store.ts'
+import { CodeField, isWhole } from './code-field.tsx'
+import { useDevices } from './devices-store.ts'
+import { SyncProgress } from './parts.tsx'
+
+/** Whether the device that shows the code is added to this one's group, or this one joins it. */
+export type Purpose = 'add' | 'join'
+
+interface CodeDialogProps {
+  readonly purpose: Purpose
+  readonly address: string
+  readonly name: string
+  readonly onClose: () => void
+}
+
+type Step =
+  | { readonly kind: 'code'; readonly problem: string | null }
+  | { readonly kind: 'connecting' }
+  /** The new device has notes: ask the user whether to bring them along. The code stays valid. */
+  | { readonly kind: 'has-notes'; readonly warning: string | null }
+  | { readonly kind: 'added'; readonly id: DeviceId }
+
+/** The steps of adding a device: enter its code, decide about its existing notes, wait until it has caught up. */
+export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps) {
+  const { call } = useDevices()
+  const [code, setCode] = useState('')
+  const [step, setStep] = useState<Step>({ kind: 'code', problem: null })
+  const add = async (bring: boolean): Promise<void> => {
+    setStep({ kind: 'connecting' })
+    const added = await call('devices/add', { address, code, bring }).catch((error: unknown) =>
+      fail<CallError>({ kind: 'failed', message: errorMessage(error) }),
+    )
+    if (added.ok) return setStep({ kind: 'added', id: added.value.id })
+    if (added.error.kind === 'newcomer-has-notes')
+      return setStep({ kind: 'has-notes', warning: fieldText(added.error, 'warning') ?? null })
+    setCode('')
+    setStep({ kind: 'code', problem: errorText(added.error) })
+  }
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault()
+    // A device that comes back always brings what only it has.
+    if (isWhole(code)) void add(purpose === 'join')
+  }
+  if (step.kind === 'added') return <CatchingUp id={step.id} onClose={onClose} />
+  if (step.kind === 'has-notes') {
+    return (
+      <Confirm
+        title={t('The new device already has notes')}
+        confirmLabel={t('Add and merge notes')}
+        staysOpen
+        onConfirm={() => void add(true)}
+        onClose={onClose}
+      >
+        <p>
+          {step.warning === null
+            ? t(
+                'The notes on the new device will be added to all your devices, with their version history. If you cancel, nothing changes.',
+              )
+            : t(
+                'The notes on the new device will be added to all your devices. If you cancel, nothing changes.',
+              )}
+        </p>
+        {step.warning === null ? null : <p className="problem">{step.warning}</p>}
+      </Confirm>
+    )
+  }
+  const isConnecting = step.kind === 'connecting'
+  return (
+    <Dialog
+      title={purpose === 'add' ? t('Add {name}', { name }) : t('Join {name}', { name })}
+      onClose={onClose}
+    >
+      <form onSubmit={submit}>
+        <div className="dialog-body">
+          <p>{t('Enter the code shown on that device.')}</p>
+          <CodeField value={code} isBusy={isConnecting} onChange={setCode} />
+          <p className="code-problem" role="status" aria-live="polite">
+            {isConnecting ? t('Connecting…') : (step.problem ?? '')}
+          </p>
+        </div>
+        <DialogActions>
+          <Button onClick={onClose}>{t('Cancel')}</Button>
+          <Button
+            type="submit"
+            variant="main"
+            blocked={
+              isWhole(code) ? (isConnecting ? t('Please wait.') : null) : t('Enter the whole code.')
+            }
+          >
+            {purpose === 'add' ? t('Add') : t('Join')}
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  )
+}
+
+/** Shows the new member catching up. The user may close the dialog meanwhile. */
+function CatchingUp({ id, onClose }: { readonly id: DeviceId; readonly onClose: () => void }) {
+  const { status } = useStore(useDevices())
+  const member = status?.members.find((candidate) => candidate.id === id)
+  const total = status?.notes.total ?? 0
+  const holds = member?.holds ?? 0
+  const isDone = member !== undefined && !isCatchingUp(member, total)
+  const name = member?.name ?? t('The new device')
+  return (
+    <Dialog
+      title={isDone ? t('{name} was added', { name }) : t('{name} is catching up', { name })}
+      onClose={onClose}
+    >
+      <div className="dialog-body" role="status" aria-live="polite">
+        {isDone ? (
+          <p className="success">
+            <CircleCheck size={18} aria-hidden />{' '}
+            {t('It has all your notes and will stay in sync.')}
+          </p>
+        ) : (
+          <>
+            <p>
+              {t(
+                '{holds, number} of {total, plural, one {# note} other {# notes}}. You can keep writing.',
+                { holds, total },
+              )}
+            </p>
+            <SyncProgress label={t('Catching up')} done={holds} total={total} />
+          </>
+        )}
+      </div>
+      <DialogActions>
+        <Button variant={isDone ? 'main' : 'plain'} {...first} onClick={onClose}>
+          {isDone ? t('Done') : t('Close')}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  )
+}

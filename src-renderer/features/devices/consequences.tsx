@@ -1,0 +1,37 @@
+/** What removing, recovering or erasing would do, as the device explains it. */
+import { translateText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Consequences } from '../../../src-shared/ipc/devices.ts'
+import { errorMessage } from '../../bridge/bridge.ts'
+
+/** Translates the lines. If the call fails, the action is not allowed, and the only line says why. */
+export function loadConsequences(
+  pending: Promise<Consequences>,
+): Promise<Consequences & { readonly confirm?: string }> {
+  return pending.then(
+    (response) => ({
+      ...response,
+      lines: (response.linesI18n ?? response.lines).map(translateText),
+    }),
+    (error: unknown) => ({ allowed: false, lines: [errorMessage(error)] }),
+  )
+}
+
+export function ConsequenceList({ of }: { readonly of: Consequences | null }) {
+  if (of === null) return <p>{t('Checking…')}</p>
+  return (
+    <ul className="consequences">
+      {of.lines.map((line) => (
+        <li key={line}>{line}</li>
+      ))}
+    </ul>
+  )
+}
+
+/** Why the action cannot be confirmed; null if it can. */
+export function notAllowedReason(consequences: Consequences | null): string | null {
+  if (consequences === null) return t('Please wait.')
+  return consequences.allowed
+    ? null
+    : (consequences.lines.at(-1) ?? t('This isn’t possible right now.'))
+}

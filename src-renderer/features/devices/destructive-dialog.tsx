@@ -1,0 +1,86 @@
+import { type SubmitEvent, useId, useState } from 'react'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { DestructiveAction } from '../../../src-shared/ipc/devices.ts'
+import { Button } from '../../ui/button.tsx'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { richText } from '../../ui/rich-text.tsx'
+import { useLoaded } from '../../ui/use-loaded.ts'
+import { ConsequenceList, loadConsequences, notAllowedReason } from './consequences.tsx'
+
+interface DestructiveDialogProps {
+  readonly title: string
+  /** Label of the confirm button. */
+  readonly confirmLabel: string
+  /** Its label while the action runs. */
+  readonly busy: string
+  readonly preview: () => Promise<DestructiveAction>
+  /** Either outcome is a message for the user. */
+  readonly run: (confirm: string) => Promise<Outcome<string, string>>
+  readonly onClose: () => void
+}
+
+/** Confirms an irreversible action: lists the consequences and requires the user to type the device's name. */
+export function DestructiveDialog(props: DestructiveDialogProps) {
+  const { title, confirmLabel, busy, preview, run, onClose } = props
+  const consequences = useLoaded(() => loadConsequences(preview()), [])
+  const [typed, setTyped] = useState('')
+  const [isBusy, setBusy] = useState(false)
+  const [result, setResult] = useState<Outcome<string, string> | null>(null)
+  const fieldId = useId()
+  const name = consequences?.confirm ?? ''
+  const isTyped = typed.normalize().trim() === name.normalize().trim()
+  const blocked = isBusy
+    ? t('Please wait.')
+    : (notAllowedReason(consequences) ?? (isTyped ? null : t('Type {name} first.', { name })))
+  const submit = async (event: SubmitEvent): Promise<void> => {
+    event.preventDefault()
+    if (blocked !== null) return
+    setBusy(true)
+    setResult(await run(typed))
+    setBusy(false)
+  }
+  const isDone = result?.ok === true
+  const hasField = consequences?.allowed === true && !isDone
+  return (
+    <Dialog title={title} onClose={onClose}>
+      <form onSubmit={(event) => void submit(event)}>
+        <div className="dialog-body" role="status" aria-live="polite">
+          {isDone ? (
+            <p className="destructive-result">{result.value}</p>
+          ) : (
+            <ConsequenceList of={consequences} />
+          )}
+          {result?.ok === false ? <p className="problem">{result.error}</p> : null}
+        </div>
+        {hasField ? (
+          <div className="confirm-field">
+            <label htmlFor={fieldId}>
+              {richText('To confirm, type the name of this device: {name}', {
+                name: <strong>{name}</strong>,
+              })}
+            </label>
+            <input
+              id={fieldId}
+              value={typed}
+              spellCheck={false}
+              autoComplete="off"
+              {...first}
+              onChange={(event) => setTyped(event.target.value)}
+            />
+          </div>
+        ) : null}
+        <DialogActions>
+          <Button {...(hasField ? {} : first)} onClick={onClose}>
+            {isDone ? t('Done') : t('Cancel')}
+          </Button>
+          {isDone ? null : (
+            <Button type="submit" variant="danger" blocked={blocked}>
+              {isBusy ? busy : confirmLabel}
+            </Button>
+          )}
+        </DialogActions>
+      </form>
+    </Dialog>
+  )
+}

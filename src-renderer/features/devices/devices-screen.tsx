@@ -1,0 +1,105 @@
+import { type ReactNode, useEffect } from 'react'
+import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
+import { useStore } from '../../ui/store.ts'
+import { AddDevice } from './add-device.tsx'
+import { Advanced } from './advanced.tsx'
+import { Checkup } from './checkup.tsx'
+import { changesDisabledReason, useDevices } from './devices-store.ts'
+import { JoinerCode } from './joiner-code.tsx'
+import { MemberCard } from './member-card.tsx'
+import { RemovedPart } from './removed-part.tsx'
+import { VotingPart } from './voting-part.tsx'
+import './adding.css'
+import './devices.css'
+
+interface DevicesScreenProps {
+  /** Layout buttons shown before the title. */
+  readonly before: ReactNode
+}
+
+/** Lists the members, and lets the user add a device or join another group. */
+export function DevicesScreen({ before }: DevicesScreenProps) {
+  const devices = useDevices()
+  const { status } = useStore(devices)
+  useEffect(() => devices.pollNearby(), [devices])
+  const members = status?.members.filter((member) => !member.removed) ?? []
+  const blocked = changesDisabledReason(status)
+  const isRemoved = status?.device.role === 'removed'
+  // A stranded device offers its code under Advanced, because joining takes it out of its group.
+  const isStranded = members.length > 1 && status?.cluster.leaderId === null
+  return (
+    <>
+      <header className="pane-bar devices-bar">
+        {before}
+        <h2 className="list-title">{t('Devices')}</h2>
+      </header>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
+      <section className="devices" tabIndex={0} aria-label={t('Devices')}>
+        <div className="devices-content">
+          {isRemoved ? (
+            <RemovedPart sentence={fieldText(status, 'sentence')} />
+          ) : (
+            <>
+              <p className="devices-lead">{introText(status, members)}</p>
+              {blocked === null || status === null ? null : (
+                <p className="devices-blocked" role="status">
+                  {t('You can’t add, rename or remove devices right now. {reason}', {
+                    reason: blocked,
+                  })}
+                </p>
+              )}
+              <ul className="member-cards">
+                {members.map((member) => (
+                  <MemberCard key={member.id} member={member} notes={status?.notes.total ?? 0} />
+                ))}
+              </ul>
+              {members.length > 3 && status !== null ? (
+                <VotingPart
+                  voting={status.voting}
+                  hasChoice={members.length > 4}
+                  blocked={blocked}
+                />
+              ) : null}
+              <AddDevice blocked={blocked} />
+              {isStranded ? null : <JoinerCode reason={members.length <= 1 ? 'alone' : null} />}
+              <RemovedDevices status={status} />
+              <Checkup />
+              <Advanced />
+            </>
+          )}
+        </div>
+      </section>
+    </>
+  )
+}
+
+function introText(status: Status | null, members: readonly MemberStatus[]): string {
+  if (status === null) return t('Checking your devices…')
+  if (members.length <= 1) {
+    return t(
+      'Add a device to sync your notes over your own network. Each device keeps a full copy.',
+    )
+  }
+  return t(
+    'Each device keeps a full copy of your notes. An edit is safe once it is on more than one device.',
+  )
+}
+
+function RemovedDevices({ status }: { readonly status: Status | null }) {
+  const present = new Set(status?.members.filter(({ removed }) => !removed).map(({ name }) => name))
+  // A device that rejoined or recovered is still listed as removed under its old id. Hide it by name.
+  const removed = status?.members.filter(({ removed, name }) => removed && !present.has(name)) ?? []
+  if (removed.length === 0) return null
+  return (
+    <section className="devices-section">
+      <h3>{t('Removed')}</h3>
+      <ul className="removed-list">
+        {removed.map((member) => (
+          <li key={member.id}>{member.name}</li>
+        ))}
+      </ul>
+    </section>
+  )
+}

@@ -1,0 +1,78 @@
+import { createContext } from 'react'
+import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Nearby, PairingState } from '../../../src-shared/ipc/devices.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
+import {
+  attempt,
+  type ErrorMessage,
+  unlessLost,
+  type WindowBridge,
+  whenConnected,
+} from '../../bridge/bridge.ts'
+import { createStore, type Readable, useProvided } from '../../ui/store.ts'
+
+export interface DevicesState {
+  readonly status: Status | null
+  readonly pairing: PairingState | null
+  readonly nearby: readonly Nearby[]
+}
+
+export interface Devices extends Readable<DevicesState> {
+  readonly call: WindowBridge['call']
+  /** Shows a code here: `open` for joining a group, `host` for adding a new device that cannot be reached. */
+  showCode(how: 'open' | 'host'): Promise<ErrorMessage>
+  closePairing(): void
+  respondToPairing(welcome: boolean): void
+  /** Polls for nearby devices. Returns a function that stops polling. */
+  pollNearby(): () => void
+}
+
+const pollMs = 2_500
+
+export function createDevices(bridge: WindowBridge, status: Readable<Status | null>): Devices {
+  const store = createStore<DevicesState>({ status: status.get(), pairing: null, nearby: [] })
+  const setPairing = (pairing: PairingState): void => store.merge({ pairing })
+  status.subscribe(() => store.merge({ status: status.get() }))
+  bridge.subscribe('pairing', setPairing)
+  whenConnected(bridge, () => bridge.call('pairing/get', null).then(setPairing))
+
+  const poll = (): void => {
+    if (bridge.connection.get().kind !== 'open') return
+    bridge.call('devices/nearby', null).then((nearby) => store.merge({ nearby }), unlessLost)
+  }
+  return {
+    get: store.get,
+    subscribe: store.subscribe,
+    call: bridge.call,
+    showCode: async (how) => {
+      const opened = await attempt(bridge.call(`pairing/${how}`, null))
+      if (opened.ok) setPairing(opened.value)
+      return opened.ok ? null : opened.error
+    },
+    closePairing: () => void bridge.call('pairing/close', null).then(setPairing, unlessLost),
+    respondToPairing: (welcome) =>
+      void bridge.call('pairing/answer', { welcome }).then(setPairing, unlessLost),
+    pollNearby: () => {
+      poll()
+      const timer = setInterval(poll, pollMs)
+      return () => clearInterval(timer)
+    },
+  }
+}
+
+/** Why the group cannot be changed now, shown on disabled actions; null if it can. */
+export function changesDisabledReason(status: Status | null): string | null {
+  if (status === null) return t('Checking your devices…')
+  if (status.device.role === 'removed') return t('This device was removed from its group.')
+  if (status.cluster.leaderId === null) {
+    return t('Not enough devices are online.')
+  }
+  return fieldText(status, 'trouble')
+}
+
+export const DevicesContext = createContext<Devices | null>(null)
+
+export function useDevices(): Devices {
+  return useProvided(DevicesContext)
+}

@@ -1,0 +1,110 @@
+import { CircleCheck } from 'lucide-react'
+import { useState } from 'react'
+import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { PairingState } from '../../../src-shared/ipc/devices.ts'
+import { formatJoinProgress } from '../../../src-shared/ipc/join-progress.ts'
+import { Button } from '../../ui/button.tsx'
+import { useStore } from '../../ui/store.ts'
+import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
+import { JoinByCode } from './add-device.tsx'
+import { useDevices } from './devices-store.ts'
+import { PairingCode, PairingEnded } from './pairing-code.tsx'
+import { Problem, SyncProgress } from './parts.tsx'
+
+/** Why this device may join another group. In all other cases it must leave its group first. */
+export type JoinReason = 'alone' | 'removed' | 'stranded'
+
+const invitations: Readonly<
+  Record<JoinReason, { readonly title: string; readonly label: string }>
+> = {
+  alone: {
+    title: t('Join your other devices'),
+    label: t(
+      'Already use Quire on another device? Show a code here and enter it there, under Devices. You can keep the notes on this device.',
+    ),
+  },
+  removed: {
+    title: t('Add this device again'),
+    label: t(
+      'Show a code here and enter it on one of your devices, under Devices. Your unsynced edits are kept.',
+    ),
+  },
+  stranded: {
+    title: t('Join a recovered group'),
+    label: t(
+      'If you recovered on another device, show a code here and enter it there. This device then joins the new group with its notes.',
+    ),
+  },
+}
+
+/** Pairing as the new device: shows the code that the user types on a member of the group. */
+export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
+  const devices = useDevices()
+  const { pairing: current } = useStore(devices)
+  // `HostCode` shows the pairings that this device hosts.
+  const pairing = current?.isHost ? null : current
+  const [problem, setProblem] = useState<string | null>(null)
+  const open = async (): Promise<void> => setProblem(await devices.showCode('open'))
+  // An earlier success is not shown if the device has since been removed or left alone.
+  const isJoined = pairing?.state === 'joined' && reason === null
+  const confirmation = useScrollIntoView<HTMLElement>(isJoined)
+  if (isJoined) {
+    return (
+      <section className="devices-section" ref={confirmation}>
+        <h3>{t('Joined')}</h3>
+        <p className="success" role="status">
+          <CircleCheck size={18} aria-hidden />{' '}
+          {fieldText(pairing, 'detail') ?? t('This device has joined.')}
+        </p>
+        <Button onClick={devices.closePairing}>{t('OK')}</Button>
+      </section>
+    )
+  }
+  const isOpen = pairing?.state === 'waiting' || pairing?.state === 'joining'
+  // A member must leave its group before it can join another.
+  if (reason === null && !isOpen) return null
+  const { title, label } = invitations[reason ?? 'alone']
+  return (
+    <section className="devices-section">
+      <h3>{title}</h3>
+      {pairing?.state === 'joining' ? <JoinProgress pairing={pairing} /> : null}
+      {pairing?.state === 'waiting' ? (
+        <PairingCode pairing={pairing}>
+          {t('Enter this code on a device that has your notes.')}
+        </PairingCode>
+      ) : null}
+      {isOpen ? null : (
+        <>
+          <p>{label}</p>
+          {pairing === null || pairing.state === 'joined' ? null : (
+            <PairingEnded pairing={pairing} />
+          )}
+          <Button onClick={() => void open()}>{t('Show a code')}</Button>
+          {reason === 'alone' ? null : <JoinByCode />}
+        </>
+      )}
+      <Problem text={problem} />
+    </section>
+  )
+}
+
+/** Progress of receiving the group's notes. The numbers change constantly, so they are not announced to screen readers. */
+function JoinProgress({ pairing }: { readonly pairing: PairingState }) {
+  const { progress } = pairing
+  const message =
+    progress === null ? t('Looking for your other devices…') : formatJoinProgress(progress)
+  return (
+    <div className="pairing-code is-joining">
+      <p className="pairing-code-status" role="status">
+        {fieldText(pairing, 'detail') ?? t('Code accepted. Syncing your notes…')}
+      </p>
+      <SyncProgress
+        label={t('Syncing your notes')}
+        done={progress?.done}
+        total={progress?.total ?? 1}
+      />
+      <p className="pairing-code-meta">{message}</p>
+    </div>
+  )
+}

@@ -1,0 +1,64 @@
+import { useState } from 'react'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
+import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
+import { attempt } from '../../bridge/bridge.ts'
+import { useDevices } from './devices-store.ts'
+import { InlineForm } from './parts.tsx'
+
+/** Shows a member's last known address. If the member is offline, the user can enter another. */
+export function MemberAddress({ member }: { readonly member: MemberStatus }) {
+  const { call } = useDevices()
+  const [state, setState] = useState<'idle' | 'typing' | 'connecting'>('idle')
+  const [result, setResult] = useState<Outcome<string, string> | null>(null)
+  const isOnline = member.online === true
+  const [lastAddress] = member.addresses
+  const check = async (address: string): Promise<void> => {
+    setState('connecting')
+    const reached = await attempt(call('devices/reach', { id: member.id, address }))
+    setResult(reached.ok ? ok(fieldText(reached.value, 'detail')) : reached)
+    setState(reached.ok ? 'idle' : 'typing')
+  }
+  return (
+    <>
+      <p className="member-card-address" title={member.addresses.join(', ')}>
+        {lastAddress === undefined
+          ? null
+          : isOnline
+            ? lastAddress
+            : t('Last address: {address}', { address: lastAddress })}{' '}
+        {isOnline || state !== 'idle' ? null : (
+          <button
+            type="button"
+            className="member-card-change-address"
+            onClick={() => setState('typing')}
+          >
+            {lastAddress === undefined ? t('Enter address') : t('Change address')}
+          </button>
+        )}
+      </p>
+      {isOnline || state === 'idle' ? null : (
+        <InlineForm
+          aria-label={t('Address of {name}', { name: member.name })}
+          placeholder="192.168.1.20:4711"
+          spellCheck={false}
+          autoComplete="off"
+          confirmLabel={t('Connect')}
+          blocked={state === 'connecting' ? t('Connecting…') : null}
+          onConfirm={(address) => address !== '' && void check(address)}
+          onCancel={() => {
+            setResult(null)
+            setState('idle')
+          }}
+        />
+      )}
+      {isOnline || result === null ? null : (
+        <p className={result.ok ? 'member-card-state' : 'problem'} role="status">
+          {result.ok ? result.value : result.error}
+        </p>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,134 @@
+import { Crown, LogOut, Pencil, Trash2, Vote } from 'lucide-react'
+import { useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { isCatchingUp } from '../../../src-shared/ipc/catching-up.ts'
+import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
+import { errorMessageOf } from '../../bridge/bridge.ts'
+import { IconButton } from '../../ui/button.tsx'
+import { Dot } from '../../ui/dot.tsx'
+import { memberState } from '../../ui/member-state.ts'
+import { useStore } from '../../ui/store.ts'
+import { useNow } from '../../ui/time.ts'
+import { changesDisabledReason, useDevices } from './devices-store.ts'
+import { MemberAddress } from './member-address.tsx'
+import { InlineForm, Problem, SyncProgress } from './parts.tsx'
+import { RemoveDialog } from './remove-dialog.tsx'
+
+interface MemberCardProps {
+  readonly member: MemberStatus
+  /** How many notes there are. */
+  readonly notes: number
+}
+
+export function MemberCard({ member, notes }: MemberCardProps) {
+  const devices = useDevices()
+  const { status } = useStore(devices)
+  const now = useNow()
+  const [state, setState] = useState<'idle' | 'renaming' | 'removing'>('idle')
+  const [problem, setProblem] = useState<string | null>(null)
+  const blocked = changesDisabledReason(status)
+  const isBehind = isCatchingUp(member, notes)
+  const isAlone = status?.members.every(({ isSelf, removed }) => isSelf || removed)
+  const promote = async (call: 'devices/lead' | 'devices/vote'): Promise<void> =>
+    setProblem(await errorMessageOf(devices.call(call, { id: member.id })))
+  const rename = async (name: string): Promise<void> => {
+    setState('idle')
+    if (name === '' || name === member.name) return
+    setProblem(await errorMessageOf(devices.call('devices/rename', { id: member.id, name })))
+  }
+  return (
+    <li className="member-card">
+      <Dot isCatchingUp={isBehind} online={member.online} isSelf={member.isSelf} />
+      <div className="member-card-body">
+        {state === 'renaming' ? (
+          <InlineForm
+            aria-label={t('New name for {name}', { name: member.name })}
+            initial={member.name}
+            maxLength={deviceNameLengthMax}
+            onFocus={(event) => event.target.select()}
+            confirmLabel={t('Rename')}
+            onConfirm={(name) => void rename(name)}
+            onCancel={() => setState('idle')}
+          />
+        ) : (
+          <p className="member-card-name">
+            {member.name}
+            {member.isSelf ? <span> {t('this device')}</span> : null}
+            {member.isLeader && !isAlone ? <span className="is-leader">{t('Leader')}</span> : null}
+            {member.role === 'learner' && !isBehind ? (
+              <span className="copy" title={learnerExplanation}>
+                {t('Non-voting')}
+              </span>
+            ) : null}
+          </p>
+        )}
+        <p className="member-card-state">{memberState(member, notes, now)}</p>
+        {member.version === undefined ? null : (
+          <p className="member-card-state">{t('Version {version}', { version: member.version })}</p>
+        )}
+        {member.isSelf ? null : <MemberAddress member={member} />}
+        {isBehind && member.holds !== null ? (
+          <SyncProgress
+            label={t('{name} is catching up', { name: member.name })}
+            done={member.holds}
+            total={notes}
+          />
+        ) : null}
+        <Problem text={problem} />
+      </div>
+      <div className="member-card-actions" hidden={state === 'renaming'}>
+        {member.isLeader ? null : (
+          <IconButton
+            label={t('Make {name} the leader', { name: member.name })}
+            blocked={blocked ?? leadDisabledReason(member, isBehind)}
+            onClick={() => void promote('devices/lead')}
+          >
+            <Crown size={16} aria-hidden />
+          </IconButton>
+        )}
+        {member.role === 'learner' && !isBehind ? (
+          <IconButton
+            label={t('Make {name} a voting device', { name: member.name })}
+            blocked={blocked ?? (isOffline(member) ? t('This device is offline.') : null)}
+            onClick={() => void promote('devices/vote')}
+          >
+            <Vote size={16} aria-hidden />
+          </IconButton>
+        ) : null}
+        <IconButton
+          label={t('Rename {name}', { name: member.name })}
+          blocked={blocked}
+          onClick={() => setState('renaming')}
+        >
+          <Pencil size={16} aria-hidden />
+        </IconButton>
+        <IconButton
+          label={member.isSelf ? t('Leave the group…') : t('Remove {name}…', { name: member.name })}
+          onClick={() => setState('removing')}
+        >
+          {member.isSelf ? <LogOut size={16} aria-hidden /> : <Trash2 size={16} aria-hidden />}
+        </IconButton>
+      </div>
+      {state === 'removing' ? (
+        <RemoveDialog member={member} blocked={blocked} onClose={() => setState('idle')} />
+      ) : null}
+    </li>
+  )
+}
+
+/** Explains learners. */
+const learnerExplanation = t(
+  'It keeps a full copy, and starts voting when another device is removed or offline for a day.',
+)
+
+function isOffline({ online, isSelf }: MemberStatus): boolean {
+  return online !== true && !isSelf
+}
+
+function leadDisabledReason(member: MemberStatus, isBehind: boolean): string | null {
+  if (isBehind) return t('This device is still catching up.')
+  if (member.role === 'learner') return learnerExplanation
+  return isOffline(member) ? t('This device is offline.') : null
+}
+
+const deviceNameLengthMax = 64

@@ -1,0 +1,96 @@
+import type { ReactNode } from 'react'
+import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { PairingState } from '../../../src-shared/ipc/devices.ts'
+import { needsAdministrator } from '../../../src-shared/ipc/firewall.ts'
+import { Button } from '../../ui/button.tsx'
+import { richText } from '../../ui/rich-text.tsx'
+import { useSeconds } from '../../ui/time.ts'
+import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
+import { useDevices } from './devices-store.ts'
+
+interface PairingCodeProps {
+  readonly pairing: PairingState
+  /** Tells the user where to type the code. */
+  readonly children: ReactNode
+}
+
+/** Addresses shown besides the best one; more would confuse the user. */
+const otherAddressesMax = 2
+
+/** Shows the pairing code, and this device's addresses in case discovery fails. */
+export function PairingCode({ pairing, children }: PairingCodeProps) {
+  const devices = useDevices()
+  const box = useScrollIntoView<HTMLDivElement>(pairing.detail)
+  const now = useSeconds()
+  const code = pairing.code ?? ''
+  const left = Math.max(0, Math.floor((Date.parse(pairing.expiresAt ?? '') - now) / 1000))
+  const others = pairing.otherAddresses?.slice(0, otherAddressesMax) ?? []
+  return (
+    <div className="pairing-code" ref={box}>
+      <p className="pairing-code-digits">
+        <span aria-hidden="true">{grouped(code)}</span>
+        <span className="visually-hidden">
+          {t('Code: {digits}', { digits: [...code].join(' ') })}
+        </span>
+      </p>
+      <p role="status">{children}</p>
+      {pairing.detail === null ? null : (
+        <p className="pairing-code-detail" role="status">
+          {fieldText(pairing, 'detail')}
+        </p>
+      )}
+      <p className="pairing-code-meta">
+        {Number.isNaN(left) ? null : <span>{t('{time} left', { time: minutes(left) })} · </span>}
+        {pairing.address === null ? null : (
+          <span>{t('Address: {address}', { address: pairing.address })}</span>
+        )}
+        {others.map((address) => (
+          <span key={address}> · {address}</span>
+        ))}
+      </p>
+      {pairing.opening === undefined ? null : (
+        <p className="pairing-code-firewall">
+          {needsAdministrator(pairing.opening)
+            ? richText(
+                'If a firewall blocks the other device, run this in Command Prompt as administrator: {command}',
+                { command: <code>{pairing.opening}</code> },
+              )
+            : richText('If a firewall blocks the other device, allow it with: {command}', {
+                command: <code>{pairing.opening}</code>,
+              })}
+        </p>
+      )}
+      <Button variant="quiet" onClick={devices.closePairing}>
+        {t('Hide code')}
+      </Button>
+    </div>
+  )
+}
+
+const endings: Partial<Record<PairingState['state'], string>> = {
+  burnt: t('A wrong code was entered three times. Show a new one.'),
+  expired: t('The code has expired. Show a new one.'),
+  failed: t('Couldn’t join. Show a new code to try again.'),
+}
+
+/** Why the last code is no longer shown. Of the general reasons, only expiry applies to a host. */
+export function PairingEnded({ pairing }: { readonly pairing: PairingState }) {
+  const { isHost, state } = pairing
+  const message =
+    fieldText(pairing, 'detail') ?? (isHost && state !== 'expired' ? undefined : endings[state])
+  return message === undefined ? null : (
+    <p className="pairing-last" role="status">
+      {message}
+    </p>
+  )
+}
+
+/** "123 456", or "123 456 7890". */
+function grouped(code: string): string {
+  return [code.slice(0, 3), code.slice(3, 6), code.slice(6)].join(' ').trim()
+}
+
+function minutes(seconds: number): string {
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
+}

@@ -1,0 +1,60 @@
+/** Small pieces that the sections of the devices screen share. */
+import { type InputHTMLAttributes, type SubmitEvent, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { Button } from '../../ui/button.tsx'
+
+export function Problem({ text, id }: { readonly text: string | null; readonly id?: string }) {
+  return text === null ? null : (
+    <p id={id} className="problem" role="alert">
+      {text}
+    </p>
+  )
+}
+
+interface SyncProgressProps {
+  readonly label: string
+  /** Undefined while it is not known. */
+  readonly done: number | undefined
+  readonly total: number
+}
+
+export function SyncProgress({ label, done, total }: SyncProgressProps) {
+  return (
+    <progress className="catching-up" aria-label={label} value={done} max={Math.max(1, total)} />
+  )
+}
+
+interface InlineFormProps extends InputHTMLAttributes<HTMLInputElement> {
+  readonly initial?: string
+  readonly confirmLabel: string
+  readonly blocked?: string | null
+  /** Gets the trimmed text. */
+  readonly onConfirm: (text: string) => void
+  readonly onCancel: () => void
+}
+
+/** A field in a device's card, with its two buttons. Other props go to the field. */
+export function InlineForm(props: InlineFormProps) {
+  const { initial = '', confirmLabel, blocked = null, onConfirm, onCancel, ...input } = props
+  const [typed, setTyped] = useState(initial)
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault()
+    if (blocked === null) onConfirm(typed.trim())
+  }
+  return (
+    <form className="rename" onSubmit={submit}>
+      <input
+        {...input}
+        value={typed}
+        // biome-ignore lint/a11y/noAutofocus: the person has just asked for this field.
+        autoFocus
+        onChange={(event) => setTyped(event.target.value)}
+        onKeyDown={(event) => event.key === 'Escape' && onCancel()}
+      />
+      <Button type="submit" variant="main" blocked={blocked}>
+        {blocked ?? confirmLabel}
+      </Button>
+      <Button onClick={onCancel}>{t('Cancel')}</Button>
+    </form>
+  )
+}

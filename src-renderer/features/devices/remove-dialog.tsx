@@ -1,0 +1,92 @@
+import { useState } from 'react'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
+import { errorMessageOf } from '../../bridge/bridge.ts'
+import { Button } from '../../ui/button.tsx'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { useStore } from '../../ui/store.ts'
+import { useLoaded } from '../../ui/use-loaded.ts'
+import { RecoverDialog } from './advanced.tsx'
+import { ConsequenceList, loadConsequences, notAllowedReason } from './consequences.tsx'
+import { useDevices } from './devices-store.ts'
+
+interface RemoveDialogProps {
+  readonly member: MemberStatus
+  readonly blocked: string | null
+  readonly onClose: () => void
+}
+
+/** Shows the consequences before the user can remove a member. */
+export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
+  const devices = useDevices()
+  const { id } = member
+  const consequences = useLoaded(
+    () => loadConsequences(devices.call('devices/consequences', { id })),
+    [id],
+  )
+  const [problem, setProblem] = useState<string | null>(null)
+  const [isBusy, setBusy] = useState(false)
+  const [successor, setSuccessor] = useState<DeviceId | null>(null)
+  const [isRecovering, setRecovering] = useState(false)
+  const { status } = useStore(devices)
+  const learners =
+    status?.members.filter(({ role, removed }) => role === 'learner' && !removed) ?? []
+  // Without a leader no removal can commit (one of two devices is lost, for example), so offer recovery.
+  const leadsToRecover = !member.isSelf && status?.cluster.leaderId === null
+  const remove = async (): Promise<void> => {
+    setBusy(true)
+    const error = await errorMessageOf(devices.call('devices/remove', { id, successor }))
+    setBusy(false)
+    if (error === null) onClose()
+    else setProblem(error)
+  }
+  if (isRecovering) return <RecoverDialog onClose={onClose} />
+  const confirmLabel = member.isSelf ? t('Leave group') : t('Remove device')
+  const busy = member.isSelf ? t('Leaving…') : t('Removing…')
+  return (
+    <Dialog
+      title={member.isSelf ? t('Leave the group?') : t('Remove {name}?', { name: member.name })}
+      onClose={onClose}
+    >
+      <div className="dialog-body" role="status" aria-live="polite">
+        <ConsequenceList of={consequences} />
+        {problem === null ? null : <p className="problem">{problem}</p>}
+        {member.role === 'voter' && learners.length > 0 ? (
+          <label className="successor">
+            {t('Replace with')}
+            <select
+              value={successor ?? ''}
+              onChange={(event) => setSuccessor(event.target.value || null)}
+            >
+              <option value="">{t('Automatic')}</option>
+              {learners.map(({ id, name }) => (
+                <option key={id} value={id}>
+                  {name}
+                </option>
+              ))}
+            </select>
+          </label>
+        ) : null}
+      </div>
+      <DialogActions>
+        <Button {...first} onClick={onClose}>
+          {t('Cancel')}
+        </Button>
+        {leadsToRecover ? (
+          <Button onClick={() => setRecovering(true)}>{t('Recover with this copy…')}</Button>
+        ) : null}
+        <Button
+          variant="danger"
+          blocked={
+            blocked ??
+            (isBusy ? t('Waiting for your other devices.') : notAllowedReason(consequences))
+          }
+          onClick={() => void remove()}
+        >
+          {isBusy ? busy : confirmLabel}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  )
+}

@@ -1,0 +1,65 @@
+import { useState } from 'react'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { attempt, unlessLost } from '../../bridge/bridge.ts'
+import { Button } from '../../ui/button.tsx'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { useLoaded } from '../../ui/use-loaded.ts'
+import { DestructiveDialog } from './destructive-dialog.tsx'
+import { useDevices } from './devices-store.ts'
+import { JoinerCode } from './joiner-code.tsx'
+
+/** Shown on a removed device: lists its unsent edits, and offers to rejoin or erase. */
+export function RemovedPart({ sentence }: { readonly sentence: string }) {
+  const { call } = useDevices()
+  const unsent = useLoaded(() => call('devices/unsent', null).catch(unlessLost), []) ?? []
+  const [isErasing, setErasing] = useState(false)
+  const erase = async (confirm: string): Promise<Outcome<string, string>> => {
+    const erased = await attempt(call('devices/erase', { confirm }))
+    return erased.ok ? ok(t('All notes were deleted from this device.')) : erased
+  }
+  return (
+    <>
+      <p className="devices-lead">{sentence}</p>
+      {unsent.length === 0 ? null : (
+        <section className="devices-section">
+          <h3>{t('Unsynced edits')}</h3>
+          <p>
+            {t('They will sync when you add this device again. You can also read or export them.')}
+          </p>
+          <ul className="unsent">
+            {unsent.map(({ id, title, pending }) => (
+              <li key={id} className="unsent-line">
+                <span className="unsent-title">
+                  {title === '' ? t('Untitled') : escapeBidi(title)}
+                </span>
+                <span className="unsent-count">
+                  {t('{count, plural, one {# edit} other {# edits}}', { count: pending })}
+                </span>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      <JoinerCode reason="removed" />
+      <section className="devices-section">
+        <h3>{t('Delete notes from this device')}</h3>
+        <p>
+          {t('Do this before you give the device away, for example. Only Quire’s data is deleted.')}
+        </p>
+        <Button onClick={() => setErasing(true)}>{t('Delete notes…')}</Button>
+      </section>
+      {isErasing ? (
+        <DestructiveDialog
+          title={t('Delete all notes from this device?')}
+          confirmLabel={t('Delete notes')}
+          busy={t('Deleting…')}
+          preview={() => call('devices/erasing', null)}
+          run={erase}
+          onClose={() => setErasing(false)}
+        />
+      ) : null}
+    </>
+  )
+}

@@ -1,0 +1,107 @@
+/** A note as a page of its own, with its title, properties, pictures and embedded notes: what is printed and saved. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { linkInValue } from '../../../src-shared/markdown/front-matter-links.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
+import { element } from '../../editor/preview/widgets.ts'
+import { textsOf } from '../../editor/properties/property-edits.ts'
+import { readProperties } from '../../editor/properties/property-model.ts'
+import { labelOf } from '../../markdown/link-label.ts'
+import type { Embed } from '../../markdown/rendering.ts'
+
+export interface NoteText {
+  readonly id: NoteId
+  readonly text: string
+}
+
+export interface PagePorts {
+  /** The file that a link in a note refers to. */
+  findFile(note: NoteId, destination: string): Promise<FileInfo | null>
+  /** The note, or the part of it, that a link refers to. */
+  findNote(from: NoteId, link: MarkdownLink): Promise<NoteText | null>
+  /** An address for an `img`; null if the picture cannot be read. */
+  pictureSource(file: FileInfo): Promise<string | null>
+}
+
+export interface NotePage {
+  readonly element: HTMLElement
+  /** The names of the pictures that could not be included. */
+  readonly missing: readonly string[]
+}
+
+/** Deeper embeds, and those beyond the count, are shown as links. */
+export const embedDepthMax = 4
+export const embeddedNotesMax = 200
+
+export async function notePage(note: NoteText, title: string, ports: PagePorts): Promise<NotePage> {
+  const missing: string[] = []
+  let embedded = 0
+
+  const picture = async (file: FileInfo, { alt, width }: Embed): Promise<Node | null> => {
+    const image = element('img')
+    image.alt = alt
+    if (width !== null) image.width = width
+    try {
+      image.src = (await ports.pictureSource(file)) ?? 'data:,'
+      await image.decode()
+      return image
+    } catch {
+      missing.push(file.path.slice(file.path.lastIndexOf('/') + 1))
+      return null
+    }
+  }
+
+  /** `above` are the texts that embed this one. */
+  const render = async ({ id, text }: NoteText, above: readonly string[]): Promise<HTMLElement> => {
+    const embed = async (requested: Embed): Promise<Node | null> => {
+      const { link, destination, alt } = requested
+      if (/^data:image\//i.test(destination))
+        return Object.assign(element('img'), { src: destination, alt })
+      if (link?.isExternal === true) return null
+      const file = await ports.findFile(id, destination)
+      if (file !== null) return file.type.startsWith('image/') ? picture(file, requested) : null
+      if (link === null || above.length >= embedDepthMax || ++embedded > embeddedNotesMax)
+        return null
+      const other = await ports.findNote(id, link)
+      if (other === null || [...above, text].includes(other.text)) return null
+      const inner = await render(other, [...above, text])
+      inner.classList.add('page-embed')
+      return inner
+    }
+    const rendered = renderMarkdown(text, { embed, isDocument: true })
+    await rendered.ready
+    if (above.length > 0) unlinkAnchors(rendered.element)
+    return rendered.element
+  }
+
+  const page = await render(note, [])
+  const first = page.firstElementChild
+  const isTitled = first?.tagName === 'H1' || first?.textContent?.trim() === title
+  const heading = isTitled && first !== null ? first : element('h1', '', title)
+  page.prepend(heading, ...propertyList(note.text))
+  return { element: page, missing }
+}
+
+/** The ids of an embedded note's footnotes and headings are also those of the page's own. */
+function unlinkAnchors(root: HTMLElement): void {
+  for (const each of root.querySelectorAll('[id]')) each.removeAttribute('id')
+  for (const each of root.querySelectorAll('a[href^="#"]')) each.removeAttribute('href')
+}
+
+/** Empty properties are left out. */
+function propertyList(text: string): readonly HTMLElement[] {
+  const rows = (readProperties(text)?.list ?? []).flatMap((property) => {
+    const { name, value, valueSpan } = property
+    const values =
+      value.kind === 'other' ? [text.slice(valueSpan.from, valueSpan.to)] : textsOf(property)
+    const formatted = values.map((each) => {
+      const link = linkInValue(each)
+      return link === null ? each : labelOf(link)
+    })
+    return formatted.length === 0
+      ? []
+      : [element('dt', '', name), element('dd', '', formatted.join(', '))]
+  })
+  return rows.length === 0 ? [] : [element('dl', 'page-properties', rows)]
+}

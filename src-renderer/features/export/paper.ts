@@ -1,0 +1,120 @@
+/** Prints the open note, or saves it as PDF or as one HTML file. This module loads when that is first asked for. */
+
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { anchoredText } from '../../../src-shared/links/anchors.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
+import { element } from '../../editor/preview/widgets.ts'
+import type { Notices } from '../../ui/announce.ts'
+import { listed } from '../../ui/number-format.ts'
+import { htmlFile } from './html-file.ts'
+import { type NoteText, notePage, type PagePorts } from './note-page.ts'
+import './page.css'
+import './print.css'
+
+export type PaperFormat = 'print' | 'pdf' | 'html'
+
+export interface PaperPorts {
+  readonly bridge: Pick<WindowBridge, 'call' | 'filesAt' | 'readFile' | 'saveHtml' | 'savePdf'>
+  readonly notices: Notices
+}
+
+/** Pictures beyond this many bytes are left out of an HTML file, which is built as one string. */
+export const inlinedBytesMax = 100 * 1024 * 1024
+const namedMax = 3
+
+function pagePorts({ bridge }: PaperPorts, format: PaperFormat): PagePorts {
+  let inlined = 0
+  const inline = async (file: FileInfo): Promise<string | null> => {
+    if (inlined + file.size > inlinedBytesMax) return null
+    inlined += file.size
+    const bytes = await bridge.readFile(file.hash)
+    return bytes === null ? null : dataAddress(new Blob([bytes], { type: file.type }))
+  }
+  return {
+    findFile: async (note, link) =>
+      (await bridge.call('files/look', { note, links: [link] }))[0] ?? null,
+    findNote: (from, link) => findNote(bridge, from, link),
+    pictureSource: async (file) => (format === 'html' ? inline(file) : bridge.filesAt + file.hash),
+  }
+}
+
+async function findNote(
+  bridge: PaperPorts['bridge'],
+  from: NoteId,
+  { kind, path, heading, block }: MarkdownLink,
+): Promise<NoteText | null> {
+  const links = [{ form: kind === 'wiki' ? 'wiki' : 'markdown', name: path }] as const
+  const id = path === '' ? from : (await bridge.call('links/resolve', { from, links }))[0]?.id
+  const text = id === undefined ? null : await bridge.call('links/text', { id })
+  if (id === undefined || text === null) return null
+  const part = anchoredText(text, { heading, block })
+  return part === null ? null : { id, text: part }
+}
+
+function dataAddress(blob: Blob): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader()
+    reader.onload = () => resolve(String(reader.result))
+    reader.onerror = () => reject(reader.error)
+    reader.readAsDataURL(blob)
+  })
+}
+
+/** Puts the page where the print style sheet shows it instead of the window. */
+async function mount(page: HTMLElement): Promise<HTMLElement> {
+  document.querySelector('.paper')?.remove()
+  const paper = document.body.appendChild(element('div', 'paper', page))
+  // Laying the page out starts the loading of its fonts.
+  paper.getBoundingClientRect()
+  await document.fonts.ready
+  return paper
+}
+
+let lastJob: Promise<unknown> = Promise.resolve()
+
+/** A window has one sheet, so each request waits until the one before it is done. */
+export function putOnPaper(...request: Parameters<typeof runJob>): Promise<void> {
+  const job = lastJob.then(() => runJob(...request))
+  lastJob = job.catch(() => undefined) // its caller gets the error
+  return job
+}
+
+async function runJob(
+  note: NoteText,
+  title: string,
+  format: PaperFormat,
+  ports: PaperPorts,
+): Promise<void> {
+  const { bridge, notices } = ports
+  const { element: page, missing } = await notePage(note, title, pagePorts(ports, format))
+  const more = missing.length - namedMax
+  const names = listed(
+    more > 0
+      ? [...missing.slice(0, namedMax), t('{count, number} more', { count: more })]
+      : missing,
+  )
+  const lacks =
+    missing.length === 0
+      ? ''
+      : ` ${t('{count, plural, one {# image} other {# images}} couldn’t be included: {names}.', { count: missing.length, names })}`
+  const report = (saved: Exported): void => {
+    if (saved.kind === 'failed') notices.notify(errorText(saved))
+    else if (saved.kind !== 'cancelled')
+      notices.notify(t('Saved as {name}.', { name: saved.name }) + lacks)
+  }
+  if (format === 'html') return report(await bridge.saveHtml(title, htmlFile(title, page)))
+  const paper = await mount(page)
+  if (format === 'pdf' && bridge.savePdf !== null) {
+    return report(await bridge.savePdf(title).finally(() => paper.remove()))
+  }
+  const hint = format === 'pdf' ? t('Choose “Save as PDF” as the destination.') : ''
+  if (hint + lacks !== '') notices.notify((hint + lacks).trim())
+  // The dialog stops the page, which must show the notice first.
+  await new Promise((resume) => requestAnimationFrame(() => setTimeout(resume)))
+  addEventListener('afterprint', () => paper.remove(), { once: true })
+  print()
+}

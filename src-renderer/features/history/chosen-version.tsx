@@ -1,0 +1,148 @@
+import type { ChangeSet, Text } from '@codemirror/state'
+import { useId, useState } from 'react'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
+import { attempt } from '../../bridge/bridge.ts'
+import { useNotes } from '../../notes/notes.ts'
+import type { NameOf } from '../../notes/window-context.ts'
+import { difference } from '../../session/difference.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { asUndoGroup } from '../../session/undo-groups.ts'
+import { Button } from '../../ui/button.tsx'
+import { useStore } from '../../ui/store.ts'
+import { exactTime } from '../../ui/time.ts'
+import { useLoaded } from '../../ui/use-loaded.ts'
+import { namesOf } from './version-group-list.tsx'
+import type { VersionGroup } from './version-groups.ts'
+import { VersionText } from './version-text.tsx'
+
+interface ChosenVersionProps {
+  /** The note's id. */
+  readonly note: string
+  readonly session: NoteSession
+  readonly versionGroup: VersionGroup
+  /** A version within `versionGroup`. */
+  readonly version: NoteVersion
+  /** Why parts cannot be restored now; null if they can. */
+  readonly blocked: string | null
+  readonly nameOf: NameOf
+  readonly onChoose: (version: NoteVersion) => void
+}
+
+/** Compares one version with the start of its version group or with the current text. A slider selects the version. */
+export function ChosenVersion(props: ChosenVersionProps) {
+  const { note, session, versionGroup, version, blocked, nameOf, onChoose } = props
+  const [isAgainstNow, compareNow] = useState(false)
+  return (
+    <>
+      <div className="history-tools">
+        {versionGroup.versions.length === 1 ? null : (
+          <VersionSlider {...{ versionGroup, version, nameOf, onChoose }} />
+        )}
+        <fieldset className="history-compare">
+          <legend className="visually-hidden">{t('Compare this version')}</legend>
+          <Button aria-pressed={!isAgainstNow} onClick={() => compareNow(false)}>
+            {t('Show changes')}
+          </Button>
+          <Button aria-pressed={isAgainstNow} onClick={() => compareNow(true)}>
+            {t('Compare with current')}
+          </Button>
+        </fieldset>
+      </div>
+      {isAgainstNow ? (
+        <AgainstNow {...{ note, session, version, blocked }} />
+      ) : (
+        <WhatChanged {...{ note, versionGroup, version }} />
+      )}
+    </>
+  )
+}
+
+type SliderProps = Pick<ChosenVersionProps, 'versionGroup' | 'version' | 'nameOf' | 'onChoose'>
+
+/** Selects a version of the version group; the oldest is on the left. */
+function VersionSlider({ versionGroup, version, nameOf, onChoose }: SliderProps) {
+  const id = useId()
+  const { versions } = versionGroup
+  const at = versions.length - versions.findIndex(({ rev }) => rev === version.rev)
+  const label = t('Version {number, number} of {total, number}', {
+    number: at,
+    total: versions.length,
+  })
+  const who = namesOf({ devices: [version.deviceId] }, nameOf)
+  return (
+    <div className="history-slider">
+      <label htmlFor={id}>
+        {label}
+        <span>
+          {who}, {exactTime(version.at)}
+        </span>
+      </label>
+      <input
+        id={id}
+        type="range"
+        min={1}
+        max={versions.length}
+        value={at}
+        aria-valuetext={`${label}, ${who}, ${exactTime(version.at)}`}
+        onChange={(event) => {
+          const chosen = versions[versions.length - event.target.valueAsNumber]
+          if (chosen !== undefined) onChoose(chosen)
+        }}
+      />
+    </div>
+  )
+}
+
+type WhatChangedProps = Pick<ChosenVersionProps, 'note' | 'versionGroup' | 'version'>
+
+function WhatChanged({ note, versionGroup, version }: WhatChangedProps) {
+  const { nonce } = useNotes()
+  const before = useText(note, versionGroup.oldest.rev - 1)
+  const after = useText(note, version.rev)
+  if (after === null || before === null) return null
+  if (!after.ok) return <p className="history-hint">{after.error}</p>
+  // If the earlier text is unavailable, show the version without a diff.
+  const known = before.ok ? before.value : after.value
+  return <VersionText before={known} after={after.value} nonce={nonce} />
+}
+
+type AgainstNowProps = Pick<ChosenVersionProps, 'note' | 'session' | 'version' | 'blocked'>
+
+function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
+  const { nonce } = useNotes()
+  useStore(session.edits)
+  const then = useText(note, version.rev)
+  if (then === null) return null
+  if (!then.ok) return <p className="history-hint">{then.error}</p>
+  const now = session.text
+  if (now === then.value)
+    return <p className="history-hint">{t('This is the same as the current version.')}</p>
+  return (
+    <VersionText
+      before={then.value}
+      after={now}
+      nonce={nonce}
+      onPart={
+        blocked === null ? (visible, changes) => restorePart(session, visible, changes) : null
+      }
+    />
+  )
+}
+
+/** Others may have written since the text was shown. */
+function restorePart(session: NoteSession, visible: Text, part: ChangeSet): void {
+  session.change((state) => asUndoGroup(state, part.map(difference(visible, state.doc))))
+}
+
+/** The text at a revision, or an error message. Null before the first result. */
+function useText(id: string, rev: number): Outcome<string, string> | null {
+  const { device } = useNotes()
+  return useLoaded(async () => {
+    if (rev === 0) return ok('')
+    const found = await attempt(device.call('notes/version', { id, rev }))
+    return found.ok ? ok(found.value.text) : found
+  }, [id, rev])
+}

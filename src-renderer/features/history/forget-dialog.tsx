@@ -1,0 +1,41 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { RetainedHistory } from '../../../src-shared/ipc/history.ts'
+import { errorMessageOf } from '../../bridge/bridge.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { Confirm } from '../../ui/confirm.tsx'
+import { forgottenSentence, lossSentence } from './retained-history.ts'
+import type { VersionGroup } from './version-groups.ts'
+
+interface ForgetDialogProps {
+  readonly note: NoteSummary
+  /** The oldest version group to keep. */
+  readonly versionGroup: VersionGroup
+  readonly kept: RetainedHistory
+  readonly onClose: () => void
+  readonly onForgotten: () => void
+}
+
+/** Asks before older versions are forgotten, and names what is lost. */
+export function ForgetDialog(props: ForgetDialogProps) {
+  const { note, versionGroup, kept, onClose, onForgotten } = props
+  const notes = useNotes()
+  const forget = async (): Promise<void> => {
+    const request = { id: note.id, before: versionGroup.oldest.rev }
+    onForgotten()
+    const error = await errorMessageOf(notes.device.call('notes/forget', request))
+    notes.notices.notify(error ?? forgottenSentence(versionGroup))
+  }
+  return (
+    <Confirm
+      title={t('Delete older versions?')}
+      confirmLabel={t('Delete permanently')}
+      destroys
+      onClose={onClose}
+      onConfirm={() => void forget()}
+    >
+      <p>{lossSentence(note, { versionGroup, kept })}</p>
+      <p>{t('Newer versions and the current text are kept. This can’t be undone.')}</p>
+    </Confirm>
+  )
+}

@@ -1,0 +1,64 @@
+/** What the review dialog calls a conflict and its sides. */
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Review } from '../../../src-shared/ipc/history.ts'
+import type { NameOf } from '../../notes/window-context.ts'
+import { listed } from '../../ui/number-format.ts'
+
+interface SideLabels {
+  readonly name: string
+  /** The button that takes this side everywhere. */
+  readonly action: string
+}
+
+export interface ReviewLabels {
+  readonly summary: string
+  /** Null: this side is the current text. */
+  readonly mine: SideLabels | null
+  readonly theirs: SideLabels
+  readonly current: SideLabels
+}
+
+export function labelsOf(review: Review, nameOf: NameOf, time: string): ReviewLabels {
+  if (review.kind === 'text' && review.isRemoval) {
+    return {
+      summary: t(
+        'Another app saved this note {time} and removed text. It may have had an older version open.',
+        { time },
+      ),
+      mine: null,
+      theirs: { name: t('Before that save'), action: t('Restore removed text') },
+      current: { name: t('Current text'), action: t('Keep current text') },
+    }
+  }
+  const { summary, mine, theirs } = sidesOf(review, nameOf)
+  return {
+    summary: `${summary} ${t('The edits were merged {time}.', { time })}`,
+    mine,
+    theirs,
+    current: { name: t('Both (current text)'), action: t('Keep both') },
+  }
+}
+
+function sidesOf(review: Review, nameOf: NameOf): Omit<ReviewLabels, 'current'> {
+  const sideOf = (devices: readonly string[]): SideLabels => {
+    const device = listed(devices.map((id) => nameOf(id) ?? t('Removed device')))
+    return { name: device, action: t('Keep version from {device}', { device }) }
+  }
+  const mine = sideOf([review.deviceId])
+  if (review.kind === 'title') {
+    const theirs = { name: t('Other device'), action: t('Keep the other version') }
+    return { summary: t('This note was renamed on two devices while offline.'), mine, theirs }
+  }
+  // One device made both, such as an edit in Quire and a save in the mirror folder.
+  if (review.others.length === 0) {
+    return {
+      summary: t('Two edits changed the same text.'),
+      mine: { name: t('Later edit'), action: t('Keep the later edit') },
+      theirs: { name: t('Earlier edit'), action: t('Keep the earlier edit') },
+    }
+  }
+  const theirs = sideOf(review.others)
+  const names = { first: mine.name, second: theirs.name }
+  const summary = t('{first} and {second} both edited this text while offline.', names)
+  return { summary, mine, theirs }
+}

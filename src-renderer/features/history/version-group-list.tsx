@@ -1,0 +1,83 @@
+import { type KeyboardEvent, useId } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NameOf } from '../../notes/window-context.ts'
+import { classes } from '../../ui/button.tsx'
+import { first } from '../../ui/dialog.tsx'
+import { rowForKey } from '../../ui/keys.ts'
+import { listed } from '../../ui/number-format.ts'
+import { clockTime, exactTime, relativeTimePhrase } from '../../ui/time.ts'
+import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
+import type { VersionGroup } from './version-groups.ts'
+
+interface VersionGroupListProps {
+  readonly versionGroups: readonly VersionGroup[]
+  readonly chosen: number
+  /** The note's current revision. */
+  readonly newest: number
+  readonly now: number
+  readonly nameOf: NameOf
+  readonly onChoose: (at: number) => void
+}
+
+/** Lists the version groups with their time, devices and number of edits. */
+export function VersionGroupList(props: VersionGroupListProps) {
+  const { versionGroups, chosen, newest, now, nameOf, onChoose } = props
+  const id = useId()
+  const chosenRow = useScrollIntoView<HTMLDivElement>(chosen)
+  const keys = (event: KeyboardEvent): void => {
+    const next = rowForKey(event.key, chosen, versionGroups.length)
+    if (next === undefined) return
+    event.preventDefault()
+    onChoose(next)
+  }
+  return (
+    <div
+      role="listbox"
+      aria-label={t('Versions')}
+      aria-activedescendant={versionGroups.length === 0 ? undefined : `${id}-${chosen}`}
+      tabIndex={0}
+      className="versions"
+      onKeyDown={keys}
+      {...first}
+    >
+      {versionGroups.map((versionGroup, at) => {
+        const when = relativeTimePhrase(versionGroup.newest.at, now)
+        return (
+          // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys, as a listbox does.
+          // biome-ignore lint/a11y/useFocusableInteractive: the focus stays on the list; aria-activedescendant points here.
+          <div
+            key={versionGroup.newest.rev}
+            ref={at === chosen ? chosenRow : null}
+            id={`${id}-${at}`}
+            role="option"
+            aria-selected={at === chosen}
+            className={classes('version', at === chosen && 'is-chosen')}
+            title={exactTime(versionGroup.newest.at)}
+            onClick={() => onChoose(at)}
+          >
+            <span className="version-when">
+              {versionGroup.newest.rev === newest ? t('Current version') : when}
+              <span className="version-clock">{clockTimes(versionGroup)}</span>
+            </span>
+            <span className="version-who">
+              {namesOf(versionGroup, nameOf)},{' '}
+              {t('{count, plural, one {# edit} other {# edits}}', {
+                count: versionGroup.versions.length,
+              })}
+            </span>
+          </div>
+        )
+      })}
+    </div>
+  )
+}
+
+function clockTimes({ oldest, newest }: VersionGroup): string {
+  const [from, to] = [clockTime(oldest.at), clockTime(newest.at)]
+  return from === to ? to : `${from}–${to}`
+}
+
+export function namesOf({ devices }: Pick<VersionGroup, 'devices'>, nameOf: NameOf): string {
+  const names = devices.map((device) => nameOf(device) ?? t('Removed device'))
+  return listed([...new Set(names)])
+}

@@ -1,0 +1,123 @@
+import { Chunk, getChunks, getOriginalDoc, unifiedMergeView } from '@codemirror/merge'
+import { type ChangeSet, type ChangeSpec, EditorState, type Text } from '@codemirror/state'
+import { EditorView } from '@codemirror/view'
+import { useEffect, useMemo, useRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { longLines } from '../../editor/long-lines.ts'
+import { editorPhrases } from '../../editor/phrases.ts'
+import { shortenedLines } from '../../editor/shortened-lines.ts'
+import { difference, textOf } from '../../session/difference.ts'
+
+interface VersionTextProps {
+  readonly before: string
+  readonly after: string
+  /** For the editor's own style sheet, under the strict content security policy. */
+  readonly nonce: string
+  /** Restores one chunk of `before`; null if restoring is not possible now. */
+  readonly onPart?: ((visible: Text, part: ChangeSet) => void) | null
+}
+
+/** Deleted text is drawn whole, long lines too. So a version that deletes more UTF-16 units is shown without its differences. */
+export const deletedLengthMax = 65_536
+const diffConfig = { scanLimit: 2_000, timeout: 40 }
+
+export function isComparable(before: string, after: string): boolean {
+  if (before.length <= deletedLengthMax) return true
+  const chunks = Chunk.build(textOf(before), textOf(after), diffConfig)
+  return chunks.reduce((sum, { fromA, endA }) => sum + endA - fromA, 0) <= deletedLengthMax
+}
+
+/** A read-only diff view that can be navigated by keyboard. */
+export function VersionText({ before, after, nonce, onPart = null }: VersionTextProps) {
+  const container = useRef<HTMLDivElement>(null)
+  const visible = useRef<EditorView | null>(null)
+  const restore = useRef(onPart)
+  restore.current = onPart
+  const hasParts = onPart !== null
+  const isCompared = useMemo(() => isComparable(before, after), [before, after])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the comparison is not rebuilt each time the current text changes.
+  useEffect(() => {
+    if (container.current === null) return
+    const state = EditorState.create({
+      doc: textOf(after),
+      extensions: [
+        EditorState.lineSeparator.of('\n'),
+        EditorState.readOnly.of(true),
+        EditorView.editable.of(false),
+        EditorView.cspNonce.of(nonce),
+        EditorView.lineWrapping,
+        editorPhrases,
+        longLines,
+        shortenedLines(),
+        !isCompared
+          ? []
+          : unifiedMergeView({
+              original: textOf(before),
+              mergeControls: hasParts
+                ? (type) =>
+                    partButton(type, (at) => applyPart(visible.current, at, restore.current))
+                : false,
+              gutter: false,
+              diffConfig,
+              collapseUnchanged: { margin: 2, minSize: 8 },
+            }),
+        EditorView.contentAttributes.of({
+          'aria-label': t('Text of this version'),
+          'aria-readonly': 'true',
+          tabindex: '0',
+        }),
+      ],
+    })
+    const view = new EditorView({ state, parent: container.current })
+    visible.current = view
+    return () => {
+      visible.current = null
+      view.destroy()
+    }
+  }, [before, nonce, hasParts, isCompared])
+  useEffect(() => {
+    const view = visible.current
+    const target = textOf(after)
+    if (view === null || view.state.doc.eq(target)) return
+    view.dispatch({ changes: difference(view.state.doc, target) })
+  }, [after])
+  return (
+    <>
+      {isCompared ? null : (
+        <p className="history-hint">{t('There are too many changes to highlight.')}</p>
+      )}
+      <div className="version-text" ref={container} />
+    </>
+  )
+}
+
+/** The library requests an accept and a reject button per chunk; only reject is needed. */
+function partButton(type: 'accept' | 'reject', run: (button: HTMLElement) => void): HTMLElement {
+  const button = document.createElement(type === 'accept' ? 'span' : 'button')
+  if (type === 'accept') return button
+  button.className = 'button plain version-part'
+  button.textContent = t('Restore this part')
+  button.onclick = () => run(button)
+  return button
+}
+
+function applyPart(
+  view: EditorView | null,
+  button: HTMLElement,
+  restore: VersionTextProps['onPart'],
+): void {
+  if (view === null || !restore) return
+  const at = view.posAtDOM(button)
+  const chunk = getChunks(view.state)?.chunks.find(({ fromB, endB }) => fromB <= at && at <= endB)
+  if (chunk === undefined) return
+  restore(view.state.doc, view.state.changes(partOf(chunk, getOriginalDoc(view.state))))
+}
+
+/** Only the chunk's exact changes: replacing whole lines would also replace their line ends. */
+function partOf({ changes, fromA, fromB }: Chunk, original: Text): ChangeSpec {
+  return changes.map((change) => ({
+    from: fromB + change.fromB,
+    to: fromB + change.toB,
+    insert: original.slice(fromA + change.fromA, fromA + change.toA),
+  }))
+}

@@ -1,0 +1,41 @@
+import { useId } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { notebookRows, sidebarCountsOf } from '../../notes/browse.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { useStore } from '../../ui/store.ts'
+
+interface DestinationProps {
+  readonly value: string
+  readonly problem: string | null
+  onChange(value: string): void
+  onEnter(): void
+}
+
+/** The notebook that an import goes into: an existing one, a new one, or none. */
+export function Destination({ value, problem, onChange, onEnter }: DestinationProps) {
+  const notes = useNotes()
+  const { byId } = useStore(notes.store)
+  const empty = useStore(notes.organise.empty)
+  const listId = useId()
+  return (
+    <label className="import-option">
+      {t('Import into notebook')}
+      <input
+        list={listId}
+        value={value}
+        placeholder={t('None. Choose a notebook or type a new name')}
+        aria-invalid={problem !== null}
+        onChange={(event) => onChange(event.currentTarget.value)}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter' && !event.nativeEvent.isComposing) onEnter()
+        }}
+      />
+      <datalist id={listId}>
+        {notebookRows(sidebarCountsOf(byId), empty).map(({ path }) => (
+          <option key={path} value={path} />
+        ))}
+      </datalist>
+      {problem === null ? null : <span role="alert">{problem}</span>}
+    </label>
+  )
+}

@@ -1,0 +1,237 @@
+import type { ReactNode } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { Button } from '../../ui/button.tsx'
+import { Confirm } from '../../ui/confirm.tsx'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { useStore } from '../../ui/store.ts'
+import { FileList } from './import-lists.tsx'
+import { PreviewDialog } from './import-preview.tsx'
+import type { ImportState, Imports } from './imports.ts'
+import './import.css'
+
+export function ImportDialog() {
+  const { imports } = useNotes()
+  const state = useStore(imports)
+  switch (state.kind) {
+    case 'idle':
+      return null
+    case 'running':
+      return <Progress state={state} />
+    case 'asking':
+      return (
+        <Confirm
+          title={t('Import this large archive?')}
+          confirmLabel={t('Continue')}
+          staysOpen
+          onConfirm={() => void imports.reread({ confirmed: true })}
+          onClose={imports.cancel}
+        >
+          <p>{escapeBidi(state.question)}</p>
+        </Confirm>
+      )
+    case 'preview':
+      return <PreviewDialog preview={state.preview} />
+    case 'done':
+      return <Report report={state.report} imports={imports} />
+    case 'asking-undo': {
+      const { created, changed } = state.report.files
+      return (
+        <Confirm
+          title={t('Undo the last import?')}
+          confirmLabel={t('Undo import')}
+          staysOpen
+          onConfirm={() => void imports.undo()}
+          onClose={imports.cancel}
+        >
+          {created.length > 0 ? (
+            <p>
+              {t('{count, plural, one {# new note} other {# new notes}} will be moved to Trash.', {
+                count: created.length,
+              })}
+            </p>
+          ) : null}
+          {changed.length > 0 ? (
+            <p>
+              {t(
+                '{count, plural, one {# updated note} other {# updated notes}} will be reverted.',
+                { count: changed.length },
+              )}
+            </p>
+          ) : null}
+          <p>{t('Notes that you’ve edited since then are kept.')}</p>
+        </Confirm>
+      )
+    }
+    case 'undone': {
+      const { trashed, reverted, kept } = state.undone
+      return (
+        <Result title={t('Import undone')}>
+          {trashed > 0 ? (
+            <p>
+              {t('{count, plural, one {# note was} other {# notes were}} moved to Trash.', {
+                count: trashed,
+              })}
+            </p>
+          ) : null}
+          {reverted > 0 ? (
+            <p>
+              {t('{count, plural, one {# note was} other {# notes were}} reverted.', {
+                count: reverted,
+              })}
+            </p>
+          ) : null}
+          {trashed + reverted + kept.length === 0 ? (
+            <p>{t('The imported notes were already deleted.')}</p>
+          ) : null}
+          <FileList
+            lines={kept}
+            summary={t('{count, plural, one {# note was kept} other {# notes were kept}}', {
+              count: kept.length,
+            })}
+            isOpen
+          />
+        </Result>
+      )
+    }
+    case 'failed':
+      return (
+        <Result title={state.title}>
+          <p>{escapeBidi(state.message)}</p>
+        </Result>
+      )
+  }
+}
+
+const titles = {
+  sending: t('Reading files'),
+  reading: t('Reading files'),
+  importing: t('Importing'),
+  undoing: t('Undoing the import'),
+}
+
+function Progress({ state }: { readonly state: Extract<ImportState, { kind: 'running' }> }) {
+  const onCancel = useNotes().imports.cancel
+  const { step, done, total } = state
+  const message = {
+    sending: t('{share, number, percent}', {
+      share: Math.floor((done / Math.max(1, total)) * 100) / 100,
+    }),
+    reading:
+      done === 0
+        ? t('Looking for notes…')
+        : t('{count, plural, one {# item} other {# items}} found…', { count: done }),
+    importing:
+      total === 0
+        ? t('Starting…')
+        : t('{done, number} of {count, plural, one {# item} other {# items}}', {
+            done,
+            count: total,
+          }),
+    undoing: t('One moment…'),
+  }
+  return (
+    <Dialog title={titles[step]} onClose={onCancel}>
+      <div className="dialog-body">
+        <p role="status">{message[step]}</p>
+        <progress
+          className="import-bar"
+          aria-label={titles[step]}
+          {...(total > 0 ? { value: done, max: total } : {})}
+        />
+      </div>
+      <DialogActions>
+        {step === 'undoing' ? null : <Button onClick={onCancel}>{t('Cancel')}</Button>}
+      </DialogActions>
+    </Dialog>
+  )
+}
+
+function Report({ report, imports }: { readonly report: ImportReport; readonly imports: Imports }) {
+  const { created, changed, unchanged, attached, trashed = [] } = report.files
+  const { refused, warnings = [] } = report
+  const undo =
+    report.imported > 0 ? (
+      <Button onClick={() => void imports.undo()}>{t('Undo import')}</Button>
+    ) : null
+  return (
+    <Result title={report.isCancelled ? t('Import canceled') : t('Import complete')} action={undo}>
+      {report.isCancelled ? (
+        <p>
+          {t('The notes imported so far were kept. Import the same files again to add the rest.')}
+        </p>
+      ) : null}
+      <FileList
+        lines={created}
+        summary={t('{count, plural, one {# note added} other {# notes added}}', {
+          count: created.length,
+        })}
+      />
+      <FileList
+        lines={changed}
+        summary={t('{count, plural, one {# note updated} other {# notes updated}}', {
+          count: changed.length,
+        })}
+      />
+      <FileList
+        lines={unchanged}
+        summary={t(
+          '{count, plural, one {# note already in Quire} other {# notes already in Quire}}',
+          { count: unchanged.length },
+        )}
+      />
+      <FileList
+        lines={trashed}
+        summary={t(
+          '{count, plural, one {# deleted note added to Trash} other {# deleted notes added to Trash}}',
+          { count: trashed.length },
+        )}
+      />
+      <FileList
+        lines={attached}
+        summary={t('{count, plural, one {# attachment} other {# attachments}}', {
+          count: attached.length,
+        })}
+      />
+      <FileList
+        lines={refused}
+        summary={t(
+          '{count, plural, one {# item couldn’t be imported} other {# items couldn’t be imported}}',
+          { count: refused.length },
+        )}
+        isOpen
+      />
+      <FileList
+        lines={warnings}
+        summary={t('{count, plural, one {# warning} other {# warnings}}', {
+          count: warnings.length,
+        })}
+      />
+    </Result>
+  )
+}
+
+interface ResultProps {
+  readonly title: string
+  readonly action?: ReactNode
+  readonly children: ReactNode
+}
+
+function Result({ title, action = null, children }: ResultProps) {
+  const onClose = useNotes().imports.cancel
+  return (
+    <Dialog title={title} onClose={onClose}>
+      <div className="dialog-body" role="status">
+        {children}
+      </div>
+      <DialogActions>
+        {action}
+        <Button variant="main" {...first} onClick={onClose}>
+          {t('Done')}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  )
+}

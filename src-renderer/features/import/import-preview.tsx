@@ -1,0 +1,135 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { CodePageGuess, ImportPreview } from '../../../src-shared/ipc/imports.ts'
+import { notebookProblem } from '../../notes/name-problems.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { Button } from '../../ui/button.tsx'
+import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { escapeBidi, formatNumber, listed } from '../../ui/number-format.ts'
+import { richText } from '../../ui/rich-text.tsx'
+import { useStore } from '../../ui/store.ts'
+import { Destination } from './import-destination.tsx'
+import { FileList } from './import-lists.tsx'
+
+/** What was found. Nothing has changed yet. */
+export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) {
+  const { imports } = useNotes()
+  const { notes, unchanged, trashed, notebooks, attachments } = preview
+  const { formats, refused, warnings, codePage } = preview
+  const typed = useStore(imports.destination)
+  const notebook = typed.trim()
+  const problem = notebookProblem(notebook || null)
+  const start = () => void (problem === null && imports.start(notebook))
+  const isEmpty = notes + trashed + attachments === 0
+  const apps = formats.filter(({ format }) => format !== 'markdown').map(({ label }) => label)
+  const title = isEmpty
+    ? t('Nothing to import')
+    : apps.length === 0
+      ? t('Import Markdown')
+      : t('Import from {apps}', { apps: listed(apps) })
+  const figure = (count: number) => ({ number: <b>{formatNumber(count)}</b> })
+  return (
+    <Dialog title={title} onClose={imports.cancel}>
+      <div className="dialog-body">
+        {isEmpty ? (
+          <p>{t('Quire didn’t find any notes that it can import.')}</p>
+        ) : (
+          <ul className="import-counts" aria-label={t('Found')}>
+            <li>
+              {richText(
+                '{count, plural, one {{number} note} other {{number} notes}}',
+                figure(notes),
+                { count: notes },
+              )}
+            </li>
+            <li>
+              {richText(
+                '{count, plural, one {{number} notebook} other {{number} notebooks}}',
+                figure(notebooks),
+                { count: notebooks },
+              )}
+            </li>
+            <li>
+              {richText(
+                '{count, plural, one {{number} attachment} other {{number} attachments}}',
+                figure(attachments),
+                { count: attachments },
+              )}
+            </li>
+          </ul>
+        )}
+        {unchanged > 0 ? (
+          <p>
+            {t(
+              '{count, plural, one {# note is} other {# notes are}} already in Quire and will be skipped.',
+              { count: unchanged },
+            )}
+          </p>
+        ) : null}
+        {trashed > 0 ? (
+          <p>
+            {t(
+              '{count, plural, one {# deleted note} other {# deleted notes}} will be added to Trash.',
+              { count: trashed },
+            )}
+          </p>
+        ) : null}
+        {notes + trashed > unchanged ? (
+          <Destination
+            value={typed}
+            problem={problem}
+            onChange={imports.destination.set}
+            onEnter={start}
+          />
+        ) : null}
+        {codePage === null ? null : <CodePage guess={codePage} />}
+        <FileList
+          lines={refused}
+          summary={t(
+            '{count, plural, one {# item can’t be imported} other {# items can’t be imported}}',
+            { count: refused.length },
+          )}
+          isOpen
+        />
+        <FileList
+          lines={warnings}
+          summary={t('{count, plural, one {# warning} other {# warnings}}', {
+            count: warnings.length,
+          })}
+        />
+      </div>
+      <DialogActions>
+        <Button {...(isEmpty ? first : {})} onClick={imports.cancel}>
+          {isEmpty ? t('Close') : t('Cancel')}
+        </Button>
+        {isEmpty ? null : (
+          <Button variant="main" {...first} disabled={problem !== null} onClick={start}>
+            {t('Import')}
+          </Button>
+        )}
+      </DialogActions>
+    </Dialog>
+  )
+}
+
+function CodePage({ guess }: { readonly guess: CodePageGuess }) {
+  const { imports } = useNotes()
+  return (
+    <label className="import-option">
+      {guess.isSure
+        ? t('File name encoding')
+        : t(
+            'Quire can’t tell how this zip’s file names are encoded. Choose the option that looks right:',
+          )}
+      <select
+        value={guess.used}
+        onChange={(event) => void imports.reread({ codePage: event.currentTarget.value })}
+      >
+        {guess.choices.map(({ name, label, sample }) => (
+          <option key={name} value={name}>
+            {t(label)}: {escapeBidi(sample)}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+}

@@ -1,0 +1,222 @@
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail } from '../../../src-shared/base/outcome.ts'
+import { fileBytesMax } from '../../../src-shared/files/file.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { CallError } from '../../../src-shared/ipc/call.ts'
+import type {
+  ImportPreview,
+  ImportReport,
+  ImportUndone,
+  ReportLine,
+} from '../../../src-shared/ipc/imports.ts'
+import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
+import { pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
+import { createStore, type Readable, type Store } from '../../ui/store.ts'
+import type { ChosenFile } from './chosen-files.ts'
+import { batchesOf } from './sending.ts'
+
+export type ImportState =
+  | { readonly kind: 'idle' }
+  /** `sending` counts bytes, the others notes and attachments. `total` is 0 while it is unknown. */
+  | {
+      readonly kind: 'running'
+      readonly step: 'sending' | 'reading' | 'importing' | 'undoing'
+      readonly done: number
+      readonly total: number
+    }
+  /** A zip unpacks to far more than its size: the person decides. */
+  | { readonly kind: 'asking'; readonly question: string }
+  | { readonly kind: 'preview'; readonly preview: ImportPreview }
+  | { readonly kind: 'done'; readonly report: ImportReport }
+  | { readonly kind: 'asking-undo'; readonly report: ImportReport }
+  | { readonly kind: 'undone'; readonly undone: ImportUndone }
+  | { readonly kind: 'failed'; readonly title: string; readonly message: string }
+
+export interface Imports extends Readable<ImportState> {
+  /** The notebook as typed in the preview. It outlasts reading the files again. */
+  readonly destination: Store<string>
+  /** Sends the files to the device and shows what they hold. Does nothing while another import is under way. */
+  import(files: readonly ChosenFile[], how?: 'dropped' | 'chosen'): Promise<void>
+  /** Reads the files again: with this code page, or after the user has accepted their size. */
+  reread(options: { readonly codePage?: string; readonly confirmed?: true }): Promise<void>
+  /** `notebook`: where the new notes go. */
+  start(notebook?: string): Promise<void>
+  /** A running import stops and shows its report. At any other step, the dialog closes. */
+  cancel(): void
+  /** Asks whether to undo this window's last import. */
+  confirmUndo(): void
+  undo(): Promise<void>
+}
+
+/** In ms. */
+const progressInterval = 250
+
+interface Run {
+  readonly run: string
+  /** Files that were not sent. */
+  readonly refused: ReportLine[]
+  options: { readonly codePage?: string; readonly confirmed?: true }
+}
+
+export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
+  const store = createStore<ImportState>({ kind: 'idle' })
+  const destination = createStore('')
+  let current: Run | null = null
+  let undoable: ImportReport | null = null
+
+  /** Null if the call failed, which is then shown, or if the run was cancelled meanwhile. */
+  async function responseOf<T>(
+    run: Run,
+    call: Promise<Outcome<T, CallError>>,
+    title = t('Nothing was imported'),
+  ): Promise<{ value: T } | null> {
+    const response = await call.catch((error: unknown) =>
+      fail({ kind: null, message: errorMessage(error) }),
+    )
+    if (current !== run) return null
+    if (response.ok) return response
+    const message = errorText(response.error)
+    if (response.error.kind === 'to-confirm') store.set({ kind: 'asking', question: message })
+    else store.set({ kind: 'failed', title, message })
+    return null
+  }
+
+  function withProgress<T>(step: 'reading' | 'importing', call: Promise<T>): Promise<T> {
+    const run = current
+    let isRunning = true
+    store.set({ kind: 'running', step, done: 0, total: 0 })
+    const timer = setInterval(async () => {
+      const progress = await bridge.call('imports/progress', null).catch(() => null)
+      if (progress === null || progress.done === 0 || !isRunning || current !== run) return
+      const total = step === 'importing' ? progress.total : 0
+      store.set({ kind: 'running', step, done: progress.done, total })
+    }, progressInterval)
+    return call.finally(() => {
+      isRunning = false
+      clearInterval(timer)
+    })
+  }
+
+  async function send(run: Run, chosen: readonly ChosenFile[]): Promise<boolean> {
+    const files = chosen.filter((each) => {
+      const reason = validateFile(each)
+      if (reason !== null) run.refused.push({ path: each.path.slice(0, pathLengthMax), reason })
+      return reason === null
+    })
+    const total = files.reduce((sum, { file }) => sum + file.size, 0)
+    let [done, isFirst] = [0, true]
+    store.set({ kind: 'running', step: 'sending', done, total })
+    const unreadable = (path: string) =>
+      void run.refused.push({ path, reason: t('This file couldn’t be read.') })
+    for await (const { parts, bytes } of batchesOf(files, unreadable)) {
+      if (current !== run) return false
+      const added = bridge.call('imports/add', { run: run.run, isFirst, parts })
+      if ((await responseOf(run, added)) === null) return false
+      isFirst = false
+      done += bytes
+      store.set({ kind: 'running', step: 'sending', done, total })
+    }
+    return true
+  }
+
+  async function read(run: Run): Promise<ImportPreview | null> {
+    const result = bridge.call('imports/preview', {
+      run: run.run,
+      language: globalThis.navigator?.language ?? 'en',
+      ...run.options,
+    })
+    const response = await responseOf(run, withProgress('reading', result))
+    return response && { ...response.value, refused: [...run.refused, ...response.value.refused] }
+  }
+
+  async function start(notebook = ''): Promise<void> {
+    const run = current
+    if (run === null) return
+    const response = await responseOf(
+      run,
+      withProgress(
+        'importing',
+        bridge.call('imports/start', { run: run.run, ...(notebook === '' ? {} : { notebook }) }),
+      ),
+      t('Import stopped'),
+    )
+    if (response === null) return
+    const report = { ...response.value, refused: [...run.refused, ...response.value.refused] }
+    if (report.imported > 0) undoable = report
+    store.set({ kind: 'done', report })
+  }
+
+  const isBusy = (): boolean => ['running', 'asking', 'preview'].includes(store.get().kind)
+  return {
+    get: store.get,
+    subscribe: store.subscribe,
+    destination,
+    start,
+    async import(files, how = 'dropped') {
+      if (isBusy()) return
+      const run: Run = { run: crypto.randomUUID(), refused: [], options: {} }
+      current = run
+      destination.set('')
+      const preview = (await send(run, files)) ? await read(run) : null
+      if (preview === null) return
+      // Whoever drops one plain file wants it at once. Whoever chose it is asked for a notebook.
+      const isPlain =
+        how === 'dropped' &&
+        files.length === 1 &&
+        isNoteFile(files[0]?.path ?? '') &&
+        preview.formats[0]?.format === 'markdown'
+      if (isPlain && preview.refused.length + preview.warnings.length === 0) return start()
+      store.set({ kind: 'preview', preview })
+    },
+    async reread(options) {
+      if (current === null) return
+      current.options = { ...current.options, ...options }
+      const preview = await read(current)
+      if (preview !== null) store.set({ kind: 'preview', preview })
+    },
+    cancel() {
+      const state = store.get()
+      const step = state.kind === 'running' ? state.step : null
+      if (step === 'undoing') return
+      // Without a connection, the device has discarded the files already.
+      if (isBusy()) void bridge.call('imports/cancel', null).catch(() => undefined)
+      if (step === 'importing') return
+      current = null
+      store.set({ kind: 'idle' })
+    },
+    confirmUndo() {
+      if (isBusy()) return
+      const none = {
+        kind: 'failed',
+        title: t('Nothing to undo'),
+        message: t('No notes have been imported since this window was opened.'),
+      } as const
+      store.set(undoable === null ? none : { kind: 'asking-undo', report: undoable })
+    },
+    async undo() {
+      const id = undoable?.id
+      if (id === undefined) return
+      const run: Run = { run: id, refused: [], options: {} }
+      current = run
+      store.set({ kind: 'running', step: 'undoing', done: 0, total: 0 })
+      const response = await responseOf(
+        run,
+        bridge.call('imports/undo', { id }),
+        t('Couldn’t undo the import'),
+      )
+      if (response === null) return
+      undoable = null
+      store.set({ kind: 'undone', undone: response.value })
+    },
+  }
+}
+
+function validateFile({ path, file }: ChosenFile): string | null {
+  if (path.length > pathLengthMax)
+    return t('Its path is longer than {max} characters.', { max: pathLengthMax })
+  return file.size > fileBytesMax
+    ? t('It is larger than {max} GiB.', { max: fileBytesMax / 2 ** 30 })
+    : null
+}

@@ -1,0 +1,149 @@
+import { ChevronRight, Link2, Waypoints } from 'lucide-react'
+import { type KeyboardEvent, type ReactNode, useState } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t, tIn } from '../../../src-shared/i18n/translate.ts'
+import type { LinkContext, LinkingNotes } from '../../../src-shared/ipc/links.ts'
+import { errorMessageOf } from '../../bridge/bridge.ts'
+import { useLiveQuery } from '../../notes/live-query.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { Button, IconButton, ShowMore } from '../../ui/button.tsx'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { useStore } from '../../ui/store.ts'
+import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
+import './backlinks.css'
+
+/** How many notes are listed at first, and added by "Show more". */
+const pageSize = 50
+/** Finding mentions reads every text, so it is repeated less often. In ms. */
+const mentionsGapMs = 3_000
+
+/** The footer's buttons: the number of backlinks, which opens their panel, and the note's graph. */
+export function BacklinksButtons({ id }: { readonly id: NoteId }) {
+  const { backlinks, workspace } = useNotes()
+  const isOpen = useStore(backlinks) === 'open'
+  const { data } = useLiveQuery('links/backlinks', { id, limit: 0 }, { ignoring: id })
+  return (
+    <>
+      <button
+        type="button"
+        className="backlinks-toggle"
+        aria-expanded={isOpen}
+        onClick={() => backlinks.set(isOpen ? 'closed' : 'open')}
+      >
+        <Link2 size={14} aria-hidden />
+        {data === null || data.total === 0
+          ? t('Backlinks')
+          : t('{count, plural, one {# backlink} other {# backlinks}}', { count: data.total })}
+      </button>
+      <IconButton
+        label={t('Graph of this note')}
+        onClick={() => workspace.open({ kind: 'graph', around: id }, { where: 'beside' })}
+      >
+        <Waypoints size={14} aria-hidden />
+      </IconButton>
+    </>
+  )
+}
+
+/** The notes that link to this one, and those that only mention its name. */
+export function BacklinksPanel({ id }: { readonly id: NoteId }) {
+  const notes = useNotes()
+  const [limit, setLimit] = useState(pageSize)
+  const { data, refresh } = useLiveQuery('links/backlinks', { id, limit }, { ignoring: id })
+  const leave = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape') notes.focusText()
+  }
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: Escape returns to the text from any button inside.
+    <div className="backlinks" tabIndex={-1} aria-busy={data === null} onKeyDown={leave}>
+      <h2>{t('Linked mentions')}</h2>
+      <LinkingList
+        found={data}
+        nothing={t('No backlinks found.')}
+        onMore={() => setLimit(limit + pageSize)}
+      />
+      <Mentions id={id} onLinked={refresh} />
+    </div>
+  )
+}
+
+function Mentions({ id, onLinked }: { readonly id: NoteId; readonly onLinked: () => void }) {
+  const { device, notices } = useNotes()
+  const [isOpen, setOpen] = useState(false)
+  const [limit, setLimit] = useState(pageSize)
+  const { data, refresh } = useLiveQuery('links/mentions', isOpen ? { id, limit } : null, {
+    ignoring: id,
+    gapMs: mentionsGapMs,
+  })
+  const link = async (note: NoteId, { from, to, match }: LinkContext): Promise<void> => {
+    const request = { id, note, from, to, match }
+    notices.report(await errorMessageOf(device.call('links/link-mention', request)))
+    onLinked()
+    await refresh()
+  }
+  return (
+    <>
+      <h2>
+        <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {t('Unlinked mentions')} <ChevronRight size={13} aria-hidden />
+        </button>
+      </h2>
+      {isOpen ? (
+        <LinkingList
+          found={data}
+          nothing={t('No unlinked mentions found.')}
+          onMore={() => setLimit(limit + pageSize)}
+          action={(note, title, context) => (
+            <Button
+              aria-label={t('Link the mention in {title}', { title })}
+              onClick={() => void link(note, context)}
+            >
+              {tIn('verb', 'Link')}
+            </Button>
+          )}
+        />
+      ) : null}
+    </>
+  )
+}
+
+interface LinkingListProps {
+  readonly found: LinkingNotes | null
+  readonly nothing: string
+  readonly onMore: () => void
+  readonly action?: (note: NoteId, title: string, context: LinkContext) => ReactNode
+}
+
+function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
+  if (found === null) return <p className="backlinks-note">{t('Searching…')}</p>
+  if (found.total === 0) return <p className="backlinks-note">{nothing}</p>
+  return (
+    <>
+      <ul>
+        {found.notes.map(({ id, title, contexts, count: all }) => (
+          <li key={id}>
+            <OpenButton id={id} className="backlink-title">
+              {displayTitle(title)}
+            </OpenButton>
+            {contexts.map((context) => (
+              <div key={context.from} className="backlink-context">
+                <OpenButton id={id} at={{ offset: context.from }} className="backlink-sentence">
+                  {escapeBidi(context.before)}
+                  <mark>{escapeBidi(context.match)}</mark>
+                  {escapeBidi(context.after)}
+                </OpenButton>
+                {action?.(id, displayTitle(title), context)}
+              </div>
+            ))}
+            {all > contexts.length ? (
+              <p className="backlinks-note">
+                {t('and {count, number} more', { count: all - contexts.length })}
+              </p>
+            ) : null}
+          </li>
+        ))}
+      </ul>
+      <ShowMore count={found.total - found.notes.length} onClick={onMore} />
+    </>
+  )
+}

@@ -1,0 +1,89 @@
+/** Opens the note that a link leads to, and creates it if there is none. */
+
+import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
+import type { Anchor } from '../../../src-shared/links/anchors.ts'
+import { anchorOf } from '../../../src-shared/links/note-links.ts'
+import { fileNameOf, joinedPath } from '../../../src-shared/markdown/paths.ts'
+import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
+import { presentId } from '../../../src-shared/notes/restored-id.ts'
+import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
+import type { NoteLink } from '../../editor/preview/link-ports.ts'
+import { notebookProblem, titleProblem } from '../../notes/name-problems.ts'
+import type { Notices } from '../../ui/announce.ts'
+import { middleButton, type OpenOptions, type Where } from '../../workspace/open-options.ts'
+import type { LinkStore } from './link-store.ts'
+
+export type Gesture = MouseEvent | KeyboardEvent
+
+export interface FollowingPorts {
+  readonly notices: Notices
+  summary(id: NoteId): NoteSummary | undefined
+  openAt(id: NoteId, options: OpenOptions): void
+  /** Asks the user, then opens the address in another program. */
+  openOutside(address: string): void
+}
+
+export interface Following {
+  follow(from: NoteId | null, link: NoteLink, event: Gesture): void
+  open(id: NoteId, anchor: Anchor, event?: Gesture): void
+  /** An address with a scheme, which may be that of a note. */
+  openAddress(address: string, event?: Gesture): void
+}
+
+export function createFollowing(
+  bridge: WindowBridge,
+  store: LinkStore,
+  { notices, summary, openAt, openOutside }: FollowingPorts,
+): Following {
+  const open: Following['open'] = (id, { heading, block }, event) => {
+    const at = block !== null ? { block } : heading !== null ? { heading } : undefined
+    openAt(id, { at, where: whereFor(event) })
+  }
+  const create = async (from: NoteId | null, name: string): Promise<NoteId | string> => {
+    const here = (from === null ? null : summary(from)?.notebook) ?? ''
+    const isRelative = /^\.\.?\//.test(name) || !name.includes('/')
+    const path = joinedPath(isRelative ? here : '', name.replace(/\.md$/i, ''))
+    const [title, notebook] = [fileNameOf(path ?? '').trim(), notebookOfPath(path ?? '')]
+    if (path === null) return t('Couldn’t create the note: its path is outside your notebooks.')
+    const problem = titleProblem(title) ?? notebookProblem(notebook)
+    if (problem !== null) return t('Couldn’t create the note. {reason}', { reason: problem })
+    const created = await bridge.call('notes/create', { title, notebook })
+    return created.ok ? created.value.id : errorText(created.error)
+  }
+  const idIn = (address: string): NoteId | null => {
+    const id = noteInLink(address)
+    return id && presentId(id, (each) => Boolean(summary(each)))
+  }
+  const follow = async (from: NoteId | null, link: NoteLink, event: Gesture): Promise<void> => {
+    const id = link.name === '' ? from : (idIn(link.name) ?? (await store.resolve(from, link))?.id)
+    if (id) return open(id, link, event)
+    if (link.name === '') return
+    const created = await create(from, link.name)
+    if (isNoteId(created)) openAt(created, { where: whereFor(event) })
+    else notices.notify(created)
+  }
+  /** One after the other, so that a double click creates one note. */
+  let last = Promise.resolve()
+  return {
+    open,
+    follow: (from, link, event) => {
+      last = last
+        .then(() => follow(from, link, event))
+        .catch((error) => notices.notify(errorMessage(error)))
+    },
+    openAddress: (address, event) => {
+      const id = idIn(address.split('#')[0] ?? '')
+      if (id === null) return openOutside(address)
+      open(id, anchorOf({ isExternal: true, path: address, heading: null, block: null }), event)
+    },
+  }
+}
+
+function whereFor(event: Gesture | undefined): Where {
+  if (event?.ctrlKey || event?.metaKey) return 'beside'
+  return event instanceof MouseEvent && event.button === middleButton ? 'tab' : 'here'
+}

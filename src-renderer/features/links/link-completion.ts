@@ -1,0 +1,210 @@
+/** Completes names, aliases, headings and blocks after `[[`, and tags after `#`. */
+
+import {
+  type Completion,
+  type CompletionContext,
+  type CompletionResult,
+  pickedCompletion,
+} from '@codemirror/autocomplete'
+import { syntaxTree } from '@codemirror/language'
+import { EditorState, type Extension } from '@codemirror/state'
+import type { EditorView } from '@codemirror/view'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { paragraphLengthMax } from '../../../src-shared/ipc/link-calls.ts'
+import { paragraphsOf } from '../../../src-shared/links/anchors.ts'
+import { isInlineTag } from '../../../src-shared/links/inline-tags.ts'
+import { labelSource } from '../../../src-shared/links/link-spelling.ts'
+import { nameRanker, searchForm } from '../../../src-shared/links/name-ranking.ts'
+import { blockIdsOf, headingsOf } from '../../../src-shared/markdown/structure.ts'
+import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
+import { plainLine } from '../../../src-shared/notes/title.ts'
+import { errorMessageOf, unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { noteOf } from '../../session/note-of.ts'
+import { randomHex } from '../../session/sessions.ts'
+import type { Notices } from '../../ui/announce.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import type { LinkStore } from './link-store.ts'
+
+export const optionsMax = 50
+/** How much of a paragraph its option shows. */
+const labelLengthMax = 90
+
+interface Ports {
+  readonly bridge: WindowBridge
+  readonly store: LinkStore
+  readonly notices: Notices
+}
+
+export function linkCompletion(ports: Ports): Extension {
+  const complete = async (context: CompletionContext): Promise<CompletionResult | null> => {
+    if (context.state.readOnly || isIn(context.state, context.pos, /Code|Math|HTMLBlock/))
+      return null
+    return (await completeLink(ports, context)) ?? completeTag(ports, context)
+  }
+  const autocomplete = async (context: CompletionContext) =>
+    (await complete(context).catch(unlessLost)) ?? null
+  const data = [{ autocomplete }]
+  // A source that is always there would cost every key a second update.
+  return EditorState.languageData.of((state, at) =>
+    /\[\[[^\]\n]*$|#\S*$/.test(state.sliceDoc(Math.max(0, at - 250), at)) ? data : [],
+  )
+}
+
+async function completeLink(ports: Ports, context: CompletionContext) {
+  const typed = context.matchBefore(/\[\[[^[\]|\n]*/)
+  if (typed === null) return null
+  const [, name = '', mark, part = ''] = /^\[\[([^#]*?)(?:(#\^|\^|#)(.*))?$/.exec(typed.text) ?? []
+  const from = typed.from + '[['.length
+  const note = noteOf(context.state)
+  if (mark === undefined) return result(from, await nameOptions(ports, name, note))
+  const target = name === '' ? note : (await ports.store.resolve(note, { form: 'wiki', name }))?.id
+  if (!target) return null
+  const text =
+    target === note
+      ? context.state.doc.toString()
+      : await ports.bridge.call('links/text', { id: target })
+  if (text === null) return null
+  const above = mark === '#' ? part.slice(0, part.lastIndexOf('#') + 1) : ''
+  const options =
+    mark === '#'
+      ? headingOptions(text, `${name}#${above}`)
+      : blockOptions(ports, { id: target, name, text, typed: typed.text })
+  return result(from, ranked(options, part.slice(above.length)))
+}
+
+async function nameOptions({ bridge }: Ports, query: string, from: NoteId | null) {
+  const request = { query, limit: optionsMax, ...(from === null ? {} : { from }) }
+  const matches = await bridge.call('links/names', request)
+  const options = matches
+    .filter(({ id, title }) => title !== '' && (query !== '' || id !== from))
+    .map(({ title, notebook, alias, link }): Completion => {
+      // A link shows its target, which need not be the title.
+      const isTitle = link === title || link.endsWith(`/${title}`)
+      const detail = [alias === null ? null : title, notebook].filter((each) => each !== null)
+      return {
+        label: escapeBidi(alias ?? title),
+        detail: escapeBidi(detail.join(' · ')),
+        apply: inserting(link, alias ?? (isTitle ? null : title)),
+      }
+    })
+  const name = query.trim()
+  if (name === '' || matches.some(({ isExact }) => isExact)) return options
+  return [
+    ...options,
+    { label: escapeBidi(name), detail: t('New note'), apply: inserting(name, null) },
+  ]
+}
+
+function headingOptions(text: string, start: string): Completion[] {
+  return headingsOf(text)
+    .filter((heading) => wikiSpelling(heading.text) !== '')
+    .map(({ text: heading, level }) => ({
+      label: escapeBidi(heading),
+      detail: `H${level}`,
+      apply: inserting(start + wikiSpelling(heading).replace(/^\^+/, ''), null),
+    }))
+}
+
+interface Blocks {
+  readonly id: NoteId
+  readonly name: string
+  readonly text: string
+  /** The unfinished link, whose own paragraph is not offered. */
+  readonly typed: string
+}
+
+function blockOptions({ bridge, notices }: Ports, { id, name, text, typed }: Blocks): Completion[] {
+  const labelOf = (source: string) =>
+    escapeBidi(plainLine(source.slice(0, 4 * labelLengthMax)).slice(0, labelLengthMax))
+  const named = blockIdsOf(text).map(({ id: block, block: { from, to } }) => ({
+    label: labelOf(text.slice(from, to).replace(`^${block}`, '')) || block,
+    detail: `^${block}`,
+    apply: inserting(`${name}#^${block}`, null),
+  }))
+  const others = paragraphsOf(text)
+    .filter(({ source }) => source.length <= paragraphLengthMax && !source.includes(typed))
+    .map(({ source: paragraph }): Completion => {
+      const apply: Apply = (...where) => {
+        const block = randomHex(3)
+        inserting(`${name}#^${block}`, null)(...where)
+        void errorMessageOf(bridge.call('links/name-block', { id, paragraph, block })).then(
+          notices.report,
+        )
+      }
+      return { label: labelOf(paragraph), apply }
+    })
+  return [...named, ...others.filter(({ label }) => label !== '')]
+}
+
+type Apply = (view: EditorView, completion: Completion, from: number, to: number) => void
+
+/** Writes the target, keeps the heading and label of a link that is being edited, and leaves the cursor behind the link. */
+function inserting(target: string, label: string | null): Apply {
+  return (view, completion, from, to) => {
+    const { state } = view
+    const following = state.sliceDoc(to, state.doc.lineAt(to).to)
+    const ending = target.includes('#')
+      ? /^[^[\]|]*?(\\?\|[^[\]]*)?\]\]/
+      : /^[^[\]|#]*?((?:\\?\||#)[^[\]]*)?\]\]/
+    const [replaced = '', suffix = ''] = ending.exec(following) ?? []
+    const bar = isIn(state, from, /^Table$/) ? '\\|' : '|'
+    const displayText =
+      label === null || suffix.includes('|') ? '' : bar + labelSource('wiki', label)
+    const insert = `${target}${suffix}${displayText}]]`
+    view.dispatch({
+      changes: { from, to: to + replaced.length, insert },
+      selection: { anchor: from + insert.length },
+      annotations: pickedCompletion.of(completion),
+      userEvent: 'input.complete',
+      scrollIntoView: true,
+    })
+  }
+}
+
+async function completeTag({ bridge }: Ports, context: CompletionContext) {
+  const line = context.state.doc.lineAt(context.pos)
+  const before = context.state.sliceDoc(Math.max(line.from, context.pos - 200), context.pos)
+  const typed = /(?:^|\s)#([^\s#]*)$/.exec(before)?.[1]
+  if (typed === undefined || isIn(context.state, context.pos, /FrontMatter|Link|URL/)) return null
+  // A number sign alone at the start of a line is about to become a heading.
+  if (typed === '' && !context.explicit && /^[\s>]*#$/.test(before)) return null
+  if (typed !== '' && !isInlineTag(`${typed}x`)) return null
+  const tags = await bridge.call('links/tags', null)
+  const options = tags
+    // The index may have read the unfinished word as a tag.
+    .filter(({ tag, count }) => isInlineTag(tag) && (tag !== typed || count > 1))
+    .toSorted((a, b) => b.count - a.count)
+    .map(({ tag, count }) => ({ label: tag, detail: String(count), apply: `${tag} ` }))
+  // Enter must not turn a finished tag into a longer or a similar one.
+  const fitting = ranked(options, typed).filter(({ label }) =>
+    searchForm(label).includes(searchForm(typed)),
+  )
+  return fitting[0]?.label === typed ? null : result(context.pos - typed.length, fitting)
+}
+
+function ranked(options: readonly Completion[], query: string): Completion[] {
+  if (query.trim() === '') return options.slice(0, optionsMax)
+  const rankOf = nameRanker(query)
+  return options
+    .flatMap((option) => {
+      const rank =
+        rankOf(searchForm(`${option.label}`)) ?? (option.detail?.startsWith(`^${query}`) ? 0 : null)
+      return rank === null ? [] : { option, rank }
+    })
+    .sort((a, b) => a.rank - b.rank)
+    .slice(0, optionsMax)
+    .map(({ option }) => option)
+}
+
+function result(from: number, options: readonly Completion[]): CompletionResult | null {
+  return options.length === 0 ? null : { from, options, filter: false }
+}
+
+export function isIn(state: EditorState, at: number, names: RegExp): boolean {
+  const inner = syntaxTree(state).resolveInner(at, -1)
+  for (let node: typeof inner | null = inner; node !== null; node = node.parent) {
+    if (names.test(node.name)) return true
+  }
+  return false
+}

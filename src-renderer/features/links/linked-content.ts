@@ -1,0 +1,200 @@
+/** Another note, or a part of it, as it is now: for embeds and previews. */
+
+import type { EditorView } from '@codemirror/view'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fileLinkOf } from '../../../src-shared/files/links.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
+import { type Anchor, anchoredText } from '../../../src-shared/links/anchors.ts'
+import { frontMatterOf, listUnder } from '../../../src-shared/markdown/front-matter.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { startBehindTitle } from '../../../src-shared/notes/title.ts'
+import { unlessLost } from '../../bridge/bridge.ts'
+import {
+  fileOf,
+  fileWidget,
+  followToFile,
+  hasFileEnding,
+} from '../../editor/media/embedded-files.ts'
+import { asNoteLink } from '../../editor/preview/link-targets.ts'
+import { renderMarkdown } from '../../editor/preview/render-markdown.ts'
+import { element } from '../../editor/preview/widgets.ts'
+import type { Embed, RenderPorts } from '../../markdown/rendering.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import type { Following, Gesture } from './following.ts'
+import type { LinkStore } from './link-store.ts'
+
+/** Embeds inside embeds become links beyond this depth, and beyond this number in one note. */
+export const embedDepthMax = 3
+export const nestedEmbedsMax = 20
+/** More of a text is not shown, in UTF-16 units. */
+export const visibleLengthMax = 50_000
+
+export interface ContentPorts {
+  readonly store: LinkStore
+  readonly following: Following
+  showTag(tag: string): void
+}
+
+export interface EmbedTarget {
+  readonly target: LinkedNote
+  readonly anchor: Anchor
+}
+
+export interface LinkedContent {
+  readonly element: HTMLElement
+  destroy(): void
+}
+
+export function keyOf(id: NoteId | null, { heading, block }: Anchor): string {
+  return JSON.stringify([id, heading, block])
+}
+
+/** `outer`: the keys of the contents that this one stands in, so that a cycle ends in a link. */
+export function linkedContent(
+  ports: ContentPorts,
+  view: EditorView,
+  { target, anchor }: EmbedTarget,
+  outer: readonly string[],
+): LinkedContent {
+  const name = [target.title || t('Untitled'), ...(anchor.heading?.split('#') ?? [])].join(' › ')
+  const title = element('a', 'linked-title', [escapeBidi(name)])
+  title.dir = 'auto'
+  onFollow(title, (event) => ports.following.open(target.id, anchor, event))
+  const body = element('div', 'linked-body')
+  const chain = [...outer, keyOf(target.id, anchor)]
+  let visible: string | null | undefined
+  let inner: Inner | null = null
+  const unfollow = ports.store.followText(target.id, (text) => {
+    const part = text === null ? null : partOf(text, { target, anchor })
+    if (part === visible) return
+    visible = part
+    inner?.destroy()
+    inner = innerPorts(ports, view, target.id, chain)
+    if (part === null || part.trim() === '')
+      body.replaceChildren(remark(emptyMessage(part, anchor)))
+    else {
+      const { element: rendered, ready } = renderMarkdown(part.slice(0, visibleLengthMax), inner)
+      const rest = part.length > visibleLengthMax ? [remark(t('Open the note to read more.'))] : []
+      body.replaceChildren(rendered, ...rest)
+      void ready.then(() => view.requestMeasure())
+    }
+    view.requestMeasure()
+  })
+  return {
+    element: element('div', 'linked-content', [title, body]),
+    destroy: () => {
+      unfollow()
+      inner?.destroy()
+    },
+  }
+}
+
+/** Without a first line that only repeats the title above it. */
+function partOf(text: string, { target, anchor }: EmbedTarget): string | null {
+  const part = anchoredText(text, anchor)
+  if (part === null || anchor.block !== null) return part
+  if (anchor.heading !== null) return part.replace(/^.*(?:\r?\n(?:[=-]+[ \t]*(?=\r?\n|$))?)?/, '')
+  const body = /^\s*#{1,6}\s/.test(part) ? part.slice(startBehindTitle(part, target.title)) : part
+  return body.trim() === '' ? propertiesOf(text) : body
+}
+
+/** For a note that has nothing else, such as a book or a person. */
+function propertiesOf(text: string): string {
+  const matter = frontMatterOf(text)
+  const lines = matter?.fields.flatMap(({ key }) => {
+    const values = listUnder(matter, key)
+    return values.length === 0 ? [] : `- ${key}: ${values.join(', ')}`
+  })
+  return lines?.join('\n') ?? ''
+}
+
+function emptyMessage(part: string | null, { heading, block }: Anchor): string {
+  if (part !== null)
+    return heading === null ? t('This note is empty.') : t('This section is empty.')
+  if (block !== null) return t('Block not found in this note.')
+  return heading === null ? t('This note was deleted.') : t('Heading not found in this note.')
+}
+
+function remark(message: string): HTMLElement {
+  return element('p', 'linked-remark', [message])
+}
+
+interface Inner extends RenderPorts {
+  destroy(): void
+}
+
+/** Links and embeds inside the content count from its own note. */
+function innerPorts(
+  ports: ContentPorts,
+  view: EditorView,
+  from: NoteId,
+  chain: readonly string[],
+): Inner {
+  const { store, following } = ports
+  const links = new Map<HTMLElement, MarkdownLink>()
+  const nested: LinkedContent[] = []
+  let isDestroyed = false
+  const dim = (link: MarkdownLink, anchor: HTMLElement): void => {
+    const isMissing = store.target(from, asNoteLink(link)) === null
+    anchor.classList.toggle('is-missing', isMissing && fileOf(view.state, link, from) === null)
+  }
+  const unsubscribe = store.subscribe(() => links.forEach(dim))
+  const embedNote = async (link: MarkdownLink): Promise<Node | null> => {
+    const target = await store.resolve(from, asNoteLink(link)).catch(unlessLost)
+    const isFull = chain.length > embedDepthMax || nested.length >= nestedEmbedsMax
+    if (!target || isDestroyed || isFull || chain.includes(keyOf(target.id, link))) return null
+    const content = linkedContent(ports, view, { target, anchor: link }, chain)
+    nested.push(content)
+    return element('div', 'note-embed', [content.element])
+  }
+  const embedFile = async ({ link, destination, alt, width }: Embed): Promise<Node | null> => {
+    const picture = { link: link === null ? destination : fileLinkOf(link), alt, width }
+    return (await fileWidget(view, picture, from))?.toDOM(view) ?? null
+  }
+  const isToNote = (link: MarkdownLink) =>
+    !link.isExternal && !link.isLoose && !hasFileEnding(link.path)
+  return {
+    link: (anchor, link) => {
+      // An attachment is opened from its own note.
+      if (isToNote(link)) {
+        links.set(anchor, link)
+        dim(link, anchor)
+      }
+      onFollow(anchor, (event) => {
+        const openNote = () =>
+          isToNote(link)
+            ? following.follow(from, asNoteLink(link), event)
+            : following.open(from, whole, event)
+        followToFile(view.state, link, openNote, from)
+      })
+    },
+    address: (anchor, address) => {
+      anchor.title = escapeBidi(address)
+      onFollow(anchor, (event) => following.openAddress(address, event))
+    },
+    tag: (pill, name) => onFollow(pill, () => ports.showTag(name)),
+    embed: (embed) =>
+      embed.link !== null && isToNote(embed.link) ? embedNote(embed.link) : embedFile(embed),
+    destroy: () => {
+      isDestroyed = true
+      unsubscribe()
+      for (const content of nested) content.destroy()
+    },
+  }
+}
+
+const whole: Anchor = { heading: null, block: null }
+
+function onFollow(target: HTMLElement, follow: (event: Gesture) => void): void {
+  target.role = 'link'
+  target.tabIndex = 0
+  const handle = (event: Gesture): void => {
+    if (event instanceof KeyboardEvent ? event.key !== 'Enter' : event.button > 1) return
+    event.preventDefault()
+    event.stopPropagation()
+    follow(event)
+  }
+  for (const type of ['click', 'auxclick', 'keydown'] as const)
+    target.addEventListener(type, handle)
+}

@@ -1,0 +1,111 @@
+/** Makes the editor's links work: following, dimming, completion, previews and embeds. */
+
+import type { Extension } from '@codemirror/state'
+import { EditorView, ViewPlugin } from '@codemirror/view'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { nameMatchesMax } from '../../../src-shared/ipc/link-calls.ts'
+import type { Renamed } from '../../../src-shared/ipc/links.ts'
+import { noteInLink, noteLink } from '../../../src-shared/ipc/note-link.ts'
+import { labelSource } from '../../../src-shared/links/link-spelling.ts'
+import { errorMessage, unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { linkPorts } from '../../editor/preview/link-ports.ts'
+import { requestRedraw } from '../../editor/preview/revealing.ts'
+import { suggester } from '../../editor/properties/suggestions.tsx'
+import { noteOf } from '../../session/note-of.ts'
+import type { Sessions } from '../../session/sessions.ts'
+import { when } from '../../ui/store.ts'
+import { createFollowing, type FollowingPorts } from './following.ts'
+import { hoverPreview } from './hover-preview.ts'
+import { isIn, linkCompletion } from './link-completion.ts'
+import { createLinkStore } from './link-store.ts'
+import { NoteEmbed } from './note-embed.ts'
+import { propertySuggester } from './property-suggester.ts'
+import { announceRename } from './rename-notice.ts'
+import { titleLine } from './title-line.ts'
+import './links.css'
+
+export interface NoteLinksPorts extends FollowingPorts {
+  sessions(): Pick<Sessions, 'unsent' | 'unconfirmed'>
+  showTag(tag: string): void
+}
+
+export interface NoteLinks {
+  /** For the editor. */
+  readonly inText: Extension
+  /** An address with a scheme, which may be that of a note. */
+  openAddress(address: string): void
+  /** Says what a rename has done, with its Undo. */
+  announce(done: string, renamed: Renamed): void
+}
+
+export function createNoteLinks(bridge: WindowBridge, ports: NoteLinksPorts): NoteLinks {
+  const { notices, summary } = ports
+  const store = createLinkStore(bridge)
+  const following = createFollowing(bridge, store, ports)
+  const content = { store, following, showTag: ports.showTag }
+
+  const titleLeft = async (id: NoteId): Promise<void> => {
+    await sent(ports.sessions(), id)
+    const renamed = await bridge.call('links/title-left', { id })
+    if (!renamed.ok) notices.notify(errorText(renamed.error))
+    else if (renamed.value.updated.length > 0)
+      announceRename(bridge, notices, t('Renamed.'), renamed.value)
+  }
+  const copyBlockLink = async (id: NoteId, block: string): Promise<void> => {
+    const query = summary(id)?.title ?? ''
+    const matches = await bridge.call('links/names', { query, limit: nameMatchesMax })
+    const name = matches.find((match) => match.id === id)?.link ?? noteLink(id)
+    await navigator.clipboard.writeText(`[[${name}#^${block}]]`)
+    notices.notify(t('Copied a link to this block.'))
+  }
+
+  const inText = [
+    linkPorts.of({
+      openNote: (link, view, event) => following.follow(noteOf(view.state), link, event),
+      isMissing: (link, state) => link.name !== '' && store.target(noteOf(state), link) === null,
+      embed: (link, state) => {
+        const from = noteOf(state)
+        const target = store.target(from, link)
+        // A note that embeds all of itself would never end.
+        if (!target || (target.id === from && (link.heading ?? link.block) === null)) return null
+        return new NoteEmbed(content, { target, anchor: link, within: from })
+      },
+      copyBlockLink: (block, view) => {
+        const id = noteOf(view.state)
+        if (id !== null)
+          copyBlockLink(id, block).catch((error) => notices.notify(errorMessage(error)))
+      },
+      searchTag: (tag) => ports.showTag(tag),
+    }),
+    ViewPlugin.define((view) => ({ destroy: store.subscribe(() => requestRedraw(view)) })),
+    linkCompletion({ bridge, store, notices }),
+    suggester.of(propertySuggester(bridge)),
+    hoverPreview(content),
+    // If the connection is lost, the device ends the rename itself.
+    titleLine((id) => void titleLeft(id).catch(unlessLost)),
+    EditorView.clipboardInputFilter.of((text, state) => {
+      const id = noteInLink(text)
+      const { from, to } = state.selection.main
+      const isInLink = /(?:\]\(|<|\[\[|\]: ?)$/.test(state.sliceDoc(Math.max(0, from - 3), from))
+      if (id === null || isInLink || isIn(state, from, /Code|Math|URL|FrontMatter/)) return text
+      const selected = state.sliceDoc(from, to)
+      const title = labelSource('markdown', summary(id)?.title || 'Note')
+      return `[${selected === '' || selected.includes('\n') ? title : selected}](${noteLink(id)})`
+    }),
+  ]
+  return {
+    inText,
+    openAddress: following.openAddress,
+    announce: (done, renamed) => announceRename(bridge, notices, done, renamed),
+  }
+}
+
+/** Resolves when the device has all that was typed into the note. */
+async function sent(sessions: ReturnType<NoteLinksPorts['sessions']>, id: NoteId): Promise<void> {
+  // The editor calls during an update, before the session has counted the last keystroke.
+  await Promise.resolve()
+  const isSent = () => !sessions.unconfirmed().some((session) => session.id === id)
+  await new Promise<void>((resolve) => when(sessions.unsent, isSent, resolve))
+}

@@ -1,0 +1,54 @@
+import type { EditorState, Extension } from '@codemirror/state'
+import { ViewPlugin, type ViewUpdate } from '@codemirror/view'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { derivedTitle, startBehindTitle } from '../../../src-shared/notes/title.ts'
+import { noteOf } from '../../session/note-of.ts'
+
+/** A title is derived from this much of a text at most, front matter included. */
+const headLengthMax = 48_000
+
+/** Calls `left` when the cursor or the focus leaves a changed line that the note may take its title from. */
+export function titleLine(left: (id: NoteId) => void): Extension {
+  return ViewPlugin.define((view) => {
+    let state = view.state
+    let line: TitleLine | null = null
+    let isChanged = false
+    const leave = (): void => {
+      const id = noteOf(state)
+      // A draft has no id for a moment; the next move of the cursor tries again.
+      if (!isChanged || id === null) return
+      isChanged = false
+      left(id)
+    }
+    return {
+      update: (update: ViewUpdate) => {
+        state = update.state
+        if (update.docChanged) {
+          const before = line ?? titleLineOf(update.startState)
+          line = update.changes.touchesRange(0, before.end) ? titleLineOf(state) : before
+          isChanged ||= line.title !== before.title
+        }
+        if (line === null || !isChanged) return
+        const { head } = state.selection.main
+        const isInside = line.title === '' || state.doc.lineAt(head).from <= line.end
+        // A window that only went to the background keeps its cursor in the line.
+        const isAway = !view.hasFocus && document.hasFocus()
+        if (!isInside || isAway) leave()
+      },
+      destroy: leave,
+    }
+  })
+}
+
+interface TitleLine {
+  readonly title: string
+  readonly end: number
+}
+
+function titleLineOf({ doc }: EditorState): TitleLine {
+  const head = doc.sliceString(0, headLengthMax)
+  const title = derivedTitle(head)
+  const end = startBehindTitle(head, title)
+  // Behind front matter, `end` is the start of the next line.
+  return { title, end: head[end - 1] === '\n' ? end - 1 : end }
+}

@@ -1,0 +1,254 @@
+import { useVirtualizer } from '@tanstack/react-virtual'
+import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
+import { hasQuery, highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
+import { type Filter, type Row, rowsOf } from '../../notes/browse.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { rowForKey } from '../../ui/keys.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { useStore } from '../../ui/store.ts'
+import { useNow } from '../../ui/time.ts'
+import { whereFor } from '../../workspace/open-options.ts'
+import { NoteRow } from './note-row.tsx'
+import { usePicking } from './picking.ts'
+import './note-list.css'
+
+/** Must agree with note-list.css. */
+const rowHeight = 80
+/** The value of aria-setsize for an unknown size. */
+const unknownSize = -1
+/** How far Page Up and Page Down move. */
+const pageRows = 8
+/** The list loads more hits this many rows before its end. */
+const rowsAhead = 20
+
+interface NoteListProps {
+  /** Called when the user chose a note, so that the narrow layout can show the editor. */
+  readonly onChosen: () => void
+}
+
+export function NoteList({ onChosen }: NoteListProps) {
+  const notes = useNotes()
+  const { phase, first, byId } = useStore(notes.store)
+  const { filter, query, found, resultQuery, current, draft, sort } = useStore(notes.browse)
+  const open = useStore(notes.presence.open)
+  const picking = usePicking(onChosen)
+  const { picked, click } = picking
+  const now = useNow()
+  const { hits } = found
+  // The cached first rows can stand in only for the unfiltered list in its usual order.
+  const isEarly =
+    phase === 'loading' && filter.kind === 'all' && !hasQuery(query) && sort === 'edited'
+  const rows = useMemo(
+    (): readonly Row[] =>
+      isEarly
+        ? first.map((note) => ({ note, hit: null }))
+        : rowsOf(byId, filter, query, hits, sort),
+    [isEarly, first, byId, filter, query, hits, sort],
+  )
+  const patterns = useMemo(() => highlightPatterns(readQuery(query)), [query])
+  const scroller = useRef<HTMLDivElement>(null)
+  const virtual = useVirtualizer({
+    count: rows.length,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => rowHeight,
+    getItemKey: (index) => rows[index]?.note.id ?? index,
+    overscan: 4,
+    paddingStart: 6,
+    paddingEnd: 44,
+  })
+  const lastSeen = virtual.getVirtualItems().at(-1)?.index ?? 0
+  useEffect(() => {
+    if (hits.length > 0 && lastSeen >= hits.length - 1 - rowsAhead) notes.browse.more()
+  }, [hits, lastSeen, notes])
+  const at = rows.findIndex((row) => row.note.id === current)
+  const scrolledTo = useRef<string | null>(null)
+  // Scroll to the chosen note only once: remote edits reorder the rows, and must not scroll the list.
+  useEffect(() => {
+    if (at < 0 || scrolledTo.current === current) return
+    scrolledTo.current = current
+    virtual.scrollToIndex(at, { align: 'auto' })
+  }, [at, current, virtual])
+
+  if (phase === 'loading' && rows.length === 0) return <Loading />
+  const isFresh = draft > 0 && current === null && query === '' && filter.kind !== 'trash'
+  if (rows.length === 0 && !isFresh) {
+    const isSearching = query.trim() !== resultQuery
+    return <Nothing {...{ filter, query, isSearching }} found={found} />
+  }
+  const move = (event: KeyboardEvent): void => {
+    const where = event.key === 'Enter' ? whereFor(event) : 'here'
+    if (where !== 'here' && at >= 0) {
+      event.preventDefault()
+      onChosen()
+      return notes.workspace.detach(where)
+    }
+    if (picking.key(event, rows)) return
+    const to = rowForKey(event.key, at, rows.length, pageRows)
+    const isEnter = event.key === 'Enter' && at >= 0
+    if ((to === undefined && !isEnter) || event.ctrlKey || event.metaKey || event.altKey) return
+    event.preventDefault()
+    const row = to === undefined ? undefined : rows[to]
+    if (row !== undefined) notes.open(row.note.id)
+    if (!isEnter) return
+    onChosen()
+    notes.focusText()
+  }
+  return (
+    <div
+      ref={scroller}
+      className="note-list"
+      role="listbox"
+      aria-multiselectable="true"
+      tabIndex={0}
+      aria-label={
+        isEarly
+          ? titleOf(filter)
+          : t('{place}, {count, plural, one {# note} other {# notes}}', {
+              place: titleOf(filter),
+              count: rows.length,
+            })
+      }
+      aria-busy={isEarly}
+      aria-activedescendant={at >= 0 ? rowId(current) : undefined}
+      onKeyDown={move}
+    >
+      {isFresh ? <FreshRow /> : null}
+      <div className="note-list-all" role="presentation" style={{ height: virtual.getTotalSize() }}>
+        {virtual.getVirtualItems().map((item) => {
+          const row = rows[item.index]
+          if (row === undefined) return null
+          return (
+            <div
+              key={item.key}
+              className="note-list-slot"
+              role="presentation"
+              style={{ transform: `translateY(${item.start}px)` }}
+            >
+              <NoteRow
+                id={rowId(row.note.id)}
+                row={row}
+                now={now}
+                time={sort === 'created' ? row.note.createdAt : row.note.updatedAt}
+                openOn={open.get(row.note.id) ?? null}
+                highlights={patterns}
+                isCurrent={row.note.id === current}
+                isPicked={picked.has(row.note.id)}
+                position={item.index + 1}
+                size={isEarly ? unknownSize : rows.length}
+                onClick={click}
+              />
+            </div>
+          )
+        })}
+      </div>
+    </div>
+  )
+}
+
+function rowId(id: string | null): string {
+  return `note-${id}`
+}
+
+export function titleOf(filter: Filter): string {
+  if (filter.kind === 'notebook') return escapeBidi(filter.notebook)
+  return filter.kind === 'tag' ? `#${escapeBidi(filter.tag)}` : filterTitles[filter.kind]
+}
+
+const filterTitles = {
+  all: t('All notes'),
+  pinned: t('Pinned'),
+  trash: t('Trash'),
+  review: t('Conflicts'),
+}
+
+function FreshRow() {
+  return (
+    <div className="note-row is-current is-draft" role="option" aria-selected="true" tabIndex={-1}>
+      <span className="note-row-head">
+        <span className="note-row-title">{t('New note')}</span>
+      </span>
+      <span className="note-row-preview">{t('No additional text')}</span>
+    </div>
+  )
+}
+
+function Loading() {
+  return (
+    <div className="note-list is-loading" aria-busy="true">
+      <p className="visually-hidden">{t('Loading notes…')}</p>
+      {['a', 'b', 'c', 'd', 'e'].map((key) => (
+        <div key={key} className="note-row-ghost" />
+      ))}
+    </div>
+  )
+}
+
+interface NothingProps {
+  readonly filter: Filter
+  readonly query: string
+  readonly isSearching: boolean
+  readonly found: SearchResult
+}
+
+function Nothing({ filter, query, isSearching, found }: NothingProps) {
+  const isSearch = hasQuery(query)
+  if (isSearch && isSearching) return <div className="note-list-empty" role="status" />
+  const [head, more] = isSearch ? foundNothing(query, filter, found) : emptyMessage(filter)
+  return (
+    <div className="note-list-empty" role="status">
+      <p className="note-list-empty-title">{head}</p>
+      <p>{more}</p>
+    </div>
+  )
+}
+
+function foundNothing(
+  typed: string,
+  filter: Filter,
+  found: SearchResult,
+): readonly [string, string] {
+  const query = typed.trim()
+  if (!found.isComplete) {
+    return [
+      t('No results yet for “{query}”', { query }),
+      t('The search took too long. Try a more specific search.'),
+    ]
+  }
+  if (found.elsewhere > 0) {
+    return [
+      t('No results for “{query}” in “{place}”', { query, place: titleOf(filter) }),
+      t('Other notes match your search.'),
+    ]
+  }
+  return [
+    t('No results for “{query}”', { query }),
+    filter.kind === 'trash'
+      ? t('Check the spelling or try other words.')
+      : t('Check the spelling or try other words. Notes in Trash aren’t searched.'),
+  ]
+}
+
+function emptyMessage(filter: Filter): readonly [string, string] {
+  switch (filter.kind) {
+    case 'all':
+      return [t('No notes yet'), t('Create a note, or drop files here to import them.')]
+    case 'pinned':
+      return [t('No pinned notes'), t('Pin a note to keep it at the top of the list.')]
+    case 'trash':
+      return [t('Trash is empty'), t('Deleted notes stay here until you empty Trash.')]
+    case 'review':
+      return [t('No conflicts'), t('Notes with conflicting edits from two devices appear here.')]
+    case 'notebook':
+      return [
+        t('No notes in “{notebook}”', { notebook: escapeBidi(filter.notebook) }),
+        t('Create a note, or drag notes to this notebook.'),
+      ]
+    case 'tag':
+      return [
+        t('No notes tagged “{tag}”', { tag: escapeBidi(filter.tag) }),
+        t('Add tags below a note’s title.'),
+      ]
+  }
+}

@@ -1,0 +1,106 @@
+import { GitMerge, Pin } from 'lucide-react'
+import { type DragEvent, type MouseEvent, memo, type ReactNode } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { matchesOf } from '../../../src-shared/notes/search-matches.ts'
+import { Badge } from '../../notes/badge.tsx'
+import type { Row } from '../../notes/browse.ts'
+import { dragNotes, dragOut } from '../../notes/drag-out.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { classes } from '../../ui/button.tsx'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { exactTime, relativeTime } from '../../ui/time.ts'
+import { displayTitle } from '../../workspace/open-button.tsx'
+import { middleButton } from '../../workspace/open-options.ts'
+
+interface NoteRowProps {
+  readonly id: string
+  readonly row: Row
+  readonly now: number
+  /** The date that the list is sorted by. */
+  readonly time: string
+  /** What was searched for. */
+  readonly highlights: readonly RegExp[]
+  /** Other devices that have it open; null: none. */
+  readonly openOn: string | null
+  readonly isCurrent: boolean
+  /** Part of a multiple selection. */
+  readonly isPicked: boolean
+  /** 1-based. The list is virtualised, so each row must tell screen readers its position. */
+  readonly position: number
+  readonly size: number
+  readonly onClick: (event: MouseEvent, id: NoteId) => void
+}
+
+/** Memoised, because a burst of remote edits reorders the rows many times per second. */
+export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
+  const { id, row, now, time, highlights, openOn, isCurrent, isPicked, position, size, onClick } =
+    props
+  const { note, hit } = row
+  const notes = useNotes()
+  const drag = (event: DragEvent): void => {
+    dragNotes(event.dataTransfer, isPicked ? notes.organise.chosen() : [note.id])
+    const session = notes.session.get()
+    if (session?.id === note.id) dragOut(event.dataTransfer, note.title, session.text)
+  }
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys, as a listbox does.
+    // biome-ignore lint/a11y/useFocusableInteractive: the focus stays on the list; aria-activedescendant points here.
+    <div
+      id={id}
+      role="option"
+      aria-selected={isCurrent || isPicked}
+      aria-posinset={position}
+      aria-setsize={size}
+      className={classes('note-row', isCurrent && 'is-current', isPicked && 'is-picked')}
+      draggable
+      onDragStart={drag}
+      onClick={(event) => onClick(event, note.id)}
+      onAuxClick={({ button }) =>
+        button === middleButton && notes.openAt(note.id, { where: 'tab' })
+      }
+      onContextMenu={(event) => {
+        event.preventDefault()
+        if (!isPicked) notes.open(note.id)
+        notes.menu.set({ about: 'note', x: event.clientX, y: event.clientY })
+      }}
+    >
+      <span className="note-row-head">
+        <span className="note-row-title" dir="auto">
+          {note.icon === null ? null : <bdi>{note.icon}</bdi>}
+          {note.icon === null ? null : ' '}
+          {highlighted(displayTitle(note.title), highlights)}
+        </span>
+        {note.reviews === 0 ? null : (
+          <GitMerge size={13} aria-label={t('Has conflicts')} className="note-row-pin" />
+        )}
+        {note.pinned ? <Pin size={13} aria-label={t('Pinned')} className="note-row-pin" /> : null}
+      </span>
+      <span className="note-row-preview" dir="auto">
+        {highlighted(escapeBidi(hit?.excerpt || note.preview), highlights)}
+      </span>
+      <span className="note-row-foot">
+        <time dateTime={time} title={exactTime(time)}>
+          {relativeTime(time, now)}
+        </time>
+        {openOn === null ? null : (
+          <span className="note-row-open" title={t('Open on {device}', { device: openOn })}>
+            {t('Open on {device}', { device: openOn })}
+          </span>
+        )}
+        {'durability' in note ? <Badge note={note} now={now} /> : null}
+      </span>
+    </div>
+  )
+})
+
+/** Highlights the search terms in the text. */
+function highlighted(text: string, highlights: readonly RegExp[]): ReactNode[] {
+  const parts: ReactNode[] = []
+  let at = 0
+  for (const { from, to } of matchesOf(highlights, text)) {
+    parts.push(text.slice(at, from), <mark key={from}>{text.slice(from, to)}</mark>)
+    at = to
+  }
+  return [...parts, text.slice(at)]
+}

@@ -1,0 +1,63 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { type Filter, sameFilter } from '../../notes/browse.ts'
+import type { BrowseStore } from '../../notes/browse-store.ts'
+import { type Notices, undoAction } from '../../ui/announce.ts'
+import type { Readable } from '../../ui/store.ts'
+import { createStoredList } from '../../ui/stored.ts'
+
+export interface SavedSearch {
+  readonly name: string
+  readonly query: string
+  readonly filter: Filter
+}
+
+/** Searches in the sidebar. They are kept on this device. */
+export interface SavedSearches extends Readable<readonly SavedSearch[]> {
+  /** The saved search that the list shows now. */
+  active(): SavedSearch | undefined
+  show(search: SavedSearch): void
+  /** Saves the list's search, or renames it if it is saved already. */
+  save(name: string): void
+  /** Removes the one that the list shows. */
+  remove(): void
+}
+
+export const searchNameLengthMax = 100
+
+export function createSavedSearches(browse: BrowseStore, notices: Notices): SavedSearches {
+  const list = createStoredList('quire.searches', isSavedSearch)
+  const active = (): SavedSearch | undefined => {
+    const { query, filter } = browse.get()
+    return list.get().find((each) => each.query === query.trim() && sameFilter(each.filter, filter))
+  }
+  return {
+    get: list.get,
+    subscribe: list.subscribe,
+    active,
+    show: ({ query, filter }) => {
+      browse.show(filter)
+      browse.search(query)
+    },
+    save: (name) => {
+      const { query, filter } = browse.get()
+      const [search, old] = [{ name, query: query.trim(), filter }, active()]
+      const all = list.get()
+      list.set(old === undefined ? [...all, search] : all.with(all.indexOf(old), search))
+    },
+    remove: () => {
+      const search = active()
+      if (search === undefined) return
+      list.set(list.get().filter((each) => each !== search))
+      const undo = undoAction(() => list.set([...list.get(), search]))
+      notices.notify(t('Removed the saved search “{name}”.', { name: search.name }), undo)
+    },
+  }
+}
+
+function isSavedSearch(value: unknown): value is SavedSearch {
+  const { name, query, filter } = (value ?? {}) as Partial<SavedSearch>
+  if (typeof name !== 'string' || typeof query !== 'string' || !filter) return false
+  if (filter.kind === 'notebook') return typeof filter.notebook === 'string'
+  if (filter.kind === 'tag') return typeof filter.tag === 'string'
+  return ['all', 'pinned', 'trash', 'review'].includes(filter.kind)
+}

@@ -1,0 +1,229 @@
+import {
+  Book,
+  GitMerge,
+  Hash,
+  NotebookText,
+  Paperclip,
+  Pin,
+  Plus,
+  Search,
+  Trash2,
+} from 'lucide-react'
+import { type ReactNode, useRef } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { validateNotebook } from '../../../src-shared/notes/fields.ts'
+import { folded, isSameName } from '../../../src-shared/notes/scope.ts'
+import {
+  type Filter,
+  notebookRows,
+  sameFilter,
+  sidebarCountsOf,
+  tagRowsOf,
+} from '../../notes/browse.ts'
+import { draggedNotes, isNotes } from '../../notes/drag-out.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { movedPath, type TreeRow, visibleRows } from '../../notes/sidebar-tree.ts'
+import { classes, IconButton } from '../../ui/button.tsx'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { useStore } from '../../ui/store.ts'
+import { createStoredList } from '../../ui/stored.ts'
+import { type DropTarget, SidebarRow, type SidebarRowProps, useDrop } from './sidebar-row.tsx'
+import './sidebar-nav.css'
+
+interface SidebarNavProps {
+  /** The notes screen is not shown, so no entry is highlighted. */
+  readonly isElsewhere: boolean
+  readonly onChosen: () => void
+  /** Rows that open a page instead of filtering the list. */
+  readonly children?: ReactNode
+}
+
+const notebookType = 'application/x-quire-notebook'
+
+/** The sidebar's filters: all notes, pinned, trash, saved searches, notebooks and tags. Most are drop targets for notes. */
+export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps) {
+  const notes = useNotes()
+  const { organise, searches } = notes
+  const { filter } = useStore(notes.browse)
+  const { phase, byId } = useStore(notes.store)
+  const counts = sidebarCountsOf(byId)
+  const notebooks = notebookRows(counts, useStore(organise.empty))
+  const saved = useStore(searches)
+  const activeSearch = searches.active()
+  const branches = useBranches()
+  const { onDrag, into } = useNotebookDrag(notebooks)
+  const show = (to: Filter): void => {
+    if (activeSearch !== undefined) notes.browse.search('')
+    notes.browse.show(to)
+  }
+  const item = (to: Filter, more: Omit<SidebarRowProps, 'onShow'>) => (
+    <SidebarRow
+      key={more.label}
+      {...more}
+      isCurrent={!isElsewhere && activeSearch === undefined && sameFilter(filter, to)}
+      onShow={() => {
+        show(to)
+        onChosen()
+      }}
+      onMenu={(x, y) => {
+        if (to.kind !== 'notebook' && to.kind !== 'tag') return
+        show(to)
+        notes.menu.set({ about: to.kind, x, y })
+      }}
+    />
+  )
+  const showFiles = (): void => {
+    notes.openDialog.set('files')
+    onChosen()
+  }
+  const trash = forNotes((ids) => notes.trashAll(ids))
+  return (
+    <nav className="sidebar-nav" aria-label={t('Notes')}>
+      <ul>
+        {item({ kind: 'all' }, { label: t('All notes'), icon: NotebookText, number: counts.all })}
+        {item({ kind: 'pinned' }, { label: t('Pinned'), icon: Pin, number: counts.pinned })}
+        {children}
+        <SidebarRow label={t('Attachments')} icon={Paperclip} opensDialog onShow={showFiles} />
+        {item(
+          { kind: 'trash' },
+          { label: t('Trash'), icon: Trash2, number: counts.trash, target: trash },
+        )}
+        {counts.review === 0 && filter.kind !== 'review'
+          ? null
+          : item(
+              { kind: 'review' },
+              { label: t('Conflicts'), icon: GitMerge, number: counts.review },
+            )}
+      </ul>
+      {saved.length === 0 ? null : (
+        <>
+          <Heading label={t('Saved searches')} />
+          <ul>
+            {saved.map((search) => (
+              <SidebarRow
+                key={JSON.stringify([search.query, search.filter])}
+                label={escapeBidi(search.query)}
+                name={escapeBidi(search.name)}
+                icon={Search}
+                isCurrent={!isElsewhere && search === activeSearch}
+                onShow={() => {
+                  searches.show(search)
+                  onChosen()
+                }}
+                onMenu={(x, y) => {
+                  searches.show(search)
+                  notes.menu.set({ about: 'search', x, y })
+                }}
+              />
+            ))}
+          </ul>
+        </>
+      )}
+      <Heading label={t('Notebooks')} target={into(null)}>
+        <IconButton
+          label={t('Add a notebook')}
+          onClick={() => notes.openDialog.set('new-notebook')}
+        >
+          <Plus size={14} aria-hidden />
+        </IconButton>
+      </Heading>
+      <ul>
+        {branches('notebook', notebooks).map(({ path, ...row }) => {
+          const target = either(
+            into(path),
+            forNotes((ids) => organise.file(ids, path)),
+          )
+          const more = { ...row, icon: Book, target, onDrag: onDrag(path) }
+          return item({ kind: 'notebook', notebook: path }, more)
+        })}
+      </ul>
+      {notebooks.length > 0 || phase === 'loading' ? null : (
+        <p className="nav-empty">{t('No notebooks yet')}</p>
+      )}
+      {counts.tags.length === 0 ? null : (
+        <>
+          <Heading label={t('Tags')} />
+          <ul>
+            {branches('tag', tagRowsOf(counts)).map(({ path, ...row }) => {
+              const target = forNotes((ids) => organise.tag(ids, path))
+              return item({ kind: 'tag', tag: path }, { ...row, icon: Hash, target })
+            })}
+          </ul>
+        </>
+      )}
+    </nav>
+  )
+}
+
+const collapsedRows = createStoredList('quire.collapsed', (value) => typeof value === 'string')
+
+/** Turns a tree into its visible rows. What is collapsed is remembered on this device. */
+function useBranches() {
+  const collapsed = useStore(collapsedRows)
+  return (kind: 'notebook' | 'tag', rows: readonly TreeRow[]) =>
+    visibleRows(rows, (path) => collapsed.includes(`${kind}:${path}`)).map((row) => {
+      const { path, name, depth, notes: number, isOpen } = row
+      const key = `${kind}:${folded(path)}`
+      const toggle = () =>
+        collapsedRows.set(isOpen ? [...collapsed, key] : collapsed.filter((each) => each !== key))
+      const branch = isOpen === null ? undefined : { isOpen, toggle }
+      return { path, label: escapeBidi(path), name: escapeBidi(name), depth, number, branch }
+    })
+}
+
+function useNotebookDrag(notebooks: readonly TreeRow[]) {
+  const { organise, notices } = useNotes()
+  /** The data of a drag cannot be read before the drop. */
+  const dragged = useRef('')
+  const onDrag = (path: string) => (data: DataTransfer) => {
+    dragged.current = path
+    data.effectAllowed = 'move'
+    data.setData(notebookType, path)
+  }
+  const into = (parent: string | null): DropTarget => ({
+    accepts: ({ types }) =>
+      types.includes(notebookType) && movedPath(dragged.current, parent) !== null,
+    drop: (data) => {
+      const from = data.getData(notebookType)
+      const to = movedPath(from, parent)
+      if (to === null) return
+      const isTaken = notebooks.some(({ path }) => isSameName(path, to))
+      if (isTaken)
+        return notices.notify(
+          t('Couldn’t move the notebook. “{name}” already exists.', { name: to }),
+        )
+      if (validateNotebook(to) !== null)
+        return notices.notify(t('Couldn’t move the notebook. Its full name would be too long.'))
+      void organise.renameNotebook(from, to)
+    },
+  })
+  return { onDrag, into }
+}
+
+function forNotes(action: (ids: readonly NoteId[]) => Promise<void>): DropTarget {
+  return { accepts: isNotes, drop: (data) => void action(draggedNotes(data)) }
+}
+
+function either(one: DropTarget, other: DropTarget): DropTarget {
+  return {
+    accepts: (data) => one.accepts(data) || other.accepts(data),
+    drop: (data) => (one.accepts(data) ? one : other).drop(data),
+  }
+}
+
+interface HeadingProps {
+  readonly label: string
+  readonly target?: DropTarget
+  readonly children?: ReactNode
+}
+
+function Heading({ label, target, children }: HeadingProps) {
+  const { isOver, ...dropping } = useDrop(target)
+  return (
+    <div className={classes('nav-heading', isOver && 'is-over')} {...dropping}>
+      <h2 className="side-heading">{label}</h2>
+      {children}
+    </div>
+  )
+}

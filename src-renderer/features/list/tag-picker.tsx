@@ -1,0 +1,46 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { isSameName } from '../../../src-shared/notes/scope.ts'
+import { sidebarCountsOf } from '../../notes/browse.ts'
+import { tagProblem } from '../../notes/name-problems.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { Picker, type PickerItem } from '../../ui/picker.tsx'
+import { useStore } from '../../ui/store.ts'
+
+/** Adds a tag to all selected notes, or removes it from all. */
+export function TagPicker() {
+  const notes = useNotes()
+  const { byId } = useStore(notes.store)
+  const ids = notes.organise.chosen()
+  const choices = (typed: string): readonly PickerItem[] => {
+    const name = typed.trim().replace(/^#+/, '')
+    const known = sidebarCountsOf(byId).tags
+    const found = known.filter(({ tag }) => tag.toLowerCase().includes(name.toLowerCase()))
+    const hasAll = (tag: string) =>
+      ids.every((id) => byId.get(id)?.tags.some((other) => isSameName(other, tag)))
+    const isNew = name !== '' && !known.some(({ tag }) => isSameName(tag, name))
+    const made = {
+      key: name,
+      label: t('New tag “{name}”', { name }),
+      blocked: tagProblem(name),
+    }
+    return [
+      ...found.map(({ tag }) => ({
+        key: tag,
+        label: `#${escapeBidi(tag)}`,
+        hint: hasAll(tag) ? t('Remove') : '',
+      })),
+      ...(isNew ? [made] : []),
+    ]
+  }
+  return (
+    <Picker
+      title={t('Tag {count, plural, one {# note} other {# notes}}', { count: ids.length })}
+      placeholder={t('Tag…')}
+      choices={choices}
+      nothing={() => t('No tags yet. Type a name to create one.')}
+      onChoose={(tag) => void notes.organise.tag(ids, tag, 'toggles')}
+      onClose={() => notes.openDialog.set(null)}
+    />
+  )
+}

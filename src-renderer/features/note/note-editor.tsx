@@ -1,0 +1,44 @@
+import { useEffect, useRef } from 'react'
+import { setWritable } from '../../editor/editor-setup.ts'
+import { showEditor } from '../../editor/editor-view.ts'
+import { markFound } from '../../editor/found-marks.ts'
+import { useNotes } from '../../notes/notes.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { useSelected } from '../../ui/store.ts'
+import '../../editor/editor.css'
+import '../../editor/media/files.css'
+import '../../editor/preview/blocks.css'
+import '../../editor/preview/callouts.css'
+import '../../editor/preview/lines.css'
+import '../../markdown/markdown.css'
+import '../../editor/other-cursors.css'
+
+interface NoteEditorProps {
+  readonly session: NoteSession
+  readonly isWritable: boolean
+}
+
+export function NoteEditor({ session, isWritable }: NoteEditorProps) {
+  const { browse, editor, presence } = useNotes()
+  const phase = useSelected(session.status, (status) => status.phase)
+  const host = useRef<HTMLDivElement>(null)
+  const isHere = phase === 'open' || phase === 'gone'
+  useEffect(() => {
+    if (!isHere || host.current === null) return
+    return showEditor(session, presence, host.current, editor.set)
+  }, [session, isHere, editor, presence])
+  useEffect(() => {
+    const view = isHere ? editor.get() : null
+    if (view !== null) setWritable(view, isWritable && phase !== 'gone')
+  }, [isHere, isWritable, phase, editor])
+  const query = useSelected(browse, (state) => state.query)
+  const marked = useRef<NoteSession | null>(null)
+  useEffect(() => {
+    const view = isHere ? editor.get() : null
+    if (view === null) return
+    // Scroll to the first match only when the note opens, not while the user keeps typing the query.
+    markFound(view, query, marked.current !== session)
+    marked.current = session
+  }, [isHere, session, query, editor])
+  return <div className="editor" ref={host} aria-busy={!isHere} />
+}

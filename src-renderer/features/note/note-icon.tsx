@@ -1,0 +1,73 @@
+import { SmilePlus } from 'lucide-react'
+import { useState } from 'react'
+import { t, tIn } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { validateIcon } from '../../../src-shared/notes/fields.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { classes } from '../../ui/button.tsx'
+import { Picker, type PickerItem } from '../../ui/picker.tsx'
+
+/** Suggestions; the user can type any other character. */
+const common: readonly (readonly [icon: string, words: string])[] = [
+  ['⭐', t('Star')],
+  ['❤️', t('Heart')],
+  ['💡', t('Idea')],
+  ['✅', t('Done')],
+  ['📅', t('Calendar')],
+  ['📖', t('Book')],
+  ['🏠', tIn('house', 'Home')],
+  ['💼', t('Work')],
+  ['🛒', t('Shopping')],
+  ['🍲', t('Cooking')],
+  ['🌱', t('Garden')],
+  ['✈️', t('Travel')],
+  ['🎵', t('Music')],
+  ['💶', t('Money')],
+]
+const none: PickerItem = { key: '', label: t('No icon') }
+
+interface NoteIconProps {
+  readonly note: NoteSummary
+  readonly isWritable: boolean
+}
+
+/** The icon before the title. A click opens the icon picker. */
+export function NoteIcon({ note, isWritable }: NoteIconProps) {
+  const notes = useNotes()
+  const [isChoosing, setChoosing] = useState(false)
+  const { id, icon } = note
+  const choices = (typed: string): readonly PickerItem[] => {
+    const name = typed.trim()
+    const isOne = name !== '' && validateIcon(name) === null
+    const named = common.filter(([, label]) => label.toLowerCase().includes(name.toLowerCase()))
+    return [
+      ...(isOne ? [{ key: name, label: name, hint: t('Use this character') }] : []),
+      ...(icon === null || name !== '' ? [] : [none]),
+      ...named.map(([key, label]) => ({ key, label: `${key} ${label}` })),
+    ]
+  }
+  return (
+    <>
+      <button
+        type="button"
+        className={classes('note-icon', icon === null && 'is-unset')}
+        disabled={!isWritable}
+        aria-label={icon === null ? t('Add an icon') : t('Icon {icon}: change icon', { icon })}
+        title={icon === null ? t('Add an icon') : t('Change icon')}
+        onClick={() => setChoosing(true)}
+      >
+        {icon ?? <SmilePlus size={16} aria-hidden />}
+      </button>
+      {isChoosing ? (
+        <Picker
+          title={t('Note icon')}
+          placeholder={t('Search, or type an emoji…')}
+          choices={choices}
+          nothing={() => t('No matches. Type a single emoji or character to use it as the icon.')}
+          onChoose={(key) => void notes.organise.setIcon(id, key === none.key ? null : key)}
+          onClose={() => setChoosing(false)}
+        />
+      ) : null}
+    </>
+  )
+}

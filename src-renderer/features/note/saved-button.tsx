@@ -1,0 +1,74 @@
+import { useEffect, useId, useRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { Badge, durabilitySentence, isWaitingLong, useNotSaved } from '../../notes/badge.tsx'
+import { useNotes } from '../../notes/notes.ts'
+import { useCommands } from '../../notes/window-context.ts'
+import { richText } from '../../ui/rich-text.tsx'
+import { useStore } from '../../ui/store.ts'
+import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
+import './saved-button.css'
+
+/** The open note's badge. A click or the Save shortcut opens its explanation. */
+export function SavedButton({ note }: { readonly note: NoteSummary }) {
+  const keys = useCommands().keysOf('note.saved')
+  const { openDialog, editor } = useNotes()
+  const isRequested = useStore(openDialog) === 'saved'
+  const now = useNow()
+  const notSaved = useNotSaved(note.id)
+  const card = useRef<HTMLDivElement>(null)
+  const id = useId()
+  const label = t('Show sync status')
+  useEffect(() => {
+    if (isRequested && card.current?.matches(':popover-open') === false) card.current.showPopover()
+  }, [isRequested])
+  return (
+    <div className="saved">
+      <button
+        type="button"
+        className="saved-button"
+        popoverTarget={id}
+        title={keys === null ? label : `${label}  ${keys}`}
+      >
+        <span role="status" aria-live="polite">
+          <Badge note={note} now={now} full />
+        </span>
+      </button>
+      <div
+        ref={card}
+        id={id}
+        popover="auto"
+        className="saved-card"
+        onToggle={(event) => {
+          if (event.newState === 'open') return
+          openDialog.set(null)
+          if (document.activeElement === document.body) editor.get()?.focus()
+        }}
+      >
+        <Badge note={note} now={now} />
+        <p>{notSaved?.reason ?? durabilitySentence(note.durability)}</p>
+        <Waiting note={note} now={now} />
+        <p className="saved-when">
+          {richText('Last edited: {time}', {
+            time: <time dateTime={note.updatedAt}>{exactTime(note.updatedAt)}</time>,
+          })}
+        </p>
+      </div>
+    </div>
+  )
+}
+
+function Waiting({ note, now }: { readonly note: NoteSummary; readonly now: number }) {
+  if (note.pending === 0) return null
+  const count = note.pending
+  return (
+    <p>
+      {isWaitingLong(note, now)
+        ? t(
+            '{count, plural, one {# edit is} other {# edits are}} waiting to sync. The latest was made {time}.',
+            { count, time: relativeTimePhrase(note.updatedAt, now) },
+          )
+        : t('{count, plural, one {# edit is} other {# edits are}} waiting to sync.', { count })}
+    </p>
+  )
+}

@@ -1,0 +1,208 @@
+import { Plus, X } from 'lucide-react'
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { tagLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { isSameName } from '../../../src-shared/notes/scope.ts'
+import { sidebarCountsOf } from '../../notes/browse.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { classes } from '../../ui/button.tsx'
+import { useStore } from '../../ui/store.ts'
+import './tags-field.css'
+import { escapeBidi } from '../../ui/number-format.ts'
+
+/** The note's tags with remove buttons, and an input that suggests the tags of other notes. */
+export function TagsField({
+  note,
+  isWritable,
+}: {
+  readonly note: NoteSummary
+  readonly isWritable: boolean
+}) {
+  const notes = useNotes()
+  const openDialog = useStore(notes.openDialog)
+  const [isAdding, setAdding] = useState(false)
+  const [isAll, setAll] = useState(false)
+  const list = useRef<HTMLUListElement>(null)
+  const { fitting, spare } = useFitting(list, note.tags)
+  const edit = async (add: readonly string[], remove: readonly string[]): Promise<void> => {
+    notes.notices.report(await notes.store.edit({ id: note.id, tags: { add, remove } }))
+  }
+  useEffect(() => {
+    if (openDialog !== 'tags' || notes.organise.picked.get().size > 1) return
+    setAdding(true)
+    notes.openDialog.set(null)
+  }, [openDialog, notes])
+  return (
+    <div
+      className={classes('tags', isAll && 'is-all')}
+      style={{ '--spare': `${isAll ? 0 : spare}px` } as CSSProperties}
+    >
+      <ul className="tags-list" aria-label={t('Tags')} ref={list}>
+        {note.tags.map((tag, at) => (
+          <li key={tag} className="tag" inert={!isAll && at >= fitting}>
+            <button
+              type="button"
+              className="tag-name"
+              title={t('Show notes tagged “{tag}”', { tag: escapeBidi(tag) })}
+              onClick={() => notes.browse.show({ kind: 'tag', tag })}
+            >
+              #{escapeBidi(tag)}
+            </button>
+            {isWritable ? (
+              <button
+                type="button"
+                className="tag-remove"
+                aria-label={t('Remove tag {tag}', { tag: escapeBidi(tag) })}
+                title={t('Remove tag')}
+                onClick={() => void edit([], [tag])}
+              >
+                <X size={11} aria-hidden />
+              </button>
+            ) : null}
+          </li>
+        ))}
+      </ul>
+      {fitting >= note.tags.length && !isAll ? null : (
+        <button
+          type="button"
+          className="tag-add"
+          aria-expanded={isAll}
+          title={isAll ? t('Show fewer tags') : t('Show all tags')}
+          onClick={() => setAll(!isAll)}
+        >
+          {isAll ? t('Less') : `+${note.tags.length - fitting}`}
+        </button>
+      )}
+      {!isWritable ? null : isAdding ? (
+        <TagInput
+          existing={note.tags}
+          onAdd={(tag) => {
+            if (!note.tags.some((other) => isSameName(other, tag))) void edit([tag], [])
+          }}
+          onEnd={(isByKey) => {
+            setAdding(false)
+            if (isByKey) notes.focusText()
+          }}
+        />
+      ) : (
+        <button type="button" className="tag-add" onClick={() => setAdding(true)}>
+          <Plus size={12} aria-hidden /> {t('Tag')}
+        </button>
+      )}
+    </div>
+  )
+}
+
+/** In pixels. A tag truncated to less than this is unreadable. */
+const tagWidthMin = 80
+
+function isShortened(tag: HTMLElement): boolean {
+  const name = tag.firstElementChild
+  return name !== null && name.scrollWidth > name.clientWidth
+}
+
+interface Fitting {
+  readonly fitting: number
+  /** Unused width after the last tag that fits, in pixels. */
+  readonly spare: number
+}
+
+/** Measures how many tags fit on the first line; the others wrap out of sight. */
+function useFitting(
+  list: { readonly current: HTMLUListElement | null },
+  tags: readonly string[],
+): Fitting {
+  const [found, setFound] = useState<Fitting>({ fitting: tags.length, spare: 0 })
+  // biome-ignore lint/correctness/useExhaustiveDependencies: other tags are as wide as they are.
+  useLayoutEffect(() => {
+    const box = list.current
+    if (box === null) return
+    const measure = (): void => {
+      const items = [...box.children] as HTMLElement[]
+      const first = items[0]
+      // Hide even the first tag if only a few of its letters fit.
+      const isCut = first !== undefined && box.clientWidth < tagWidthMin && isShortened(first)
+      const seen = isCut ? [] : items.filter((item) => item.offsetTop === first?.offsetTop)
+      const end = seen.at(-1)?.getBoundingClientRect().right ?? box.getBoundingClientRect().left
+      const spare = Math.floor(box.getBoundingClientRect().right - end)
+      const now = { fitting: seen.length, spare: items.length === 0 ? 0 : spare }
+      setFound((before) =>
+        before.fitting === now.fitting && before.spare === now.spare ? before : now,
+      )
+    }
+    measure()
+    const observer = new ResizeObserver(measure)
+    observer.observe(box)
+    return () => observer.disconnect()
+  }, [list, tags])
+  return found
+}
+
+interface TagInputProps {
+  readonly existing: readonly string[]
+  readonly onAdd: (tag: string) => void
+  /** `isByKey` is false after a click, when the clicked element keeps the focus. */
+  readonly onEnd: (isByKey: boolean) => void
+}
+
+/** Enter adds the tag and closes the input; a comma adds it and starts the next tag. */
+function TagInput({ existing, onAdd, onEnd }: TagInputProps) {
+  const notes = useNotes()
+  const counts = sidebarCountsOf(useStore(notes.store).byId)
+  const [typed, setTyped] = useState('')
+  const known = useId()
+  const isEnded = useRef(false)
+  const add = (): void => {
+    const name = typed.trim().replace(/^#+/, '').trim()
+    const known = counts.tags.find(({ tag }) => isSameName(tag, name))
+    if (name !== '') onAdd(known?.tag ?? name)
+    setTyped('')
+  }
+  const end = (isByKey: boolean): void => {
+    isEnded.current = true
+    onEnd(isByKey)
+  }
+  const keys = (event: KeyboardEvent): void => {
+    if (event.nativeEvent.isComposing || !['Enter', ',', 'Escape'].includes(event.key)) return
+    event.preventDefault()
+    if (event.key !== 'Escape') add()
+    if (event.key !== ',') end(true)
+  }
+  return (
+    <>
+      <input
+        className="tag-input"
+        aria-label={t('New tag')}
+        placeholder={t('New tag')}
+        list={known}
+        value={typed}
+        maxLength={tagLengthMax}
+        // biome-ignore lint/a11y/noAutofocus: the person has just asked for this field.
+        autoFocus
+        onChange={(event) => setTyped(event.target.value)}
+        onBlur={() => {
+          if (isEnded.current) return
+          add()
+          end(false)
+        }}
+        onKeyDown={keys}
+      />
+      <datalist id={known}>
+        {counts.tags
+          .filter(({ tag }) => !existing.includes(tag) && escapeBidi(tag) === tag)
+          .map(({ tag }) => (
+            <option key={tag} value={tag} />
+          ))}
+      </datalist>
+    </>
+  )
+}

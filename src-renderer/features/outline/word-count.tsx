@@ -1,0 +1,52 @@
+import type { EditorView, ViewUpdate } from '@codemirror/view'
+import { useEffect, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { whenSettled } from '../../editor/view-updates.ts'
+import { type Counts, countDocument } from './count-words.ts'
+
+function changesCount({ docChanged, selectionSet, state, startState }: ViewUpdate): boolean {
+  return (
+    docChanged || (selectionSet && !(state.selection.main.empty && startState.selection.main.empty))
+  )
+}
+
+/** The words of the note and of the selection, counted when typing pauses. */
+export function WordCount({ view }: { readonly view: EditorView }) {
+  const [displayed, setDisplayed] = useState<{
+    view: EditorView
+    all: Counts
+    selected: Counts | null
+  }>()
+  useEffect(
+    () =>
+      whenSettled(view, changesCount, async (signal) => {
+        const { doc, selection } = view.state
+        const { from, to, empty } = selection.main
+        const all = await countDocument(doc, signal)
+        const selected = empty ? null : await countDocument(doc.slice(from, to), signal)
+        if (all !== null && !signal.aborted) setDisplayed({ view, all, selected })
+      }),
+    [view],
+  )
+  if (displayed?.view !== view) return null
+  const { all, selected } = displayed
+  const words =
+    selected === null
+      ? t('{count, plural, one {# word} other {# words}}', { count: all.words })
+      : t('{selected, number} of {count, plural, one {# word} other {# words}}', {
+          selected: selected.words,
+          count: all.words,
+        })
+  const characters =
+    selected === null
+      ? t('{count, plural, one {# character} other {# characters}}', { count: all.characters })
+      : t('{selected, number} of {count, plural, one {# character} other {# characters}}', {
+          selected: selected.characters,
+          count: all.characters,
+        })
+  return (
+    <span className="word-count" title={characters}>
+      {words}
+    </span>
+  )
+}

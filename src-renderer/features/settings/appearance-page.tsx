@@ -1,0 +1,31 @@
+import { t, tIn } from '../../../src-shared/i18n/translate.ts'
+import { useStore } from '../../ui/store.ts'
+import { appearance } from './appearance.ts'
+import { Choices } from './controls.tsx'
+
+export function AppearancePage() {
+  const { theme, face, size } = useStore(appearance)
+  return (
+    <>
+      <Choices
+        legend={t('Theme')}
+        options={{ system: t('System'), light: tIn('theme', 'Light'), dark: tIn('theme', 'Dark') }}
+        value={theme}
+        onChange={(next) => appearance.merge({ theme: next })}
+      />
+      <Choices
+        legend={t('Font')}
+        options={{ serif: t('Serif'), sans: t('Sans serif'), mono: t('Monospace') }}
+        value={face}
+        onChange={(next) => appearance.merge({ face: next })}
+      />
+      <Choices
+        legend={t('Text size')}
+        options={{ small: t('Small'), usual: t('Default'), large: t('Large'), larger: t('Larger') }}
+        value={size}
+        onChange={(next) => appearance.merge({ size: next })}
+      />
+      <p className="appearance-sample">{t('This is how the text of your notes will look.')}</p>
+    </>
+  )
+}

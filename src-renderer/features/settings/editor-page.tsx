@@ -1,0 +1,82 @@
+import { useState } from 'react'
+import { flushSync } from 'react-dom'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { hidesToolbar } from '../../editor/formatting/toolbar-setting.ts'
+import { defaultMode, setDefaultMode } from '../../editor/preview/mode-switch.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { Button } from '../../ui/button.tsx'
+import { useStore } from '../../ui/store.ts'
+import { openDailyTemplate, opensTodayAtStart } from '../daily/daily-settings.ts'
+import { Choices, Toggle } from './controls.tsx'
+
+/** `onLeave` closes Settings, to show a note. */
+export function EditorPage({ onLeave }: { readonly onLeave: () => void }) {
+  const notes = useNotes()
+  const { usesVimKeys, showsOutline, backlinks, presence, workspace } = notes
+  const [mode, setMode] = useState(defaultMode)
+  return (
+    <>
+      <Choices
+        legend={t('Default view')}
+        options={{ live: t('Live preview'), source: t('Source mode'), reading: t('Reading view') }}
+        value={mode}
+        onChange={(next) => {
+          const views = workspace
+            .get()
+            .panes.flatMap(({ key }) => workspace.editors.of(key).editor.get() ?? [])
+          setDefaultMode(next, views)
+          setMode(next)
+        }}
+      />
+      <Toggle
+        label={t('Formatting toolbar')}
+        hint={t('Show a toolbar when you select text.')}
+        isOn={!useStore(hidesToolbar)}
+        onChange={(isOn) => hidesToolbar.set(!isOn)}
+      />
+      <Toggle
+        label={t('Outline')}
+        hint={t('Show the note’s headings beside the text.')}
+        isOn={useStore(showsOutline)}
+        onChange={showsOutline.set}
+      />
+      <Toggle
+        label={t('Backlinks')}
+        hint={t('Show the notes that link to this one below the text.')}
+        isOn={useStore(backlinks) === 'open'}
+        onChange={(isOn) => backlinks.set(isOn ? 'open' : 'closed')}
+      />
+      <Toggle
+        label={t('Vim key bindings')}
+        isOn={useStore(usesVimKeys)}
+        onChange={usesVimKeys.set}
+      />
+      <Toggle
+        label={t('Share open notes and cursors')}
+        hint={t('Show which note is open on each of your devices, and where the cursor is.')}
+        isOn={useStore(presence).on}
+        onChange={presence.setSharing}
+      />
+      <h3>{t('Daily notes')}</h3>
+      <Toggle
+        label={t('Open today’s note at startup')}
+        isOn={useStore(opensTodayAtStart)}
+        onChange={opensTodayAtStart.set}
+      />
+      <div className="setting">
+        <div>
+          {t('Daily note template')}
+          <p>{t('Each new daily note starts with this text.')}</p>
+        </div>
+        <Button
+          onClick={() => {
+            flushSync(onLeave)
+            void openDailyTemplate(notes)
+          }}
+        >
+          {t('Edit template')}
+        </Button>
+      </div>
+    </>
+  )
+}

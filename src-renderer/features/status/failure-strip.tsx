@@ -1,0 +1,87 @@
+import { CircleAlert, Info, KeyRound } from 'lucide-react'
+import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { translate } from '../../../src-shared/i18n/message.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { keptNotesMessage } from '../../../src-shared/ipc/kept-notes.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
+import { Button } from '../../ui/button.tsx'
+import { type Readable, useSelected, useStore } from '../../ui/store.ts'
+import { useStatusModel } from './status-store.ts'
+import './failure-strip.css'
+
+interface FailureStripProps {
+  /** Steps typed in this window that the main process has not taken. */
+  readonly unsent: Readable<number>
+  /** The name of another device for which this tab still stores unsent edits. */
+  readonly otherDevice: Readable<string | null>
+}
+
+/**
+ * Shows the current problem and what to do about it. The strip overlays the bottom of the window, so the layout does not shift,
+ * and it is not modal, so the user can keep writing. A caution is shown only when there is no problem.
+ */
+export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
+  const model = useStatusModel()
+  const status = useStore(model.status)
+  const connection = useStore(model.connection)
+  const isLost = connection.kind === 'lost'
+  // The count changes twice with every key, and matters only without a connection.
+  const hasUnsent = useSelected(unsent, (count) => isLost && count > 0)
+  const otherName = useStore(otherDevice)
+  const loss = status && fieldText(status, 'loss')
+  const keptNotes = keptNotesMessage(status?.keptNotes ?? [])
+  const keptNotesText = keptNotes && translate(keptNotes)
+  const message = isLost
+    ? disconnectedMessage(hasUnsent)
+    : ((status && fieldText(status, 'trouble')) ??
+      loss ??
+      keptNotesText ??
+      (status && fieldText(status.diagnostics.store, 'failure')) ??
+      (otherName === null ? null : otherDeviceMessage(otherName)))
+  const advice = message === null && status !== null ? adviceOf(status) : null
+  return (
+    <div className="banner-area" role="status" aria-live="polite">
+      {advice === null ? null : (
+        <div className="banner is-advice">
+          <advice.Icon size={17} aria-hidden />
+          <p>{advice.text}</p>
+          <Button onClick={() => model.dismiss(advice.kind)}>{t('OK')}</Button>
+        </div>
+      )}
+      {message === null ? null : (
+        <div className="banner">
+          <CircleAlert size={17} aria-hidden />
+          <p>{message}</p>
+          {isLost ? <Button onClick={() => model.retryNow()}>{t('Try again')}</Button> : null}
+          {message === loss || message === keptNotesText ? (
+            <Button onClick={() => model.dismiss(message === loss ? 'loss' : 'keptNotes')}>
+              {t('OK')}
+            </Button>
+          ) : null}
+        </div>
+      )}
+    </div>
+  )
+}
+
+function adviceOf(status: Status) {
+  const upgrade = fieldText(status, 'upgrade')
+  if (upgrade) return { kind: 'upgrade', text: upgrade, Icon: Info } as const
+  const caution = fieldText(status, 'caution')
+  return caution ? ({ kind: 'caution', text: caution, Icon: KeyRound } as const) : null
+}
+
+function otherDeviceMessage(device: string): string {
+  return t(
+    'This tab has unsaved edits for {device}. Keep it open; they will be saved when that device is back at this address.',
+    { device: device || t('another device') },
+  )
+}
+
+function disconnectedMessage(hasUnsent: boolean): string {
+  return !hasUnsent
+    ? t('Lost connection to Quire. All your edits were saved.')
+    : t(
+        'Lost connection to Quire. Keep this window open; your latest edits will be saved when it reconnects.',
+      )
+}

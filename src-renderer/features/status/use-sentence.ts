@@ -1,0 +1,30 @@
+import { useEffect, useState } from 'react'
+import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
+import { useSettled } from '../../ui/use-settled.ts'
+
+/**
+ * The device's status sentence; null until it is known. It follows the badge's rule, so that the two agree: less safety is shown
+ * at once, anything else after it has settled.
+ */
+export function useSentence(status: Status | null, isLost: boolean): string | null {
+  const sentence = isLost
+    ? t('Quire isn’t responding. Reconnecting…')
+    : status && fieldText(status.steady, 'sentence')
+  const safety = status === null || isLost ? null : safetyOf(status)
+  const [displayedSafety, setDisplayedSafety] = useState(safety)
+  const isWorse = safety !== null && displayedSafety !== null && safety < displayedSafety
+  const visible = useSettled(sentence, isWorse)
+  useEffect(() => {
+    if (visible === sentence && safety !== null) setDisplayedSafety(safety)
+  }, [visible, sentence, safety])
+  return visible
+}
+
+/** How many devices have every note; less for edits that wait. Null during an election, which is usually over in a moment. */
+function safetyOf({ trouble, steady, cluster }: Status): number | null {
+  if (trouble !== null) return -1
+  if (steady.isWaiting) return 0
+  return cluster.leaderId === null ? null : steady.whole.length
+}

@@ -1,0 +1,166 @@
+import { type KeyboardEvent, type ReactNode, useState } from 'react'
+import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
+import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
+import type { ListedTask } from '../../../src-shared/ipc/daily-calls.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { useReadOnlyReason } from '../../notes/window-context.ts'
+import { classes, ShowMore } from '../../ui/button.tsx'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { richText } from '../../ui/rich-text.tsx'
+import { Segments } from '../../ui/segments.tsx'
+import { useStore } from '../../ui/store.ts'
+import { createStoredChoice } from '../../ui/stored.ts'
+import { useNow } from '../../ui/time.ts'
+import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
+import { whereFor } from '../../workspace/open-options.ts'
+import { groupTasks, type Period, periodOf, taskId } from './task-groups.ts'
+import { type Tasks, useTasks } from './use-tasks.ts'
+import './tasks.css'
+
+/** How many tasks are listed at first, and added by "Show more". */
+const pageSize = 300
+const grouping = createStoredChoice('quire.tasks-by', ['note', 'due'])
+
+const periodLabels: Readonly<Record<Period, string>> = {
+  overdue: t('Overdue'),
+  today: t('Today'),
+  tomorrow: t('Tomorrow'),
+  week: t('Next 7 days'),
+  later: t('Later'),
+  none: t('No date'),
+}
+
+const dateLocale = currentLocale() === 'en' ? 'en-GB' : currentLocale()
+const dayFormat = new Intl.DateTimeFormat(dateLocale, {
+  weekday: 'short',
+  day: 'numeric',
+  month: 'short',
+})
+const yearFormat = new Intl.DateTimeFormat(dateLocale, { dateStyle: 'medium' })
+
+/** The open tasks of all notes. Up and Down go from task to task, Space ticks, Enter opens the note. */
+export function TasksPage({ before }: { readonly before: ReactNode }) {
+  const by = useStore(grouping)
+  const [limit, setLimit] = useState(pageSize)
+  const tasks = useTasks({ by, limit })
+  const today = localTimeOf(new Date(useNow())).date
+  const { rows, total, more } = tasks
+  return (
+    <>
+      <header className="pane-bar page-bar">
+        {before}
+        <div className="page-title">
+          <h2>{t('Tasks')}</h2>
+          <span role="status">
+            {rows === null
+              ? ''
+              : t('{count, plural, one {# open task} other {# open tasks}}', { count: total })}
+          </span>
+        </div>
+        <Segments
+          label={t('Group tasks')}
+          options={{ note: t('By note'), due: t('By due date') }}
+          value={by}
+          onChange={grouping.set}
+        />
+      </header>
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys move between the checkboxes inside. */}
+      <div className="page-scroll tasks" tabIndex={-1} data-page-focus onKeyDown={moveByKey}>
+        {rows?.length === 0 ? <NoTasks /> : null}
+        {groupTasks(rows ?? [], by, today).map(({ key, tasks: groupedTasks }) => (
+          <section key={key}>
+            <h3>
+              {by === 'due' ? (
+                periodLabels[key as Period]
+              ) : (
+                <OpenButton id={key} className="task-note">
+                  {displayTitle(groupedTasks[0]?.noteTitle ?? '')}
+                </OpenButton>
+              )}
+            </h3>
+            <ul>
+              {groupedTasks.map((task) => (
+                <TaskRow key={taskId(task)} {...{ task, tasks, today }} namesNote={by === 'due'} />
+              ))}
+            </ul>
+          </section>
+        ))}
+        <ShowMore count={more} onClick={() => setLimit(limit + pageSize)} />
+      </div>
+    </>
+  )
+}
+
+interface TaskRowProps {
+  readonly task: ListedTask
+  readonly tasks: Tasks
+  readonly today: string
+  readonly namesNote: boolean
+}
+
+function TaskRow({ task, tasks, today, namesNote }: TaskRowProps) {
+  const readOnlyReason = useReadOnlyReason()
+  const notes = useNotes()
+  const { noteId, text, due } = task
+  const isDone = tasks.isDone(task)
+  const at = { offset: task.offset }
+  const isLate = !isDone && periodOf(due, today) === 'overdue'
+  return (
+    <li className={classes('task', isDone && 'is-done')}>
+      <label className="task-box">
+        <input
+          type="checkbox"
+          aria-label={escapeBidi(text)}
+          checked={isDone}
+          onChange={() => notes.notices.report(readOnlyReason) && void tasks.tick(task, !isDone)}
+          onKeyDown={(event) => {
+            if (event.key !== 'Enter') return
+            event.preventDefault()
+            notes.openAt(noteId, { at, where: whereFor(event) })
+          }}
+        />
+      </label>
+      <OpenButton id={noteId} at={at} className="task-text">
+        <span>{escapeBidi(text)}</span>
+        {namesNote ? <small>{displayTitle(task.noteTitle)}</small> : null}
+      </OpenButton>
+      {due === null ? null : (
+        <time className={classes('task-due', isLate && 'is-late')} dateTime={due} title={due}>
+          {isLate && !namesNote
+            ? t('Overdue, {date}', { date: formatDate(due, today) })
+            : formatDate(due, today)}
+        </time>
+      )}
+    </li>
+  )
+}
+
+function formatDate(date: string, today: string): string {
+  const period = periodOf(date, today)
+  if (period === 'today' || period === 'tomorrow') return periodLabels[period]
+  const isThisYear = date.slice(0, 4) === today.slice(0, 4)
+  return (isThisYear ? dayFormat : yearFormat).format(new Date(`${date}T12:00`))
+}
+
+function moveByKey(event: KeyboardEvent<HTMLElement>): void {
+  const boxes = [...event.currentTarget.querySelectorAll('input')]
+  const row = (event.target as Element).closest('.tasks li, .tasks section')
+  const at = boxes.findIndex((box) => row?.contains(box))
+  const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: boxes.length - 1 }[event.key]
+  if (to === undefined) return
+  event.preventDefault()
+  boxes[to]?.focus()
+}
+
+function NoTasks() {
+  return (
+    <div className="page-empty">
+      <p>{t('No open tasks.')}</p>
+      <p>
+        {richText('Type {example} in any note to see it here.', {
+          example: <code>- [ ] {t('Call Mira')} due: 2026-05-01</code>,
+        })}
+      </p>
+    </div>
+  )
+}

@@ -1,0 +1,45 @@
+import { useMemo, useRef, useState } from 'react'
+import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
+import { errorMessageOf } from '../../bridge/bridge.ts'
+import { useLiveQuery } from '../../notes/live-query.ts'
+import { useNotes } from '../../notes/notes.ts'
+import { taskId, withKeptRows } from './task-groups.ts'
+
+export interface Tasks {
+  /** Null while loading. A task that was ticked here keeps its row, so that nothing jumps and the tick can be taken back. */
+  readonly rows: readonly ListedTask[] | null
+  readonly total: number
+  /** Open tasks beyond the limit. */
+  readonly more: number
+  isDone(task: ListedTask): boolean
+  tick(task: ListedTask, done: boolean): Promise<void>
+}
+
+export function useTasks(request: TasksRequest): Tasks {
+  const { device, notices } = useNotes()
+  const { data, refresh } = useLiveQuery('tasks/list', request)
+  /** The ticks that the list does not reflect yet. */
+  const [pending, setPending] = useState<ReadonlyMap<string, { readonly done: boolean }>>(new Map())
+  const ticked = useRef(new Set<string>())
+  const visible = useRef<readonly ListedTask[]>([])
+  const open = useMemo(() => new Set(data?.tasks.map(taskId)), [data])
+  const stays = (id: string): boolean => pending.has(id) || ticked.current.has(id)
+  visible.current = withKeptRows(data?.tasks ?? [], visible.current, stays)
+  return {
+    rows: data === null ? null : visible.current,
+    total: data?.total ?? 0,
+    more: data === null ? 0 : data.total - data.tasks.length,
+    isDone: (task) => pending.get(taskId(task))?.done ?? !open.has(taskId(task)),
+    tick: async (task, done) => {
+      const [id, change] = [taskId(task), { done }]
+      setPending((old) => new Map(old).set(id, change))
+      const tick = { id: task.noteId, key: task.key, done }
+      const error = await errorMessageOf(device.call('tasks/tick', tick))
+      if (error !== null) notices.notify(error)
+      else if (done) ticked.current.add(id)
+      else ticked.current.delete(id)
+      await refresh()
+      setPending((old) => new Map([...old].filter(([, each]) => each !== change)))
+    },
+  }
+}

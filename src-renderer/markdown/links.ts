@@ -1,0 +1,44 @@
+import type { MarkdownLink } from '../../src-shared/markdown/links.ts'
+import { element } from './element.ts'
+import { foundLink } from './file-links.ts'
+import { labelOf } from './link-label.ts'
+import type { Embed, Rendering } from './rendering.ts'
+import { safeLink } from './safe-link.ts'
+
+type Label = readonly (Node | string)[]
+
+export function renderAddress({ ports }: Rendering, address: string, label: Label): HTMLElement {
+  const anchor = element('a', 'md-link', label)
+  const url = safeLink(address)
+  if (ports.address !== undefined) ports.address(anchor, address)
+  else if (url !== null) anchor.href = url.href
+  return anchor
+}
+
+export function renderLink(rendering: Rendering, link: MarkdownLink, label: Label): HTMLElement {
+  if (link.isExternal) return renderAddress(rendering, link.path, label)
+  const anchor = element('a', 'md-link', label)
+  rendering.ports.link?.(anchor, link)
+  return anchor
+}
+
+export function embedOf(link: MarkdownLink): Embed {
+  const { alt, width } = foundLink(link)
+  return { destination: link.destination, link, alt, width }
+}
+
+/** Shows a link until the embed is there, and for good if there is none. */
+export function renderEmbed(rendering: Rendering, embed: Embed): Node {
+  const { link, alt, destination } = embed
+  const embedded = rendering.ports.embed?.(embed) ?? null
+  if (embedded instanceof Node) return embedded
+  const fallback =
+    link === null
+      ? renderAddress(rendering, destination, [alt || destination])
+      : renderLink(rendering, link, [labelOf({ ...link, label: alt })])
+  if (embedded !== null) {
+    const replace = (node: Node | null) => node !== null && fallback.replaceWith(node)
+    rendering.pending.push(embedded.then(replace))
+  }
+  return fallback
+}

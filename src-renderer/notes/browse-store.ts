@@ -1,0 +1,172 @@
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { type SearchResult, searchLimitMax } from '../../src-shared/ipc/contract.ts'
+import { hasQuery } from '../../src-shared/notes/query.ts'
+import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
+import { tryToStore } from '../ui/storage.ts'
+import { createStore, type Readable } from '../ui/store.ts'
+import type { Filter } from './browse.ts'
+import { isSort, type Sort } from './list-sort.ts'
+
+export interface BrowseState {
+  readonly sort: Sort
+  readonly filter: Filter
+  readonly query: string
+  /** The latest search result; kept until the next one arrives. */
+  readonly found: SearchResult
+  /** The result whose counts are shown. It lags while hits are being counted, so that the number does not jump twice. */
+  readonly counted: SearchResult
+  /** The query that produced `found` under the current filter. */
+  readonly resultQuery: string
+  /** The note in the active pane; null for a draft or if no note is open. */
+  readonly current: NoteId | null
+  /** Tells the active pane's draft from other drafts; 0: it shows none. */
+  readonly draft: number
+}
+
+export interface BrowseStore extends Readable<BrowseState> {
+  show(filter: Filter): void
+  sortBy(sort: Sort): void
+  search(query: string): void
+  /** Lets the device load its texts and build its index while the user is about to type. */
+  prepare(): void
+  /** Resolves when the current query has its result. */
+  answer(): Promise<void>
+  /** Loads the next page of hits. */
+  more(): void
+  /** Loads all hits, for bulk actions. False if the device is gone, or the user went on to another list meanwhile. */
+  whole(): Promise<boolean>
+  /** Called by the workspace. To open a note, use `notes.open`. */
+  follow(open: Pick<BrowseState, 'current' | 'draft'>): void
+}
+
+/** Page size of a search: more than one screen, but limited because the device builds an excerpt for each hit. */
+export const searchHits = 50
+/** The hits beyond the page are counted when typing pauses this long, in ms. */
+const countDelayMs = 90
+/** Delay before an active search is repeated after other notes changed. */
+const renewMs = 1_000
+const nothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
+const noResults = { found: nothing, counted: nothing, resultQuery: '' }
+const sortKey = 'quire.sort'
+
+export function createBrowseStore(bridge: WindowBridge): BrowseStore {
+  const storedSort = localStorage.getItem(sortKey)
+  const store = createStore<BrowseState>({
+    sort: isSort(storedSort) ? storedSort : 'edited',
+    filter: { kind: 'all' },
+    query: '',
+    ...noResults,
+    current: null,
+    draft: 0,
+  })
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let pending: Promise<void> | null = null
+  let isDue = false
+  /** Once all hits are asked for, no shorter result to the same query replaces them. */
+  let limitMin = 0
+
+  const search = async (limit: number, isCounted: boolean): Promise<void> => {
+    const { query, filter: within } = store.get()
+    const found = await bridge.call('notes/search', {
+      query: query.trim(),
+      within,
+      limit,
+      isCounted,
+    })
+    const now = store.get()
+    if (now.query !== query || now.filter !== within || limit < limitMin) return
+    const isCountDue = !isCounted && !found.isComplete
+    const isLagging = isCountDue && found.total === limit && now.counted.total >= limit
+    store.merge({ found, counted: isLagging ? now.counted : found, resultQuery: query.trim() })
+    if (isCountDue) countSoon(limit, countDelayMs)
+  }
+  const stopTimer = (): void => {
+    clearTimeout(timer)
+    timer = undefined
+  }
+  const countSoon = (limit: number, delayMs: number): void => {
+    stopTimer()
+    timer = setTimeout(() => {
+      timer = undefined
+      void search(Math.max(limit, limitMin, store.get().found.hits.length), true).catch(
+        (error: unknown) => {
+          store.merge({ counted: store.get().found })
+          unlessLost(error)
+        },
+      )
+    }, delayMs)
+  }
+  // One request at a time: of the letters typed meanwhile, only the last is searched for.
+  const searchWhileDue = async (): Promise<void> => {
+    try {
+      while (isDue) {
+        isDue = false
+        await search(searchHits, false).catch(unlessLost)
+      }
+    } finally {
+      pending = null
+    }
+  }
+  const restartSearch = (): void => {
+    stopTimer()
+    limitMin = 0
+    isDue = hasQuery(store.get().query)
+    if (isDue) pending ??= searchWhileDue()
+    else store.merge(noResults)
+  }
+  const answer = async (): Promise<void> => {
+    const { query, resultQuery } = store.get()
+    if (pending === null && resultQuery !== query.trim()) restartSearch()
+    await pending
+  }
+  whenConnected(bridge, answer)
+  // Ignores changes to the open note: its row would vanish while the user edits the matching words.
+  bridge.subscribe('notes', ({ changed, gone }) => {
+    const { current, query } = store.get()
+    if (timer !== undefined || !hasQuery(query)) return
+    const isElsewhere = gone.length > 0 || changed.some(({ id }) => id !== current)
+    if (isElsewhere) countSoon(searchHits, renewMs)
+  })
+  return {
+    get: store.get,
+    subscribe: store.subscribe,
+    show: (filter) => {
+      store.merge({ filter, ...noResults })
+      restartSearch()
+    },
+    sortBy: (sort) => {
+      store.merge({ sort })
+      tryToStore(localStorage, sortKey, sort)
+    },
+    search: (query) => {
+      store.merge({ query })
+      restartSearch()
+    },
+    prepare: () => {
+      if (!hasQuery(store.get().query)) void search(1, false).catch(unlessLost)
+    },
+    answer,
+    more: () => {
+      const { hits, total } = store.get().found
+      if (hits.length < total && hits.length % searchHits === 0)
+        countSoon(hits.length + searchHits, 0)
+    },
+    whole: async () => {
+      const { query, filter } = store.get()
+      const isSame = () => store.get().query === query && store.get().filter === filter
+      await answer()
+      if (isSame() && !isWhole(store.get())) {
+        stopTimer()
+        limitMin = searchLimitMax
+        await search(searchLimitMax, true).catch(unlessLost)
+      }
+      return isSame() && isWhole(store.get())
+    },
+    follow: store.merge,
+  }
+}
+
+function isWhole({ query, resultQuery, found }: BrowseState): boolean {
+  if (!hasQuery(query)) return true
+  return resultQuery === query.trim() && found.isComplete && found.hits.length === found.total
+}

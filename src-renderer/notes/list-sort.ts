@@ -1,0 +1,39 @@
+/** The orders of the list. Pinned notes come first in each. */
+import { currentLocale, msg } from '../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import { inListOrder } from '../../src-shared/notes/list-order.ts'
+
+export const sortLabels = {
+  edited: msg('Date edited'),
+  created: msg('Date created'),
+  title: msg('Title'),
+} as const
+export type Sort = keyof typeof sortLabels
+
+export function isSort(value: unknown): value is Sort {
+  return typeof value === 'string' && Object.hasOwn(sortLabels, value)
+}
+
+/** Ignores case and accents, and puts "Part 2" before "Part 10". */
+export const byName = new Intl.Collator(currentLocale(), { sensitivity: 'base', numeric: true })
+  .compare
+
+type Compare = (a: NoteSummary, b: NoteSummary) => number
+
+const orders: Readonly<Record<Exclude<Sort, 'edited'>, Compare>> = {
+  created: (a, b) => Number(a.createdAt < b.createdAt) - Number(a.createdAt > b.createdAt),
+  title: (a, b) => Number(a.title === '') - Number(b.title === '') || byName(a.title, b.title),
+}
+
+/** The last result. The list is sorted again after each edit, and that is fast if it starts nearly in order. */
+let previous: readonly NoteSummary[] = []
+
+export function sortedNotes(notes: readonly NoteSummary[], sort: Sort): readonly NoteSummary[] {
+  if (sort === 'edited') return notes.toSorted(inListOrder)
+  const unplaced = new Set(notes)
+  const placed = previous.filter((note) => unplaced.delete(note))
+  previous = [...placed, ...unplaced].sort(
+    (a, b) => Number(b.pinned) - Number(a.pinned) || orders[sort](a, b) || inListOrder(a, b),
+  )
+  return previous
+}

@@ -1,0 +1,49 @@
+/** Ranks notes by title and alias for the quick switcher. It runs in the window, so Enter never acts on an outdated list. */
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import { nameRanker, searchForm } from '../../src-shared/links/name-ranking.ts'
+import { byAge, keepBest } from '../../src-shared/notes/list-order.ts'
+
+export interface RankedNote {
+  readonly note: NoteSummary
+  /** The alias that matched; null if the title did. */
+  readonly alias: string | null
+  /** Lower is better. */
+  readonly rank: number
+}
+
+/** An alias ranks behind a title that matches as well, and before one that matches worse. */
+const aliasPenalty = 0.5
+const titleForms = new WeakMap<NoteSummary, string>()
+
+/** The best matches outside the trash: exact, then beginning, word, substring, and letters in order. */
+export function rankNotes(
+  notes: Iterable<NoteSummary>,
+  aliases: ReadonlyMap<NoteId, readonly string[]>,
+  typed: string,
+  limit: number,
+): readonly RankedNote[] {
+  const rankOf = nameRanker(typed)
+  const best: RankedNote[] = []
+  for (const note of notes) {
+    if (note.trashed) continue
+    let rank = rankOf(titleFormOf(note)) ?? Number.POSITIVE_INFINITY
+    let alias: string | null = null
+    for (const name of aliases.get(note.id) ?? []) {
+      const other = (rankOf(searchForm(name)) ?? Number.POSITIVE_INFINITY) + aliasPenalty
+      if (other < rank) [rank, alias] = [other, name]
+    }
+    if (Number.isFinite(rank)) keepBest(best, { note, alias, rank }, limit, compare)
+  }
+  return best
+}
+
+function compare(a: RankedNote, b: RankedNote): number {
+  return a.rank - b.rank || a.note.title.length - b.note.title.length || byAge(a.note, b.note)
+}
+
+function titleFormOf(note: NoteSummary): string {
+  const form = titleForms.get(note) ?? searchForm(note.title)
+  titleForms.set(note, form)
+  return form
+}

@@ -1,0 +1,10 @@
+import { type EditorState, Facet } from '@codemirror/state'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+
+/** A function, because a draft gets its id while its editor is open. */
+export const sessionNote = Facet.define<() => NoteId | null>()
+
+/** The note that an editor shows; null for a draft. Two panes share one set of extensions, so they must ask the state. */
+export function noteOf(state: EditorState): NoteId | null {
+  return state.facet(sessionNote)[0]?.() ?? null
+}

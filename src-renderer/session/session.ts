@@ -1,0 +1,263 @@
+/**
+ * An open note: a collaboration client of the main process, which owns the text. Local edits show at once, are sent as steps, and
+ * are rebased over remote steps. The session outlives its editor, so switching notes loses neither keystrokes nor the undo
+ * history. It also survives a lost connection or a killed main process: it keeps its steps until they are durable, and rebases
+ * them onto the current text if version numbers restart.
+ */
+
+import type { EditorState, Transaction } from '@codemirror/state'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { errorText } from '../../src-shared/i18n/fields.ts'
+import type { CallError } from '../../src-shared/ipc/call.ts'
+import type { StepBatch } from '../../src-shared/ipc/contract.ts'
+import type { Renamed } from '../../src-shared/ipc/links.ts'
+import { unlessLost } from '../bridge/bridge.ts'
+import { createStore, type Readable } from '../ui/store.ts'
+import { collab, sendableUpdates } from './collab.ts'
+import { sessionNote } from './note-of.ts'
+import {
+  isDeleted,
+  type SessionPorts,
+  type SessionStatus,
+  type UnsentEdits,
+  type ViewLike,
+} from './session-ports.ts'
+import { StepSync } from './step-sync.ts'
+import { SyncedDocument } from './synced-document.ts'
+
+/** The draft could not become a note. The message is meant for the user. */
+class NotCreated extends Error {
+  override readonly name = 'NotCreated'
+}
+
+export class NoteSession {
+  readonly status = createStore<SessionStatus>({
+    phase: 'opening',
+    isEarly: false,
+    unsent: 0,
+    since: null,
+    problem: null,
+    remoteEdit: null,
+  })
+  /** Counts text changes, for components that show the text outside the editor. */
+  readonly edits: Readable<number>
+  /** A typed title that the main process has not confirmed yet. */
+  readonly title = createStore<string | null>(null)
+  readonly #ports: SessionPorts
+  readonly #document: SyncedDocument
+  readonly #sync: StepSync
+  #id: NoteId | null
+  #creating: Promise<NoteId> | null = null
+
+  /** A draft has no id. It becomes a note at the first keystroke, so an untouched draft creates no empty note. */
+  constructor(ports: SessionPorts, id: NoteId | null) {
+    this.#ports = ports
+    this.#id = id
+    const extensions = [collab(ports.author), sessionNote.of(() => this.#id), ports.extensions]
+    this.#document = new SyncedDocument(extensions, () => this.#countUnsent())
+    this.#sync = new StepSync(ports, this, this.#document)
+    this.edits = this.#document.edits
+    if (id === null) this.status.merge({ phase: 'open' })
+  }
+
+  /** Rebuilds a session after a reload. `ports` must have the original author id. */
+  static restored(ports: SessionPorts, edits: UnsentEdits): NoteSession {
+    const session = new NoteSession(ports, edits.isDraft ? null : edits.note)
+    session.#restore(edits)
+    return session
+  }
+
+  #restore({ text, version, epoch, steps, sent, title }: UnsentEdits): void {
+    this.#sync.isRestored = true
+    this.title.set(title)
+    if (steps.length > 0) {
+      this.#document.decode(text, steps)
+      this.#document.version = version
+      this.#document.epoch = epoch
+      this.#sync.inDoubtCount = sent
+      this.status.merge({ phase: 'open' })
+    }
+    this.#countUnsent()
+  }
+
+  get author(): string {
+    return this.#ports.author
+  }
+
+  /** Call after the unsent edits of a deleted note were saved as a new note. */
+  discardUnsent(): void {
+    this.title.set(null)
+    this.status.merge({ unsent: 0, since: null })
+  }
+
+  /** The edits that would be lost if the window closed now, or null. */
+  get unsentEdits(): UnsentEdits | null {
+    const { author, draftId } = this.#ports
+    const title = this.title.get()
+    const { text, steps } = this.#document.encode()
+    if (steps.length === 0 && title === null) return null
+    return {
+      author,
+      note: this.#id ?? draftId,
+      isDraft: this.#id === null,
+      epoch: this.#document.epoch,
+      version: this.version,
+      text,
+      steps,
+      sent: this.#sync.inDoubtCount,
+      title,
+    }
+  }
+
+  get id(): NoteId | null {
+    return this.#id
+  }
+
+  get state(): EditorState {
+    return this.#document.state
+  }
+
+  /** The text with its original line ends. */
+  get text(): string {
+    const text = this.#document.state.doc.toString()
+    return this.#document.hasOldEnds ? text.replaceAll('\n', '\r') : text
+  }
+
+  get version(): number {
+    return this.#document.version
+  }
+
+  get isAttached(): boolean {
+    return this.#document.view !== null
+  }
+
+  attach(view: ViewLike): void {
+    this.#document.view = view
+  }
+
+  detach(): void {
+    this.#document.view = null
+    this.compositionEnded()
+  }
+
+  /** Called after the view has applied the transactions; `state` is the result. */
+  applyTransactions(state: EditorState, transactions: readonly Transaction[]): void {
+    this.#document.state = state
+    if (!transactions.some((transaction) => transaction.docChanged)) return
+    this.#document.edits.set(this.edits.get() + 1)
+    this.#sync.typedSincePush ??= performance.now()
+    this.#countUnsent()
+    if (this.#id === null) void this.#becomeNote()
+    else void this.#sync.push()
+  }
+
+  /** Applies a local edit, with or without an attached editor. */
+  change(make: (state: EditorState) => Transaction): void {
+    const transaction = make(this.#document.state)
+    if (this.#document.view === null) this.applyTransactions(transaction.state, [transaction])
+    else this.#document.view.dispatch(transaction)
+  }
+
+  /** Steps from the main process, in any order, known ones and own ones included. */
+  receive(batch: StepBatch): void {
+    this.#sync.receive(batch)
+  }
+
+  /** Applies the steps that were held back during IME composition. */
+  compositionEnded(): void {
+    this.#sync.release()
+    void this.#sync.push()
+  }
+
+  /**
+   * Renames the note; '' makes the title follow the first line again. Without a connection, the title is sent on reconnect. Returns the
+   * error, if any. Rejects with NotCreated.
+   */
+  async retitle(title: string, done?: (renamed: Renamed) => void): Promise<CallError | null> {
+    this.#setTitle(title)
+    const error = await this.#sendTitle(done)
+    if (error !== null) this.#setTitle(null)
+    return error
+  }
+
+  async #sendTitle(done?: (renamed: Renamed) => void): Promise<CallError | null> {
+    const title = this.title.get()
+    if (title === null || isDeleted(this.status.get())) return null
+    try {
+      const id = await this.ensureNote()
+      const response = await this.#ports.call('links/rename', { id, name: title || null })
+      if (!response.ok) return response.error
+      if (this.title.get() === title) this.#setTitle(null)
+      done?.(response.value)
+    } catch (error) {
+      unlessLost(error) // the next connection sends it again
+    }
+    return null
+  }
+
+  #setTitle(title: string | null): void {
+    this.title.set(title)
+    this.#countUnsent()
+  }
+
+  #countUnsent(): void {
+    const titles = this.title.get() === null ? 0 : 1
+    const unsent = sendableUpdates(this.#document.state).length + titles
+    const { since } = this.status.get()
+    this.status.merge({ unsent, since: unsent === 0 ? null : (since ?? performance.now()) })
+  }
+
+  /** The note of this session, created if it was a draft. Rejects with LostConnection or NotCreated. */
+  ensureNote(): Promise<NoteId> {
+    return this.#id === null ? this.#create() : Promise.resolve(this.#id)
+  }
+
+  /** Opens the note, or opens it again after anything may have been missed. */
+  async resume(): Promise<void> {
+    const id = this.#id
+    if (id === null) {
+      if (this.status.get().unsent > 0) await this.#becomeNote()
+      if (this.#id !== null) await this.#sendTitle()
+      return
+    }
+    const hasResumed = await this.#sync.resume(id)
+    if (hasResumed && this.#creating === null) await this.#sendTitle()
+  }
+
+  /** Shows the text while the device is still starting. */
+  async openEarly(): Promise<void> {
+    if (this.#id !== null) await this.#sync.openEarly(this.#id)
+  }
+
+  purged(): void {
+    this.#sync.purged()
+  }
+
+  async #becomeNote(): Promise<void> {
+    try {
+      await this.#create()
+    } catch (error) {
+      // The keystrokes stay; the next connection, or the retry, tries again.
+      if (!(error instanceof NotCreated)) unlessLost(error)
+    }
+  }
+
+  #create(): Promise<NoteId> {
+    this.#creating ??= this.#ports
+      .call('notes/create', { id: this.#ports.draftId })
+      .then(async (created) => {
+        if (!created.ok) {
+          this.#sync.onRejected(created.error)
+          throw new NotCreated(errorText(created.error))
+        }
+        this.#id = created.value.id
+        this.#ports.created(created.value.id)
+        await this.resume()
+        return created.value.id
+      })
+      .finally(() => {
+        this.#creating = null
+      })
+    return this.#creating
+  }
+}

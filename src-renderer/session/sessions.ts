@@ -1,0 +1,160 @@
+import type { Extension } from '@codemirror/state'
+import { toHex } from '../../src-shared/base/bytes.ts'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { after, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
+import { createStore, type Readable } from '../ui/store.ts'
+import { NoteSession } from './session.ts'
+import type { SessionPorts, UnsentEdits } from './session-ports.ts'
+import { isDeleted } from './session-ports.ts'
+
+/** How many sessions that no tab uses stay cached, with their undo history and selection, when the user switches notes. */
+export const cachedSessionsMax = 12
+
+export interface Sessions {
+  open(id: NoteId): NoteSession
+  /** Another session of a note that is open already, for the other pane: a session has one editor. */
+  second(id: NoteId): NoteSession
+  /** A draft becomes a note at its first keystroke. `created` then gets the id. */
+  draft(created: (id: NoteId) => void): NoteSession
+  /** Names the sessions that panes and tabs use. Other drafts and second sessions end once their edits are sent. */
+  retain(used: readonly NoteSession[]): void
+  /** Resends edits that were stored before a reload. This session is never shown; use `open` for that. */
+  restore(edits: UnsentEdits): NoteSession
+  /** Steps of all notes that the main process does not have durably. */
+  readonly unsent: Readable<number>
+  /** The sessions that have unsent edits. */
+  unconfirmed(): readonly NoteSession[]
+  /** Reports permanently deleted notes. */
+  purged(ids: readonly NoteId[]): void
+}
+
+export function createSessions(bridge: WindowBridge, extensions: Extension): Sessions {
+  /** In the order of their last use, the newest last. A draft joins when it becomes a note. */
+  const cached = new Map<NoteId, NoteSession>()
+  /** Drafts and sessions outside the cache, kept while they have unsent edits. */
+  const uncached = new Set<NoteSession>()
+  let retained: readonly NoteSession[] = []
+  const unsent = createStore(0)
+  let windowAuthor: string | null = null
+
+  const all = (): readonly NoteSession[] => [...cached.values(), ...uncached]
+  const count = (): void => {
+    unsent.set(all().reduce((sum, session) => sum + session.status.get().unsent, 0))
+  }
+  const ports = (created: (id: NoteId) => void = () => {}): SessionPorts => ({
+    call: bridge.call,
+    author: randomHex(12), // unique across all windows and devices
+    window: () => windowAuthor,
+    draftId: randomHex(16),
+    extensions,
+    after,
+    created,
+  })
+  const counted = (session: NoteSession): NoteSession => {
+    session.status.subscribe(count)
+    return session
+  }
+  const close = (id: NoteId): void => {
+    if (all().some((session) => session.id === id)) return
+    void bridge.call('notes/close', { id }).catch(() => {
+      // The device closes the note itself when the connection is lost.
+    })
+  }
+  const isInUse = (session: NoteSession): boolean =>
+    hasUnsent(session) || retained.includes(session)
+  const cache = (id: NoteId, session: NoteSession): void => {
+    const before = cached.get(id)
+    if (before !== undefined && before !== session && isInUse(before)) uncached.add(before)
+    cached.delete(id)
+    cached.set(id, session)
+    const idle = [...cached].filter(([, old]) => !old.isAttached && !isInUse(old))
+    for (const [oldId] of idle.slice(0, -cachedSessionsMax)) {
+      cached.delete(oldId)
+      close(oldId)
+    }
+  }
+  const dropUnused = (): void => {
+    for (const session of uncached) {
+      if (isInUse(session)) continue
+      uncached.delete(session)
+      if (session.id !== null) close(session.id)
+    }
+  }
+
+  bridge.subscribe('note', (steps) => {
+    cached.get(steps.id)?.receive(steps)
+    for (const session of uncached) session.receive(steps)
+  })
+  whenConnected(bridge, async () => {
+    windowAuthor = (await bridge.call('status/alive', null)).window
+  })
+  whenConnected(bridge, () => {
+    dropUnused()
+    for (const session of all()) connect(session)
+  })
+
+  return {
+    unsent,
+    unconfirmed: () => all().filter(hasUnsent),
+    open: (id) => {
+      const known = cached.get(id)
+      if (known !== undefined && !isDeleted(known.status.get())) {
+        cache(id, known)
+        return known
+      }
+      const session = counted(new NoteSession(ports(), id))
+      cache(id, session)
+      connect(session)
+      return session
+    },
+    second: (id) => {
+      const session = counted(new NoteSession(ports(), id))
+      uncached.add(session)
+      connect(session)
+      return session
+    },
+    retain: (used) => {
+      // A session that a tab has just left is the most recently used.
+      const left = retained.filter((session) => !used.includes(session))
+      retained = used
+      for (const [id, session] of [...cached]) if (left.includes(session)) cache(id, session)
+      dropUnused()
+    },
+    draft: (created) => {
+      const onCreated = (id: NoteId): void => {
+        uncached.delete(session)
+        cache(id, session)
+        created(id)
+      }
+      const session = counted(new NoteSession(ports(onCreated), null))
+      uncached.add(session)
+      return session
+    },
+    restore: (edits) => {
+      const { author, note } = edits
+      const session = counted(NoteSession.restored({ ...ports(), author, draftId: note }, edits))
+      uncached.add(session)
+      count()
+      void session.resume()
+      return session
+    },
+    purged: (ids) => {
+      for (const session of all()) {
+        if (session.id !== null && ids.includes(session.id)) session.purged()
+      }
+    },
+  }
+}
+
+function connect(session: NoteSession): void {
+  void session.resume()
+  void session.openEarly()
+}
+
+function hasUnsent(session: NoteSession): boolean {
+  return session.status.get().unsent > 0
+}
+
+export function randomHex(bytes: number): string {
+  return toHex(crypto.getRandomValues(new Uint8Array(bytes)))
+}

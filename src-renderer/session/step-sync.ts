@@ -1,0 +1,244 @@
+/** The exchange of steps with the main process: opens the note, pushes local steps, receives remote ones, and catches up. */
+import type { EditorState, Text, Transaction } from '@codemirror/state'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { errorText } from '../../src-shared/i18n/fields.ts'
+import type { CallError } from '../../src-shared/ipc/call.ts'
+import type { OpenedNote, StepBatch } from '../../src-shared/ipc/contract.ts'
+import { unlessLost } from '../bridge/bridge.ts'
+import type { Store } from '../ui/store.ts'
+import { hasOldEnds, textOf } from './difference.ts'
+import { firstState } from './first-state.ts'
+import { pushEnds } from './resynchronise.ts'
+import { isDeleted, type SessionPorts, type SessionStatus } from './session-ports.ts'
+import type { SyncedDocument } from './synced-document.ts'
+import { recordUndoGroup } from './undo-groups.ts'
+
+/** Minimum interval between updates of `status.remoteEdit` for the same author, in ms. */
+const remoteEditGapMs = 1_000
+/** How long a rejected push waits before it is tried again, in ms. */
+const rejectedRetryMs = 3_000
+
+interface SyncedSession {
+  readonly id: NoteId | null
+  readonly status: Store<SessionStatus>
+  change(make: (state: EditorState) => Transaction): void
+  resume(): Promise<void>
+}
+
+export class StepSync {
+  /** How many of the first unconfirmed steps were sent with an unknown outcome. */
+  inDoubtCount = 0
+  /** Restored after a reload: the previous page or a duplicate tab may already have sent all the steps. */
+  isRestored = false
+  /** Time of the first edit after the current push began (ms), or null. */
+  typedSincePush: number | null = null
+  readonly #ports: SessionPorts
+  readonly #session: SyncedSession
+  readonly #status: Store<SessionStatus>
+  readonly #document: SyncedDocument
+  /** What `openEarly` showed, until the note is open. Mostly the text is then the same, and need not be split and compared. */
+  #early: { readonly text: string; readonly doc: Text } | null = null
+  #held: StepBatch[] = []
+  #pushing = false
+  #resuming = false
+  /** Counts calls of `resume`. One that comes while a long text is being opened may mean a new connection. */
+  #resumes = 0
+  #cancelRetry: (() => void) | null = null
+
+  constructor(ports: SessionPorts, session: SyncedSession, document: SyncedDocument) {
+    this.#ports = ports
+    this.#session = session
+    this.#status = session.status
+    this.#document = document
+  }
+
+  get #isOpening(): boolean {
+    return this.#status.get().phase === 'opening'
+  }
+
+  get #isDeleted(): boolean {
+    return isDeleted(this.#status.get())
+  }
+
+  /** Opens the note, catches up and pushes. False if another call is doing that, or the note was deleted. */
+  async resume(id: NoteId): Promise<boolean> {
+    this.#resumes++
+    if (this.#resuming || this.#isDeleted) return false
+    this.#resuming = true
+    try {
+      await this.#open(id)
+    } catch (error) {
+      unlessLost(error) // the next connection resumes again
+    } finally {
+      this.#resuming = false
+    }
+    this.release()
+    await this.push()
+    return true
+  }
+
+  async openEarly(id: NoteId): Promise<void> {
+    if (!this.#isOpening) return
+    const text = await this.#ports.call('notes/first-text', { id }).catch(() => null) // `resume` reports errors
+    if (text === null) return
+    const state = await this.#firstState(text)
+    if (!this.#isOpening) return
+    this.#early = { text, doc: state.doc }
+    this.#load(text, state)
+    this.#status.merge({ phase: 'open', isEarly: true, problem: null })
+  }
+
+  receive(batch: StepBatch): void {
+    if (batch.id !== this.#session.id || this.#isDeleted) return
+    if (this.#mustHold(batch)) {
+      this.#held.push(batch)
+      return
+    }
+    const known = this.#document.version - batch.version
+    if (known < 0)
+      void this.#session.resume() // an event was missed
+    else this.#apply(batch.steps.slice(known))
+  }
+
+  /** Applies the batches that were held back, unless they must still wait. */
+  release(): void {
+    if (this.#resuming) return
+    const held = this.#held
+    this.#held = []
+    for (const batch of held) this.receive(batch)
+  }
+
+  /** One push at a time; edits made meanwhile go into the next push. */
+  async push(): Promise<void> {
+    const { id } = this.#session
+    if (id === null || this.#pushing || this.#resuming || this.#held.length > 0) return
+    if (this.#status.get().phase !== 'open' || this.#cancelRetry !== null) return
+    const steps = this.#document.stepsToPush()
+    if (steps.length === 0) return
+    const push: StepBatch = { id, version: this.#document.version, steps }
+    this.#pushing = true
+    this.inDoubtCount = steps.length
+    this.typedSincePush = null
+    try {
+      const response = await this.#ports.call('notes/push', push)
+      this.inDoubtCount = 0
+      if (response.ok) this.#status.merge({ since: this.typedSincePush })
+      this.release()
+      if (response.ok) {
+        this.#status.merge({ problem: null })
+        this.receive(push) // unless the event came first
+      } else if ('missed' in response.error) {
+        this.receive(response.error.missed)
+      } else {
+        this.onRejected(response.error)
+      }
+    } catch (error) {
+      return unlessLost(error) // the steps are kept; the next connection resumes
+    } finally {
+      this.#pushing = false
+    }
+    await this.push()
+  }
+
+  onRejected(error: CallError): void {
+    if (error.kind === 'not-found') return this.purged()
+    this.#status.merge({ problem: errorText(error) })
+    this.#cancelRetry ??= this.#ports.after(rejectedRetryMs, () => {
+      this.#cancelRetry = null
+      void this.#session.resume()
+    })
+  }
+
+  purged(): void {
+    this.#cancelRetry?.()
+    this.#status.merge({ phase: this.#isOpening ? 'missing' : 'gone' })
+  }
+
+  async #open(id: NoteId): Promise<void> {
+    this.#held = []
+    const opened = await this.#ports.call('notes/open', { id })
+    if (!opened.ok) return this.onRejected(opened.error)
+    if (!this.#isOpening) return this.#catchUp(opened.value)
+    const { text, version, epoch } = opened.value
+    const resumes = this.#resumes
+    const state = await this.#firstState(text)
+    if (this.#isDeleted) return
+    if (resumes !== this.#resumes) return this.#open(id)
+    if (!this.#isOpening) return this.#catchUp(opened.value)
+    this.#load(text, state)
+    this.#document.version = version
+    this.#document.epoch = epoch
+    this.#status.merge({ phase: 'open', isEarly: false, problem: null })
+  }
+
+  #firstState(text: string): Promise<EditorState> {
+    const pause = () => new Promise<void>((resume) => this.#ports.after(0, resume))
+    return firstState(text, (doc) => this.#document.stateOf(doc), pause)
+  }
+
+  #load(text: string, state: EditorState): void {
+    this.#document.hasOldEnds = hasOldEnds(text)
+    this.#document.reset(state)
+  }
+
+  /** Brings a text that is shown already up to date: by the missed steps if the main process still has them, else by a diff. */
+  async #catchUp(opened: OpenedNote): Promise<void> {
+    const document = this.#document
+    document.hasOldEnds = hasOldEnds(opened.text)
+    const { id } = opened.summary
+    const missed =
+      opened.epoch === document.epoch
+        ? await this.#ports.call('notes/pull', { id, version: document.version })
+        : null
+    if (this.inDoubtCount > 0 || this.isRestored) {
+      // The text may include steps of ours that are not durable yet, so wait until they are.
+      const saved = await this.#ports.call('notes/kept', { id })
+      if (!saved.ok) return this.onRejected(saved.error)
+    }
+    document.epoch = opened.epoch
+    const known = this.#early?.text === opened.text ? this.#early.doc : null
+    this.#early = null
+    if (missed === null) {
+      const counts = this.isRestored
+        ? pushEnds(this.inDoubtCount, document.unconfirmed.length)
+        : [this.inDoubtCount]
+      document.resyncByDiff(opened.version, known ?? textOf(opened.text), counts)
+    } else this.#apply(missed.steps)
+    this.inDoubtCount = 0
+    this.#status.merge({ isEarly: false, problem: null })
+  }
+
+  /** Applies steps. A step that the main process made at this window's request is added to the undo history. */
+  #apply(steps: StepBatch['steps']): void {
+    const requested = steps.findIndex((step) => step.author === this.#ports.window())
+    if (requested < 0) return this.#applyAll(steps)
+    this.#applyAll(steps.slice(0, requested))
+    const before = this.#document.state.doc
+    this.#applyAll(steps.slice(requested, requested + 1))
+    this.#session.change((state) => recordUndoGroup(state, { before, after: state.doc }))
+    this.#apply(steps.slice(requested + 1))
+  }
+
+  #applyAll(steps: StepBatch['steps']): void {
+    if (steps.length === 0) return
+    if (!this.#document.receive(steps)) return void this.#session.resume() // our base text is out of sync
+    const remote = steps.findLast((step) => step.author !== this.#ports.author)
+    if (remote !== undefined) this.#recordRemoteEdit(remote.author, Date.now())
+  }
+
+  #recordRemoteEdit(author: string, at: number): void {
+    const last = this.#status.get().remoteEdit
+    const isNew = last?.author !== author || at - last.at >= remoteEditGapMs
+    if (isNew) this.#status.merge({ remoteEdit: { author, at } })
+  }
+
+  /**
+   * A remote step waits during IME composition, which it would interrupt. Our own step waits for the reply to its push, because
+   * the main process broadcasts steps before they are durable.
+   */
+  #mustHold(batch: StepBatch): boolean {
+    if (this.#resuming || this.#held.length > 0 || this.#isOpening) return true
+    const isRemote = batch.steps.some((step) => step.author !== this.#ports.author)
+    return isRemote ? this.#document.view?.composing === true : this.inDoubtCount > 0
+  }
+}

@@ -1,0 +1,47 @@
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { tryToStore } from '../ui/storage.ts'
+import type { UnsentEdits } from './session-ports.ts'
+
+/**
+ * Unconfirmed edits in the tab's sessionStorage: they survive a reload, but not closing the tab. They are sent only to the device
+ * on which they were typed.
+ */
+export interface StoredEdits extends UnsentEdits {
+  readonly install: string
+  /** The device's name. */
+  readonly device: string
+  /** The id of the note to create if the original was deleted. Fixed, so that duplicate tabs create only one note. */
+  readonly rescue: NoteId
+}
+
+export interface EditStorage {
+  all(): readonly StoredEdits[]
+  /** False if the storage is full; the previously stored entry then remains. */
+  save(edits: StoredEdits): boolean
+  drop(author: string): void
+}
+
+const prefix = 'quire.words.'
+const version = 1
+
+export function editStorageIn(storage: Storage): EditStorage {
+  return {
+    all: () => {
+      const keys = Object.keys(storage).filter((key) => key.startsWith(prefix))
+      return keys.flatMap((key) => read(key.slice(prefix.length), storage.getItem(key)))
+    },
+    save: ({ author, ...edits }) => {
+      const key = prefix + author
+      const text = JSON.stringify({ format: version, ...edits })
+      if (storage.getItem(key) === text) return true
+      return tryToStore(storage, key, text)
+    },
+    drop: (author) => storage.removeItem(prefix + author),
+  }
+}
+
+/** An entry in another format is skipped but not deleted: another version of the page can read it. */
+function read(author: string, text: string | null): readonly StoredEdits[] {
+  const { format, ...edits } = JSON.parse(text ?? '{}') as StoredEdits & { format?: number }
+  return format === version ? [{ ...edits, author }] : []
+}

@@ -1,0 +1,151 @@
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import type { Unconfirmed } from '../../src-shared/ipc/desktop.ts'
+import type { Status } from '../../src-shared/ipc/status.ts'
+import type { Connection, WindowBridge } from '../bridge/bridge.ts'
+import { createStore, type Readable, when } from '../ui/store.ts'
+import { settledMs } from '../ui/use-settled.ts'
+import type { NoteSession } from './session.ts'
+import type { Sessions } from './sessions.ts'
+
+/** An edit that stays unconfirmed this long is shown as not saved, in ms. */
+export const unsavedMs = 1_000
+/** Polling interval while there are unconfirmed edits, in ms. */
+const pollMs = 200
+
+/** This window's edits that are not on disk yet. The badge and the status sentence show this. */
+export interface NotSaved {
+  /** Null stands for a draft. */
+  readonly notes: ReadonlySet<NoteId | null>
+  /** In two or three words. */
+  readonly label: string
+  /** In a sentence. */
+  readonly reason: string
+}
+
+export interface UnconfirmedEdits {
+  /** Null: all that was typed up to a second ago is on the disk. */
+  readonly notSaved: Readable<NotSaved | null>
+  /** Whether closing the page now may lose edits or files. Synchronous, because a closing browser tab cannot wait. */
+  isAtRisk(): boolean
+  /** Flushes the edits, waits at most a second, and returns what is still unconfirmed. */
+  handOver(): Promise<Unconfirmed>
+}
+
+interface Ports {
+  readonly bridge: Pick<WindowBridge, 'connection'>
+  readonly sessions: Pick<Sessions, 'unsent' | 'unconfirmed'>
+  readonly status: Readable<Status | null>
+  /** Files that are being added, each with its note. */
+  readonly additions: ReadonlyMap<Promise<unknown>, NoteSession>
+}
+
+export function followUnconfirmed({
+  bridge,
+  sessions,
+  status,
+  additions,
+}: Ports): UnconfirmedEdits {
+  const notSaved = createStore<NotSaved | null>(null)
+  let isDue = false
+  /** When an edit was last seen overdue, in ms. */
+  let lateAt = 0
+
+  const reason = (of: readonly NoteSession[]) =>
+    reasonOf(bridge.connection.get().kind, status.get(), of)
+  const poll = (): void => {
+    isDue = false
+    const late = sessions.unconfirmed().filter((session) => ageOf(session) >= unsavedMs)
+    if (late.length > 0) {
+      lateAt = performance.now()
+      const next = { notes: new Set(late.map(({ id }) => id)), ...reason(late) }
+      if (!isSame(next, notSaved.get())) notSaved.set(next)
+    } else if (performance.now() - lateAt >= settledMs) notSaved.set(null)
+    if (sessions.unsent.get() > 0 || notSaved.get() !== null) schedulePoll()
+  }
+  // Every keystroke is briefly unsent, so one timer covers many of them.
+  const schedulePoll = (): void => {
+    if (!isDue) setTimeout(poll, pollMs)
+    isDue = true
+  }
+  sessions.unsent.subscribe(schedulePoll)
+
+  return {
+    notSaved,
+    isAtRisk: () => {
+      if (additions.size > 0) return true
+      const isCut = bridge.connection.get().kind !== 'open'
+      return sessions.unconfirmed().some((session) => isCut || ageOf(session) >= unsavedMs)
+    },
+    handOver: async () => {
+      for (const session of sessions.unconfirmed()) session.compositionEnded()
+      await Promise.race([
+        Promise.allSettled(additions.keys()).then(() =>
+          Promise.all(sessions.unconfirmed().map(nothingUnsent)),
+        ),
+        new Promise((resolve) => setTimeout(resolve, unsavedMs)),
+      ])
+      const left = sessions.unconfirmed()
+      const notes = new Set([...left, ...additions.values()]).size
+      const cause = left.length === 0 ? t('A file is still being added.') : reason(left).reason
+      return notes === 0 ? null : { notes, why: cause }
+    },
+  }
+}
+
+/** Resolves when all of the session's edits are durable. */
+export function nothingUnsent({ status }: NoteSession): Promise<void> {
+  return new Promise((resolve) => when(status, () => status.get().unsent === 0, resolve))
+}
+
+export function ageOf({ status }: NoteSession): number {
+  const { since } = status.get()
+  return since === null ? 0 : performance.now() - since
+}
+
+type Reason = Pick<NotSaved, 'label' | 'reason'>
+
+const diskStateLabels: Readonly<Record<Status['diagnostics']['disk'], string>> = {
+  fine: t('Not saved yet: saving is paused'),
+  full: t('Not saved yet: the disk is full'),
+  'read-only': t('Not saved yet: the disk is read-only'),
+  busy: t('Not saved yet: the disk is busy'),
+  failed: t('Not saved yet: disk error'),
+}
+
+function reasonOf(
+  connection: Connection['kind'],
+  status: Status | null,
+  sessions: readonly NoteSession[],
+): Reason {
+  if (connection === 'locked') {
+    return {
+      label: t('Not saved yet: not authorized'),
+      reason: t('This page is no longer authorized. Open Quire’s link again.'),
+    }
+  }
+  if (connection !== 'open') {
+    return { label: t('Not saved yet: no connection'), reason: t('Quire isn’t responding.') }
+  }
+  if (status === null)
+    return {
+      label: t('Not saved yet: starting up'),
+      reason: t('Quire is still loading your notes.'),
+    }
+  const { disk } = status.diagnostics
+  if (status.trouble !== null) {
+    return { label: diskStateLabels[disk], reason: fieldText(status, 'trouble') ?? '' }
+  }
+  const [problem] = sessions.flatMap((session) => session.status.get().problem ?? [])
+  if (problem !== undefined)
+    return { label: t('Not saved yet: the change was rejected'), reason: problem }
+  return { label: diskStateLabels.busy, reason: t('Waiting for this device’s disk.') }
+}
+
+function isSame(one: NotSaved, other: NotSaved | null): boolean {
+  if (other === null) return false
+  const areNotes =
+    one.notes.size === other.notes.size && [...one.notes].every((id) => other.notes.has(id))
+  return areNotes && one.reason === other.reason && one.label === other.label
+}

@@ -1,0 +1,117 @@
+import { history, invertedEffects, isolateHistory, redo, undo } from '@codemirror/commands'
+import {
+  type ChangeSpec,
+  type EditorState,
+  type Extension,
+  Prec,
+  type StateCommand,
+  StateEffect,
+  type Text,
+  Transaction,
+  type TransactionSpec,
+} from '@codemirror/state'
+import { EditorView } from '@codemirror/view'
+import { merge } from '../../src-shared/notes/editing/merging/merge.ts'
+import { difference, textOf } from '../session/difference.ts'
+
+/**
+ * An edit that spans more than the cursor position and is undone as one step: restoring a version, moving a line, ticking a task.
+ * Other devices may edit inside it before the undo, and inverting it position by position would then split their words. So a group
+ * stores the text before and after it, and undo is a three-way merge by words and lines.
+ */
+interface UndoGroup {
+  readonly before: Text
+  readonly after: Text
+}
+
+const undoGroup = StateEffect.define<UndoGroup>()
+
+/** The undo history, extended to invert undo groups. */
+export function undoGroupHistory(): Extension {
+  return [
+    history(),
+    invertedEffects.of((transaction) =>
+      transaction.effects
+        .filter((effect) => effect.is(undoGroup))
+        .map(({ value: { before, after } }) => undoGroup.of({ before: after, after: before })),
+    ),
+    Prec.high(
+      EditorView.domEventHandlers({
+        beforeinput: (event, view) => {
+          const command = { historyUndo: undoWithGroups, historyRedo: redoWithGroups }[
+            event.inputType
+          ]
+          if (command === undefined) return false
+          event.preventDefault()
+          return command(view)
+        },
+      }),
+    ),
+  ]
+}
+
+/** Records a transaction as an undo group, in an undo step of its own. */
+function grouped(before: Text, after: Text): TransactionSpec {
+  return { effects: undoGroup.of({ before, after }), annotations: isolateHistory.of('full') }
+}
+
+/** Makes the changes one undo group. */
+export function asUndoGroup(
+  state: EditorState,
+  spec: ChangeSpec,
+  scrollIntoView = true,
+): Transaction {
+  const changes = state.changes(spec)
+  return state.update({ changes, scrollIntoView, ...grouped(state.doc, changes.apply(state.doc)) })
+}
+
+/** Records a change that the main process has already made at this window's request, so that it can be undone. */
+export function recordUndoGroup(state: EditorState, { before, after }: UndoGroup): Transaction {
+  return state.update(grouped(before, after))
+}
+
+/** Wraps a command so that its changes form one undo group. */
+export function asOneUndoStep(command: StateCommand): StateCommand {
+  return ({ state, dispatch }) => {
+    const regroup = ({ changes, newSelection: selection, newDoc }: Transaction): void => {
+      const group = changes.empty ? {} : grouped(state.doc, newDoc)
+      dispatch(state.update({ changes, selection, scrollIntoView: true, ...group }))
+    }
+    return command({ state, dispatch: regroup })
+  }
+}
+
+interface Target {
+  readonly state: EditorState
+  dispatch(transactions: readonly Transaction[]): void
+}
+
+export const undoWithGroups = stepping(undo)
+export const redoWithGroups = stepping(redo)
+
+function stepping(step: StateCommand): (target: Target) => boolean {
+  return (target) =>
+    step({
+      state: target.state,
+      dispatch: (transaction) => target.dispatch(preservingRemoteEdits(transaction)),
+    })
+}
+
+/** The undo or redo transaction, followed by a correction if others have edited the text since the group was made. */
+function preservingRemoteEdits(transaction: Transaction): readonly Transaction[] {
+  const known = transaction.effects.find((effect) => effect.is(undoGroup))
+  if (known === undefined) return [transaction]
+  const { before, after } = known.value as UndoGroup
+  const now = transaction.startState.doc
+  const target = now.eq(before) ? after : merged(before, now, after)
+  if (transaction.newDoc.eq(target)) return [transaction]
+  const rest = transaction.state.update({
+    changes: difference(transaction.newDoc, target),
+    annotations: Transaction.addToHistory.of(false),
+  })
+  return [transaction, rest]
+}
+
+function merged(base: Text, now: Text, target: Text): Text {
+  return textOf(merge(base.toString(), now.toString(), target.toString()).text)
+}

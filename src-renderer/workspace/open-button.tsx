@@ -1,0 +1,34 @@
+import type { MouseEvent, ReactNode } from 'react'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import { useNotes } from '../notes/notes.ts'
+import { escapeBidi } from '../ui/number-format.ts'
+import { middleButton, type Target, whereFor } from './open-options.ts'
+
+interface OpenButtonProps {
+  readonly id: NoteId
+  readonly at?: Target | undefined
+  readonly className: string
+  readonly children: ReactNode
+}
+
+/** Opens a note; with modifier keys or the middle button in a new tab or to the side. */
+export function OpenButton({ id, at, className, children }: OpenButtonProps) {
+  const notes = useNotes()
+  const open = (event: MouseEvent): void => notes.openAt(id, { at, where: whereFor(event) })
+  return (
+    <button
+      type="button"
+      className={`open-button ${className}`}
+      dir="auto"
+      onClick={open}
+      onAuxClick={(event) => event.button === middleButton && open(event)}
+    >
+      {children}
+    </button>
+  )
+}
+
+export function displayTitle(title: string): string {
+  return title === '' ? t('Empty note') : escapeBidi(title)
+}

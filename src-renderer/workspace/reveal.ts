@@ -1,0 +1,38 @@
+/** Moves an editor's cursor and scroll position to a target, or to where the user was before. */
+import { EditorView } from '@codemirror/view'
+import { findBlock, findSection } from '../../src-shared/links/anchors.ts'
+import type { SavedPosition } from '../editor/cursor-memory.ts'
+import type { Target } from './open-options.ts'
+
+/** Room above a heading that was scrolled to, in pixels. */
+const headingMargin = 24
+
+/** False: the note has no such heading or block. */
+export function revealTarget(view: EditorView, target: Target): boolean {
+  const { doc } = view.state
+  const found = 'offset' in target ? target.offset : offsetOf(doc.toString(), target)
+  if (found === null) return false
+  const anchor = Math.max(0, Math.min(found, doc.length))
+  const head = Math.min(anchor + ('offset' in target ? (target.length ?? 0) : 0), doc.length)
+  const y = 'heading' in target ? 'start' : 'center'
+  view.dispatch({
+    selection: { anchor, head },
+    effects: EditorView.scrollIntoView(anchor, { y, yMargin: headingMargin }),
+  })
+  return true
+}
+
+/** The cursor goes to the end of a heading, and to the start of a block. */
+function offsetOf(text: string, target: Exclude<Target, { offset: number }>): number | null {
+  if ('heading' in target) return findSection(text, target.heading)?.to ?? null
+  return findBlock(text, target.block)?.from ?? null
+}
+
+export function restorePosition(view: EditorView, { anchor, head, top }: SavedPosition): void {
+  const within = (offset: number): number => Math.min(offset, view.state.doc.length)
+  const yMargin = top === 0 ? view.documentPadding.top : 0
+  view.dispatch({
+    selection: { anchor: within(anchor), head: within(head) },
+    effects: EditorView.scrollIntoView(within(top), { y: 'start', yMargin }),
+  })
+}

@@ -1,0 +1,259 @@
+/** What is open in the window: opening pages, Back and Forward, tabs and the second pane. */
+
+import type { EditorView } from '@codemirror/view'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import { positionIn } from '../editor/editor-view.ts'
+import { calm, hungOn } from '../editor/hang-mark.ts'
+import type { Sessions } from '../session/sessions.ts'
+import type { Notices } from '../ui/announce.ts'
+import { createStore, type Readable } from '../ui/store.ts'
+import type { OpenOptions, Target, Where } from './open-options.ts'
+import { createPaneEditors, type PaneEditors } from './pane-editors.ts'
+import { restorePosition, revealTarget } from './reveal.ts'
+import { loadTabs, saveTabs } from './stored-tabs.ts'
+import {
+  activePage,
+  activePane,
+  activeTab,
+  addBeside,
+  addTab,
+  allTabs,
+  changeTab,
+  emptyPage,
+  isSamePage,
+  mapTabs,
+  moveTab,
+  newTab,
+  type Page,
+  removeTab,
+  selectTab,
+  type Tab,
+  type Tabs,
+  travel,
+  visit,
+} from './tabs.ts'
+
+export interface Workspace extends Readable<Tabs> {
+  readonly editors: PaneEditors
+  /** The window hung on this note last time, so it is not opened automatically. */
+  readonly avoided: NoteId | null
+  open(page: Page, options?: OpenOptions): void
+  /** Opens a draft, which is put into `notebook` when it becomes a note. */
+  openDraft(notebook: string | null, where?: Where): void
+  /** Moves the active page to a new tab or the other pane. Its tab returns to the page before, since choosing a note opens it. */
+  detach(where: Exclude<Where, 'here'>): void
+  /** Back (-1) or Forward (1) in the active tab. */
+  go(step: -1 | 1): void
+  canGo(tab: Tab, step: -1 | 1): boolean
+  /** Shows a tab, and makes its pane the active one. */
+  select(tab: number): void
+  close(tab: number): void
+  /** Reopens the tab that was closed last. */
+  reopen(): void
+  canReopen(): boolean
+  move(tab: number, pane: number, index: number): void
+  /** Moves the active tab to the other pane. */
+  moveBeside(): void
+  /** Closes the tabs of notes that do not exist. A visible one stays unless `evenVisible`: its text may be wanted. */
+  closeMissing(evenVisible: boolean): void
+  /** Moves the keyboard focus into the active pane. */
+  focus(): void
+  /** For a page that loads late: takes the focus if `focus` was called for it. */
+  focusIfRequested(): void
+}
+
+interface WorkspacePorts {
+  readonly sessions: Sessions
+  readonly notices: Notices
+  exists(id: NoteId): boolean
+  file(id: NoteId, notebook: string): void
+}
+
+/** How many closed tabs can be reopened. */
+const closedMax = 20
+
+export function createWorkspace({ sessions, notices, exists, file }: WorkspacePorts): Workspace {
+  const avoided = hungOn()
+  const store = createStore(
+    mapTabs(loadTabs(), (tab) =>
+      tab.page.kind === 'note' && tab.page.id === avoided ? { ...tab, page: emptyPage } : tab,
+    ),
+  )
+  const notebooks = new Map<number, string>()
+  let drafts = 0
+  let isFocusRequested = false
+  let closed: readonly Tab[] = []
+  const editors = createPaneEditors(sessions, (draft, id) => {
+    const became = (tab: Tab): Tab =>
+      isSamePage(tab.page, { kind: 'draft', draft }) ? { ...tab, page: { kind: 'note', id } } : tab
+    commit(mapTabs(store.get(), became))
+    const notebook = notebooks.get(draft)
+    notebooks.delete(draft)
+    if (notebook !== undefined) file(id, notebook)
+  })
+  const commit = (next: Tabs): void => {
+    isFocusRequested = false
+    editors.follow(next)
+    store.set(next)
+    saveTabs(next)
+  }
+  const isThere = (page: Page): boolean => page.kind !== 'note' || exists(page.id)
+  /** The state with the cursor and scroll position of each visible note. */
+  const placed = (): Tabs =>
+    store.get().panes.reduce((state, { key, active }) => {
+      const view = editors.viewOf(key)
+      if (view === null || !isVisible(view)) return state
+      return changeTab(state, active, (tab) =>
+        tab.page.kind === 'note' ? { ...tab, page: { ...tab.page, place: positionIn(view) } } : tab,
+      )
+    }, store.get())
+  /** Commits, and returns each pane whose tab or history step changed to the place stored for it. */
+  const show = (next: Tabs, before: Tabs | null): void => {
+    commit(next)
+    for (const pane of next.panes) {
+      const { page } = activeTab(pane)
+      const isSame = before?.panes.some(
+        (old) => old.key === pane.key && activeTab(old).page === page,
+      )
+      const position = page.kind === 'note' ? page.place : undefined
+      if (isSame || position === undefined) continue
+      editors.whenVisible(pane.key, (view) => restorePosition(view, position))
+    }
+  }
+  const change = (make: (state: Tabs) => Tabs): void => {
+    const before = placed()
+    show(make(before), before)
+  }
+  const focus = (): void => {
+    const state = store.get()
+    const { kind } = activePage(state)
+    if (kind === 'note' || kind === 'draft') {
+      editors.whenVisible(state.active, (view) => {
+        if (store.get().active === state.active) focusWhenVisible(view)
+      })
+    } else {
+      isFocusRequested = true
+      requestAnimationFrame(focusIfRequested)
+    }
+  }
+  const focusIfRequested = (): void => {
+    if (isFocusRequested) isFocusRequested = !focusPage()
+  }
+  const reveal = (target: Target): void =>
+    editors.whenVisible(store.get().active, (view) => {
+      if (revealTarget(view, target)) return
+      if ('heading' in target)
+        notices.notify(t('This note has no heading “{heading}”.', { heading: target.heading }))
+      else if ('block' in target)
+        notices.notify(t('This note has no block “^{block}”.', { block: target.block }))
+    })
+  const open: Workspace['open'] = (page, { at, where = 'here', focus: isFocused = true } = {}) => {
+    change((state) => opened(state, page, where, at !== undefined))
+    if (at !== undefined) reveal(at)
+    if (isFocused) focus()
+  }
+
+  show(store.get(), null)
+  addEventListener('pagehide', () => {
+    calm()
+    saveTabs(placed())
+  })
+  return {
+    get: store.get,
+    subscribe: store.subscribe,
+    editors,
+    avoided,
+    open,
+    focus,
+    focusIfRequested,
+    openDraft: (notebook, where) => {
+      drafts += 1
+      if (notebook !== null) notebooks.set(drafts, notebook)
+      open({ kind: 'draft', draft: drafts }, { where })
+    },
+    detach: (where) => {
+      change((state) => {
+        const tab = activeTab(activePane(state))
+        const left = changeTab(state, tab.key, () => travel(tab, -1, isThere) ?? tab)
+        return where === 'tab'
+          ? addTab(left, left.active, newTab(tab.page))
+          : opened(left, tab.page, where, false)
+      })
+      focus()
+    },
+    go: (step) =>
+      change((state) =>
+        changeTab(state, activePane(state).active, (tab) => travel(tab, step, isThere) ?? tab),
+      ),
+    canGo: (tab, step) => (step < 0 ? tab.back : tab.forward).some(isThere),
+    select: (key) => {
+      if (activePane(store.get()).active !== key) change((state) => selectTab(state, key))
+    },
+    close: (key) =>
+      change((state) => {
+        const isReopenable = ({ page }: Tab): boolean =>
+          page.kind !== 'draft' && page.kind !== 'empty'
+        const tabs = allTabs(state).filter((tab) => tab.key === key && isReopenable(tab))
+        closed = [...closed, ...tabs].slice(-closedMax)
+        return removeTab(state, key)
+      }),
+    reopen: () => {
+      const tab = closed.findLast(({ page }) => isThere(page))
+      closed = closed.filter((each) => each !== tab)
+      if (tab !== undefined) change((state) => addTab(state, state.active, tab))
+    },
+    canReopen: () => closed.some(({ page }) => isThere(page)),
+    move: (key, pane, index) => change((state) => moveTab(state, key, pane, index)),
+    moveBeside: () =>
+      change((state) => {
+        const tab = activeTab(activePane(state))
+        const other = state.panes.find(({ key }) => key !== state.active)
+        if (other === undefined) return addBeside(removeTab(state, tab.key), tab)
+        return moveTab(state, tab.key, other.key, other.tabs.length)
+      }),
+    closeMissing: (evenVisible) => {
+      const missing = store
+        .get()
+        .panes.flatMap(({ tabs, active }) =>
+          tabs.filter(({ key }) => evenVisible || key !== active),
+        )
+        .filter(({ page }) => !isThere(page))
+      if (missing.length === 0) return
+      change((state) => missing.reduce((left, { key }) => removeTab(left, key), state))
+    },
+  }
+}
+
+/** `isJump`: the page is opened at a target, which is a step in the history even within the same note. */
+function opened(state: Tabs, page: Page, where: Where, isJump: boolean): Tabs {
+  const pane =
+    where === 'beside' ? state.panes.find(({ key }) => key !== state.active) : activePane(state)
+  if (pane === undefined) return addBeside(state, newTab(page))
+  const known = where === 'here' ? undefined : pane.tabs.find((tab) => isSamePage(tab.page, page))
+  if (where === 'tab' && known === undefined) return addTab(state, pane.key, newTab(page))
+  const tab = known ?? activeTab(pane)
+  const selected = selectTab(state, tab.key)
+  if (!isJump && isSamePage(tab.page, page)) return selected
+  return changeTab(selected, tab.key, (old) => visit(old, page))
+}
+
+function isVisible(view: EditorView): boolean {
+  return view.dom.getClientRects().length > 0
+}
+
+/** How many frames an editor may take to be uncovered: in a narrow window the list is in front of it. */
+const uncoverFramesMax = 60
+
+function focusWhenVisible(view: EditorView, frames = uncoverFramesMax): void {
+  if (isVisible(view) && view.dom.closest('[inert]') === null) view.focus()
+  else if (frames > 0) requestAnimationFrame(() => focusWhenVisible(view, frames - 1))
+}
+
+/** False: the page has nothing to focus yet. */
+function focusPage(): boolean {
+  const pane = document.querySelector('.workspace-pane.is-active')
+  const first = pane?.querySelector<HTMLElement>('[data-page-focus], .no-note button')
+  first?.focus()
+  return first instanceof HTMLElement
+}

@@ -1,0 +1,107 @@
+import { ensureSyntaxTree } from '@codemirror/language'
+import { EditorState } from '@codemirror/state'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.ts'
+import { blockBuilder } from '../../../src-renderer/editor/preview/block-builder.ts'
+import { numberedLengthMax, numberOf } from '../../../src-renderer/editor/preview/footnotes.ts'
+import { livePreview } from '../../../src-renderer/editor/preview/live-preview.ts'
+import { setMode } from '../../../src-renderer/editor/preview/mode.ts'
+import { redraw, setFocused } from '../../../src-renderer/editor/preview/revealing.ts'
+import { safeStyle } from '../../../src-renderer/markdown/sanitize.ts'
+
+const extensions = [EditorState.lineSeparator.of('\n'), boundedMarkdown(), livePreview()]
+
+function parsed(state: EditorState): EditorState {
+  ensureSyntaxTree(state, state.doc.length, 60_000)
+  return state.update({}).state
+}
+
+function blocksOf(state: EditorState) {
+  const found = []
+  for (const each = state.field(blockBuilder).decorations.iter(); each.value; each.next()) {
+    found.push({ from: each.from, to: each.to, value: each.value })
+  }
+  return found
+}
+
+const fragments = [
+  '$$\nx\n$$\n',
+  '$$',
+  '```mermaid\npie\n```\n',
+  '```',
+  '> [!tip]- a\n> b\n',
+  '> ',
+  '- ',
+  '<div>a</div>\n',
+  '%%\na\n%%\n',
+  '%%',
+  '[a]: b\n',
+  '---\n',
+  'a $$x$$ b',
+  'word',
+  '\n',
+  '\n\n',
+  '\r\n',
+  '  ',
+]
+/** Longer than the reach of an edit, so that some blocks lie beyond it. */
+const filler = `${'word '.repeat(700)}\n\n`.repeat(5)
+const text = (maxLength: number) =>
+  fc
+    .array(
+      fc.oneof({ arbitrary: fc.constantFrom(...fragments), weight: 200 }, fc.constant(filler)),
+      {
+        maxLength,
+      },
+    )
+    .map((parts) => parts.join(''))
+const step = fc.record({ at: fc.nat(), cut: fc.nat(6), insert: text(2), cursor: fc.nat() })
+
+test('drawing only the changed blocks equals drawing everything', () => {
+  const mode = fc.constantFrom('live' as const, 'reading' as const)
+  const property = fc.property(
+    text(20),
+    fc.array(step, { maxLength: 8 }),
+    mode,
+    (doc, steps, mode) => {
+      const effects = [setFocused.of(true), setMode.of(mode)]
+      let state = parsed(EditorState.create({ doc, extensions }).update({ effects }).state)
+      for (const { at, cut, insert, cursor } of steps) {
+        const from = at % (state.doc.length + 1)
+        state = parsed(
+          state.update({ changes: { from, to: Math.min(from + cut, state.doc.length), insert } })
+            .state,
+        )
+        state = state.update({ selection: { anchor: cursor % (state.doc.length + 1) } }).state
+        const [incremental, all] = [
+          blocksOf(state),
+          blocksOf(state.update({ effects: redraw.of(null) }).state),
+        ]
+        expect(incremental.map(({ from, to }) => [from, to])).toEqual(
+          all.map(({ from, to }) => [from, to]),
+        )
+        expect(incremental.every(({ value }, index) => value.eq(all[index]?.value ?? value))).toBe(
+          true,
+        )
+      }
+    },
+  )
+  fc.assert(property, { numRuns: 700, seed: 1, endOnFailure: true })
+})
+
+test('a footnote is numbered in a note of up to `numberedLengthMax` characters, and shows its label in a longer one', () => {
+  const drawnIn = (length: number) => {
+    const doc = '[^rye]\n\n[^rye]: Rye.\n\n'.padEnd(length, `${'word '.repeat(200)}\n\n`)
+    const state = parsed(EditorState.create({ doc, extensions }))
+    const reference = ensureSyntaxTree(state, length)?.topNode.firstChild?.firstChild
+    return reference && numberOf(state, reference)
+  }
+  expect([drawnIn(numberedLengthMax), drawnIn(numberedLengthMax + 1)]).toEqual(['1', 'rye'])
+})
+
+test('a style keeps colours and alignment, and nothing that loads or positions', () => {
+  const style =
+    'color: rgb(1, 2, 3); position: fixed; background: url(a.png); text-align:center; color: var(--ink)'
+  expect(safeStyle(style)).toBe('color: rgb(1, 2, 3); text-align: center')
+})

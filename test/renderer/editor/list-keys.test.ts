@@ -1,0 +1,153 @@
+import { moveLineUp } from '@codemirror/commands'
+import { markdown, markdownLanguage } from '@codemirror/lang-markdown'
+import { syntaxTreeAvailable } from '@codemirror/language'
+import { EditorSelection, EditorState, type StateCommand } from '@codemirror/state'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { isRightToLeft } from '../../../src-renderer/editor/line-direction.ts'
+import {
+  countedLists,
+  indentAsWritten,
+  listKeys,
+  nest,
+  unnest,
+} from '../../../src-renderer/editor/list-keys.ts'
+import { markdownKeys, toggleMark } from '../../../src-renderer/editor/markdown-keys.ts'
+
+/** `|` is the cursor, or both ends of the selection. */
+function after(command: StateCommand, marked: string, times = 1): string {
+  const [from = 0, to = from + 1] = [...marked.matchAll(/\|/g)].map(({ index }) => index)
+  let state = EditorState.create({
+    doc: marked.replaceAll('|', ''),
+    selection: EditorSelection.single(from, to - 1),
+    extensions: [markdown({ base: markdownLanguage }), countedLists(), indentAsWritten()],
+  })
+  for (let n = 0; n < times; n++) {
+    command({ state, dispatch: (transaction) => (state = transaction.state) })
+  }
+  const { anchor, head } = state.selection.main
+  const text = state.doc.toString()
+  const [start, end] = [Math.min(anchor, head), Math.max(anchor, head)]
+  if (start === end) return `${text.slice(0, start)}|${text.slice(start)}`
+  return `${text.slice(0, start)}|${text.slice(start, end)}|${text.slice(end)}`
+}
+
+// The parser stops by the clock, which on a busy machine is before it has begun.
+beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'] }))
+afterAll(() => void vi.useRealTimers())
+
+/** It parses the beginning of a text at once, and the rest when there is time. */
+test('Enter goes on with a list that the editor has not parsed yet', () => {
+  const text = `${'words\n\n'.repeat(1_000)}- one`
+  let state = EditorState.create({
+    doc: text,
+    selection: EditorSelection.single(text.length),
+    extensions: [markdown({ base: markdownLanguage })],
+  })
+  expect(syntaxTreeAvailable(state, text.length)).toBe(false)
+  enter({ state, dispatch: (transaction) => (state = transaction.state) })
+  expect(state.doc.toString()).toBe(`${text}\n- `)
+})
+
+const enter = listKeys[0]?.run as unknown as StateCommand
+
+test('a list that is indented with Tabs goes on with them', () => {
+  expect(after(enter, '- one\n\t- two|')).toBe('- one\n\t- two\n\t- |')
+})
+
+test.each([
+  ['- one|', '- one\n|'],
+  ['- one\n- two|', '- one\n- two\n|'],
+  ['1. one|', '1. one\n|'],
+  ['- [ ] one|', '- [ ] one\n|'],
+  ['> - one|', '> - one\n> |'],
+])('Enter twice after %j leaves the list', (before, result) => {
+  expect(after(enter, before, 2)).toBe(result)
+})
+
+test.each([
+  ['- one\n- two|', '- one\n  - two|'],
+  ['1. one\n2. two|\n3. three', '1. one\n   1. two|\n2. three'],
+  ['10. one\n11. two|', '10. one\n    1. two|'],
+  ['- one|', '- one|'],
+  ['- one\n- two|\n  more\n  - sub\n- three', '- one\n  - two|\n    more\n    - sub\n- three'],
+  ['- one\n  - a\n- two|', '- one\n  - a\n  - two|'],
+  ['- one\n\t- a\n- two|', '- one\n\t- a\n\t- two|'],
+  ['- one\n\t- a\n\t- b|\n\t\t- c', '- one\n\t- a\n\t\t- b|\n\t\t\t- c'],
+  ['> - one\n> - two|\n- other', '> - one\n>   - two|\n- other'],
+])('Tab in %j nests as Markdown has it', (before, result) => {
+  expect(after(nest, before)).toBe(result)
+})
+
+test.each([
+  ['- one\n  - two|', '- one\n- two|'],
+  ['1. one\n   1. two|\n2. three', '1. one\n2. two|\n3. three'],
+  ['1. one\n\t1. two|\n\t2. three', '1. one\n2. two|\n\t1. three'],
+  ['> - one\n>   - two|', '> - one\n> - two|'],
+  ['- one|', '- one|'],
+])('Shift-Tab in %j outdents the item', (before, result) => {
+  expect(after(unnest, before)).toBe(result)
+})
+
+test.each(['|', 'plain|', '  plain|', '- one|', '> quote|'])(
+  'no Tab leaves the text from %j',
+  (marked) => {
+    const tab = markdownKeys.find(({ key }) => key === 'Tab')
+    for (const command of [tab?.run, tab?.shift] as unknown as StateCommand[]) {
+      let isHandled = false
+      after((at) => {
+        isHandled = command(at)
+        return isHandled
+      }, marked)
+      expect(isHandled).toBe(true)
+    }
+  },
+)
+
+test('moving or deleting items renumbers the list, and leaves lists of equal numbers alone', () => {
+  expect(after(moveLineUp, '1. one\n2. two|\n3. three')).toBe('1. two|\n2. one\n3. three')
+  expect(after(moveLineUp, '1. one\n1. two|\n1. three')).toBe('1. two|\n1. one\n1. three')
+  expect(after(moveLineUp, '01. one\n02. two|\n03. three')).toBe('01. two|\n02. one\n03. three')
+  expect(after(moveLineUp, '9. one\n10. two|')).toBe('9. two|\n10. one')
+  const cut: StateCommand = ({ state, dispatch }) => {
+    dispatch(state.update(state.replaceSelection(''), { userEvent: 'delete.selection' }))
+    return true
+  }
+  expect(after(cut, '5. one\n|6. two\n|7. three')).toBe('5. one\n|6. three')
+  expect(after(cut, 'no list\n|2. two\n|7. three')).toBe('no list\n|2. three')
+  expect(after(cut, '1. one\n\t1. a\n|\t2. b\n|\t3. c')).toBe('1. one\n\t1. a\n|\t2. c')
+  const paste: StateCommand = ({ state, dispatch }) => {
+    dispatch(
+      state.update(state.replaceSelection('4. new\n4. more\n'), { userEvent: 'input.paste' }),
+    )
+    return true
+  }
+  expect(after(paste, '1. one\n|2. two')).toBe('1. one\n2. new\n3. more\n|4. two')
+  expect(after(paste, 'words\n|')).toBe('words\n4. new\n4. more\n|')
+})
+
+test.each([
+  ['a |bold| word', 'a **|bold|** word'],
+  ['a **|bold|** word', 'a |bold| word'],
+  ['a |**bold**| word', 'a |bold| word'],
+  ['a **bo|ld** word', 'a bo|ld word'],
+  ['a __bo|ld__ word', 'a bo|ld word'],
+  ['**|**', '|'],
+  ['a **bold|** word', 'a **bold**| word'],
+  ['a **bold |**', 'a **bold** |'],
+  ['a **bold**| word', 'a **bold|** word'],
+  ['a| bold |word', 'a **|bold|** word'],
+  ['|- one\n- [ ] two|', '- **|one**\n- [ ] **two|**'],
+  ['- **|one**\n- [ ] **two|**', '- |one\n- [ ] two|'],
+  ['**|one\ntwo|**', '|one\ntwo|'],
+  ['|**one** two **three**|', '**|one two three|**'],
+  ['|***both***|', '|*both*|'],
+  ['*|**both**|*', '*|both|*'],
+  ['a *|slanted|* word', 'a *\x2a\x2a|slanted|**\x2a word'],
+])('Bold on %j gives %j', (before, result) => {
+  expect(after(toggleMark('**'), before)).toBe(result)
+})
+
+test('a line’s direction follows its first letter', () => {
+  expect(['שלום, Anna', '- [ ] مرحبا', '12 ש'].every(isRightToLeft)).toBe(true)
+  expect(['Anna: שלום', '123', '', '日本'].some(isRightToLeft)).toBe(false)
+})

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest'
+import {
+  forgettingBlocked,
+  lossSentence,
+  retentionSentence,
+} from '../../../../src-renderer/features/history/retained-history.ts'
+import type { VersionGroup } from '../../../../src-renderer/features/history/version-groups.ts'
+import type { RetainedHistory } from '../../../../src-shared/ipc/history.ts'
+
+const everything: RetainedHistory = {
+  from: 1,
+  at: '2026-03-03T12:00:00.000Z',
+  policy: 'everything',
+}
+const since: RetainedHistory = { from: 4, at: '2026-03-03T12:00:00.000Z', policy: 'since' }
+
+function versionGroupAt(rev: number): VersionGroup {
+  const metadata = { index: rev, term: 1, deviceId: '1', at: '2026-11-20T11:55:00.000Z', shrank: 0 }
+  const [newest, oldest] = [
+    { rev: rev + 2, ...metadata },
+    { rev, ...metadata },
+  ]
+  return {
+    newest,
+    oldest,
+    versions: [newest, { rev: rev + 1, ...metadata }, oldest],
+    devices: ['1'],
+  }
+}
+
+test('retained history is summarised in one line, with the date since which it is kept', () => {
+  expect(retentionSentence(everything)).toBe('All versions are kept on all your devices.')
+  expect(retentionSentence(since)).toMatch(/^All versions since .*Mar.* are kept on all your/)
+  expect(retentionSentence({ ...since, at: '2026-11-20T12:00:00.000Z' })).toMatch(/Nov.*\d\d:\d\d/)
+  expect(retentionSentence({ ...since, at: null })).toMatch(/^Older versions were deleted/)
+  expect(retentionSentence(null)).toBe('')
+})
+
+test('only versions older than the selected one can be deleted', () => {
+  expect(forgettingBlocked(versionGroupAt(5), since, null)).toBeNull()
+  expect(forgettingBlocked(versionGroupAt(4), since, null)).toMatch(/no older versions/)
+  expect(forgettingBlocked(versionGroupAt(1), everything, null)).toMatch(/no older versions/)
+  expect(forgettingBlocked(undefined, since, null)).not.toBeNull()
+  expect(forgettingBlocked(versionGroupAt(5), null, null)).not.toBeNull()
+  expect(forgettingBlocked(versionGroupAt(5), since, 'Updating')).toBe('Updating')
+})
+
+test('the confirmation names the number of versions, the note, the dates and the devices', () => {
+  const sentence = lossSentence(
+    { title: 'Market' },
+    { versionGroup: versionGroupAt(6), kept: since },
+  )
+  expect(sentence).toMatch(
+    /^2 versions of “Market” saved between .*Mar.* and .*Nov.* will be deleted from all your devices/,
+  )
+  const one = lossSentence(
+    { title: '' },
+    { versionGroup: versionGroupAt(5), kept: { ...since, at: null } },
+  )
+  expect(one).toMatch(/^1 version of “Empty note” saved before .*Nov.* will be deleted/)
+})

@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest'
+import {
+  groupVersions,
+  largeDeletionMin,
+  pauseMs,
+  togetherMs,
+} from '../../../../src-renderer/features/history/version-groups.ts'
+import type { NoteVersion } from '../../../../src-shared/ipc/history.ts'
+
+const start = Date.parse('2026-01-01T10:00:00.000Z')
+
+interface Written {
+  readonly after: number
+  readonly by?: string
+  readonly shrank?: number
+}
+
+/** One after the other, each so many ms after the one before; newest first. */
+function history(...written: readonly Written[]): readonly NoteVersion[] {
+  let at = start
+  return written
+    .map(({ after, by = '1', shrank = 0 }, n): NoteVersion => {
+      at += after
+      const metadata = { rev: n + 1, index: n + 1, term: 1 }
+      return { ...metadata, deviceId: by, at: new Date(at).toISOString(), shrank }
+    })
+    .toReversed()
+}
+
+const revs = (versions: readonly NoteVersion[]) =>
+  groupVersions(versions).map(({ newest, oldest }) => [oldest.rev, newest.rev])
+
+test('an hour of writing with short breaks is one version group, and a long pause ends it', () => {
+  const hour = Array.from({ length: 60 }, () => ({ after: 60_000 }))
+  expect(revs(history(...hour))).toEqual([[1, 60]])
+  expect(revs(history({ after: 0 }, { after: pauseMs }, { after: pauseMs + 1 }))).toEqual([
+    [3, 3],
+    [1, 2],
+  ])
+})
+
+test('another device starts a new group, and simultaneous writers share one', () => {
+  expect(revs(history({ after: 0 }, { after: 1_000 }, { after: 1_000, by: '2' }))).toEqual([
+    [3, 3],
+    [1, 2],
+  ])
+  const typing = Array.from({ length: 25 }, (_, n) => ({ after: 700, by: String(1 + (n % 2)) }))
+  const versions = history(...typing)
+  // The very first words were one device's alone.
+  expect(groupVersions(versions).length).toBeLessThanOrEqual(2)
+  expect(groupVersions(versions)[0]?.devices).toEqual(['1', '2'])
+  const turns = history({ after: 0 }, { after: togetherMs, by: '2' }, { after: togetherMs })
+  expect(revs(turns)).toHaveLength(3)
+})
+
+test('a large deletion starts a new group, whether made at once or key by key', () => {
+  const typed = [{ after: 0 }, { after: 500 }]
+  expect(revs(history(...typed, { after: 500, shrank: largeDeletionMin }, { after: 500 }))).toEqual(
+    [
+      [3, 4],
+      [1, 2],
+    ],
+  )
+  const keys = Array.from({ length: largeDeletionMin }, () => ({ after: 30, shrank: 1 }))
+  expect(revs(history(...typed, ...keys))).toEqual([
+    [3, 2 + largeDeletionMin],
+    [1, 2],
+  ])
+  expect(revs(history(...typed, ...keys.slice(1)))).toHaveLength(1)
+})
+
+test('a missing version ends a group', () => {
+  const [newest, , oldest] = history({ after: 0 }, { after: 1 }, { after: 1 })
+  expect(groupVersions([newest, oldest] as NoteVersion[])).toHaveLength(2)
+})
+
+test('a clock set back does not join distant versions', () => {
+  expect(revs(history({ after: 0 }, { after: -pauseMs - 1 }))).toHaveLength(2)
+})

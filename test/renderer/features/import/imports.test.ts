@@ -1,0 +1,138 @@
+import { expect, test } from 'vitest'
+import { type ChosenFile, chosen } from '../../../../src-renderer/features/import/chosen-files.ts'
+import { createImports } from '../../../../src-renderer/features/import/imports.ts'
+import {
+  batchesOf,
+  importBatchBytes,
+  importBatchFiles,
+} from '../../../../src-renderer/features/import/sending.ts'
+import { fileName } from '../../../../src-renderer/notes/drag-out.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { fileBytesMax } from '../../../../src-shared/files/file.ts'
+
+const preview = { formats: [{ format: 'markdown' }], refused: [], warnings: [] }
+const report = { id: 'the import', imported: 1, refused: [] }
+
+const file = (path: string, bytes: number | string = 1): ChosenFile => ({
+  source: '',
+  path,
+  file: new Blob([typeof bytes === 'string' ? bytes : new Uint8Array(bytes)]),
+})
+
+/** A device that answers as told, and records the calls. */
+function importsWith(responses: Record<string, (request: never) => unknown> = {}) {
+  const calls: [string, unknown][] = []
+  const usual: typeof responses = {
+    'imports/preview': () => ok(preview),
+    'imports/start': () => ok(report),
+  }
+  const call = async (name: string, request: never) => {
+    if (name === 'imports/progress') return { done: 0, total: 0 }
+    calls.push([name, request])
+    return (responses[name] ?? usual[name])?.(request) ?? ok(null)
+  }
+  return {
+    imports: createImports({ call: call as never }),
+    calls,
+    names: () => calls.map(([name]) => name),
+  }
+}
+
+async function batches(files: readonly ChosenFile[]) {
+  const all = []
+  for await (const { parts } of batchesOf(files, () => undefined)) all.push(parts)
+  return all
+}
+
+test('a batch is limited in files and bytes, and a large file is split', async () => {
+  const small = Array.from({ length: importBatchFiles + 1 }, (_, at) => file(`${at}.md`))
+  expect((await batches(small)).map((batch) => batch.length)).toEqual([importBatchFiles, 1])
+  const half = importBatchBytes / 2
+  const large = [
+    file('a', half),
+    file('b', half),
+    file('c', 1),
+    file('d', importBatchBytes + 1),
+    file('e', 0),
+  ]
+  expect(
+    (await batches(large)).map((batch) =>
+      batch.map(({ path, isLast }) => path + (isLast ? '' : '…')),
+    ),
+  ).toEqual([['a', 'b'], ['c'], ['d…'], ['d', 'e']])
+})
+
+test('bytes are sent as they are, and a file over the limit is named without being sent', async () => {
+  const { imports, calls } = importsWith()
+  await imports.import([
+    file('a.md', '\ufeffä\r\n'),
+    { ...file('b.enex'), file: { size: fileBytesMax + 1 } as Blob },
+  ])
+  expect(calls[0]?.[1]).toMatchObject({
+    parts: [{ path: 'a.md', bytes: Buffer.from('\ufeffä\r\n').toString('base64') }],
+  })
+  expect(imports.get()).toMatchObject({
+    kind: 'preview',
+    preview: { refused: [{ path: 'b.enex', reason: 'It is larger than 4 GiB.' }] },
+  })
+})
+
+test('one plain file is imported at once; several wait for the user', async () => {
+  const one = importsWith()
+  await one.imports.import([file('a.md')])
+  expect(one.imports.get()).toEqual({ kind: 'done', report })
+  const two = importsWith()
+  await two.imports.import([file('a.md'), file('b.md')])
+  two.imports.cancel()
+  expect(two.names()).toEqual(['imports/add', 'imports/preview', 'imports/cancel'])
+  expect(two.imports.get()).toEqual({ kind: 'idle' })
+})
+
+test('one plain file that was chosen waits, so that it can be given a notebook', async () => {
+  const { imports } = importsWith()
+  await imports.import([file('a.md')], 'chosen')
+  expect(imports.get().kind).toBe('preview')
+})
+
+test('cancelling while files are sent stops sending; cancelling the import shows its report', async () => {
+  const sending = importsWith({ 'imports/add': () => sending.imports.cancel() })
+  await sending.imports.import([file('a.enex', 3 * importBatchBytes)])
+  expect(sending.names()).toEqual(['imports/add', 'imports/cancel'])
+  const importing = importsWith({ 'imports/start': () => ok({ ...report, isCancelled: true }) })
+  await importing.imports.import([file('a.enex')])
+  const started = importing.imports.start()
+  importing.imports.cancel()
+  await started
+  expect(importing.names()).toContain('imports/cancel')
+  expect(importing.imports.get()).toMatchObject({ kind: 'done', report: { isCancelled: true } })
+})
+
+test('a zip that unpacks to far more than its size needs confirmation, and is not uploaded again', async () => {
+  const { imports, names } = importsWith({
+    'imports/preview': ({ confirmed }: { confirmed?: true }) =>
+      confirmed ? ok(preview) : fail({ kind: 'to-confirm', message: 'It is large.' }),
+  })
+  await imports.import([file('a.zip')])
+  expect(imports.get()).toEqual({ kind: 'asking', question: 'It is large.' })
+  await imports.reread({ confirmed: true })
+  expect(imports.get().kind).toBe('preview')
+  expect(names()).toEqual(['imports/add', 'imports/preview', 'imports/preview'])
+})
+
+test('paths start below the folder that was chosen, which is their source; bins and settings are left out', () => {
+  const paths = ['notes/a.md', 'notes/sub/b.md', 'notes/.git/config', 'notes/.trash/c.md', 'd.md']
+  const files = paths.flatMap((path) => chosen(path, new Blob([])))
+  expect(files.map(({ source, path }) => [source, path])).toEqual([
+    ['notes', 'a.md'],
+    ['notes', 'sub/b.md'],
+    ['', 'd.md'],
+  ])
+})
+
+test('a title becomes a file name on every system', () => {
+  expect(fileName('Plan: A/B?')).toBe('Plan A B.md')
+  expect(fileName('../../etc/passwd')).toBe('etc passwd.md')
+  expect(fileName('\u202e\n')).toBe('Note.md')
+  expect(fileName('con')).toBe('con_.md')
+  expect(fileName('x'.repeat(500))).toHaveLength(103)
+})

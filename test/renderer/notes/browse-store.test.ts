@@ -1,0 +1,130 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { LostConnection, type WindowBridge } from '../../../src-renderer/bridge/bridge.ts'
+import { createBrowseStore, searchHits } from '../../../src-renderer/notes/browse-store.ts'
+import { createStore } from '../../../src-renderer/ui/store.ts'
+import type { Calls } from '../../../src-shared/ipc/calls.ts'
+
+type Params = Calls['notes/search']['params']
+type Browsing = ReturnType<typeof browsing>
+
+/** Longer than every delay of the store. */
+const settledMs = 2_000
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  const storage = { getItem: () => null, removeItem: () => undefined }
+  for (const name of ['localStorage', 'sessionStorage']) vi.stubGlobal(name, storage)
+  vi.stubGlobal('addEventListener', () => undefined)
+})
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+})
+
+/** A device that answers after 10 ms, and finds 1,000 notes divided by the query's length. */
+function browsing() {
+  const requests: string[] = []
+  const device = { isDisconnected: false, allMs: 10, changed: (_notes: object): void => undefined }
+  const call = async (_name: string, { query, limit, isCounted }: Params) => {
+    requests.push(isCounted ? `count ${query}` : query)
+    await new Promise((resume) => setTimeout(resume, limit > searchHits ? device.allMs : 10))
+    if (device.isDisconnected) throw new LostConnection()
+    const all = Math.floor(1_000 / query.length)
+    const hits = Array.from({ length: Math.min(limit, all) }, () => ({ id: query, excerpt: '' }))
+    return {
+      hits,
+      total: isCounted ? all : hits.length,
+      elsewhere: 0,
+      isComplete: isCounted,
+    }
+  }
+  const subscribe = (_name: string, changed: typeof device.changed) =>
+    Object.assign(device, { changed })
+  const connection = createStore({ kind: 'open' })
+  const browse = createBrowseStore({ call, subscribe, connection } as unknown as WindowBridge)
+  return { requests, browse, device, found: () => browse.get().found }
+}
+
+test('a letter is searched for at once, those typed meanwhile together, and hits are counted in a pause', async () => {
+  const { requests, browse, found } = browsing()
+  for (const query of ['m', 'mi', 'mil', 'milk']) browse.search(query)
+  await vi.advanceTimersByTimeAsync(20)
+  expect([requests, found().hits[0]?.id]).toEqual([['m', 'milk'], 'milk'])
+  await vi.advanceTimersByTimeAsync(settledMs)
+  expect([requests.slice(2), found().total]).toEqual([['count milk'], 250])
+})
+
+test('a page is never shown as the whole count, and the number changes once for a further letter', async () => {
+  const { browse } = browsing()
+  const visible = new Set<string>()
+  browse.subscribe(() => {
+    const { resultQuery, counted } = browse.get()
+    if (resultQuery !== '') visible.add(`${counted.isComplete ? '' : 'at least '}${counted.total}`)
+  })
+  for (const query of ['m', 'mi']) {
+    browse.search(query)
+    await vi.advanceTimersByTimeAsync(settledMs)
+  }
+  expect([...visible]).toEqual(['at least 50', '1000', '500'])
+})
+
+test('if the count is lost, the number of the query before does not stay', async () => {
+  const { browse, device } = browsing()
+  browse.search('m')
+  await vi.advanceTimersByTimeAsync(settledMs)
+  browse.search('mi')
+  await vi.advanceTimersByTimeAsync(10)
+  device.isDisconnected = true
+  await vi.advanceTimersByTimeAsync(settledMs)
+  expect(browse.get().counted).toMatchObject({ total: searchHits, isComplete: false })
+})
+
+test('typing and deleting a letter does not lose the count', async () => {
+  const { browse, found } = browsing()
+  browse.search('m')
+  await vi.advanceTimersByTimeAsync(10)
+  browse.search('mi')
+  browse.search('m')
+  await vi.advanceTimersByTimeAsync(settledMs)
+  expect(found().total).toBe(1_000)
+})
+
+test('all hits stay loaded, also if they were requested before the count and a note changes meanwhile', async () => {
+  const { browse, device, found } = browsing()
+  browse.search('m')
+  const whole = browse.whole()
+  await vi.advanceTimersByTimeAsync(15)
+  device.changed({ changed: [{ id: 'other' }], gone: [] })
+  await vi.advanceTimersByTimeAsync(settledMs)
+  expect([await whole, found().hits.length]).toEqual([true, 1_000])
+})
+
+test.each([
+  [
+    'the device disconnects',
+    ({ device }: Browsing) => Object.assign(device, { isDisconnected: true }),
+  ],
+  ['the query is cleared', ({ browse }: Browsing) => browse.search('')],
+  ['another view is opened', ({ browse }: Browsing) => browse.show({ kind: 'trash' })],
+])('the list is not reported as complete if meanwhile %s', async (_what, happen) => {
+  const scene = browsing()
+  scene.browse.search('m')
+  await vi.advanceTimersByTimeAsync(10)
+  const whole = scene.browse.whole()
+  await vi.advanceTimersByTimeAsync(5)
+  happen(scene)
+  await vi.advanceTimersByTimeAsync(settledMs)
+  expect(await whole).toBe(false)
+})
+
+test('a search that restarts while all hits load requests all hits too', async () => {
+  const { browse, device, found } = browsing()
+  device.allMs = 1_005
+  browse.search('m')
+  await vi.advanceTimersByTimeAsync(10)
+  const whole = browse.whole()
+  await vi.advanceTimersByTimeAsync(0)
+  device.changed({ changed: [{ id: 'other' }], gone: [] })
+  await vi.advanceTimersByTimeAsync(2 * settledMs)
+  expect([await whole, found().hits.length]).toEqual([true, 1_000])
+})

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest'
+import type { WindowBridge } from '../../../src-renderer/bridge/bridge.ts'
+import { cachedSessionsMax, createSessions } from '../../../src-renderer/session/sessions.ts'
+import { createPaneEditors } from '../../../src-renderer/workspace/pane-editors.ts'
+import { newTab, type Tab } from '../../../src-renderer/workspace/tabs.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+
+const tabOf = (id: string): Tab => newTab({ kind: 'note', id: id as NoteId })
+const many = Array.from({ length: cachedSessionsMax + 2 }, (_, at) => `note ${at}`)
+
+function scene() {
+  const silent = () => new Promise(() => {})
+  const connection = { get: () => 'connecting', subscribe: () => () => {} }
+  const bridge = new Proxy(
+    { call: silent, connection },
+    { get: (known, key) => Reflect.get(known, key) ?? (() => () => {}) },
+  )
+  const editors = createPaneEditors(createSessions(bridge as unknown as WindowBridge, []), () => {})
+  /** Each pane shows its first tab. Returns their sessions, which hold the undo history. */
+  return (...all: Tab[][]) => {
+    const panes = all.map((tabs, key) => ({ key, tabs, active: tabs[0]!.key }))
+    editors.follow({ panes, active: 0 })
+    return panes.map(({ key }) => editors.of(key).session.get())
+  }
+}
+
+test('a tab keeps its session while many notes are read in another, and loses it once closed', () => {
+  const [show, tab] = [scene(), tabOf('mine')]
+  const [session] = show([tab])
+  for (const id of many) show([tabOf(id), tab])
+  expect(show([tab])[0]).toBe(session)
+  for (const id of many) show([tabOf(id)])
+  expect(show([tabOf('mine')])[0]).not.toBe(session)
+})
+
+test('more tabs than the cache holds all keep their sessions', () => {
+  const [show, tabs] = [scene(), many.map(tabOf)]
+  const visit = (tab: Tab) => show([tab, ...tabs.filter((each) => each !== tab)])[0]
+  const sessions = tabs.map(visit)
+  expect(tabs.filter((tab, at) => visit(tab) !== sessions[at])).toEqual([])
+})
+
+test('tabs of one note in two panes each keep their own session', () => {
+  const [show, left, right] = [scene(), tabOf('mine'), tabOf('mine')]
+  const [first] = show([left])
+  const [, second] = show([tabOf('a'), left], [right])
+  show([tabOf('a'), left], [tabOf('b'), right])
+  const again = show([left], [right])
+  expect(again[0]).toBe(first)
+  expect(again[1]).toBe(second)
+})

@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest'
+import { parseTabs, serialiseTabs } from '../../../src-renderer/workspace/stored-tabs.ts'
+import {
+  activePage,
+  addBeside,
+  addTab,
+  allTabs,
+  historyMax,
+  moveTab,
+  newTab,
+  removeTab,
+  singleTab,
+  travel,
+  visit,
+} from '../../../src-renderer/workspace/tabs.ts'
+
+const note = (n: number) => ({ kind: 'note', id: String(n).padStart(32, '0') }) as const
+const layoutOf = ({ panes }) => panes.map(({ tabs }) => tabs.map(({ page }) => Number(page.id)))
+
+test('Back skips deleted notes and drafts, and a new visit drops Forward', () => {
+  const pages = [note(2), { kind: 'draft', draft: 1 }, note(3)]
+  const back = travel(pages.reduce(visit, newTab(note(1))), -1, (page) => page.id !== note(2).id)
+  expect(back).toMatchObject({ back: [], page: note(1), forward: [note(3)] })
+  expect(travel(back, -1, () => true)).toBeNull()
+  expect(visit(back, note(4)).forward).toEqual([])
+})
+
+test('a tab remembers the newest pages up to its limit', () => {
+  const pages = Array.from({ length: historyMax + 1 }, (_, n) => note(n + 1))
+  const { back } = pages.reduce(visit, newTab(note(0)))
+  expect(back).toEqual(pages.slice(0, historyMax))
+})
+
+test('a pane closes when its last tab is moved away, and the last tab leaves an empty one', () => {
+  const one = singleTab(note(1))
+  const split = addBeside(addTab(one, one.active, newTab(note(2))), newTab(note(3)))
+  expect(layoutOf(split)).toEqual([[1, 2], [3]])
+  const moved = moveTab(split, allTabs(split)[2].key, one.active, 1)
+  expect([layoutOf(moved), activePage(moved)]).toEqual([[[1, 3, 2]], note(3)])
+  expect(activePage(removeTab(moved, allTabs(moved)[1].key))).toEqual(note(2))
+  expect(activePage(removeTab(one, allTabs(one)[0].key))).toEqual({ kind: 'empty' })
+})
+
+test('stored tabs are read back, and damaged ones are not', () => {
+  const placed = { ...note(2), place: { anchor: 3, head: 5, top: 0 } }
+  const state = addBeside(singleTab({ kind: 'tasks' }), visit(newTab(note(1)), placed))
+  expect(serialiseTabs(parseTabs(serialiseTabs(state)))).toBe(serialiseTabs(state))
+  for (const text of [null, '{', '[]', '{"panes":[{"tabs":[]}]}'])
+    expect(parseTabs(text)).toBeNull()
+  const odd = parseTabs(
+    '{"active":7,"panes":[{"active":-1,"tabs":[{"page":{"kind":"note","id":"x"}}]}]}',
+  )
+  expect(activePage(odd)).toEqual({ kind: 'empty' })
+})
