@@ -1,0 +1,41 @@
+/** released.json only grows: scripts and older windows rely on every route and call in it. */
+import { readFileSync } from 'node:fs'
+import { afterAll, expect, test } from 'vitest'
+import { type Handlers, handlers } from '../../../src-main/app/device/window-handlers.ts'
+import { startServer } from '../../../src-main/entry/serve/server.ts'
+import { Household } from '../../app/support/devices.ts'
+
+type Released = Record<'calls' | 'fallibleCalls', (keyof Handlers)[]> & { routes: string[] }
+
+const released: Released = JSON.parse(
+  readFileSync(new URL('released.json', import.meta.url), 'utf8'),
+)
+const house = new Household()
+const device = await house.start('Laptop')
+afterAll(() => house.close())
+
+test('every released route is still served', async () => {
+  const options = { device, port: 0, token: 'secret', assets: '', log: device.log }
+  const server = await startServer({ ...options, beforeResponse: () => undefined })
+  try {
+    for (const route of released.routes) {
+      const [method, path = ''] = route.split(' ')
+      // No route has this method, so the response lists the methods of the path and runs nothing.
+      const response = await fetch(server.url + path.replace(/:\w+|\*/g, 'x'), {
+        method: 'OPTIONS',
+        headers: { authorization: 'Bearer secret' },
+      })
+      expect(response.headers.get('allow')?.split(', '), route).toContain(method)
+    }
+  } finally {
+    await server.close()
+  }
+})
+
+test('every released call is still served, and reports an invalid request in the same way', async () => {
+  const calls = handlers(device)
+  for (const name of released.calls)
+    await expect(calls[name](42, 'w'), name).rejects.toMatchObject({ name: 'MalformedRequest' })
+  for (const name of released.fallibleCalls)
+    expect(await calls[name](42, 'w'), name).toMatchObject({ error: { kind: 'malformed' } })
+})
