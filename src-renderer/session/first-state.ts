@@ -1,4 +1,5 @@
 import { type EditorState, Text } from '@codemirror/state'
+import { runSlice } from '../../src-shared/base/time-slices.ts'
 import { lineEndOf } from './difference.ts'
 import { sliceMs } from './parse-slices.ts'
 
@@ -20,9 +21,10 @@ export async function firstState(
   if (text.length <= chunkLength) return stateOf(doc)
   while (doc.length < text.length) {
     await pause()
-    const until = performance.now() + sliceMs
-    do doc = doc.append(chunkAt(doc.length))
-    while (doc.length < text.length && performance.now() < until)
+    runSlice(performance, sliceMs, () => {
+      doc = doc.append(chunkAt(doc.length))
+      return doc.length >= text.length
+    })
   }
   await pause()
   const state = stateOf(doc)

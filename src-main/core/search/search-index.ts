@@ -1,6 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { QuietTimer } from '../../../src-shared/base/quiet-timer.ts'
+import { runSlice, sleep } from '../../../src-shared/base/time-slices.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
 import { type Age, byAge } from '../../../src-shared/notes/list-order.ts'
@@ -127,11 +128,12 @@ export class SearchIndex {
     const { clock } = this.#ports
     this.#stopSigning()
     this.#stopSigning = clock.after(0, () => {
-      const end = clock.now() + signSliceMs
-      do this.#unsigned.pop()?.sign(this.#signer)
-      while (this.#unsigned.length > 0 && clock.now() < end)
+      const isDone = runSlice(clock, signSliceMs, () => {
+        this.#unsigned.pop()?.sign(this.#signer)
+        return this.#unsigned.length === 0
+      })
       this.#candidates = null
-      if (this.#unsigned.length > 0) this.#signSoon()
+      if (!isDone) this.#signSoon()
       else if (this.#rows !== null) this.#signed(new Candidates(this.#rows))
     })
   }
@@ -146,7 +148,7 @@ export class SearchIndex {
   async #warmUp(candidates: Candidates): Promise<void> {
     const { clock } = this.#ports
     for (const query of warmUpQueries) {
-      await new Promise<void>((resume) => clock.after(0, resume))
+      await sleep(clock)
       if (!this.#isClosed) await search(candidates, { query, limit: 50 }, clock)
     }
   }

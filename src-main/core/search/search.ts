@@ -1,5 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import {
   type SearchHit,
   type SearchResult,
@@ -72,11 +73,7 @@ export async function search(
   const found: SearchCandidate[] = []
   let [elsewhere, isComplete] = [0, true]
   const started = clock.now()
-  let sliceStarted = started
-  const pause = async (): Promise<void> => {
-    await new Promise<void>((resume) => clock.after(0, resume))
-    sliceStarted = clock.now()
-  }
+  const slice = timeSlices(clock, searchSliceMs, () => sleep(clock))
   let read = 0
   for (const note of worthReading(candidates, conditions, within)) {
     isComplete = isCounted || found.length < limit
@@ -89,12 +86,14 @@ export async function search(
     const now = clock.now()
     isComplete = limit >= searchLimitMax || now - started < searchBudgetMs
     if (!isComplete) break
-    if (now - sliceStarted >= searchSliceMs) await pause()
+    const waiting = slice(now)
+    if (waiting !== null) await waiting
   }
   const hits: SearchHit[] = []
   for (const note of found.slice(0, limit)) {
     hits.push({ id: note.id, excerpt: excerptOf(note, terms) })
-    if (clock.now() - sliceStarted >= searchSliceMs) await pause()
+    const waiting = slice()
+    if (waiting !== null) await waiting
   }
   return { hits, total: found.length, elsewhere, isComplete }
 }

@@ -1,4 +1,5 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { runSlice } from '../../../src-shared/base/time-slices.ts'
 
 /** Delay of the first check after a start, and the interval between checks, in ms. */
 export const firstRecountMs = 60_000
@@ -29,17 +30,15 @@ export class DigestRecount {
 
   #go(count: Generator<undefined, boolean>): void {
     const { clock, recount, failed } = this.#ports
-    const sliceEnds = clock.now() + recountSliceMs
-    for (let step = count.next(); ; step = count.next()) {
-      if (step.done === true) {
-        if (!step.value) return failed(new Error(stateDamaged))
-        this.#stopClock = clock.after(recountEveryMs, () => this.#go(recount()))
-        return
-      }
-      if (clock.now() < sliceEnds) continue
-      this.#stopClock = clock.after(0, () => this.#go(count))
-      return
-    }
+    let isIntact = false
+    const isDone = runSlice(clock, recountSliceMs, () => {
+      const step = count.next()
+      isIntact = step.value === true
+      return step.done === true
+    })
+    if (!isDone) this.#stopClock = clock.after(0, () => this.#go(count))
+    else if (isIntact) this.#stopClock = clock.after(recountEveryMs, () => this.#go(recount()))
+    else failed(new Error(stateDamaged))
   }
 }
 

@@ -1,5 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import {
   asEvicted,
   type EvictedNote,
@@ -126,7 +127,8 @@ export class TextEviction implements TextLoader {
     if (this.#isScanning) return
     this.#isScanning = true
     const { clock, log, machine } = this.#ports
-    let [began, count] = [clock.now(), 0]
+    const slice = timeSlices(clock, sliceMs, () => sleep(clock))
+    let count = 0
     for (const [id, at] of this.#usedAt) if (this.#isLongAgo(at)) this.#usedAt.delete(id)
     let length = 0
     for (const { body } of this.#notes.values()) if (typeof body === 'string') length += body.length
@@ -138,9 +140,7 @@ export class TextEviction implements TextLoader {
       this.#mayHaveEvicted = true
       length -= note.body.length
       count++
-      if (clock.now() - began < sliceMs) continue
-      await new Promise<void>((resume) => clock.after(0, resume))
-      began = clock.now()
+      await slice()
     }
     if (count > 0) log.info(`app: ${count} texts rest`)
     this.#isScanning = false

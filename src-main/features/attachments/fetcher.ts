@@ -2,6 +2,7 @@ import { z } from 'zod'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { sleep } from '../../../src-shared/base/time-slices.ts'
 import { type FileRecord, fileBytesMax, isHash } from '../../../src-shared/files/file.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { paceMs } from '../../network/net/limits.ts'
@@ -255,7 +256,7 @@ export class Fetcher {
   async #pauseIfThrottled(): Promise<boolean> {
     const { clock } = this.#ports
     const isThrottled = this.#isThrottled
-    if (isThrottled) await new Promise<void>((resume) => void clock.after(restMs, resume))
+    if (isThrottled) await sleep(clock, restMs)
     return isThrottled
   }
 }

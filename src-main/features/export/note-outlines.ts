@@ -2,6 +2,7 @@
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames, linksIn } from '../../../src-shared/files/links.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
@@ -54,13 +55,11 @@ export async function outlinesOf(source: NoteSource, files: Iterable<FileRecord>
   const names = new FileNames(files)
   const captured = new Map(source.ids().map((id) => [id, capture(source, id)]))
   const outlines: ExportedNote[] = []
-  let began = clock.now()
+  const slice = timeSlices(clock, sliceMs, () => sleep(clock))
   for (const read of captured.values()) {
     const note = await read()
     if (note !== null) outlines.push(outlineOf(note, names.mayBeLinkedFrom(note.body)))
-    if (clock.now() - began < sliceMs) continue
-    await new Promise<void>((resume) => clock.after(0, resume))
-    began = clock.now()
+    await slice()
   }
   const whole = async ({ id }: ExportedNote) => (await captured.get(id)?.()) as ExportedNote
   return { outlines, whole }

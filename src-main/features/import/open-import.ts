@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { causeOf, sentences, type UserError, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { CodePageGuess, ImportFormat } from '../../../src-shared/ipc/imports.ts'
@@ -218,15 +219,13 @@ async function* itemsOf(
   detected: readonly Detected[],
 ): AsyncGenerator<ImportItem> {
   yield* first
-  let turnStart = performance.now()
+  const slice = timeSlices(performance, turnMsMax, nextTurn)
   for (const each of detected) {
     const { importer } = each
     for await (const item of accountedItems(each)) {
       const isStored = item.kind === 'note' || item.kind === 'attachment'
       yield isStored && importer.hasKeys ? { ...item, source: importer.label } : item
-      if (performance.now() - turnStart < turnMsMax) continue
-      await nextTurn()
-      turnStart = performance.now()
+      await slice()
     }
   }
 }

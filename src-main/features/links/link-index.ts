@@ -2,10 +2,12 @@
  * What this device knows about names, links, inline tags and open tasks. It is not stored and keeps no text. Changes only mark
  * notes; the background reads them when the device is quiet, and a question first reads those that are still marked.
  */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
 import { QuietTimer } from '../../../src-shared/base/quiet-timer.ts'
+import { sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { keysOf, linkKeys, NameTable } from '../../../src-shared/links/name-table.ts'
@@ -18,7 +20,7 @@ import {
 import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import type { NoteReader, ReadNote } from './note-reader.ts'
-import { sliceMs, timeSlices, WorkQueue } from './work-queue.ts'
+import { sliceMs, WorkQueue } from './work-queue.ts'
 
 /** The first reading waits this long, so that the list is drawn before. In ms. */
 export const startDelayMs = 1_500
@@ -160,7 +162,7 @@ export class LinkIndex implements NoteObserver {
 
   /** A second round takes what changed during a long first one. More would never end while somebody types. */
   async #drain(queues: readonly WorkQueue[], pause: () => Promise<void>, ids?: readonly NoteId[]) {
-    const slice = timeSlices(this.#ports.clock, pause)
+    const slice = timeSlices(this.#ports.clock, sliceMs, pause)
     for (let round = 0, resets = this.#resets; round < 2 || resets !== this.#resets; round++) {
       resets = this.#resets
       this.#fill()
@@ -176,7 +178,7 @@ export class LinkIndex implements NoteObserver {
 
   /** Takes at most half of the processor's time. */
   async #work(): Promise<void> {
-    const pause = () => new Promise<void>((resume) => this.#ports.clock.after(sliceMs, resume))
+    const pause = () => sleep(this.#ports.clock, sliceMs)
     const { notes } = this.#event
     this.#event.notes = new Set()
     await this.#drain([this.#unnamed, this.#unread], pause).catch(this.#ports.failed)

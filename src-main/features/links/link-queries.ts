@@ -1,5 +1,7 @@
 /** The questions that the link index answers. Each waits until the part of the index that it needs is current. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Slice } from '../../../src-shared/base/time-slices.ts'
 import type { LinkedNote, LinkGraph, NameMatch, TagCount } from '../../../src-shared/ipc/links.ts'
 import { wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
 import {
@@ -16,7 +18,7 @@ import { folded } from '../../../src-shared/notes/scope.ts'
 import type { IndexedNote, LinkIndex } from './link-index.ts'
 
 /** Starts a loop that gives other work a turn now and then. */
-export type Slices = () => () => Promise<void> | null
+export type Slices = () => Slice
 
 /** The base of a note's links; a note that does not exist yet stands at the root. */
 export function baseOf(index: LinkIndex, id: NoteId | null): LinkBase {

@@ -5,6 +5,7 @@ import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.
 import { type NoteId, newNoteId } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
+import { timeSlices } from '../../../src-shared/base/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
@@ -27,7 +28,7 @@ import { Renames } from './renames.ts'
 import { watchCreation } from './reused-names.ts'
 import { TagRenames } from './tag-renames.ts'
 import { TypedTitles } from './typed-titles.ts'
-import { timeSlices } from './work-queue.ts'
+import { sliceMs } from './work-queue.ts'
 
 export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFile'> {
   readonly renames: Renames
@@ -81,7 +82,7 @@ export function createLinks(member: LinksPorts): Links {
     isCommitted,
     appliedIndex: () => machine.index,
     journal: new RenameJournal(disk),
-    slices: () => timeSlices(clock, () => offload.pause()),
+    slices: () => timeSlices(clock, sliceMs, () => offload.pause()),
     now: () => clock.wall(),
     newToken: () => newNoteId(random),
     writeBlocker: () => member.self.writeBlocker(),

@@ -1,19 +1,7 @@
-import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 
 /** Other work gets a turn this often, in ms. */
 export const sliceMs = 4
-
-/** Returns a function for long loops: it gives a promise to wait for when their time slice is over, else null. */
-export function timeSlices(clock: Clock, pause: () => Promise<void>): () => Promise<void> | null {
-  let began = clock.now()
-  return () => {
-    if (clock.now() - began < sliceMs) return null
-    return pause().then(() => {
-      began = clock.now()
-    })
-  }
-}
 
 /** Notes that need some work. A note stays in the queue until work that began after its last change has ended. */
 export class WorkQueue {

@@ -1,6 +1,8 @@
 /** One folder while it is available: what both directions of the mirror share. */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { type Slice, sleep, timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
@@ -54,7 +56,7 @@ export class Session {
   readonly skipped = new Map<string, Skipped>()
   readonly #clock: Clock
   readonly #signal: AbortSignal
-  #pausedAt = 0
+  readonly #slice: Slice
 
   constructor({ folder, records, notes, kept, found, clock, signal }: SessionPorts) {
     this.folder = folder
@@ -68,14 +70,14 @@ export class Session {
     this.found = found
     this.#clock = clock
     this.#signal = signal
+    this.#slice = timeSlices(clock, sliceMs, () => sleep(clock))
   }
 
   /** Gives other work a turn now and then. Throws when the mirror is stopped. */
   async pause(): Promise<void> {
     this.#signal.throwIfAborted()
-    if (this.#clock.now() - this.#pausedAt < sliceMs) return
-    await new Promise<void>((resume) => this.#clock.after(0, resume))
-    this.#pausedAt = this.#clock.now()
+    const waiting = this.#slice()
+    if (waiting !== null) await waiting
   }
 
   /** Works on one file. An error of that file is noted for the status, and stops nothing else. */

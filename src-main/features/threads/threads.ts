@@ -1,6 +1,7 @@
 import { Worker } from 'node:worker_threads'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
+import { sleep } from '../../../src-shared/base/time-slices.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
 import { rebased, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
@@ -23,12 +24,8 @@ export function threads(clock: Clock, log: ThreadLog): Offload {
   return {
     lengthMin: offloadLengthMin,
     run: (work, ...args) => (merging.includes(work) ? merges : others).run(work, args),
-    pause: () => pause(clock),
+    pause: () => sleep(clock, 1),
   }
-}
-
-function pause(clock: Clock): Promise<void> {
-  return new Promise((resume) => clock.after(1, resume))
 }
 
 /** A worker that starts on demand and runs one job at a time. If it fails, the main thread does the job. */
@@ -57,11 +54,11 @@ class Thread {
       const { program, purpose, works } = await import('./worker.ts')
       if (!works.includes(work)) throw new Error(`worker.ts does not list ${work.name}`)
       // Copying the arguments and the result takes a while too, so each gets a turn of its own.
-      await pause(this.#clock)
+      await sleep(this.#clock, 1)
       this.#worker ??= this.#watched(new Worker(new URL(program), { workerData: purpose }))
       const job = { work: works.indexOf(work), args: packed(args) }
       const result = unpacked(await resultOf<Parcel<R>>(this.#worker, job))
-      await pause(this.#clock)
+      await sleep(this.#clock, 1)
       this.#log.debug(`app: ${work.name} ran in a thread`)
       this.#stopLingering = this.#clock.after(lingerMs, () => this.#end())
       return result

@@ -1,4 +1,5 @@
 /** Runs one layout off the main thread: a step for 10,000 notes takes longer than a frame. The window ends the worker. */
+import { runSlice } from '../../../src-shared/base/time-slices.ts'
 import { type LayoutRequest, startLayout } from './layout.ts'
 
 export interface LayoutProgress {
@@ -12,9 +13,7 @@ const reportMs = 150
 addEventListener('message', ({ data }: MessageEvent<LayoutRequest>) => {
   const layout = startLayout(data)
   for (let isSettled = false; !isSettled; ) {
-    const began = performance.now()
-    do isSettled = layout.step()
-    while (!isSettled && performance.now() - began < reportMs)
+    isSettled = runSlice(performance, reportMs, () => layout.step())
     postMessage({ positions: layout.positions(), isSettled } satisfies LayoutProgress)
   }
 })

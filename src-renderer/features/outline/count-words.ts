@@ -1,4 +1,5 @@
 import type { Text } from '@codemirror/state'
+import { timeSlices } from '../../../src-shared/base/time-slices.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 
 export interface Counts {
@@ -31,7 +32,7 @@ function sum(one: Counts, other: Counts): Counts {
 
 /** Counts in short turns. Resolves to null once `signal` is aborted. */
 export async function countDocument(doc: Text, signal: AbortSignal): Promise<Counts | null> {
-  let until = performance.now() + sliceMs
+  const slice = timeSlices(performance, sliceMs, () => new Promise((go) => setTimeout(go)))
   const count = async (part: Text): Promise<Counts> => {
     let total = counted.get(part)
     if (total !== undefined) return total
@@ -45,9 +46,7 @@ export async function countDocument(doc: Text, signal: AbortSignal): Promise<Cou
         const end = isLast ? chunk.length : chunk.lastIndexOf(' ') + 1 || chunk.length
         total = sum(total, countWords(chunk.slice(0, end)))
         from += end
-        if (performance.now() < until) continue
-        await new Promise((resume) => setTimeout(resume))
-        until = performance.now() + sliceMs
+        await slice()
       }
     }
     if (!signal.aborted) counted.set(part, total)

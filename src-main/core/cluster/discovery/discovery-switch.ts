@@ -1,4 +1,5 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
+import { sleep } from '../../../../src-shared/base/time-slices.ts'
 
 /** How long discovery stays on after the user last looked for devices. */
 export const searchMs = 60_000
@@ -49,7 +50,7 @@ export class DiscoverySwitch {
     })
     this.#update()
     const waitMs = (this.#startedAt ?? 0) + warmUpMs - clock.now()
-    if (waitMs > 0) await new Promise<void>((resolve) => clock.after(waitMs, resolve))
+    if (waitMs > 0) await sleep(clock, waitMs)
   }
 
   async close(): Promise<void> {

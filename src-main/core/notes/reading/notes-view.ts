@@ -4,6 +4,7 @@ import type { Clock } from '../../../../src-shared/base/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../../src-shared/base/ids.ts'
 import { isWallTime } from '../../../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
 import type { Calls } from '../../../../src-shared/ipc/calls.ts'
 import type {
   Durability,
@@ -135,13 +136,11 @@ export class NotesView {
   /** Fills the cache of titles and previews in time slices, so that `all` does not block for long. */
   async warmCache(): Promise<void> {
     const { state, clock } = this.#ports
-    let began = clock.now()
+    const slice = timeSlices(clock, sliceMs, () => sleep(clock))
     for (const id of [...state().notes.keys()]) {
       const note = state().notes.get(id)
       if (note !== undefined) this.#head(note)
-      if (clock.now() - began < sliceMs) continue
-      await new Promise<void>((resume) => clock.after(0, resume))
-      began = clock.now()
+      await slice()
     }
   }
 

@@ -1,6 +1,7 @@
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { noOffload } from '../../../../src-shared/base/offload.ts'
+import { sleep } from '../../../../src-shared/base/time-slices.ts'
 import type { LogPosition } from '../../../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type {
@@ -139,8 +140,7 @@ export class History {
       const historyStart = this.#historyStarts.get(id) ?? null
       const gap = isBehind ? -1 : local.findLastIndex((frame) => isGapAfter(frame, historyStart))
       const mark = gap < 0 ? known : (local[gap] as HistoryMark & HistoryFrame)
-      const pause = () => new Promise<void>((done) => this.#clock.after(0, done))
-      const found = await verified(bytes, { mark, historyStart }, pause)
+      const found = await verified(bytes, { mark, historyStart }, () => sleep(this.#clock))
       if (found === null) return false
       await this.#files.replace(id, gap < 0 ? found : [...found, ...local.slice(gap + 1)])
       return this.#markComplete(id)

@@ -1,0 +1,31 @@
+import type { Clock } from './clock.ts'
+
+/** Resolves after at least `ms`. With 0, it gives other work a turn. */
+export function sleep(clock: Pick<Clock, 'after'>, ms = 0): Promise<void> {
+  return new Promise((resume) => clock.after(ms, resume))
+}
+
+/** Repeats `step` for about `ms`, and at least once. True: it has reported that the work is done. */
+export function runSlice(clock: Pick<Clock, 'now'>, ms: number, step: () => boolean): boolean {
+  const began = clock.now()
+  while (!step()) if (clock.now() - began >= ms) return false
+  return true
+}
+
+/** For each step of a long loop: gives a promise to wait for when the time slice is over, else null. */
+export type Slice = (now?: number) => Promise<void> | null
+
+/** Begins a loop that gives other work a turn every `ms`. `pause` resolves in a later turn. */
+export function timeSlices(
+  clock: Pick<Clock, 'now'>,
+  ms: number,
+  pause: () => Promise<unknown>,
+): Slice {
+  let began = clock.now()
+  return (now = clock.now()) => {
+    if (now - began < ms) return null
+    return pause().then(() => {
+      began = clock.now()
+    })
+  }
+}
