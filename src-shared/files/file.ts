@@ -55,14 +55,14 @@ export function fileKey(named: Pick<NamedFile, 'source' | 'path'>): string {
 /** Why the metadata is invalid, or null. Part of the replicated format: every app version must give the same result. */
 export function validateFile({ source, path, hash, size, type }: NamedFile): string | null {
   if (source !== '' && (source.includes('/') || validateName(source) !== null)) {
-    return 'the name of the source is none of a folder'
+    return 'the source is not a valid folder name'
   }
   const error = validatePath(path)
   if (error !== null) return error
-  if (!isHash(hash)) return 'the hash of the file is none'
+  if (!isHash(hash)) return 'the file’s hash is invalid'
   if (size > fileBytesMax) return `the file is larger than ${fileBytesMax / 2 ** 30} GiB`
   const isType = type.length <= typeLengthMax && /^[a-z0-9.+-]+\/[a-z0-9.+-]+$/.test(type)
-  return isType ? null : 'the type of the file is none'
+  return isType ? null : 'the file’s media type is invalid'
 }
 
 export function isHash(text: string): boolean {
@@ -85,10 +85,11 @@ export function validatePath(path: string): string | null {
 const controls = /\p{Cc}/u
 
 function validateName(name: string): string | null {
-  if (name === '' || name === '.' || name === '..') return 'a name in the path is empty or dots'
-  if (!isWellFormed(name)) return 'a name in the path holds half a surrogate pair'
+  if (name === '' || name === '.' || name === '..')
+    return 'a name in the path is empty, “.” or “..”'
+  if (!isWellFormed(name)) return 'a name in the path contains an unpaired surrogate'
   if (controls.test(name) || name.includes('\\')) {
-    return 'a name in the path holds a backslash or a control character'
+    return 'a name in the path contains a backslash or a control character'
   }
   return utf8Length(name) <= fileNameBytesMax
     ? null

@@ -43,14 +43,15 @@ export function decodeMemberContext(bytes: Uint8Array): Outcome<MemberContext, M
     return malformed('not a context')
   }
   const [id, name, addresses, pin, by, reads] = value as readonly unknown[]
-  if (typeof id !== 'string' || !isDeviceId(id)) return malformed('the device')
-  if (name !== null && !isDeviceName(name)) return malformed('the name')
-  if (addresses !== null && !areAddresses(addresses)) return malformed('the addresses')
-  if (pin !== null && !isPin(pin)) return malformed('the pin')
-  if (typeof by !== 'string' || !isDeviceId(by)) return malformed('who asked')
+  if (typeof id !== 'string' || !isDeviceId(id)) return malformed('invalid device id')
+  if (name !== null && !isDeviceName(name)) return malformed('invalid name')
+  if (addresses !== null && !areAddresses(addresses)) return malformed('invalid addresses')
+  if (pin !== null && !isPin(pin)) return malformed('invalid key fingerprint')
+  if (typeof by !== 'string' || !isDeviceId(by))
+    return malformed('invalid id of the requesting device')
   const context = { id, name, addresses, pin, by }
   if (value.length === 5) return ok(context)
-  return isFormat(reads) ? ok({ ...context, reads }) : malformed('what it reads')
+  return isFormat(reads) ? ok({ ...context, reads }) : malformed('invalid format version')
 }
 
 function malformed(reason: string): { readonly ok: false; readonly error: MemberContextError } {

@@ -28,7 +28,7 @@ const noteFields = {
   /** Pinned notes are listed first. */
   pinned: field<boolean>({
     unset: false,
-    validate: (value) => (typeof value === 'boolean' ? null : 'it is pinned or it is not'),
+    validate: (value) => (typeof value === 'boolean' ? null : 'pinned must be true or false'),
     merge: 'last',
   }),
   /** Becomes a folder in an export; null: no notebook. */
@@ -99,8 +99,8 @@ function rowOf(name: string): Field<unknown> | undefined {
 
 export function validateNotebook(name: unknown): string | null {
   if (name === null) return null
-  if (typeof name !== 'string') return 'the notebook is not named'
-  if (name.split('/').includes('')) return 'a notebook in between has no name'
+  if (typeof name !== 'string') return 'the notebook must be a string or null'
+  if (name.split('/').includes('')) return 'the notebook’s path has an empty name'
   return validateName(name, 'the notebook', notebookLengthMax)
 }
 
@@ -112,5 +112,5 @@ export function validateIcon(icon: unknown): string | null {
   if (icon === null) return null
   const isShort = typeof icon === 'string' && icon.length <= iconLengthMax && visible.test(icon)
   const characters = isShort ? [...new Intl.Segmenter().segment(icon)] : []
-  return characters.length === 1 ? null : 'an icon is one character'
+  return characters.length === 1 ? null : 'an icon must be one character'
 }

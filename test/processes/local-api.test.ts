@@ -163,7 +163,7 @@ test('an icon is set and removed, and a word is rejected as an icon', async () =
   expect(await device.call('PATCH', path, { icon: '🌱' })).toMatchObject({ status: 200 })
   expect(await device.call('PATCH', path, { icon: 'plant' })).toMatchObject({
     status: 400,
-    body: { detail: 'icon: an icon is one character' },
+    body: { detail: 'icon: an icon must be one character' },
   })
   expect((await device.call('GET', path)).body).toMatchObject({ icon: '🌱' })
   expect(await device.call('PATCH', path, { icon: null })).toMatchObject({ status: 200 })

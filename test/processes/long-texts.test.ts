@@ -13,7 +13,7 @@ test('a long note that both changed in every line is merged in a thread of its o
 }, async () => {
   const { logs } = await longMerge(100_000)
   expect(logs).toContain('advance ran in a thread')
-  expect(logs).not.toContain('holds up all other calls')
+  expect(logs).not.toContain('the worker thread failed')
 })
 
 test('a long note is compared, merged, encoded, applied and stored in a thread', async () => {
@@ -28,7 +28,7 @@ test('a long note is compared, merged, encoded, applied and stored in a thread',
     'encodeRecord',
   ]
   for (const work of works) expect(logs).toMatch(new RegExp(`${work}(\\$\\d+)? ran in a thread`))
-  expect(logs).not.toContain('holds up all other calls')
+  expect(logs).not.toContain('the worker thread failed')
 })
 
 test('a long note is saved also after an update has replaced the files of the program', async () => {

@@ -76,5 +76,5 @@ function hasCommittedInTerm(raft: Raft): boolean {
 }
 
 function warnOfFullQueue(raft: Raft): void {
-  raft.logger.warn(`${hex(raft.id)} ${pendingReadsMax} reads wait already; dropping another`)
+  raft.logger.warn(`${hex(raft.id)} ${pendingReadsMax} reads are already pending; dropping another`)
 }

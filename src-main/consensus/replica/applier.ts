@@ -185,7 +185,7 @@ export class Applier {
   async takeLastSnapshot(): Promise<void> {
     if (!this.#host.snapshots.isDue || this.#isAhead) return
     await this.#takeSnapshot().catch((error: unknown) =>
-      this.#ports.log.warn(`replica: no snapshot at the end: ${String(error)}`),
+      this.#ports.log.warn(`replica: cannot take a snapshot at shutdown: ${String(error)}`),
     )
   }
 

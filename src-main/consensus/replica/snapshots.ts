@@ -80,7 +80,7 @@ export class Snapshots {
   /** A full disk only delays compaction: the next due snapshot tries again. */
   #notTaken(error: unknown): void {
     if (!isTransient(error)) return this.#options.failed(error)
-    this.#options.log.warn('replica: no space for a snapshot')
+    this.#options.log.warn('replica: not enough disk space for a snapshot')
   }
 
   /** Resolves when the snapshot is durable and the log is compacted. */

@@ -46,7 +46,7 @@ export class PeerRecords {
     if (parseJson(bytes, newerSchema) !== null) return fail('newer')
     const peers = parseJson(bytes, fileSchema)
     if (peers !== null) return ok(new PeerRecords(ports, new Map(Object.entries(peers))))
-    log.warn(`app: ${file} cannot be read; it is set aside as ${file}.unreadable`)
+    log.warn(`app: ${file} cannot be read; renamed to ${file}.unreadable`)
     await disk.rename(file, `${file}.unreadable`)
     await syncDirOrFail(disk, 'identity')
     return ok(new PeerRecords(ports, new Map()))

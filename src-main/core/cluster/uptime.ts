@@ -61,7 +61,7 @@ export class Uptime {
     this.#ports = ports
     this.#file = new RewrittenFile(
       () => replaceFile(ports.disk, hoursFile, encode(this.#counted)),
-      (error) => ports.log.warn(`app: hours are not kept: ${String(error)}`),
+      (error) => ports.log.warn(`app: cannot save the uptime record: ${String(error)}`),
     )
     const now = this.#now()
     this.#counted = counted ?? { began: now, on: [], lastContact: {}, voters: [], since: now }

@@ -46,7 +46,7 @@ const rows: readonly Row[] = [
     () => message('invalid.too-many-tags', 'A note can have at most {max} tags.', { max: tagsMax }),
   ],
   [
-    / holds a line break or a control character$/,
+    / contains a line break or a control character$/,
     () =>
       message(
         'invalid.control-character',

@@ -42,4 +42,4 @@ export class DigestRecount {
   }
 }
 
-const stateDamaged = 'the notes in memory are not what their checksum says'
+const stateDamaged = 'the notes in memory do not match their checksum'

@@ -37,5 +37,5 @@ export const closedJournal: Journal = {
 }
 
 async function reject(): Promise<never> {
-  throw new DiskFailed('broken', 'wal', 'a log that lost its end takes nothing any more')
+  throw new DiskFailed('broken', 'wal', 'the log is truncated, and therefore read-only')
 }

@@ -71,7 +71,7 @@ export class StateRepair {
     this.#isRunning = true
     if (leader === this.#ports.selfId) return this.#stepDown()
     this.#repair(leader)
-      .catch((error: unknown) => log.warn(`app: not repaired: ${String(error)}`))
+      .catch((error: unknown) => log.warn(`app: state repair failed: ${String(error)}`))
       .finally(() => {
         this.#isRunning = false
         this.#ticksLeft = repairRetryTicks
@@ -97,7 +97,7 @@ export class StateRepair {
   #stepDown(): void {
     const { handOver, log } = this.#ports
     handOver()
-      .catch((error: unknown) => log.warn(`app: not handed over: ${String(error)}`))
+      .catch((error: unknown) => log.warn(`app: leadership transfer failed: ${String(error)}`))
       .finally(() => {
         this.#isRunning = false
       })
@@ -112,7 +112,7 @@ export class StateRepair {
     try {
       const above = lastIndex()
       const response = await peers.request(leader, sendRequest, { above }, sendMs)
-      if (!response.ok) return log.warn(`app: not repaired: ${response.error.kind}`)
+      if (!response.ok) return log.warn(`app: state repair failed: ${response.error.kind}`)
       // An append that was already in flight, or a change of leader, means that the snapshot will not be installed.
       const isInVain = (): boolean => lastIndex() > above || leaderId() !== leader
       const isOver = (): boolean => this.#restoredTo > above || isInVain()
@@ -121,11 +121,12 @@ export class StateRepair {
         if (!wasReceiving && !this.#ports.isReceiving()) break
         wasReceiving = this.#ports.isReceiving()
       }
-      if (this.#restoredTo <= above) return log.warn('app: not repaired: no snapshot was installed')
+      if (this.#restoredTo <= above)
+        return log.warn('app: state repair failed: no snapshot was installed')
     } finally {
       hold(false)
     }
-    log.warn(`app: the state was replaced with that of ${leader}, at ${this.#restoredTo}`)
+    log.warn(`app: replaced the state with a snapshot from ${leader}, at index ${this.#restoredTo}`)
     this.#isQuarantined = false
     onRepaired()
   }

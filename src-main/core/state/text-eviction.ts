@@ -142,7 +142,7 @@ export class TextEviction implements TextLoader {
       count++
       await slice()
     }
-    if (count > 0) log.info(`app: ${count} texts rest`)
+    if (count > 0) log.info(`app: unloaded ${count} idle note texts from memory`)
     this.#isScanning = false
   }
 
@@ -183,7 +183,7 @@ export class TextEviction implements TextLoader {
       found = whole
     })
     if (found === null) return null
-    log.warn(`app: the file of note ${note.id} cannot be read, and is written anew`)
+    log.warn(`app: the file of note ${note.id} cannot be read; restoring it from the snapshot`)
     if (this.#notes.get(note.id) === note) store.reflect(found)
     return found
   }
@@ -208,7 +208,7 @@ export class TextEviction implements TextLoader {
         await reader.close()
       }
     } catch (error) {
-      this.#ports.log.warn(`app: texts in the snapshot: ${String(error)}`) // the note files may still have them
+      this.#ports.log.warn(`app: cannot read note texts from the snapshot: ${String(error)}`) // the note files may still have them
     }
   }
 

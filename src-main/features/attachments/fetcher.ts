@@ -173,7 +173,7 @@ export class Fetcher {
           arrived(hash)
           return true
         }
-        log.warn(`files: what ${from} sent is not ${hash}`)
+        log.warn(`files: the data from ${from} does not match hash ${hash}`)
       }
     } catch (error) {
       if (!(error instanceof DiskFailed)) throw error

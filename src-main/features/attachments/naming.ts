@@ -77,7 +77,7 @@ export class Naming {
       const decoded = bytes === null ? null : decodeEntry(bytes)
       const command = decoded?.ok && decoded.value.kind === 'command' ? decoded.value.command : null
       if (command?.kind === 'files.add') this.#save(file, command)
-      else log.error(`files: ${file} cannot be read; the names in it are missing`)
+      else log.error(`files: ${file} cannot be read; the attachment names in it are lost`)
     }
   }
 
@@ -203,7 +203,7 @@ export class Naming {
       throw new Error('Quire is closing, or this device has moved to another group.')
     const command: AddFiles = { kind: 'files.add', client: selfId, at: clock.wall(), files }
     const entries = encodeCommand(command)
-    if (!entries.ok) throw new Error('more names than one command takes')
+    if (!entries.ok) throw new Error('too many names for one command')
     const file = `${namesDir}/${this.#next++}`
     await makeDurableDir(disk, namesDir)
     await replaceFile(disk, file, entries.value[0])
@@ -253,7 +253,9 @@ export class Naming {
     try {
       for (const file of lost) {
         const next = this.#free(file, (name) => name)
-        log.warn(`files: ${addressOf(file)} was named on another device first; now ${next.path}`)
+        log.warn(
+          `files: ${addressOf(file)} was already taken on another device; renamed to ${next.path}`,
+        )
         await this.#assign([next])
       }
       await this.#forget(pending)
@@ -271,6 +273,6 @@ export class Naming {
   }
 
   #logFailure(file: string, error: unknown): void {
-    this.#ports.log.error(`files: ${file}: ${String(error)}; the next start looks at it again`)
+    this.#ports.log.error(`files: ${file}: ${String(error)}; will retry at the next start`)
   }
 }

@@ -121,7 +121,9 @@ export class Purges {
       this.#rescueAt = 0
       await this.#nameRescued() // those found meanwhile
     } catch (error) {
-      log.warn(`files: a deleted file that a note links to cannot be kept yet: ${String(error)}`)
+      log.warn(
+        `files: cannot restore a deleted file that a note links to; will retry: ${String(error)}`,
+      )
       this.#rescueAt = clock.now() + proposeAgainMs
     }
   }

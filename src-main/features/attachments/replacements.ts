@@ -63,7 +63,10 @@ export class Replacements {
       this.#next = number + 1
       const replacement = decodeReplacement(await readSmallFile(disk, fileOf(number)))
       if (replacement !== null) this.#enqueue(fileOf(number), replacement)
-      else log.error(`files: ${fileOf(number)} cannot be read; its replacement is missing`)
+      else
+        log.error(
+          `files: ${fileOf(number)} cannot be read; the pending file replacement in it is lost`,
+        )
     }
   }
 

@@ -197,7 +197,7 @@ export class Backups {
   /** The next backup to the folder tries again. */
   #tidy(folder: string, work: (set: string) => Promise<void>): Promise<void> {
     return work(setOf(folder, this.#ports.install)).catch((error: unknown) =>
-      this.#ports.log.warn(`backup: older ones stay as they are: ${String(error)}`),
+      this.#ports.log.warn(`backup: cannot clean up older backups: ${String(error)}`),
     )
   }
 

@@ -71,7 +71,7 @@ export class HistoryFetcher {
   }
 
   #failed(error: unknown): void {
-    this.#ports.log.warn(`app: the history of notes: ${String(error)}`)
+    this.#ports.log.warn(`app: cannot fetch note history: ${String(error)}`)
   }
 
   async #respond({ id, from }: z.infer<typeof requestSchema>): Promise<PeerReply> {

@@ -226,7 +226,7 @@ function sendInvitation(
     const joined = await paired.complete({ clusterId, id, members, bring, parent })
     if (joined.ok) return
     response.error = joined.error.message
-    log.warn(`app: ${id} was added and cannot join: ${response.error}`)
+    log.warn(`app: ${id} was added to the group but failed to join: ${response.error}`)
     await member.group.remove(id, null)
   }
   void revoked()

@@ -85,7 +85,7 @@ export class Listening {
       this.#openWith = credential
       return
     }
-    log.warn(`app: the port cannot be opened: ${started.error.message}`)
+    log.warn(`app: cannot open the peer port: ${started.error.message}`)
     this.#later(retryMs)
   }
 

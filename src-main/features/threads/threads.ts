@@ -63,7 +63,9 @@ class Thread {
       this.#stopLingering = this.#clock.after(lingerMs, () => this.#end())
       return result
     } catch (error) {
-      this.#log.warn(`app: work on a long text holds up all other calls: ${error}`)
+      this.#log.warn(
+        `app: the worker thread failed; processing a long text on the main thread: ${error}`,
+      )
       this.#end()
       return work(...args)
     }

@@ -11,7 +11,7 @@ export class FrameParts {
   /** Returns the frame after its last part, else null. An error is the reason to close the link. */
   add({ bytes, isLast }: FramePart): Outcome<WholeFrame | null, string> {
     this.#bytes += bytes.length
-    if (this.#bytes > frameBytesMax) return fail('parts of more than a frame')
+    if (this.#bytes > frameBytesMax) return fail('frame parts that exceed the frame size limit')
     this.#parts.push(bytes)
     if (!isLast) return ok(null)
     const whole = joined(this.#parts)
@@ -19,6 +19,6 @@ export class FrameParts {
     this.#bytes = 0
     const frame = decodeFrame(whole)
     if (!frame.ok) return frame
-    return frame.value.kind === 'part' ? fail('a part of a part') : ok(frame.value)
+    return frame.value.kind === 'part' ? fail('a nested frame part') : ok(frame.value)
   }
 }

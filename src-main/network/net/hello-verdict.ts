@@ -102,19 +102,22 @@ export function judgeMessage(
   if (isLocal(message.type)) return `a ${message.type} from outside`
   if (message.to !== self) return 'a message for another member'
   const speaksForItself = message.from === peer || passedOn.has(message.type)
-  if (!speaksForItself || isStorageThread(message.from)) return 'a message in the name of another'
-  if (message.responses.length > 0) return 'a message with orders for a storage thread'
+  if (!speaksForItself || isStorageThread(message.from)) return 'a message with a false sender'
+  if (message.responses.length > 0) return 'a message for a local storage thread'
   const { term, logTerm, index, commit, rejectHint } = message
-  if (Math.max(term, logTerm, index, commit, rejectHint) > logIndexMax) return 'an absurd number'
-  if (term > localTerm + termLeapMax) return 'a term that no election leads to'
-  if (message.type === 'MsgApp' && !isRun(message)) return 'entries that are no run'
+  if (Math.max(term, logTerm, index, commit, rejectHint) > logIndexMax)
+    return 'a term or index out of range'
+  if (term > localTerm + termLeapMax) return 'a term too far ahead'
+  if (message.type === 'MsgApp' && !isRun(message)) return 'entries that are not consecutive'
   return message.type === 'MsgSnap' ? judgeSnapshot(message.snapshot) : null
 }
 
 function judgeSnapshot(snapshot: Snapshot | null): string | null {
-  if (snapshot === null) return 'a snapshot of nothing'
+  if (snapshot === null) return 'a snapshot message without a snapshot'
   const { index, term } = snapshot.metadata
-  return index < 1 || term < 1 || Math.max(index, term) > logIndexMax ? 'an absurd number' : null
+  return index < 1 || term < 1 || Math.max(index, term) > logIndexMax
+    ? 'a term or index out of range'
+    : null
 }
 
 /** The entries follow `index` without gaps; their terms never decrease or exceed the leader's (paper §5.3). */

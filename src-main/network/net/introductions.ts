@@ -44,7 +44,7 @@ export class Introductions {
     this.#awaitHello(link, (hello) => {
       if (!hello.ok)
         return this.#options.log.info(
-          `net: ${masked(link.address)} was no member: ${hello.error.reason}`,
+          `net: the handshake with ${masked(link.address)} failed: ${hello.error.reason}`,
         )
       if (!this.#judge(link, hello.value)) return
       vouched()
@@ -59,16 +59,16 @@ export class Introductions {
     const text = formatAddress(address)
     const dialled = await dialUpgrade(channel, clock, { address, protocol: memberProtocol, ms })
     if (!dialled.ok) {
-      log.debug(`net: nobody at ${masked(text)}: ${dialled.error}`)
+      log.debug(`net: cannot connect to ${masked(text)}: ${dialled.error}`)
       return false
     }
     const link = new PeerLink({ ...dialled.value, address: text, isDialled: true })
     if (!this.#isMemberKey(link.proof.pin)) {
-      link.terminate('its key is no member’s')
+      link.terminate('its key does not belong to a member')
       return false
     }
     if (!this.#handlers.isSearching()) {
-      link.terminate('nobody is missing any more')
+      link.terminate('no longer searching for members')
       return true
     }
     return this.#introduce(link)
@@ -93,7 +93,7 @@ export class Introductions {
           return settle(isWelcome)
         }
         const { reason, bye } = hello.error
-        this.#options.log.info(`net: not taken in at ${masked(link.address)}: ${reason}`)
+        this.#options.log.info(`net: not accepted by ${masked(link.address)}: ${reason}`)
         if (bye !== null) this.#handlers.onRejected(bye, link)
         link.terminate(reason)
         settle(false)

@@ -106,7 +106,7 @@ export class PeerListener {
       this.#open = null
       return listening
     }
-    server.on('error', (error) => this.#options.log.warn(`net: the listener: ${error.message}`))
+    server.on('error', (error) => this.#options.log.warn(`net: listener error: ${error.message}`))
     this.#port = listening.value
     return ok(null)
   }
@@ -180,7 +180,7 @@ export class PeerListener {
     // Checked here and not on connect: a socket destroyed at its handshake can still reach the upgrade.
     const proof = stream.destroyed ? null : this.#open?.channel.accepted(stream)
     if (!proof?.ok) {
-      this.#logRejection(`net: ${masked(remoteAddress(stream))} has proven nothing`)
+      this.#logRejection(`net: ${masked(remoteAddress(stream))} failed the TLS handshake`)
       return void stream.destroy()
     }
     const judged = judgeUpgrade(request)
@@ -188,7 +188,7 @@ export class PeerListener {
     const protocol = judged.value
     if (protocol === bytesProtocol) return this.#pipe(stream, proof.value.pin)
     if (protocol === memberProtocol && this.#gate?.knows(proof.value.pin) === false) {
-      return this.#reject(stream, 403, 'its key is no member’s')
+      return this.#reject(stream, 403, 'its key does not belong to a member')
     }
     const error = this.#capacityError(protocol)
     if (error !== null) return this.#reject(stream, 503, error)
@@ -200,7 +200,7 @@ export class PeerListener {
 
   #pipe(stream: Duplex, pin: string): void {
     if (this.#gate?.acceptPipe(pin, stream) !== true) {
-      return this.#reject(stream, 403, 'no member that is here has its key')
+      return this.#reject(stream, 403, 'its key does not belong to a connected member')
     }
     const from = remoteAddress(stream)
     this.#beforeUpgrade.delete(from)
@@ -208,8 +208,9 @@ export class PeerListener {
   }
 
   #capacityError(protocol: Protocol): string | null {
-    if (protocol === memberProtocol) return this.#gate === null ? 'no membership yet' : null
-    return this.#acceptPairing === null ? 'no code is shown' : null
+    if (protocol === memberProtocol)
+      return this.#gate === null ? 'this device is not in a group yet' : null
+    return this.#acceptPairing === null ? 'pairing is not open' : null
   }
 
   #passOn(

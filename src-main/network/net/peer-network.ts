@@ -152,7 +152,7 @@ export class PeerNetwork implements Transport {
     const { log } = this.#options
     reader
       .close()
-      .catch((error: unknown) => log.warn(`net: closing a snapshot: ${String(error)}`))
+      .catch((error: unknown) => log.warn(`net: cannot close a snapshot: ${String(error)}`))
       .finally(() => settled(false))
   }
 
@@ -286,7 +286,7 @@ export class PeerNetwork implements Transport {
 
   #presence(peer: PeerMember, online: boolean): void {
     if (!this.#isOpen) return
-    this.#options.log.info(`net: ${peer.id} is ${online ? 'here' : 'away'}`)
+    this.#options.log.info(`net: ${peer.id} is ${online ? 'online' : 'offline'}`)
     this.#options.events.onPresence(peer.id, online)
     if (!online) this.#dialler.refresh()
   }
@@ -295,7 +295,7 @@ export class PeerNetwork implements Transport {
     this.#snapshots.lost(peer.id)
     this.#pipes.cut(peer.id)
     if (!this.#isOpen) return
-    this.#options.log.info(`net: lost ${peer.id}: ${reason}`)
+    this.#options.log.info(`net: lost the connection to ${peer.id}: ${reason}`)
     this.#reportUnreachable(peer.id)
     this.#dialler.refresh()
   }
@@ -313,7 +313,7 @@ export class PeerNetwork implements Transport {
     if (frame.kind === 'bye') return this.#onRejected({ ...frame.bye, from: peer.id }, link)
     const error = this.#router.route(peer, frame)
     if (error === null) return
-    this.#options.log.warn(`net: ${peer.id} sent ${error}; closed`)
+    this.#options.log.warn(`net: ${peer.id} sent ${error}; connection closed`)
     link.reject(error)
   }
 

@@ -113,7 +113,7 @@ export class PeerMember {
       closed: (reason) => this.#closed(link, reason),
     })
     for (const old of older) {
-      if (isNewIncarnation) old.terminate('its device was started anew')
+      if (isNewIncarnation) old.terminate('the other device restarted')
       else if (this.#isDecider) old.close(plainBye('superseded', self))
     }
     if (older.length >= linksPerPeerMax) older[0]?.terminate('too many links')

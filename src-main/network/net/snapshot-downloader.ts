@@ -61,9 +61,9 @@ export class SnapshotDownloader {
     if (this.#arrived !== null && isSame(this.#arrived, offer)) return this.#done(offer, true, '')
     if (before !== null && isSame(before, offer)) return this.#rewind(before)
     if (before !== null && before.message.term > offer.message.term) {
-      return this.#done(offer, false, 'a newer leader sends one')
+      return this.#done(offer, false, 'a newer leader is sending a snapshot')
     }
-    if (before !== null) this.#drop(before, 'another is offered')
+    if (before !== null) this.#drop(before, 'a different snapshot was offered')
     const download: SnapshotDownload = {
       ...offer,
       receiver: null,
@@ -107,7 +107,7 @@ export class SnapshotDownloader {
 
   /** Call when the sender was removed or has restarted: its transfer will not continue. */
   forget(from: DeviceId): void {
-    if (this.#download?.from === from) this.#drop(this.#download, 'its sender is gone')
+    if (this.#download?.from === from) this.#drop(this.#download, 'the sender disconnected')
     if (this.#arrived?.from === from) this.#arrived = null
   }
 
@@ -124,14 +124,14 @@ export class SnapshotDownloader {
       if (download.size === 0) await this.#finish(download, receiver)
       else this.#rewind(download)
     } catch (error) {
-      this.#reject(download, `it cannot be taken in: ${String(error)}`)
+      this.#reject(download, `it cannot be stored: ${String(error)}`)
     }
   }
 
   #then(download: SnapshotDownload, step: () => Promise<void>): void {
     download.writes = download.writes
       .then(() => (this.#download === download ? step() : undefined))
-      .catch((error: unknown) => this.#reject(download, `it cannot be taken in: ${String(error)}`))
+      .catch((error: unknown) => this.#reject(download, `it cannot be stored: ${String(error)}`))
   }
 
   async #finish(download: SnapshotDownload, receiver: SnapshotReceiver): Promise<void> {
@@ -153,7 +153,8 @@ export class SnapshotDownloader {
 
   #corrupted(download: SnapshotDownload): null {
     download.corruptions += 1
-    if (download.corruptions >= snapshotCorruptionsMax) this.#reject(download, 'damaged on the way')
+    if (download.corruptions >= snapshotCorruptionsMax)
+      this.#reject(download, 'corrupted in transit')
     else this.#rewind(download)
     return null
   }
@@ -171,14 +172,16 @@ export class SnapshotDownloader {
   /** Discards the partial snapshot once the current write has finished. */
   #drop(download: SnapshotDownload, reason: string): void {
     const { log } = this.#options
-    log.info(`net: dropped a snapshot from ${download.from} at ${download.expected}: ${reason}`)
+    log.info(
+      `net: dropped a snapshot from ${download.from} at byte ${download.expected}: ${reason}`,
+    )
     download.stopClock()
     this.#download = null
     const { receiver } = download
     if (receiver === null) return
     download.writes
       .then(() => receiver.discard())
-      .catch((error: unknown) => log.warn(`net: discarding a snapshot: ${String(error)}`))
+      .catch((error: unknown) => log.warn(`net: cannot discard a snapshot: ${String(error)}`))
   }
 
   #progress(download: SnapshotDownload): void {

@@ -72,7 +72,7 @@ export class SnapshotSender {
   acknowledged(offset: number, isRewind: boolean): void {
     if (this.#isOver) return
     if (this.#next === null && !isRewind) return // Sent before our new offer, which gets its own reply.
-    if (offset > this.#furthest) return this.cancel('an acknowledgement of what was never sent')
+    if (offset > this.#furthest) return this.cancel('an acknowledgement of data that was not sent')
     if (offset > this.#acknowledged) this.#progress()
     this.#acknowledged = offset
     if (isRewind) {
@@ -107,7 +107,8 @@ export class SnapshotSender {
       (bytes) => {
         if (this.#isOver || run !== this.#run) return
         this.#isReading = false
-        if (bytes.length !== length) return this.cancel('the snapshot is shorter than it says')
+        if (bytes.length !== length)
+          return this.cancel('the snapshot is shorter than its declared size')
         this.#next = offset + length
         this.#furthest = Math.max(this.#furthest, this.#next)
         this.#inFlight.push({ end: this.#next, at: clock.now() })
@@ -129,8 +130,10 @@ export class SnapshotSender {
     this.#isOver = true
     this.#stopClock()
     const { log, reader, settled } = this.#options
-    if (!arrived) log.warn(`net: snapshot ${reader.metadata.index} was not taken: ${reason}`)
-    reader.close().catch((error: unknown) => log.warn(`net: closing a snapshot: ${String(error)}`))
+    if (!arrived) log.warn(`net: snapshot ${reader.metadata.index} was not delivered: ${reason}`)
+    reader
+      .close()
+      .catch((error: unknown) => log.warn(`net: cannot close a snapshot: ${String(error)}`))
     settled(arrived)
   }
 }

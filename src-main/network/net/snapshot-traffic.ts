@@ -41,7 +41,7 @@ export class SnapshotTraffic {
   send(message: Message, reader: SnapshotReader, settled: (arrived: boolean) => void): void {
     const id = String(message.to)
     const { clock, log } = this.#options
-    this.#senders.get(id)?.cancel('another takes its place')
+    this.#senders.get(id)?.cancel('replaced by another snapshot')
     const sender = new SnapshotSender({
       stream: this.#nextStream(),
       message: encodeMessage(message),
@@ -79,7 +79,7 @@ export class SnapshotTraffic {
 
   /** Cancels the transfers to and from a member that was cut off. */
   cut(id: DeviceId): void {
-    this.#senders.get(id)?.cancel('its receiver was cut off')
+    this.#senders.get(id)?.cancel('the receiver disconnected')
     this.#downloader.forget(id)
   }
 

@@ -34,7 +34,7 @@ export function tlsChannel(clock: Clock, credential: Credential): SecureChannel 
     },
     accepted: (socket) => {
       const proof = proofs.get(socket)
-      return proof === undefined ? fail('it has shown no certificate') : ok(proof)
+      return proof === undefined ? fail('it presented no certificate') : ok(proof)
     },
     connect: (...target) => connectSecurely(clock, credential, ...target),
   }
@@ -99,7 +99,7 @@ function connectSecurely(
     }
     const connected = () => {
       const proof = proofOf(socket)
-      end(proof === null ? fail('it has shown no certificate') : ok({ socket, proof }))
+      end(proof === null ? fail('it presented no certificate') : ok({ socket, proof }))
     }
     // Prefer the error code: the message contains the full address, which must not be logged.
     const failed = (error: NodeJS.ErrnoException) => end(fail(error.code ?? 'it failed'))

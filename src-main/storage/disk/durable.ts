@@ -11,7 +11,7 @@ export async function writeAll(
   for (let written = 0; written < bytes.length; ) {
     const rest = written === 0 ? bytes : bytes.subarray(written)
     const count = await disk.write(name, at + written, rest)
-    if (count <= 0) throw new DiskFailed('full', name, 'the disk takes no more bytes')
+    if (count <= 0) throw new DiskFailed('full', name, 'the disk accepted no more bytes')
     written += count
   }
 }

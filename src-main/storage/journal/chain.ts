@@ -50,7 +50,7 @@ export async function readSnapshotFile(
   while (!reader.isAtEnd) {
     const part = await readPart(reader, name, onRecord)
     if (!isSame(last.parent, part.pointer)) {
-      throw new SnapshotDamaged({ file: name, offset: part.from }, 'a part out of its place')
+      throw new SnapshotDamaged({ file: name, offset: part.from }, 'a part out of order')
     }
     parts.push(part)
     last = part
@@ -68,13 +68,13 @@ async function readPart(
   await reader.begin()
   const head = await reader.next()
   const decoded = head.type === frameTypes.head ? decodeSnapshotMetadata(head.bytes) : null
-  if (!decoded?.ok) throw new SnapshotDamaged({ file, offset: from }, 'a part without a head')
+  if (!decoded?.ok) throw new SnapshotDamaged({ file, offset: from }, 'a part without a header')
   const metadata = decoded.value
   let frame = await reader.next()
   for (; frame.type !== frameTypes.foot; frame = await reader.next()) onRecord(recordOf(frame))
   const parent = decodeFootParent(frame.bytes)
   if (parent === undefined || (parent !== null && parent.index >= metadata.index)) {
-    throw new SnapshotDamaged({ file, offset: from }, 'a part with a foot that cannot be read')
+    throw new SnapshotDamaged({ file, offset: from }, 'a part with an unreadable footer')
   }
   const { index, term } = metadata
   const pointer = { index, term, checksum: frame.checksum }

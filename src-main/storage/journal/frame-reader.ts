@@ -89,9 +89,9 @@ export class FrameReader {
     const head = readFrameHead(
       this.#here(frameHeaderBytes) ?? (await this.#fetch(frameHeaderBytes)),
     )
-    if (head === null) throw this.#damaged('the head of a record does not match its checksum')
+    if (head === null) throw this.#damaged('the header of a record does not match its checksum')
     if (head.ordinal !== this.#ordinal || head.previous !== this.#previous) {
-      throw this.#damaged('a record out of its place')
+      throw this.#damaged('a record out of order')
     }
     const length = frameHeaderBytes + head.length + frameTrailerBytes
     return this.#consume(head, this.#here(length) ?? (await this.#fetch(length)))

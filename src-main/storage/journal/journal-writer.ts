@@ -167,7 +167,7 @@ export class JournalWriter {
     const { bytes } = this.#batch
     for (let tries = 1; (await disk.write(name, offset, bytes)) < bytes.length; tries++) {
       if (tries === logWriteTriesMax) {
-        throw new DiskFailed('full', name, 'the disk takes only some of the bytes')
+        throw new DiskFailed('full', name, 'the disk accepted only part of the write')
       }
       await cut()
     }

@@ -140,7 +140,7 @@ function readSegment(cursor: Cursor, replay: Replay, durable: number): JournalEr
     cursor.at = end + recordTrailerBytes
     if (head.sequence <= durable) cursor.markedEnd = cursor.at
     if (cursor.isSealed && cursor.at < bytes.length) {
-      return damageAt(cursor, replay, 'bytes behind the seal')
+      return damageAt(cursor, replay, 'bytes after the seal')
     }
   }
   if (cursor.at === segmentHeaderBytes) return damageAt(cursor, replay, 'an end without a record')
@@ -179,7 +179,7 @@ function judgeTail(
   if (isFirst) return damageAt(cursor, replay, description) // a segment appears with it, or not at all
   const witness = findWitness(bytes, at + 1, link.sequence)
   if (witness !== null) {
-    const proof = `though the record at ${witness} knows it was durable`
+    const proof = `though the record at ${witness} shows that it was synced`
     return damageAt(cursor, replay, `${description}, ${proof}`)
   }
   if (isTorn(bytes, at, inSequence)) return null
@@ -187,7 +187,7 @@ function judgeTail(
   return damageAt(cursor, replay, `${description}, ${proof}`)
 }
 
-const knownToMark = 'though wal/mark knows it was durable'
+const knownToMark = 'though wal/mark shows that it was synced'
 
 function cutOff(cursor: Cursor, replay: Replay): JournalError {
   const last = lastIndexOf(replay)

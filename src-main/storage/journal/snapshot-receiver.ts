@@ -42,9 +42,11 @@ export class FileReceiver implements SnapshotReceiver {
   }
 
   async write(offset: number, bytes: Uint8Array): Promise<void> {
-    if (this.#state !== 'open') throw new SnapshotUnusable('this snapshot is not wanted any more')
+    if (this.#state !== 'open') throw new SnapshotUnusable('this snapshot is no longer needed')
     if (offset !== this.#size) {
-      throw new SnapshotUnusable(`bytes at ${offset}, but those at ${this.#size} come next`)
+      throw new SnapshotUnusable(
+        `received bytes at offset ${offset}, expected offset ${this.#size}`,
+      )
     }
     this.#size += bytes.length
     const before = this.#writing
@@ -59,7 +61,7 @@ export class FileReceiver implements SnapshotReceiver {
   }
 
   async finish(): Promise<StagedSnapshot> {
-    if (this.#state !== 'open') throw new SnapshotUnusable('this snapshot is not wanted any more')
+    if (this.#state !== 'open') throw new SnapshotUnusable('this snapshot is no longer needed')
     this.#state = 'staged'
     try {
       if (this.#size === 0) throw new SnapshotUnusable('nothing of the snapshot arrived')
@@ -85,10 +87,10 @@ export class FileReceiver implements SnapshotReceiver {
     const reading = readSnapshotFile(this.#disk, { name: file, size: this.#size })
     const found = await reading.catch((cause) => {
       if (cause instanceof DiskFailed) throw cause
-      throw new SnapshotUnusable(`the snapshot that arrived is not whole: ${String(cause)}`)
+      throw new SnapshotUnusable(`the received snapshot is damaged: ${String(cause)}`)
     })
     if (Buffer.compare(encodeSnapshotMetadata(found.metadata), encodeSnapshotMetadata(metadata))) {
-      throw new SnapshotUnusable('another snapshot arrived than was announced')
+      throw new SnapshotUnusable('the received snapshot is not the announced one')
     }
     if (found.parent !== null) throw new SnapshotUnusable('only a part of a snapshot arrived')
     const name = snapshotName(metadata)

@@ -56,7 +56,7 @@ export function push(
   const steps: TextStep[] = []
   for (const { author, changes: value } of given) {
     const changes = readChanges(value)
-    if (changes === null) return reject('that is not a change')
+    if (changes === null) return reject('the change set is malformed')
     if (lengthBefore(changes) !== length) return reject('the lengths do not add up to the text')
     length = lengthAfter(changes)
     steps.push({ author, changes })

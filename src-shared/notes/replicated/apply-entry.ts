@@ -177,7 +177,8 @@ export type Assembled = Outcome<
 
 /** The slow half of applying a long command: verifying, decoding and hashing it. Needs no state, so any thread may run it. */
 export function assemble({ series, bytes, ...position }: Assembly): Assembled {
-  if (seriesOf(bytes) !== series) return fail({ kind: 'malformed', reason: 'not one series' })
+  if (seriesOf(bytes) !== series)
+    return fail({ kind: 'malformed', reason: 'the parts do not match their checksum' })
   const decoded = decodeLongForm(bytes)
   if (!decoded.ok) return decoded
   const command = decoded.value

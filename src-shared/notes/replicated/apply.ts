@@ -131,7 +131,7 @@ function effectOf(note: Note | null, command: NoteCommand, at: LogPosition): Eff
     case 'note.restore':
       return done(counted(note, command, at, { trashed: command.kind === 'note.trash' }))
     case 'note.purge':
-      return invalid('a purge leaves no note')
+      return invalid('a permanent deletion cannot be applied as an edit')
   }
 }
 

@@ -47,8 +47,8 @@ export function validateCommand(command: NoteCommand): string | null {
 }
 
 function validateForget({ before, text }: ForgetHistory): string | null {
-  if (before === 0) return 'the first version is 1'
-  return /^[0-9a-f]{64}$/.test(text) ? null : 'the hash of the first kept text is none'
+  if (before === 0) return 'versions are numbered from 1'
+  return /^[0-9a-f]{64}$/.test(text) ? null : 'the hash of the oldest retained text is invalid'
 }
 
 function validateBody(body: string): string | null {
@@ -57,7 +57,7 @@ function validateBody(body: string): string | null {
 }
 
 export function validateText(text: string): string | null {
-  return isWellFormed(text) ? null : 'the text holds half a surrogate pair'
+  return isWellFormed(text) ? null : 'the text contains an unpaired surrogate'
 }
 
 // Uses only Unicode categories that never change, because every app version must give the same result.
@@ -99,24 +99,24 @@ function validateTags(tags: readonly string[]): string | null {
 }
 
 function validateLine(line: string, what: string): string | null {
-  if (breaksOrControls.test(line)) return `${what} holds a line break or a control character`
-  return isWellFormed(line) ? null : `${what} holds half a surrogate pair`
+  if (breaksOrControls.test(line)) return `${what} contains a line break or a control character`
+  return isWellFormed(line) ? null : `${what} contains an unpaired surrogate`
 }
 
 function validateOrigin(origin: Origin | null): string | null {
   if (origin === null) return null
   const { path, imported } = origin
   if (path === '' || path.length > pathLengthMax) return 'the path is empty or too long'
-  if (!isWellFormed(path)) return 'the path holds half a surrogate pair'
+  if (!isWellFormed(path)) return 'the path contains an unpaired surrogate'
   return validateImportState(imported)
 }
 
 function validateImportState({ source, text, rev, changes }: ImportState): string | null {
   if (source.length > pathLengthMax) return 'the name of the source is too long'
-  if (!isWellFormed(source)) return 'the name of the source holds half a surrogate pair'
-  if (!isDigestHex(text) || rev === 0) return 'what was taken in is not named'
+  if (!isWellFormed(source)) return 'the name of the source contains an unpaired surrogate'
+  if (!isDigestHex(text) || rev === 0) return 'the hash or revision of the imported text is invalid'
   const isLong = (changes ?? null) !== null && weightOf(changes as Changes) > importChangesLengthMax
-  return isLong ? 'the difference to the file is too long' : null
+  return isLong ? 'the changes from the imported file are too long' : null
 }
 
 function validateChanges(changes: Changes): string | null {
@@ -124,7 +124,7 @@ function validateChanges(changes: Changes): string | null {
   for (const section of changes) {
     if (typeof section === 'number') continue
     if (section.every((line) => typeof line === 'number' || isWellFormed(line))) continue
-    return 'an insertion holds half a surrogate pair'
+    return 'an insertion contains an unpaired surrogate'
   }
   return insertsWithin(changes, bodyBytesMax) ? null : `it inserts more than ${bodyMaxLabel}`
 }

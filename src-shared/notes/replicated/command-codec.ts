@@ -174,15 +174,17 @@ function decodePart(bytes: Uint8Array): Outcome<InFormat1, EntryError> {
   const header = end < 0 ? undefined : readJson(bytes.subarray(0, end))
   if (!Array.isArray(header) || header.length !== 6) return malformed('no header of a part')
   const [client, noteId, seq, series, part, of] = header as readonly unknown[]
-  if (typeof client !== 'string' || !isDeviceId(client)) return malformed('the client of a part')
-  if (typeof noteId !== 'string' || !isNoteId(noteId)) return malformed('the note of a part')
-  if (!isCount(seq) || seq === 0) return malformed('the number of a part')
-  if (typeof series !== 'string' || !seriesPattern.test(series)) return malformed('the series')
+  if (typeof client !== 'string' || !isDeviceId(client))
+    return malformed('invalid client in a part')
+  if (typeof noteId !== 'string' || !isNoteId(noteId)) return malformed('invalid note id in a part')
+  if (!isCount(seq) || seq === 0) return malformed('invalid sequence number in a part')
+  if (typeof series !== 'string' || !seriesPattern.test(series))
+    return malformed('invalid series in a part')
   if (!isCount(part) || !isCount(of) || part < 1 || part > of || of > partsMax) {
-    return malformed('the place of a part')
+    return malformed('invalid position of a part')
   }
   const slice = bytes.slice(end + 1)
-  if (slice.length === 0 || slice.length > entryBytesMax) return malformed('the size of a part')
+  if (slice.length === 0 || slice.length > entryBytesMax) return malformed('invalid size of a part')
   return ok({
     kind: 'part',
     part: { client, noteId, seq, series, part, of, bytes: slice },

@@ -21,8 +21,7 @@ export function isNeededByReview(note: Note, before: number): boolean {
 export function forgetting(note: Note, { before, text }: ForgetHistory): Partial<Note> | string {
   if (before > note.rev) return 'the note has no such version yet'
   if (before <= oldestRetainedRev(note)) return {}
-  if (isNeededByReview(note, before))
-    return 'a merge that waits for its review needs older versions'
+  if (isNeededByReview(note, before)) return 'an unreviewed merge needs older versions'
   // Also drop the change that made revision `before`: it contains text removed from the previous revision.
   return {
     historyStart: { rev: before, text },

@@ -184,12 +184,13 @@ export function readRecord(
   if (!isFields(header) || kind === undefined) return malformed('no header')
   if (kind === 'head' && (version === 2 || version === 3)) {
     const renames = listOf(header.renames, renameFromTuple)
-    if (renames === null) return malformed('the renames')
+    if (renames === null) return malformed('invalid renames')
     switchToFormat(reading.state, version)
     putRenames(reading.state, renames)
   }
   const key = addRecord(reading, kind, header, raw)
-  if (key === null || reading.seen.has(key)) return malformed(`the record of kind ${kind}`)
+  if (key === null || reading.seen.has(key))
+    return malformed(`invalid or duplicate record of kind ${kind}`)
   reading.seen.add(key)
   return ok(null)
 }

@@ -351,10 +351,10 @@ test('waiting reads are limited, and further ones are dropped with a warning', (
   for (const leader of [leaderOf(), committedLeader()]) {
     for (let requestCount = 0; requestCount < pendingReadsMax; requestCount++)
       leader.node.readIndex(Uint8Array.of(1))
-    expect(leader.logger.hasLogged('reads wait already')).toBe(false)
+    expect(leader.logger.hasLogged('reads are already pending')).toBe(false)
     leader.node.readIndex(Uint8Array.of(1))
     expect(
-      leader.logger.hasLogged(`1 ${pendingReadsMax} reads wait already; dropping another`),
+      leader.logger.hasLogged(`1 ${pendingReadsMax} reads are already pending; dropping another`),
     ).toBe(true)
   }
 })

@@ -60,7 +60,7 @@ test('a long recount runs in slices, and a mismatch is reported once', () => {
     failed: ({ message }) => failures.push(message),
   })
   clock.advance(firstRecountMs + 10)
-  expect(failures).toEqual(['the notes in memory are not what their checksum says'])
+  expect(failures).toEqual(['the notes in memory do not match their checksum'])
   expect(turns).toBeGreaterThan(5)
   clock.advance(2 * recountEveryMs)
   expect(failures).toHaveLength(1)

@@ -50,6 +50,6 @@ test('the packaged app starts, saves typed text, and runs its worker thread', as
     )
   })
   const log = () => read(join(notes, 'logs/quire.log'))
-  await expect.poll(log, patience).toMatch(/ran in a thread|holds up all other calls/)
-  expect(log()).not.toContain('holds up all other calls')
+  await expect.poll(log, patience).toMatch(/ran in a thread|the worker thread failed/)
+  expect(log()).not.toContain('the worker thread failed')
 })

@@ -79,7 +79,7 @@ test('a port in use by another program is retried', async () => {
   const second = scene(first.listener.port)
   second.credential = fresh
   expect(await second.listening.hurry()).toBe(false)
-  expect(second.log.lines.join()).toContain('the port cannot be opened')
+  expect(second.log.lines.join()).toContain('cannot open the peer port')
   await first.listening.close()
   second.clock.advance(retryMs)
   await second.listening.refresh()

@@ -81,7 +81,7 @@ test('a joiner that is silent for two minutes is removed, and keeps its own grou
 
 test('a device that cannot join reports it, and is removed at once', async () => {
   const { host, disk, joiner, add } = await scene()
-  disk.error = new DiskFailed('full', 'joining', 'the disk takes no more bytes')
+  disk.error = new DiskFailed('full', 'joining', 'the disk accepted no more bytes')
   expect(errorOf(await add())).toMatchObject({
     kind: 'not-now',
     message: expect.stringMatching('wasn’t added'),

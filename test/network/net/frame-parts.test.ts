@@ -30,7 +30,7 @@ test('parts of a frame of 1 MiB are put together, one byte more ends the link, h
   }
   expect(added(endless, Uint8Array.of(1), false)).toEqual({
     ok: false,
-    error: 'parts of more than a frame',
+    error: 'frame parts that exceed the frame size limit',
   })
 })
 

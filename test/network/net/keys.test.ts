@@ -64,7 +64,9 @@ test('[N10] a key that no member has is rejected before a frame, and nothing of 
   expect(await upgradeStatus(a.address, {}, '9')).toBe(403)
   await expect(rawPeer(a.address, {}, memberProtocol, '9')).rejects.toThrow('403')
   expect(await upgradeStatus(a.address, {}, '2')).toBe(101)
-  expect(a.log.lines.some((line) => line.includes('its key is no member’s'))).toBe(true)
+  expect(a.log.lines.some((line) => line.includes('its key does not belong to a member'))).toBe(
+    true,
+  )
   expect(a.received.hellos).toEqual([])
 })
 

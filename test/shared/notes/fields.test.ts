@@ -159,7 +159,7 @@ test('an icon is one grapheme of limited length', () => {
     7,
   ]
   for (const icon of none) {
-    expect(validateField('icon', icon), String(icon)).toBe('an icon is one character')
+    expect(validateField('icon', icon), String(icon)).toBe('an icon must be one character')
   }
 })
 

@@ -56,7 +56,7 @@ export class Wires {
       },
       accepted: (socket) => {
         const proof = proofs.get(socket)
-        return proof === undefined ? fail('it has shown no certificate') : ok(proof)
+        return proof === undefined ? fail('it presented no certificate') : ok(proof)
       },
       connect: (to, _port, ms, onData) => {
         const connecting = this.#connect({ incarnation, host, pin }, to, ms)

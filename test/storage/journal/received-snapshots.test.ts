@@ -98,8 +98,8 @@ test('a gap or a repeated offset rejects', async () => {
   const { journal } = await opened(new LyingDisk())
   const receiver = await journal.receiveSnapshot(metadata(9))
   await receiver.write(0, new Uint8Array(10))
-  await expect(receiver.write(0, new Uint8Array(10))).rejects.toThrow('come next')
-  await expect(receiver.write(11, new Uint8Array(10))).rejects.toThrow('come next')
+  await expect(receiver.write(0, new Uint8Array(10))).rejects.toThrow('expected offset')
+  await expect(receiver.write(11, new Uint8Array(10))).rejects.toThrow('expected offset')
   await receiver.write(10, new Uint8Array(10))
 })
 
@@ -138,7 +138,7 @@ test('a received snapshot spliced from two similar ones is rejected at the seam'
   const { journal } = await opened(new LyingDisk())
   const receiver = await journal.receiveSnapshot(metadata(9))
   await receiver.write(0, Buffer.concat([one.subarray(0, seam), other.subarray(seam)]))
-  await expect(receiver.finish()).rejects.toThrow('out of its place')
+  await expect(receiver.finish()).rejects.toThrow('out of order')
 })
 
 test('a snapshot other than the announced one is rejected', async () => {
@@ -177,7 +177,7 @@ test('a snapshot with only its newest part, or with the parts of another, is rej
   const newest = one.bytes.subarray(0, one.baseAt)
   await expect(arrived(newest)).rejects.toThrow('only a part')
   const mixed = Buffer.concat([newest, other.bytes.subarray(other.baseAt)])
-  await expect(arrived(mixed)).rejects.toThrow('out of its place')
+  await expect(arrived(mixed)).rejects.toThrow('out of order')
 })
 
 test('a staged snapshot that raft did not want leaves nothing behind', async () => {
@@ -257,7 +257,7 @@ test('[scenario 33] a received snapshot that does not fit gives its space back a
   disk.capacity = [...disk.files().values()].reduce((sum, file) => sum + file.length, 0) + 1000
   const receiver = await journal.receiveSnapshot(metadata(9))
   await expect(receiver.write(0, bytes)).rejects.toMatchObject({ failure: 'full' })
-  await expect(receiver.write(bytes.length, bytes)).rejects.toThrow('not wanted')
+  await expect(receiver.write(bytes.length, bytes)).rejects.toThrow('no longer needed')
   expect(await disk.list('snap')).toEqual([])
   await journal.save(null, entries(1, 1))
 })

@@ -35,7 +35,8 @@ export class AddressHints {
     const content = () => writeJson({ version: 1, addresses: Object.fromEntries(this.#known) })
     this.#file = new RewrittenFile(
       () => replaceFile(ports.disk, hintsFile, content()),
-      (error) => ports.log.warn(`app: addresses are not kept: ${String(error)}`),
+      (error) =>
+        ports.log.warn(`app: cannot save the addresses of other devices: ${String(error)}`),
     )
     this.#known = known
   }

@@ -144,7 +144,7 @@ export class OpenNotes {
     const rescued = bury(document)
     if (rescued !== null) {
       this.rescue(rescued)
-      this.#ports.gaveUp(document.noteId, 'the note was deleted for ever on another device')
+      this.#ports.gaveUp(document.noteId, 'the note was permanently deleted on another device')
     }
     const isOurs = purged?.client === this.#ports.client
     const rev = document.note?.rev ?? 0

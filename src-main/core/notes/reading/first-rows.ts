@@ -34,7 +34,8 @@ export class FirstRows {
     this.#ports = ports
     // Not fatal: without the cache, the next start waits for its log.
     const failed = (cause: unknown) => {
-      if (!isTransient(cause)) ports.log.warn(`app: the list for the next start: ${String(cause)}`)
+      if (!isTransient(cause))
+        ports.log.warn(`app: cannot save the cached note list: ${String(cause)}`)
     }
     this.#file = new RewrittenFile(
       () => writeListFile(ports.disk, ports.dir, this.#written),

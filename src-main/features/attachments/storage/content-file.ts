@@ -38,7 +38,8 @@ export async function* chunksOf(
 ): AsyncGenerator<Uint8Array> {
   for (let at = from; at < to; ) {
     const bytes = await disk.read(file, at, Math.min(to, at + chunkBytes))
-    if (bytes.length === 0) throw new DiskFailed('broken', file, 'it became shorter')
+    if (bytes.length === 0)
+      throw new DiskFailed('broken', file, 'the file was truncated while it was read')
     yield bytes
     at += bytes.length
   }

@@ -298,7 +298,9 @@ export class Contents {
     if (!held.has(hash)) return false
     if (await isSoundIn(this.#disk, hash)) return true
     held.delete(hash)
-    this.#warn(`files: ${fileOf(hash)} is damaged; set aside, and fetched from another device`)
+    this.#warn(
+      `files: ${fileOf(hash)} is damaged; set aside, and will be fetched from another device`,
+    )
     try {
       await makeDurableDir(this.#disk, damagedDir)
       await this.#disk.rename(fileOf(hash), `${damagedDir}/${hash}`)

@@ -69,10 +69,10 @@ test(
     await house.stop(before)
     const { clock, poll } = hurried()
     const device = await house.start('Laptop', dataDir, { clock })
-    await until('texts rest', async () => {
+    await until('texts are unloaded', async () => {
       poll()
       const [log = ''] = await readdir(join(dataDir, 'logs'))
-      return (await readFile(join(dataDir, 'logs', log), 'utf8')).includes('texts rest')
+      return (await readFile(join(dataDir, 'logs', log), 'utf8')).includes('idle note texts')
     })
     const oldest = (await device.notes.all()).at(-1)
     const version = value(await device.versions.read(oldest?.id ?? '', oldest?.rev ?? 0))
