@@ -19,7 +19,7 @@ const limits = {
 
 export async function benchEdit(print: (line: object) => void): Promise<void> {
   print({ figure: '10,000 offline edits merged', ...measureMerge(10_000), limitMs: limits.mergeMs })
-  await buildWindow()
+  buildWindow()
   const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
   try {
     const limitP99Ms = limits.toScreenP99Ms

@@ -12,7 +12,7 @@ const noteCount = 10_000
 const linksPerNote = 10
 
 export async function benchGraph(print: (line: object) => void): Promise<void> {
-  await buildWindow()
+  buildWindow()
   const device = await TestDevice.start()
   const notes = manyNotes(noteCount)
   const titles = notes.map(({ body = '' }) => body.slice('# '.length, body.indexOf('\n')))

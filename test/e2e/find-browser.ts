@@ -1,8 +1,8 @@
 /** The first step of `npm test`, so that a missing browser does not show only after the other tests. */
-import { findChromium } from './support/chromium.ts'
+import { findTestBrowser } from './support/chromium.ts'
 
 try {
-  console.log(`Browser: ${findChromium()}`)
+  console.log(`Browser: ${findTestBrowser()}`)
 } catch (error) {
   console.error(error.message)
   process.exitCode = 1

@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test'
-import { findChromium } from './support/chromium.ts'
+import { findTestBrowser } from './support/chromium.ts'
 
 export default defineConfig({
   testDir: '..',
@@ -16,6 +16,6 @@ export default defineConfig({
     viewport: { width: 1280, height: 800 },
     locale: 'en-GB',
     timezoneId: 'Europe/Berlin',
-    launchOptions: { executablePath: findChromium(), args: ['--no-sandbox'] },
+    launchOptions: { executablePath: findTestBrowser(), args: ['--no-sandbox'] },
   },
 })

@@ -35,7 +35,7 @@ const chosen = states.filter(
 let violations = 0
 
 await mkdir(folder, { recursive: true })
-await buildWindow()
+buildWindow()
 const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
 for (const state of chosen) {
   const rounds = state.isBrief === true ? sizes.map((size) => [size]) : [sizes]

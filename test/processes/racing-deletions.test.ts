@@ -13,6 +13,7 @@ import {
   until,
 } from '../support/headless-device.ts'
 import { releaseOrSkip, releaseProgram, unavailableReason } from '../support/releases.ts'
+import { skipped } from '../support/skipping.ts'
 
 const release = '64d3656'
 const picture = Buffer.from('the bytes of a picture')
@@ -136,7 +137,11 @@ async function reconnect([a, b, c], isRenamerAway) {
 for (const isMixed of [false, true]) {
   const reason = isMixed ? unavailableReason(release) : null
   const title = isMixed ? `a group with a member of ${release}` : 'a group of current devices'
-  describe.skipIf(reason !== null)(reason === null ? title : `${title} (${reason})`, () => {
+  if (reason !== null) {
+    skipped(title, reason)
+    continue
+  }
+  describe(title, () => {
     let group: Group
     let notes: Awaited<ReturnType<typeof notesOf>>
     beforeAll(async () => {

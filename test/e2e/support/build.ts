@@ -1,16 +1,19 @@
+import { execFileSync } from 'node:child_process'
+import { cpSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { build } from 'vite'
 
-const config = fileURLToPath(new URL('../../../src-renderer/vite.config.ts', import.meta.url))
+const root = fileURLToPath(new URL('../../..', import.meta.url))
 
-/** Beside what is shipped, so that nobody's build and nobody's test disturb each other. */
-export const windowUnderTest = fileURLToPath(
-  new URL('../../../.data/window-under-test', import.meta.url),
-)
+/** A copy of what is shipped, so that nobody's build and nobody's test disturb each other. */
+export const windowUnderTest = join(root, '.data/window-under-test')
 
-/** The window is tested as it is shipped: built. */
-export async function buildWindow(): Promise<void> {
-  await build({ configFile: config, logLevel: 'warn', build: { outDir: windowUnderTest } })
+/** The window is tested as it is shipped: built. A build that is up to date is not repeated. */
+export function buildWindow(): void {
+  const script = ['--import', 'tsx', 'src-main/entry/launch/build.ts']
+  execFileSync(process.execPath, script, { cwd: root, stdio: 'inherit' })
+  rmSync(windowUnderTest, { recursive: true, force: true })
+  cpSync(join(root, 'dist/renderer'), windowUnderTest, { recursive: true })
 }
 
 // biome-ignore lint/style/noDefaultExport: Playwright's global set-up is a default export.

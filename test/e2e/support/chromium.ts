@@ -23,10 +23,7 @@ export function findChromium(): string {
   const named = process.env.QUIRE_CHROMIUM
   if (named && !isExecutable(named)) throw new Error(`QUIRE_CHROMIUM names no program: ${named}`)
   if (named) return named
-  const onPath = (process.env.PATH ?? '')
-    .split(delimiter)
-    .flatMap((dir) => names.map((name) => join(dir, name)))
-  const found = [...onPath, ...paths, chromium.executablePath()].find(isExecutable)
+  const found = [...onPath(names), ...paths, chromium.executablePath()].find(isExecutable)
   if (found === undefined) {
     throw new Error(
       'The tests need Chromium, Chrome or Edge, and none was found. Install one, run `npx playwright install chromium`, ' +
@@ -34,6 +31,20 @@ export function findChromium(): string {
     )
   }
   return found
+}
+
+/** The same engine without the browser's own interface, if it is installed: a test then takes half the processor time. */
+export function findTestBrowser(): string {
+  if (process.env.QUIRE_CHROMIUM) return findChromium()
+  return (
+    onPath(['chromium-headless-shell', 'chrome-headless-shell']).find(isExecutable) ??
+    findChromium()
+  )
+}
+
+function onPath(programs: readonly string[]): string[] {
+  const folders = (process.env.PATH ?? '').split(delimiter)
+  return folders.flatMap((folder) => programs.map((name) => join(folder, name)))
 }
 
 function isExecutable(path: string): boolean {

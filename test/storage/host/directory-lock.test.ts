@@ -142,11 +142,12 @@ test('heartbeats during a takeover get into no data file', async () => {
   expect(names.map((name) => readFileSync(join(path, 'notes', name), 'utf8'))).toEqual(names)
 })
 
-test.runIf(process.platform === 'linux').each([
+test.for([
   ['NFS', 0x6969],
   ['SMB, whose type is negative in 32 bits', 0xfe534d42 | 0],
   ['FUSE', 0x65735546],
-])('on %s the lock of the system is not relied on', async (_, type) => {
+])('on %s the lock of the system is not relied on', async ([, type], { skip }) => {
+  skip(process.platform !== 'linux', 'it needs Linux')
   const path = fresh()
   const info = { ...(await promises.statfs(root)), type }
   vi.spyOn(promises, 'statfs').mockResolvedValueOnce(info)
