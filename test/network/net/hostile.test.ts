@@ -326,7 +326,7 @@ test('[51] a silent link is suspected, alternatives are dialled, and it is close
   await until(() => a.network.isOnline('2'))
   await pass(clock, 31_000, 1_000)
   await until(() => peer.closed !== null)
-  expect(a.log.lines).toContain('info net: lost 2: silent')
+  expect(a.log.lines).toContain('info net: lost the connection to 2: silent')
 })
 
 test('[45] a network change pings every link: responsive ones stay, others are redialled', async () => {
