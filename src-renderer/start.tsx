@@ -5,44 +5,46 @@ import '@fontsource-variable/source-serif-4/wght-italic.css'
 import '@fontsource-variable/jetbrains-mono/wght.css'
 import './styles/tokens.css'
 import './styles/base.css'
-import { followAddress } from './app/address.ts'
 import { App } from './app/app.tsx'
+import { createServices } from './app/create-services.ts'
+import { createFeatures } from './app/features.ts'
 import { openBridge } from './bridge/bridge.ts'
-import { openTodayIfEnabled } from './features/daily/daily-settings.ts'
-import { createDevices } from './features/devices/devices-store.ts'
+import { createCommands } from './commands/commands.ts'
+import { editorExtensions } from './editor/editor-setup.ts'
 import { applyAppearance } from './features/settings/appearance.ts'
-import { followSettings } from './features/settings/follow-settings.ts'
-import { createStatus } from './features/status/status-store.ts'
-import { createNotes } from './notes/notes.ts'
 import { shortenParseSlices } from './session/parse-slices.ts'
-import { createNotices } from './ui/announce.ts'
 import { loadDeferred } from './ui/deferred.tsx'
-import { createLayout } from './workspace/layout-store.ts'
+import { nonceOfPage } from './ui/nonce.ts'
+import { followAddress } from './workspace/address.ts'
+import { missingReason } from './workspace/command-needs.ts'
 
 shortenParseSlices()
 
 applyAppearance()
-const bridge = openBridge()
-const status = createStatus(bridge)
-const notices = createNotices()
-const notes = createNotes(bridge, { notices, nonce: nonceOfPage(), status: status.status })
-const layout = createLayout()
-followAddress(notes, layout)
-openTodayIfEnabled(notes)
-followSettings(bridge, notes)
+const services = createServices(openBridge())
+const { bridge, notices, sessions, workspace, unconfirmed, editRecovery } = services
+const features = createFeatures(services)
+const commands = createCommands(
+  features.flatMap((feature) => feature.commands ?? []),
+  { notices, missing: (needs) => missingReason(needs, services) },
+)
+sessions.configure([editorExtensions(nonceOfPage()), features.map(({ editor = [] }) => editor)])
+workspace.start()
+followAddress(services)
+for (const feature of features) feature.start?.()
 
 // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
 addEventListener('beforeunload', (event) => {
-  const isSaved = notes.editRecovery.now()
-  const mayLose = bridge.connection.get().kind !== 'elsewhere' && notes.unconfirmed.isAtRisk()
+  const isSaved = editRecovery.now()
+  const mayLose = bridge.connection.get().kind !== 'elsewhere' && unconfirmed.isAtRisk()
   if (bridge.shell === 'browser' && (mayLose || !isSaved)) event.preventDefault()
 })
 // Reload if a different device answers. Unsent edits stay in the tab's storage for the original device.
 bridge.connection.subscribe(() => {
   if (bridge.connection.get().kind === 'elsewhere') location.reload()
 })
-addEventListener('pagehide', () => notes.editRecovery.now())
-bridge.onLeaving(() => notes.unconfirmed.handOver())
+addEventListener('pagehide', () => editRecovery.now())
+bridge.onLeaving(() => unconfirmed.handOver())
 
 /** How long the first render waits for fonts, in ms. They are local, and a short wait is better than a layout shift. */
 const facesMsMax = 400
@@ -53,8 +55,7 @@ const deferredMsMax = 1_000
 const container = document.getElementById('page')
 if (container !== null) {
   await facesLoaded()
-  const devices = createDevices(bridge, status.status)
-  createRoot(container).render(<App {...{ bridge, notes, devices, status, layout }} />)
+  createRoot(container).render(<App {...{ services, features, commands }} />)
   // Safari has no idle callback.
   if (typeof requestIdleCallback === 'function')
     requestIdleCallback(loadDeferred, { timeout: deferredMsMax })
@@ -68,9 +69,4 @@ async function facesLoaded(): Promise<void> {
     Promise.allSettled(faces.map((face) => document.fonts.load(`1em "${face} Variable"`))),
     new Promise((resolve) => setTimeout(resolve, facesMsMax)),
   ])
-}
-
-/** The server's CSP nonce for this page. Browsers expose it only through the `nonce` property. */
-function nonceOfPage(): string {
-  return document.querySelector<HTMLElement>('meta[property="csp-nonce"]')?.nonce ?? ''
 }

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, posix, relative, resolve } from 'node:path'
 import { expect, test } from 'vitest'
 import { projectFiles } from './support/project-files.ts'
@@ -70,12 +70,46 @@ function deviceModule(name: string, ...packages: string[]): Rule {
   return { modules: [...below(name), named(name)], packages: ['zod', 'node:*', ...packages] }
 }
 
-function windowModule(...packages: string[]): Rule {
-  return {
-    modules: ['src-shared', 'src-renderer'],
-    packages: [...windowPackages, '@codemirror/*', '@lezer/*', ...packages],
-  }
+/** The layers of the window, from the bottom up. Each folder in `features` is a module of its own. */
+const windowLayers = [
+  'styles',
+  'ui',
+  'bridge',
+  'markdown',
+  'session',
+  'editor',
+  'notes',
+  'commands',
+  'workspace',
+  'features',
+  'app',
+].map((name) => `src-renderer/${name}`)
+
+/** A folder of the window, which may import from its own module and from the layers below. */
+function windowRule(path: string, packages: readonly string[]): [string, Rule] {
+  const folder = `src-renderer/${path}`
+  const lower = windowLayers.slice(
+    0,
+    windowLayers.findIndex((layer) => lies(folder, layer)),
+  )
+  return [folder, { modules: ['src-shared', ...lower, moduleOf(folder)], packages }]
 }
+
+const editorPackages = [...windowPackages, '@codemirror/*', '@lezer/*']
+const windowRules = Object.fromEntries([
+  ...['session', 'editor', 'notes', 'commands', 'workspace', 'app'].map((layer) =>
+    windowRule(layer, editorPackages),
+  ),
+  ...readdirSync(join(root, 'src-renderer/features')).map((name) =>
+    windowRule(`features/${name}`, editorPackages),
+  ),
+  windowRule('bridge', []),
+  windowRule('markdown', ['@codemirror/state', '@lezer/common', 'dompurify']),
+  windowRule('editor/preview', ['@codemirror/*', '@lezer/*', 'lucide-react', 'katex', 'mermaid']),
+  windowRule('editor/properties', [...editorPackages, 'yaml']),
+  windowRule('editor/vim', ['@codemirror/*', '@replit/codemirror-vim']),
+  windowRule('features/graph', [...windowPackages, 'd3-force']),
+])
 
 /** The ways in call the device's API, whose requests and responses these modules define. */
 const apiModules = ['requests', 'cluster', 'notes', 'attachments', 'export', 'data-dir'].map(named)
@@ -317,17 +351,13 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: ['vite', '@electron/get', '@resvg/resvg-js', '@shockpkg/icon-encoder', 'node:*'],
   },
-  'src-renderer': windowModule('@fontsource-variable/*'),
-  'src-renderer/ui': { modules: base, packages: windowPackages },
-  'src-renderer/bridge': { modules: ['src-shared', 'src-renderer/ui'], packages: [] },
-  'src-renderer/editor/preview': {
-    ...windowModule(),
-    packages: ['@codemirror/*', '@lezer/*', 'lucide-react', 'katex', 'mermaid'],
+  'src-renderer/main.tsx': { modules: ['src-renderer'], packages: [] },
+  'src-renderer/start.tsx': {
+    modules: ['src-renderer'],
+    packages: ['react-dom', '@fontsource-variable/*'],
   },
-  'src-renderer/editor/properties': windowModule('yaml'),
-  'src-renderer/editor/vim': windowModule('@replit/codemirror-vim'),
-  'src-renderer/markdown': windowModule('dompurify'),
-  'src-renderer/features/graph': windowModule('d3-force'),
+  'src-renderer/ui': { modules: base, packages: windowPackages },
+  ...windowRules,
 }
 
 const tracked = projectFiles().filter((file) => /^(src-|test\/).*\.tsx?$/.test(file))
@@ -391,11 +421,11 @@ const dependencies = new Map(
   ]),
 )
 
-/** A module of src-main, or a folder or file directly under src-shared or src-renderer. */
+/** A module of src-main, a feature of the window, or a folder or file directly under src-shared or src-renderer. */
 function moduleOf(file: string): string {
   const module = layers.flat().find((each) => lies(file, each))
-  if (lies(file, 'src-renderer')) return 'src-renderer'
-  return module ?? file.split('/').slice(0, 2).join('/')
+  const depth = lies(file, 'src-renderer/features') ? 3 : 2
+  return module ?? file.split('/').slice(0, depth).join('/')
 }
 
 /** One path for each edge that closes a cycle. */

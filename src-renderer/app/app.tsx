@@ -1,193 +1,125 @@
 import { ChevronLeft, List, PanelLeftOpen } from 'lucide-react'
-import { useEffect, useMemo, useRef, useState } from 'react'
+import type { ReactNode } from 'react'
+import { useEffect } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { CommandId } from '../../src-shared/ipc/commands.ts'
-import type { WindowBridge } from '../bridge/bridge.ts'
+import type { Commands } from '../commands/commands.ts'
+import { provideCommands, useCommands } from '../commands/commands.ts'
+import { keysIn, listenForCommands } from '../commands/keys.ts'
 import { DevicesScreen } from '../features/devices/devices-screen.tsx'
-import { type Devices, DevicesContext } from '../features/devices/devices-store.ts'
-import { type FilePickers, ImportDrop } from '../features/import/import-drop.tsx'
-import { ImportStart } from '../features/import/import-start.tsx'
+import { ContextMenu } from '../features/list/context-menu.tsx'
 import { ListPane } from '../features/list/list-pane.tsx'
-import { Switcher } from '../features/list/switcher.tsx'
 import { appearance } from '../features/settings/appearance.ts'
-import { isBackFromLanguageChange } from '../features/settings/language-change.ts'
-import { Details } from '../features/status/details.tsx'
 import { FailureStrip } from '../features/status/failure-strip.tsx'
 import { Locked } from '../features/status/locked.tsx'
-import { StatusContext, type StatusModel } from '../features/status/status-store.ts'
-import { NoteDialogs } from '../notes/note-dialogs.tsx'
-import { type Notes, NotesContext } from '../notes/notes.ts'
-import type { Commands } from '../notes/window-context.ts'
-import { CommandsContext, useCommands } from '../notes/window-context.ts'
 import { IconButton } from '../ui/button.tsx'
 import { changedShortcuts } from '../ui/changed-shortcuts.ts'
-import { deferred } from '../ui/deferred.tsx'
+import { OpenDialog } from '../ui/dialogs.tsx'
 import { keepFocus } from '../ui/keep-focus.ts'
 import { NoticeBar } from '../ui/notice.tsx'
-import { createStore, useStore } from '../ui/store.ts'
+import { useStore } from '../ui/store.ts'
+import type { Feature } from '../workspace/feature.tsx'
+import { provideFeatures, Slot } from '../workspace/feature.tsx'
 import { type Layout, visiblePanes } from '../workspace/layout-store.ts'
+import type { Services } from '../workspace/services.ts'
+import { followTitle } from '../workspace/window-title.ts'
+import { usePane } from '../workspace/workspace.ts'
 import { WorkspaceView } from '../workspace/workspace-view.tsx'
-import type { WindowParts } from './command-actions.ts'
-import { createActions, currentLabel, disabledReason, type Overlay } from './command-actions.ts'
-import { ContextMenu } from './context-menu.tsx'
+import { providersOf } from './create-services.ts'
 import { FirstRun } from './first-run.tsx'
-import { keysIn, listenForBackAndForward, listenForKeys } from './keys.ts'
 import { Panes } from './layout.tsx'
-import { Palette } from './palette.tsx'
 import { Sidebar } from './sidebar.tsx'
-import { followTitle } from './window-title.ts'
 
-const SettingsDialog = deferred(
-  async () => (await import('../features/settings/settings-dialog.tsx')).SettingsDialog,
-)
-
-export interface Models {
-  readonly bridge: WindowBridge
-  readonly notes: Notes
-  readonly devices: Devices
-  readonly status: StatusModel
-  readonly layout: Layout
+interface AppProps {
+  readonly services: Services
+  readonly features: readonly Feature[]
+  readonly commands: Commands
 }
 
-/** The root component: the only one that knows all features. */
-export function App({ bridge, notes, devices, status, layout }: Models) {
-  useMeasuredFace(notes)
-  const filePickers = useRef<FilePickers | null>(null)
-  const searchField = useRef<HTMLInputElement | null>(null)
-  const [parts] = useState((): WindowParts => {
-    const overlay = createStore<Overlay>(
-      isBackFromLanguageChange() ? { settings: 'language' } : null,
-    )
-    return { bridge, notes, layout, overlay, filePickers, searchField }
-  })
-  const commands = useCommandTable(parts)
-  useEffect(() => followTitle(notes), [notes])
+/** Provides the services, and the features' own state. */
+export function App({ services, features, commands }: AppProps) {
+  const { bridge } = services
+  useEffect(() => listenForCommands(bridge, commands), [bridge, commands])
+  const changes = useStore(changedShortcuts)
+  const providers = [
+    ...providersOf(services),
+    ...features.flatMap(({ providers = [] }) => providers),
+    provideFeatures(features),
+    provideCommands({ ...commands, keysOf: keysIn(bridge.shell, changes) }),
+  ]
+  return providers.reduce<ReactNode>(
+    (children, provide) => provide(children),
+    <Frame {...services} />,
+  )
+}
+
+function Frame({
+  bridge,
+  store,
+  browse,
+  layout,
+  sessions,
+  editRecovery,
+  dialogs,
+  notices,
+}: Services) {
+  useMeasuredFace()
+  useEffect(() => followTitle({ store, browse }), [store, browse])
   useEffect(() => keepFocus(document.body, '[data-pane]'), [])
-  const { draft } = useStore(notes.browse)
+  const { draft } = useStore(browse)
   // In the narrow layout, a new draft must bring the editor into view.
   useEffect(() => {
     if (draft > 0) layout.reveal('main')
   }, [draft, layout])
 
-  const { kind } = useStore(status.connection)
+  const { kind } = useStore(bridge.connection)
   const { screen } = useStore(layout)
   const beforeMain = <BeforeMain layout={layout} />
   return (
-    <StatusContext value={status}>
-      <NotesContext value={notes}>
-        <CommandsContext value={commands}>
-          <div className="window" inert={kind === 'locked'}>
-            <Panes
-              layout={layout}
-              sidebar={<Sidebar layout={layout} />}
-              list={
-                <ListPane
-                  before={<BeforeList layout={layout} />}
-                  searchField={searchField}
-                  onChosen={() => layout.reveal('main')}
-                />
-              }
-              main={
+    <>
+      <div className="window" inert={kind === 'locked'}>
+        <Panes
+          layout={layout}
+          sidebar={<Sidebar layout={layout} />}
+          list={
+            <ListPane
+              before={<BeforeList layout={layout} />}
+              onChosen={() => layout.reveal('main')}
+            />
+          }
+          main={
+            <>
+              {screen === 'devices' ? (
+                <DevicesScreen before={beforeMain} />
+              ) : (
                 <>
-                  {screen === 'devices' ? (
-                    <DevicesContext value={devices}>
-                      <DevicesScreen before={beforeMain} />
-                    </DevicesContext>
-                  ) : (
-                    <>
-                      <WorkspaceView before={beforeMain} />
-                      <FirstRun />
-                    </>
-                  )}
-                  <FailureStrip
-                    unsent={notes.sessions.unsent}
-                    otherDevice={notes.editRecovery.otherDevice}
-                  />
+                  <WorkspaceView before={beforeMain} />
+                  <FirstRun />
                 </>
-              }
-            >
-              <ContextMenu />
-            </Panes>
-            <ImportDrop pickers={filePickers} />
-          </div>
-          <NoteDialogs />
-          <OpenOverlay {...parts} />
-          <NoticeBar notices={notes.notices} />
-          {kind === 'locked' ? <Locked /> : null}
-        </CommandsContext>
-      </NotesContext>
-    </StatusContext>
-  )
-}
-
-/** Also runs the commands that come from the keyboard, the mouse's side buttons and the native menu. */
-function useCommandTable(parts: WindowParts): Commands {
-  const { bridge, notes } = parts
-  const run = useMemo(() => {
-    const actions = createActions(parts)
-    return (command: CommandId): void => {
-      if (notes.notices.report(disabledReason(command, parts))) actions[command]()
-    }
-  }, [parts, notes])
-  useEffect(() => {
-    const canRun = (command: CommandId): boolean => disabledReason(command, parts) === null
-    const stops = [
-      listenForKeys(bridge.shell, run, canRun),
-      listenForBackAndForward((command) => canRun(command) && run(command)),
-      bridge.onCommand(run),
-    ]
-    return () => {
-      for (const stop of stops) stop()
-    }
-  }, [bridge, run, parts])
-  const changes = useStore(changedShortcuts)
-  return useMemo(
-    () => ({
-      run,
-      labelOf: (command) => currentLabel(command, parts),
-      keysOf: keysIn(bridge.shell, changes),
-      disabledReason: (command) => disabledReason(command, parts),
-    }),
-    [bridge, run, changes, parts],
-  )
-}
-
-function OpenOverlay({ bridge, layout, overlay }: WindowParts) {
-  const open = useStore(overlay)
-  const { run } = useCommands()
-  const close = () => overlay.set(null)
-  const showNote = () => layout.showNotes('main')
-  if (open === null) return null
-  if (open === 'switcher') return <Switcher onClose={close} onChosen={showNote} />
-  if (open === 'palette') return <Palette onClose={close} onNote={showNote} />
-  if (open === 'details') return <Details onClose={close} />
-  if (open === 'import')
-    return (
-      <ImportStart
-        onFiles={() => run('files.import-files')}
-        onFolder={() => run('files.import-folder')}
-        onClose={close}
-      />
-    )
-  return (
-    <SettingsDialog
-      bridge={bridge}
-      page={open.settings}
-      onPage={(settings) => overlay.set({ settings })}
-      onNote={showNote}
-      onClose={close}
-    />
+              )}
+              <FailureStrip unsent={sessions.unsent} otherDevice={editRecovery.otherDevice} />
+            </>
+          }
+        >
+          <ContextMenu />
+        </Panes>
+      </div>
+      <Slot name="window" />
+      <OpenDialog dialogs={dialogs} />
+      <NoticeBar notices={notices} />
+      {kind === 'locked' ? <Locked /> : null}
+    </>
   )
 }
 
 /** Fonts differ in width, so the editor measures its text again once a font has loaded. */
-function useMeasuredFace(notes: Notes): void {
+function useMeasuredFace(): void {
+  const { editor } = usePane()
   useEffect(() => {
-    const measure = () => void document.fonts.ready.then(() => notes.editor.get()?.requestMeasure())
+    const measure = () => void document.fonts.ready.then(() => editor.get()?.requestMeasure())
     // The first render waits only briefly for fonts, and may have used a fallback font.
     measure()
     return appearance.subscribe(measure)
-  }, [notes])
+  }, [editor])
 }
 
 interface BarProps {

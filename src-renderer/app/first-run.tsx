@@ -1,7 +1,7 @@
 import { MonitorSmartphone, Upload } from 'lucide-react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { useNotes } from '../notes/notes.ts'
-import { useCommands } from '../notes/window-context.ts'
+import { useCommands } from '../commands/commands.ts'
+import { useNoteStore } from '../notes/notes-store.ts'
 import { Button } from '../ui/button.tsx'
 import { useSelected } from '../ui/store.ts'
 import './first-run.css'
@@ -9,7 +9,7 @@ import './first-run.css'
 /** Two ways to bring notes in, offered until there is a first note. */
 export function FirstRun() {
   const { run } = useCommands()
-  const { store } = useNotes()
+  const store = useNoteStore()
   const isEmpty = useSelected(store, ({ phase, byId }) => phase !== 'loading' && byId.size === 0)
   if (!isEmpty) return null
   return (

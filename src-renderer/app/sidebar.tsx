@@ -10,13 +10,13 @@ import {
 } from 'lucide-react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
+import { useStatus } from '../bridge/status.ts'
+import { useCommands } from '../commands/commands.ts'
 import { BackupLine, MirrorLine } from '../features/backup/backup-line.tsx'
 import { SidebarNav } from '../features/list/sidebar-nav.tsx'
 import { SidebarRow } from '../features/list/sidebar-row.tsx'
 import { GroupPanel } from '../features/status/group-panel.tsx'
-import { useStatus } from '../features/status/status-store.ts'
-import { useNotes } from '../notes/notes.ts'
-import { useCommands } from '../notes/window-context.ts'
+import { useUnconfirmed } from '../session/unconfirmed.ts'
 import { IconButton } from '../ui/button.tsx'
 import { MenuButton } from '../ui/menu-button.tsx'
 import { useStore } from '../ui/store.ts'
@@ -26,7 +26,7 @@ import './sidebar.css'
 export function Sidebar({ layout }: { readonly layout: Layout }) {
   const { run, labelOf, keysOf } = useCommands()
   const { mode, screen } = useStore(layout)
-  const { unconfirmed } = useNotes()
+  const unconfirmed = useUnconfirmed()
   const imports = importCommands.map((id) => ({ key: id, label: labelOf(id), keys: keysOf(id) }))
   return (
     <>

@@ -33,7 +33,6 @@ import { longLines } from './long-lines.ts'
 import { markdownKeys, toggleTask } from './markdown-keys.ts'
 import { othersLayer } from './other-cursors.ts'
 import { editorPhrases } from './phrases.ts'
-import { linkPorts } from './preview/link-ports.ts'
 import { livePreview } from './preview/live-preview.ts'
 import { isLocked, locked } from './preview/mode.ts'
 import { shortenedLines } from './shortened-lines.ts'
@@ -41,15 +40,8 @@ import { shortenedLines } from './shortened-lines.ts'
 /** A note is read-only while it is in the trash, and on a removed device. */
 const writable = new Compartment()
 
-export interface EditorPorts {
-  /** For the editor's own style sheet, under the strict content security policy. */
-  readonly nonce: string
-  openLink(address: string): void
-  /** Pictures and attachments in the text. */
-  readonly files?: Extension
-}
-
-export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): Extension {
+/** What every editor has; features add theirs after it. `nonce` is for its style sheet, under the content security policy. */
+export function editorExtensions(nonce: string): Extension {
   return [
     EditorState.lineSeparator.of('\n'),
     EditorState.allowMultipleSelections.of(true),
@@ -63,7 +55,6 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
     highlightSpecialChars({ specialChars: specialCharacters }),
     boundedMarkdown(),
     livePreview(),
-    linkPorts.of({ openAddress: openLink }),
     longLines,
     shortenedLines(),
     lineEnds(),
@@ -74,7 +65,6 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
     editorPhrases,
     foundMarks,
     othersLayer(),
-    files,
     highlightSelectionMatches({ minSelectionLength: 3, wholeWords: true }),
     placeholder(t('Start writing.')),
     EditorView.contentAttributes.of({

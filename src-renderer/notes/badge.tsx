@@ -2,10 +2,10 @@ import { useEffect, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Durability, NoteSummary } from '../../src-shared/ipc/contract.ts'
 import type { NotSaved } from '../session/unconfirmed.ts'
+import { useUnconfirmed } from '../session/unconfirmed.ts'
 import { classes } from '../ui/button.tsx'
 import { useSelected } from '../ui/store.ts'
 import { settledMs } from '../ui/use-settled.ts'
-import { useNotes } from './notes.ts'
 import './badge.css'
 
 /** How long an edit may be on this device alone before the badge says for how long, in ms. */
@@ -112,7 +112,7 @@ export function Badge({ note, now, full = false }: BadgeProps) {
 
 /** Covers edits typed in this window. `id` is null for a draft. */
 export function useNotSaved(id: string | null): NotSaved | null {
-  const { unconfirmed } = useNotes()
+  const unconfirmed = useUnconfirmed()
   return useSelected(unconfirmed.notSaved, (known) => (known?.notes.has(id) ? known : null))
 }
 

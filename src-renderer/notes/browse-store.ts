@@ -2,6 +2,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type SearchResult, searchLimitMax } from '../../src-shared/ipc/contract.ts'
 import { hasQuery } from '../../src-shared/notes/query.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
+import { createService } from '../ui/service.ts'
 import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import type { Filter } from './browse.ts'
@@ -35,7 +36,7 @@ export interface BrowseStore extends Readable<BrowseState> {
   more(): void
   /** Loads all hits, for bulk actions. False if the device is gone, or the user went on to another list meanwhile. */
   whole(): Promise<boolean>
-  /** Called by the workspace. To open a note, use `notes.open`. */
+  /** Called by the workspace. To open a note, use `Router.open`. */
   follow(open: Pick<BrowseState, 'current' | 'draft'>): void
 }
 
@@ -170,3 +171,5 @@ function isWhole({ query, resultQuery, found }: BrowseState): boolean {
   if (!hasQuery(query)) return true
   return resultQuery === query.trim() && found.isComplete && found.hits.length === found.total
 }
+
+export const [useBrowse, provideBrowse] = createService<BrowseStore>()

@@ -1,8 +1,10 @@
 import { compareCodeUnits } from '../../src-shared/base/compare.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { FirstRow, NoteSummary, SearchHit } from '../../src-shared/ipc/contract.ts'
 import { hasQuery, isFound, readQuery } from '../../src-shared/notes/query.ts'
 import { folded, isInScope, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
+import { escapeBidi } from '../ui/number-format.ts'
 import { byName, type Sort, sortedNotes } from './list-sort.ts'
 import type { TreeRow } from './sidebar-tree.ts'
 
@@ -176,4 +178,16 @@ function byParts(one: readonly string[], other: readonly string[]): number {
     if (order !== 0) return order
   }
   return one.length - other.length
+}
+
+export function titleOf(filter: Filter): string {
+  if (filter.kind === 'notebook') return escapeBidi(filter.notebook)
+  return filter.kind === 'tag' ? `#${escapeBidi(filter.tag)}` : filterTitles[filter.kind]
+}
+
+const filterTitles = {
+  all: t('All notes'),
+  pinned: t('Pinned'),
+  trash: t('Trash'),
+  review: t('Conflicts'),
 }

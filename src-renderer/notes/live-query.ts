@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { CallName, Calls } from '../../src-shared/ipc/calls.ts'
 import { unlessLost, whenConnected } from '../bridge/bridge.ts'
-import { useNotes } from './notes.ts'
+import { useBridge } from '../bridge/bridge-service.ts'
 
 interface LiveQuery<T> {
   /** Null until the first response. The previous response stays while a changed request is under way. */
@@ -24,7 +24,7 @@ export function useLiveQuery<N extends CallName>(
   request: Calls[N]['params'] | null,
   { ignoring, gapMs = 300 }: LiveOptions = {},
 ): LiveQuery<Calls[N]['result']> {
-  const { device } = useNotes()
+  const bridge = useBridge()
   const [data, setData] = useState<Calls[N]['result'] | null>(null)
   const refresh = useRef(() => Promise.resolve())
   const serialised = JSON.stringify(request)
@@ -36,7 +36,7 @@ export function useLiveQuery<N extends CallName>(
     let queued: Promise<void> | null = null
     const fetchOnce = async (): Promise<void> => {
       queued = null
-      const response = isStopped ? null : await device.call(name, JSON.parse(serialised))
+      const response = isStopped ? null : await bridge.call(name, JSON.parse(serialised))
       if (!isStopped) setData(response)
     }
     // One call at a time, and at most one behind it.
@@ -52,16 +52,16 @@ export function useLiveQuery<N extends CallName>(
       }, gapMs)
     }
     refresh.current = load
-    const stopFollowing = device.subscribe('links', ({ names, notes }) => {
+    const stopFollowing = bridge.subscribe('links', ({ names, notes }) => {
       if (names || notes.some((id) => id !== ignoring)) loadSoon()
     })
-    const stopLoading = whenConnected(device, load)
+    const stopLoading = whenConnected(bridge, load)
     return () => {
       isStopped = true
       clearTimeout(timer)
       stopFollowing()
       stopLoading()
     }
-  }, [device, name, serialised, ignoring, gapMs])
+  }, [bridge, name, serialised, ignoring, gapMs])
   return { data, refresh: () => refresh.current() }
 }

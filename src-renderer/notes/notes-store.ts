@@ -8,6 +8,7 @@ import {
   type WindowBridge,
   whenConnected,
 } from '../bridge/bridge.ts'
+import { createService } from '../ui/service.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 
 export interface NotesStoreState {
@@ -116,3 +117,5 @@ function throttled<E>(applyEvents: (events: readonly E[]) => void): (event: E) =
     }
   }
 }
+
+export const [useNoteStore, provideNoteStore] = createService<NotesStore>()

@@ -5,20 +5,17 @@ import { type FieldName, fieldsIn } from '../../src-shared/notes/fields.ts'
 import { type NameChange, renamedName } from '../../src-shared/notes/replicated/renaming.ts'
 import { isInNotebook, isSameName, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
+import { createService } from '../ui/service.ts'
 import { storedArray } from '../ui/storage.ts'
-import { createStore, type Readable, type Store } from '../ui/store.ts'
+import type { Readable } from '../ui/store.ts'
 import { createStored } from '../ui/stored.ts'
 import type { BrowseStore } from './browse-store.ts'
 import type { NotesStore } from './notes-store.ts'
 
 /** Bulk actions on notes. Each is one operation with one Undo. */
 export interface Organise {
-  /** The multiple selection in the list. Empty: only the open note is selected. */
-  readonly picked: Store<ReadonlySet<NoteId>>
   /** Notebooks that were made here and hold nothing yet. */
   readonly empty: Readable<readonly string[]>
-  /** The notes that a command applies to: the selection, or else the open note. */
-  chosen(): readonly NoteId[]
   pin(ids: readonly NoteId[]): Promise<void>
   file(ids: readonly NoteId[], notebook: string | null): Promise<void>
   setIcon(id: NoteId, icon: string | null): Promise<void>
@@ -32,10 +29,11 @@ export interface Organise {
   removeTag(tag: string): Promise<void>
 }
 
+export const [useOrganise, provideOrganise] = createService<Organise>()
+
 const key = 'quire.notebooks'
 
 export function createOrganise(store: NotesStore, browse: BrowseStore, notices: Notices): Organise {
-  const picked = createStore<ReadonlySet<NoteId>>(new Set())
   const empty = createStored(key, { read: storedNames })
   const notesOf = (ids: readonly NoteId[]): readonly NoteSummary[] =>
     ids.flatMap((id) => store.get().byId.get(id) ?? [])
@@ -96,13 +94,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
   }
 
   return {
-    picked,
     empty,
-    chosen: () => {
-      const ids = [...picked.get()].filter((id) => store.get().byId.has(id))
-      const { current } = browse.get()
-      return ids.length > 0 || current === null ? ids : [current]
-    },
     pin: (ids) => {
       const notes = notesOf(ids)
       const pinned = !notes.every((note) => note.pinned)

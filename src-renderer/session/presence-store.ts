@@ -2,6 +2,7 @@ import type { Calls } from '../../src-shared/ipc/calls.ts'
 import type { Presence } from '../../src-shared/ipc/contract.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
 import { listed } from '../ui/number-format.ts'
+import { createService } from '../ui/service.ts'
 import { createMapOf, createStore, type Readable } from '../ui/store.ts'
 
 export interface PresenceStore extends Readable<Presence> {
@@ -64,3 +65,5 @@ function openOn({ present }: Presence): ReadonlyMap<string, string> {
   }
   return new Map([...names].map(([note, all]) => [note, listed([...all].sort())]))
 }
+
+export const [usePresence, providePresence] = createService<PresenceStore>()

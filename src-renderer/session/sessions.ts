@@ -11,6 +11,8 @@ import { isDeleted } from './session-ports.ts'
 export const cachedSessionsMax = 12
 
 export interface Sessions {
+  /** Sets the editor's extensions. Call it before the first session opens. */
+  configure(extensions: Extension): void
   open(id: NoteId): NoteSession
   /** Another session of a note that is open already, for the other pane: a session has one editor. */
   second(id: NoteId): NoteSession
@@ -28,7 +30,8 @@ export interface Sessions {
   purged(ids: readonly NoteId[]): void
 }
 
-export function createSessions(bridge: WindowBridge, extensions: Extension): Sessions {
+export function createSessions(bridge: WindowBridge): Sessions {
+  let extensions: Extension = []
   /** In the order of their last use, the newest last. A draft joins when it becomes a note. */
   const cached = new Map<NoteId, NoteSession>()
   /** Drafts and sessions outside the cache, kept while they have unsent edits. */
@@ -94,6 +97,9 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   })
 
   return {
+    configure: (all) => {
+      extensions = all
+    },
     unsent,
     unconfirmed: () => all().filter(hasUnsent),
     open: (id) => {

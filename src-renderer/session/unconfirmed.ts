@@ -4,6 +4,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { Unconfirmed } from '../../src-shared/ipc/desktop.ts'
 import type { Status } from '../../src-shared/ipc/status.ts'
 import type { Connection, WindowBridge } from '../bridge/bridge.ts'
+import { createService } from '../ui/service.ts'
 import { createStore, type Readable, when } from '../ui/store.ts'
 import { settledMs } from '../ui/use-settled.ts'
 import type { NoteSession } from './session.ts'
@@ -149,3 +150,5 @@ function isSame(one: NotSaved, other: NotSaved | null): boolean {
     one.notes.size === other.notes.size && [...one.notes].every((id) => other.notes.has(id))
   return areNotes && one.reason === other.reason && one.label === other.label
 }
+
+export const [useUnconfirmed, provideUnconfirmed] = createService<UnconfirmedEdits>()

@@ -1,5 +1,6 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 import { escapeBidi } from './number-format.ts'
+import { createService } from './service.ts'
 import { createStore, type Readable } from './store.ts'
 
 /** A short message at the bottom of the window, also announced to screen readers. It has at most one action. */
@@ -45,3 +46,5 @@ export function createNotices(): Notices {
     },
   }
 }
+
+export const [useNotices, provideNotices] = createService<Notices>()

@@ -1,5 +1,4 @@
-import type { Context } from 'react'
-import { useCallback, useContext, useSyncExternalStore } from 'react'
+import { useCallback, useSyncExternalStore } from 'react'
 
 /** Observable state outside React. */
 export interface Readable<S> {
@@ -75,11 +74,4 @@ export function useStore<S>(store: Readable<S>): S {
 export function useSelected<S, T>(store: Readable<S>, select: (state: S) => T): T {
   const get = useCallback(() => select(store.get()), [store, select])
   return useSyncExternalStore(store.subscribe, get)
-}
-
-/** The value of a context that a component above must provide. */
-export function useProvided<T>(context: Context<T | null>): T {
-  const value = useContext(context)
-  if (value === null) throw new Error('no component above this one provides the context')
-  return value
 }

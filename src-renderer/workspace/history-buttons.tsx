@@ -1,13 +1,13 @@
 import { ArrowLeft, ArrowRight } from 'lucide-react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { useNotes } from '../notes/notes.ts'
-import { useCommands } from '../notes/window-context.ts'
+import { useCommands } from '../commands/commands.ts'
 import { IconButton } from '../ui/button.tsx'
 import type { Tab } from './tabs.ts'
+import { useWorkspace } from './workspace.ts'
 
 export function HistoryButtons({ tab }: { readonly tab: Tab }) {
   const { keysOf } = useCommands()
-  const { workspace } = useNotes()
+  const workspace = useWorkspace()
   return (
     <div className="history-buttons">
       <IconButton

@@ -1,3 +1,4 @@
+import { createService } from '../ui/service.ts'
 import { fieldsOf, parseJson, tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 
@@ -33,6 +34,8 @@ export interface Layout extends Readable<LayoutState> {
   showDevices(): void
   resize(pane: 'sidebar' | 'list', width: number): void
 }
+
+export const [useLayout, provideLayout] = createService<Layout>()
 
 export const widths = {
   sidebar: { min: 200, usual: 240, max: 360 },

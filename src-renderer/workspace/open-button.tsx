@@ -1,9 +1,9 @@
 import type { MouseEvent, ReactNode } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { useNotes } from '../notes/notes.ts'
 import { escapeBidi } from '../ui/number-format.ts'
 import { middleButton, type Target, whereFor } from './open-options.ts'
+import { useRouter } from './router.ts'
 
 interface OpenButtonProps {
   readonly id: NoteId
@@ -14,8 +14,8 @@ interface OpenButtonProps {
 
 /** Opens a note; with modifier keys or the middle button in a new tab or to the side. */
 export function OpenButton({ id, at, className, children }: OpenButtonProps) {
-  const notes = useNotes()
-  const open = (event: MouseEvent): void => notes.openAt(id, { at, where: whereFor(event) })
+  const router = useRouter()
+  const open = (event: MouseEvent): void => router.openAt(id, { at, where: whereFor(event) })
   return (
     <button
       type="button"

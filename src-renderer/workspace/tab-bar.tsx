@@ -1,15 +1,17 @@
 import { Plus, X } from 'lucide-react'
 import { type DragEvent, type KeyboardEvent, useEffect, useRef } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
+import { useCommands } from '../commands/commands.ts'
 import { draggedNotes, isNotes } from '../notes/drag-out.ts'
-import { useNotes } from '../notes/notes.ts'
 import type { NotesStoreState } from '../notes/notes-store.ts'
-import { useCommands } from '../notes/window-context.ts'
+import { useNoteStore } from '../notes/notes-store.ts'
 import { IconButton } from '../ui/button.tsx'
 import { escapeBidi } from '../ui/number-format.ts'
 import { useSelected } from '../ui/store.ts'
 import { middleButton } from './open-options.ts'
+import { useRouter } from './router.ts'
 import { activeTab, type Page, type Pane, type Tab } from './tabs.ts'
+import { useWorkspace } from './workspace.ts'
 
 const tabType = 'application/x-quire-tab'
 /** How many of the notes that are dropped on the bar get a tab. */
@@ -22,8 +24,8 @@ export function tabId({ key }: Tab): string {
 /** Arrow keys select a tab, with Shift they move it; Delete closes it. Tabs and notes can be dropped on the bar. */
 export function TabBar({ pane }: { readonly pane: Pane }) {
   const { keysOf } = useCommands()
-  const notes = useNotes()
-  const { workspace } = notes
+  const router = useRouter()
+  const workspace = useWorkspace()
   const { tabs } = pane
   const keys = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return
@@ -51,7 +53,7 @@ export function TabBar({ pane }: { readonly pane: Pane }) {
     const index = tabs.findIndex((tab) => tabId(tab) === onto)
     if (dragged !== '') workspace.move(Number(dragged), pane.key, index < 0 ? tabs.length : index)
     for (const id of draggedNotes(event.dataTransfer).slice(0, droppedMax)) {
-      notes.openAt(id, { where: 'tab' })
+      router.openAt(id, { where: 'tab' })
     }
   }
   return (
@@ -65,7 +67,7 @@ export function TabBar({ pane }: { readonly pane: Pane }) {
       <IconButton
         label={t('New tab')}
         keys={keysOf('tab.new')}
-        onClick={() => notes.newNote('', 'tab')}
+        onClick={() => router.newNote('', 'tab')}
       >
         <Plus size={15} aria-hidden />
       </IconButton>
@@ -75,7 +77,8 @@ export function TabBar({ pane }: { readonly pane: Pane }) {
 
 function TabButton({ tab, isSelected }: { readonly tab: Tab; readonly isSelected: boolean }) {
   const { keysOf } = useCommands()
-  const { workspace, store } = useNotes()
+  const workspace = useWorkspace()
+  const store = useNoteStore()
   const title = useSelected(store, (state) => escapeBidi(pageTitle(tab.page, state)))
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => {

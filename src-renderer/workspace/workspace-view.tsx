@@ -1,20 +1,23 @@
-import { lazy, type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react'
+import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { NotePane, type NotePaneProps } from '../features/note/note-pane.tsx'
-import { TasksPage } from '../features/tasks/tasks-page.tsx'
-import { type NoteDialog, type Notes, NotesContext, useNotes } from '../notes/notes.ts'
+import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import { classes } from '../ui/button.tsx'
+import type { Provider } from '../ui/service.ts'
 import { Splitter } from '../ui/splitter.tsx'
 import { tryToStore } from '../ui/storage.ts'
 import { createStore, useStore } from '../ui/store.ts'
+import type { PageProps } from './feature.tsx'
+import { useFeatures } from './feature.tsx'
 import { HistoryButtons } from './history-buttons.tsx'
 import { TabBar, tabId } from './tab-bar.tsx'
-import { activeTab, allTabs, type Page, type Pane } from './tabs.ts'
+import { activeTab, allTabs, type Pane } from './tabs.ts'
+import type { Workspace } from './workspace.ts'
+import { providePane, useWorkspace } from './workspace.ts'
 import './workspace.css'
 
 /** The main area: one or two panes, each with its tabs. */
-export function WorkspaceView({ before }: NotePaneProps) {
-  const state = useStore(useNotes().workspace)
+export function WorkspaceView({ before }: Pick<PageProps, 'before'>) {
+  const state = useStore(useWorkspace())
   const hasTabs = allTabs(state).length > 1
   const isSplit = state.panes.length > 1
   return (
@@ -35,7 +38,7 @@ export function WorkspaceView({ before }: NotePaneProps) {
   )
 }
 
-interface PaneViewProps extends NotePaneProps {
+interface PaneViewProps extends Pick<PageProps, 'before'> {
   readonly pane: Pane
   /** Null: it is the only pane. */
   readonly name: string | null
@@ -44,13 +47,16 @@ interface PaneViewProps extends NotePaneProps {
 }
 
 function PaneView({ pane, name, isActive, hasTabs, ...props }: PaneViewProps) {
-  const all = useNotes()
-  const notes = useMemo(() => notesOfPane(all, pane.key, isActive), [all, pane.key, isActive])
+  const workspace = useWorkspace()
+  const provide = useMemo(
+    () => providerOfPane(workspace, pane.key, isActive),
+    [workspace, pane.key, isActive],
+  )
   const tab = activeTab(pane)
   const activate = (): void => {
     // Not `tab`: the focus may follow a change of tab that has not been rendered yet.
-    const now = all.workspace.get().panes.find(({ key }) => key === pane.key)
-    if (now !== undefined) all.workspace.select(now.active)
+    const now = workspace.get().panes.find(({ key }) => key === pane.key)
+    if (now !== undefined) workspace.select(now.active)
   }
   const before: ReactNode = (
     <>
@@ -58,48 +64,42 @@ function PaneView({ pane, name, isActive, hasTabs, ...props }: PaneViewProps) {
       {tab.page.kind === 'empty' ? null : <HistoryButtons tab={tab} />}
     </>
   )
-  return (
-    <NotesContext value={notes}>
-      <section
-        className={classes('workspace-pane', isActive && 'is-active')}
-        aria-label={name ?? undefined}
-        onPointerDownCapture={activate}
-        onFocusCapture={activate}
-        onDropCapture={activate}
+  return provide(
+    <section
+      className={classes('workspace-pane', isActive && 'is-active')}
+      aria-label={name ?? undefined}
+      onPointerDownCapture={activate}
+      onFocusCapture={activate}
+      onDropCapture={activate}
+    >
+      {hasTabs ? <TabBar pane={pane} /> : null}
+      <div
+        className="workspace-page"
+        {...(hasTabs ? { role: 'tabpanel', 'aria-labelledby': tabId(tab) } : {})}
       >
-        {hasTabs ? <TabBar pane={pane} /> : null}
-        <div
-          className="workspace-page"
-          {...(hasTabs ? { role: 'tabpanel', 'aria-labelledby': tabId(tab) } : {})}
-        >
-          <PageView page={tab.page} before={before} />
-        </div>
-      </section>
-    </NotesContext>
+        <PageView page={tab.page} before={before} />
+      </div>
+    </section>,
   )
 }
 
-const GraphPage = lazy(async () => ({
-  default: (await import('../features/graph/graph-page.tsx')).GraphPage,
-}))
-
-function PageView({ page, before }: NotePaneProps & { readonly page: Page }) {
-  if (page.kind === 'tasks') return <TasksPage before={before} />
-  if (page.kind !== 'graph') return <NotePane before={before} />
+function PageView(props: PageProps) {
+  const [View] = useFeatures().flatMap(({ pages }) => pages?.[props.page.kind] ?? [])
   return (
-    <Suspense fallback={<header className="pane-bar page-bar">{before}</header>}>
-      <GraphPage key={page.around} around={page.around} before={before} />
+    <Suspense fallback={<header className="pane-bar page-bar">{props.before}</header>}>
+      {View === undefined ? null : <View {...props} />}
     </Suspense>
   )
 }
 
-/** Inside a pane, components see its own session and editor. Only the active pane reacts to a request for a dialog. */
-function notesOfPane(notes: Notes, pane: number, isActive: boolean): Notes {
-  const { session, editor } = notes.workspace.editors.of(pane)
-  const openDialog = isActive
-    ? notes.openDialog
-    : { ...createStore<NoteDialog>(null), set: notes.openDialog.set }
-  return { ...notes, session, editor, openDialog }
+/** Inside a pane, components see its own session and editor. Only the active pane sees a request. */
+function providerOfPane(
+  { editors, request }: Workspace,
+  pane: number,
+  isActive: boolean,
+): Provider {
+  const silent = { ...createStore<CommandId | null>(null), set: request.set }
+  return providePane({ ...editors.of(pane), request: isActive ? request : silent })
 }
 
 const shareKey = 'quire.split'

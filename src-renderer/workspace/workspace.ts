@@ -3,12 +3,16 @@
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
+import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import { positionIn } from '../editor/editor-view.ts'
 import { calm, hungOn } from '../editor/hang-mark.ts'
 import type { Sessions } from '../session/sessions.ts'
 import type { Notices } from '../ui/announce.ts'
+import { createService } from '../ui/service.ts'
+import type { Store } from '../ui/store.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import type { OpenOptions, Target, Where } from './open-options.ts'
+import type { PaneEditor } from './pane-editors.ts'
 import { createPaneEditors, type PaneEditors } from './pane-editors.ts'
 import { restorePosition, revealTarget } from './reveal.ts'
 import { loadTabs, saveTabs } from './stored-tabs.ts'
@@ -38,6 +42,10 @@ export interface Workspace extends Readable<Tabs> {
   readonly editors: PaneEditors
   /** The window hung on this note last time, so it is not opened automatically. */
   readonly avoided: NoteId | null
+  /** A command for a control in the active pane, such as its title field. The control resets it. */
+  readonly request: Store<CommandId | null>
+  /** Opens the sessions of the stored tabs. Call it once, when the editor's extensions are known. */
+  start(): void
   open(page: Page, options?: OpenOptions): void
   /** Opens a draft, which is put into `notebook` when it becomes a note. */
   openDraft(notebook: string | null, where?: Where): void
@@ -62,6 +70,11 @@ export interface Workspace extends Readable<Tabs> {
   /** For a page that loads late: takes the focus if `focus` was called for it. */
   focusIfRequested(): void
 }
+
+export const [useWorkspace, provideWorkspace] = createService<Workspace>()
+
+/** The pane that a component is in; outside the panes, the active one. */
+export const [usePane, providePane] = createService<PaneEditor & Pick<Workspace, 'request'>>()
 
 interface WorkspacePorts {
   readonly sessions: Sessions
@@ -154,7 +167,6 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     if (isFocused) focus()
   }
 
-  show(store.get(), null)
   addEventListener('pagehide', () => {
     calm()
     saveTabs(placed())
@@ -164,6 +176,8 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     subscribe: store.subscribe,
     editors,
     avoided,
+    request: createStore<CommandId | null>(null),
+    start: () => show(store.get(), null),
     open,
     focus,
     focusIfRequested,

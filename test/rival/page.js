@@ -18,7 +18,7 @@ provider.once('sync', () => {
     state: EditorState.create({
       doc: text.toString(),
       extensions: [
-        editorExtensions({ nonce: '', openLink: () => undefined }),
+        editorExtensions(''),
         yCollab(text, provider.awareness),
       ],
     }),

@@ -4,7 +4,7 @@ import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile, FileInfo } from '../../../src-shared/ipc/files.ts'
 import { attempt, unlessLost, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
-import { base64Of, importBatchBytes } from '../../features/import/sending.ts'
+import { base64Of, uploadBatchBytes } from '../../bridge/upload.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 
@@ -108,10 +108,10 @@ async function upload(
 ): Promise<Outcome<AddedFile, string>> {
   const run = crypto.randomUUID()
   const { name, size } = file
-  for (let from = 0; from === 0 || from < size; from += importBatchBytes) {
-    const bytes = await base64Of(file.slice(from, from + importBatchBytes))
+  for (let from = 0; from === 0 || from < size; from += uploadBatchBytes) {
+    const bytes = await base64Of(file.slice(from, from + uploadBatchBytes))
     if (bytes === null) break
-    const isLast = from + importBatchBytes >= size
+    const isLast = from + uploadBatchBytes >= size
     const response = await attempt(
       bridge.call('files/add', { run, note, name, from, bytes, isLast }),
     )

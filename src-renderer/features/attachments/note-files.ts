@@ -11,7 +11,9 @@ import { createFileStore, type FilesView, nameOf } from '../../editor/media/file
 import { relinking } from '../../markdown/file-links.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
+import { createService } from '../../ui/service.ts'
 import { createStore, type Store } from '../../ui/store.ts'
+import type { Services } from '../../workspace/services.ts'
 import { addFiles, addingFiles } from './adding-files.ts'
 
 interface Enlarged {
@@ -24,8 +26,6 @@ export interface NoteFiles {
   readonly store: FilesView
   /** The picture shown in the picture dialog. */
   readonly enlarged: Store<Enlarged | null>
-  /** The running additions, each with its note. One resolves when its links are in the text. */
-  readonly additions: ReadonlyMap<Promise<unknown>, NoteSession>
   /** For the editor. */
   readonly inText: Extension
   /** Saves a copy outside the app. */
@@ -41,11 +41,15 @@ interface NoteFilesPorts {
   /** The note on the screen. */
   open(): NoteSession | null
   readonly notices: Notices
+  /** Where the running additions are entered. */
+  readonly additions: Services['additions']
 }
+
+export const [useFiles, provideFiles] = createService<NoteFiles>()
 
 export function createNoteFiles(
   bridge: WindowBridge,
-  { open, notices }: NoteFilesPorts,
+  { open, notices, additions }: NoteFilesPorts,
 ): NoteFiles {
   const store = createFileStore(bridge)
   const enlarged = createStore<Enlarged | null>(null)
@@ -55,7 +59,6 @@ export function createNoteFiles(
       .saveFile(outside(file))
       .then((saved) => saved.kind === 'failed' && notifyError(saved), notifyError)
   }
-  const additions = new Map<Promise<unknown>, NoteSession>()
   const track = <T>(session: NoteSession, addition: Promise<T>): Promise<T> => {
     additions.set(addition, session)
     return addition.finally(() => additions.delete(addition))
@@ -113,7 +116,7 @@ export function createNoteFiles(
       notify: notices.notify,
     }),
   ]
-  return { store, additions, enlarged, inText, save, replace, mark, attach }
+  return { store, enlarged, inText, save, replace, mark, attach }
 }
 
 function outside(file: FileInfo): OutsideFile {

@@ -2,14 +2,16 @@ import { useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
+import { useFiles } from './note-files.ts'
 
 /** A picture as large as the window allows. */
 export function PictureDialog() {
-  const { files, notices } = useNotes()
+  const files = useFiles()
+  const notices = useNotices()
   const enlarged = useStore(files.enlarged)
   useStore(files.store)
   const chooser = useRef<HTMLInputElement>(null)

@@ -5,66 +5,74 @@ import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { fillTemplate } from '../../../src-shared/daily/templates.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { WindowBridge } from '../../bridge/bridge.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
-import type { Notes } from '../../notes/notes.ts'
+import type { Notices } from '../../ui/announce.ts'
+import type { Services } from '../../workspace/services.ts'
 import { templateInsertion } from './template-insertion.ts'
+
+export type DailyPorts = Pick<Services, 'bridge' | 'notices' | 'store' | 'router' | 'workspace'>
 
 /** The offset is cut down to the length of the text. */
 const atEnd = { offset: Number.MAX_SAFE_INTEGER }
 
-export function openToday(notes: Notes): Promise<void> {
-  return reporting(notes, async () => {
+export function openToday({ bridge, notices, router, workspace }: DailyPorts): Promise<void> {
+  return reporting(notices, async () => {
     // Until the note is open, keys must not go into the previous one.
-    const { current } = notes.browse.get()
-    const left = notes.editor.get()?.hasFocus === true ? notes.editor.get() : null
+    const { session, editor } = workspace.editors
+    const current = session.get()?.id
+    const left = editor.get()?.hasFocus === true ? editor.get() : null
     left?.contentDOM.blur()
-    const opened = await notes.device
+    const opened = await bridge
       .call('daily/open', localTimeOf(new Date()))
       .finally(() => left?.focus())
-    if (!opened.ok) return notes.notices.notify(errorText(opened.error))
+    if (!opened.ok) return notices.notify(errorText(opened.error))
     const { id, state } = opened.value
-    notes.openAt(id, id === current ? {} : { at: atEnd })
-    if (state === 'restored') notes.notices.notify(t('Restored today’s note from Trash.'))
+    router.openAt(id, id === current ? {} : { at: atEnd })
+    if (state === 'restored') notices.notify(t('Restored today’s note from Trash.'))
   })
 }
 
 /** Inserts the template at the cursor of the open note. */
-export function applyTemplate(notes: Notes, template: NoteId): Promise<void> {
-  const session = notes.session.get()
-  return reporting(notes, async () => {
-    const { byId } = notes.store.get()
-    const text = await filled(notes, template, byId.get(session?.id ?? '')?.title ?? '')
+export function applyTemplate(
+  { bridge, notices, store, router, workspace }: DailyPorts,
+  template: NoteId,
+): Promise<void> {
+  const session = workspace.editors.session.get()
+  return reporting(notices, async () => {
+    const { byId } = store.get()
+    const text = await filled(bridge, template, byId.get(session?.id ?? '')?.title ?? '')
     if (session === null) return
     session.change((state) => templateInsertion(state, text))
-    notes.focusText()
+    router.focusText()
     const add = byId.get(template)?.tags ?? []
     if (add.length === 0) return
     const id = await session.ensureNote()
-    notes.notices.report(await notes.store.edit({ id, tags: { add, remove: [] } }))
+    notices.report(await store.edit({ id, tags: { add, remove: [] } }))
   })
 }
 
 export function createFromTemplate(
-  notes: Notes,
+  { bridge, notices, store, router }: DailyPorts,
   template: NoteId,
   location: { readonly title: string; readonly notebook: string | null },
 ): Promise<void> {
-  return reporting(notes, async () => {
-    const body = await filled(notes, template, location.title)
-    const tags = notes.store.get().byId.get(template)?.tags ?? []
-    const created = await notes.device.call('notes/create', { ...location, body, tags })
-    if (created.ok) notes.openAt(created.value.id, { at: atEnd })
-    else notes.notices.notify(errorText(created.error))
+  return reporting(notices, async () => {
+    const body = await filled(bridge, template, location.title)
+    const tags = store.get().byId.get(template)?.tags ?? []
+    const created = await bridge.call('notes/create', { ...location, body, tags })
+    if (created.ok) router.openAt(created.value.id, { at: atEnd })
+    else notices.notify(errorText(created.error))
   })
 }
 
-async function filled({ device }: Notes, id: NoteId, title: string): Promise<string> {
-  const text = await device.call('links/text', { id })
+async function filled(bridge: WindowBridge, id: NoteId, title: string): Promise<string> {
+  const text = await bridge.call('links/text', { id })
   if (text === null) throw new Error(t('This template was deleted.'))
   return fillTemplate(text, { ...localTimeOf(new Date()), title })
 }
 
-async function reporting({ notices }: Notes, action: () => Promise<void>): Promise<void> {
+async function reporting(notices: Notices, action: () => Promise<void>): Promise<void> {
   try {
     await action()
   } catch (error) {

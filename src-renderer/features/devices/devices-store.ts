@@ -1,4 +1,3 @@
-import { createContext } from 'react'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Nearby, PairingState } from '../../../src-shared/ipc/devices.ts'
@@ -10,7 +9,8 @@ import {
   type WindowBridge,
   whenConnected,
 } from '../../bridge/bridge.ts'
-import { createStore, type Readable, useProvided } from '../../ui/store.ts'
+import { createService } from '../../ui/service.ts'
+import { createStore, type Readable } from '../../ui/store.ts'
 
 export interface DevicesState {
   readonly status: Status | null
@@ -71,8 +71,4 @@ export function changesDisabledReason(status: Status | null): string | null {
   return fieldText(status, 'trouble')
 }
 
-export const DevicesContext = createContext<Devices | null>(null)
-
-export function useDevices(): Devices {
-  return useProvided(DevicesContext)
-}
+export const [useDevices, provideDevices] = createService<Devices>()

@@ -1,9 +1,9 @@
 import { Maximize, Minus, Plus } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { useNotes } from '../../notes/notes.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { whereFor } from '../../workspace/open-options.ts'
+import { useRouter } from '../../workspace/router.ts'
 import type { GraphModel } from './graph-model.ts'
 import { GraphSurface, zoomStep } from './graph-surface.ts'
 
@@ -14,7 +14,7 @@ export interface GraphProps {
 }
 
 export function GraphCanvas({ model, matches }: GraphProps) {
-  const { openAt } = useNotes()
+  const { openAt } = useRouter()
   const canvas = useRef<HTMLCanvasElement>(null)
   const [surface, setSurface] = useState<GraphSurface | null>(null)
   useEffect(() => {

@@ -2,12 +2,13 @@ import { type ReactNode, useDeferredValue, useEffect, useMemo, useState } from '
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useLiveQuery } from '../../notes/live-query.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { Segments } from '../../ui/segments.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored.ts'
 import { pageTitle } from '../../workspace/tab-bar.tsx'
+import { useWorkspace } from '../../workspace/workspace.ts'
 import { GraphCanvas } from './graph-canvas.tsx'
 import { GraphList } from './graph-list.tsx'
 import { matchingNodes, modelOf } from './graph-model.ts'
@@ -25,7 +26,8 @@ interface GraphPageProps {
 }
 
 export function GraphPage({ around, before }: GraphPageProps) {
-  const { store, workspace } = useNotes()
+  const store = useNoteStore()
+  const workspace = useWorkspace()
   const title = useSelected(store, (state) => pageTitle({ kind: 'graph', around }, state))
   const [viewKind, steps] = [useStore(form), useStore(depth)]
   const [typed, setTyped] = useState('')

@@ -5,12 +5,13 @@ import { ok } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 import { attempt } from '../../bridge/bridge.ts'
-import { useNotes } from '../../notes/notes.ts'
-import type { NameOf } from '../../notes/window-context.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import type { NameOf } from '../../bridge/status.ts'
 import { difference } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { asUndoGroup } from '../../session/undo-groups.ts'
 import { Button } from '../../ui/button.tsx'
+import { nonceOfPage } from '../../ui/nonce.ts'
 import { useStore } from '../../ui/store.ts'
 import { exactTime } from '../../ui/time.ts'
 import { useLoaded } from '../../ui/use-loaded.ts'
@@ -99,7 +100,7 @@ function VersionSlider({ versionGroup, version, nameOf, onChoose }: SliderProps)
 type WhatChangedProps = Pick<ChosenVersionProps, 'note' | 'versionGroup' | 'version'>
 
 function WhatChanged({ note, versionGroup, version }: WhatChangedProps) {
-  const { nonce } = useNotes()
+  const [nonce] = useState(nonceOfPage)
   const before = useText(note, versionGroup.oldest.rev - 1)
   const after = useText(note, version.rev)
   if (after === null || before === null) return null
@@ -112,7 +113,7 @@ function WhatChanged({ note, versionGroup, version }: WhatChangedProps) {
 type AgainstNowProps = Pick<ChosenVersionProps, 'note' | 'session' | 'version' | 'blocked'>
 
 function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
-  const { nonce } = useNotes()
+  const [nonce] = useState(nonceOfPage)
   useStore(session.edits)
   const then = useText(note, version.rev)
   if (then === null) return null
@@ -139,10 +140,10 @@ function restorePart(session: NoteSession, visible: Text, part: ChangeSet): void
 
 /** The text at a revision, or an error message. Null before the first result. */
 function useText(id: string, rev: number): Outcome<string, string> | null {
-  const { device } = useNotes()
+  const bridge = useBridge()
   return useLoaded(async () => {
     if (rev === 0) return ok('')
-    const found = await attempt(device.call('notes/version', { id, rev }))
+    const found = await attempt(bridge.call('notes/version', { id, rev }))
     return found.ok ? ok(found.value.text) : found
   }, [id, rev])
 }

@@ -2,7 +2,8 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { RetainedHistory } from '../../../src-shared/ipc/history.ts'
 import { errorMessageOf } from '../../bridge/bridge.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { Confirm } from '../../ui/confirm.tsx'
 import { forgottenSentence, lossSentence } from './retained-history.ts'
 import type { VersionGroup } from './version-groups.ts'
@@ -19,12 +20,13 @@ interface ForgetDialogProps {
 /** Asks before older versions are forgotten, and names what is lost. */
 export function ForgetDialog(props: ForgetDialogProps) {
   const { note, versionGroup, kept, onClose, onForgotten } = props
-  const notes = useNotes()
+  const bridge = useBridge()
+  const notices = useNotices()
   const forget = async (): Promise<void> => {
     const request = { id: note.id, before: versionGroup.oldest.rev }
     onForgotten()
-    const error = await errorMessageOf(notes.device.call('notes/forget', request))
-    notes.notices.notify(error ?? forgottenSentence(versionGroup))
+    const error = await errorMessageOf(bridge.call('notes/forget', request))
+    notices.notify(error ?? forgottenSentence(versionGroup))
   }
   return (
     <Confirm

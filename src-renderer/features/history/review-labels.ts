@@ -1,7 +1,7 @@
 /** What the review dialog calls a conflict and its sides. */
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Review } from '../../../src-shared/ipc/history.ts'
-import type { NameOf } from '../../notes/window-context.ts'
+import type { NameOf } from '../../bridge/status.ts'
 import { listed } from '../../ui/number-format.ts'
 
 interface SideLabels {

@@ -4,10 +4,13 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ConflictChoice } from '../../../src-shared/ipc/history.ts'
 import { errorMessageOf } from '../../bridge/bridge.ts'
-import { useNotes } from '../../notes/notes.ts'
-import { useReadOnlyReason } from '../../notes/window-context.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useReadOnlyReason } from '../../bridge/status.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
+import { useRouter } from '../../workspace/router.ts'
+import { usePane } from '../../workspace/workspace.ts'
 import type { ResolvedAs } from './review-dialog.tsx'
 import { ReviewDialog } from './review-dialog.tsx'
 import { reviewSentence, useReviews } from './reviews.ts'
@@ -15,19 +18,22 @@ import { reviewSentence, useReviews } from './reviews.ts'
 /** Tells the user that several devices edited the same place, and offers an optional review. */
 export function ReviewStrip({ note }: { readonly note: NoteSummary }) {
   const blocked = useReadOnlyReason()
-  const notes = useNotes()
-  const reviews = useReviews(notes, note)
-  const openDialog = useStore(notes.openDialog)
+  const notices = useNotices()
+  const bridge = useBridge()
+  const router = useRouter()
+  const { request } = usePane()
+  const reviews = useReviews(note)
+  const isOpen = useStore(request) === 'note.review'
   /** The id of the review that the user is resolving by hand. */
   const [edited, setEdited] = useState<string | null>(null)
   const [review] = reviews ?? []
-  const close = () => notes.openDialog.set(null)
+  const close = () => request.set(null)
   if (review === undefined || reviews === null) return null
   const isByHand = edited === review.id
   /** Without `choices`, which has a choice for each conflict, `as` applies to all. */
   const resolve = async (as: ResolvedAs, choices?: readonly ConflictChoice[]): Promise<void> => {
     const request = { id: note.id, review: review.id, as, ...(choices && { places: choices }) }
-    notes.notices.report(await errorMessageOf(notes.device.call('notes/resolve', request)))
+    notices.report(await errorMessageOf(bridge.call('notes/resolve', request)))
     setEdited(null)
   }
   return (
@@ -39,14 +45,11 @@ export function ReviewStrip({ note }: { readonly note: NoteSummary }) {
             {t('Done')}
           </Button>
         ) : null}
-        <Button
-          variant={isByHand ? 'quiet' : 'plain'}
-          onClick={() => notes.openDialog.set('review')}
-        >
+        <Button variant={isByHand ? 'quiet' : 'plain'} onClick={() => request.set('note.review')}>
           {t('Review')}
         </Button>
       </div>
-      {openDialog === 'review' ? (
+      {isOpen ? (
         <ReviewDialog
           review={review}
           left={reviews.length}
@@ -60,7 +63,7 @@ export function ReviewStrip({ note }: { readonly note: NoteSummary }) {
             // Close first: the dialog restores the previous focus, and only then can the editor take it.
             flushSync(close)
             setEdited(review.id)
-            notes.focusText()
+            router.focusText()
           }}
         />
       ) : null}

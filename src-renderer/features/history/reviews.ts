@@ -2,15 +2,16 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { Review } from '../../../src-shared/ipc/history.ts'
 import { attempt } from '../../bridge/bridge.ts'
-import type { Notes } from '../../notes/notes.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
 import { useLoaded } from '../../ui/use-loaded.ts'
 
 /** The note's pending reviews, fetched again whenever the note changes; null until the first reply. */
-export function useReviews(notes: Notes, note: NoteSummary): readonly Review[] | null {
+export function useReviews(note: NoteSummary): readonly Review[] | null {
+  const bridge = useBridge()
   const { id, rev, index, reviews } = note
   return useLoaded(async () => {
     if (reviews === 0) return []
-    const found = await attempt(notes.device.call('notes/reviews', { id }))
+    const found = await attempt(bridge.call('notes/reviews', { id }))
     return found.ok ? found.value : undefined
   }, [id, rev, index, reviews])
 }

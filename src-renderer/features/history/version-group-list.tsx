@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useId } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { NameOf } from '../../notes/window-context.ts'
+import type { NameOf } from '../../bridge/status.ts'
 import { classes } from '../../ui/button.tsx'
 import { first } from '../../ui/dialog.tsx'
 import { rowForKey } from '../../ui/keys.ts'

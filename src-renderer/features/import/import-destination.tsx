@@ -1,7 +1,8 @@
 import { useId } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { notebookRows, sidebarCountsOf } from '../../notes/browse.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { useOrganise } from '../../notes/organise.ts'
 import { useStore } from '../../ui/store.ts'
 
 interface DestinationProps {
@@ -13,9 +14,8 @@ interface DestinationProps {
 
 /** The notebook that an import goes into: an existing one, a new one, or none. */
 export function Destination({ value, problem, onChange, onEnter }: DestinationProps) {
-  const notes = useNotes()
-  const { byId } = useStore(notes.store)
-  const empty = useStore(notes.organise.empty)
+  const { byId } = useStore(useNoteStore())
+  const empty = useStore(useOrganise().empty)
   const listId = useId()
   return (
     <label className="import-option">

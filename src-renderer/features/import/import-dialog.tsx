@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
-import { useNotes } from '../../notes/notes.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
@@ -10,10 +9,11 @@ import { useStore } from '../../ui/store.ts'
 import { FileList } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
 import type { ImportState, Imports } from './imports.ts'
+import { useImports } from './imports.ts'
 import './import.css'
 
 export function ImportDialog() {
-  const { imports } = useNotes()
+  const imports = useImports()
   const state = useStore(imports)
   switch (state.kind) {
     case 'idle':
@@ -113,7 +113,7 @@ const titles = {
 }
 
 function Progress({ state }: { readonly state: Extract<ImportState, { kind: 'running' }> }) {
-  const onCancel = useNotes().imports.cancel
+  const onCancel = useImports().cancel
   const { step, done, total } = state
   const message = {
     sending: t('{share, number, percent}', {
@@ -220,7 +220,7 @@ interface ResultProps {
 }
 
 function Result({ title, action = null, children }: ResultProps) {
-  const onClose = useNotes().imports.cancel
+  const onClose = useImports().cancel
   return (
     <Dialog title={title} onClose={onClose}>
       <div className="dialog-body" role="status">

@@ -1,81 +1,37 @@
 import type { EditorView } from '@codemirror/view'
-import type { ComponentProps } from 'react'
-import { useEffect, useImperativeHandle, useRef, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { isNoteFile, noteEndings } from '../../../src-shared/notes/file-names.ts'
-import { useNotes } from '../../notes/notes.ts'
-import { chosen, exportEndings, fromDrop, fromInput } from './chosen-files.ts'
+import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
+import { usePane } from '../../workspace/workspace.ts'
+import { chosen, exportEndings, fromDrop } from './chosen-files.ts'
+import { useImports } from './imports.ts'
 
-/** Lets commands open the system's file and folder pickers. */
-export interface FilePickers {
-  files(): void
-  folder(): void
-  /** Picks files to attach to the open note. */
-  attach(): void
+export interface ImportDropProps {
+  /** Attaches files to the open note, at a place in its text. */
+  attach(files: readonly File[], at: number): unknown
 }
 
-const otherEndings = ['.json', '.html', '.htm', '.tgz', '.gz', '.tar']
-const importable = [...noteEndings, ...exportEndings, ...otherEndings]
-
-/** Makes the whole window a drop target for files and folders, and holds the hidden inputs for the pickers. */
-export function ImportDrop({ pickers }: { readonly pickers: { current: FilePickers | null } }) {
-  const notes = useNotes()
-  const { imports } = notes
+/** Makes the whole window a drop target for files and folders. */
+export function ImportDrop({ attach }: ImportDropProps) {
+  const imports = useImports()
+  const { editor } = usePane()
   const [isOver, setOver] = useState(false)
-  const files = useRef<HTMLInputElement>(null)
-  const folder = useRef<HTMLInputElement>(null)
-  const attached = useRef<HTMLInputElement>(null)
-  useImperativeHandle(pickers, () => ({
-    files: () => files.current?.click(),
-    folder: () => folder.current?.click(),
-    attach: () => attached.current?.click(),
-  }))
   useEffect(
     () =>
       listenForDrops(setOver, (event, items) => {
-        const into = dropTargetOf(event, notes.editor.get())
-        if (into === null) return void fromDrop(items).then(notes.imports.import)
-        void notes.files.attach(into.files, into.at)
+        const into = dropTargetOf(event, editor.get())
+        if (into === null) return void fromDrop(items).then(imports.import)
+        attach(into.files, into.at)
         const imported = into.imported.flatMap((file) => chosen(file.name, file))
-        if (imported.length > 0) void notes.imports.import(imported)
+        if (imported.length > 0) void imports.import(imported)
       }),
-    [notes],
+    [imports, editor, attach],
   )
-  const picker = (onPick: (list: FileList) => Promise<void>): ComponentProps<'input'> => ({
-    type: 'file',
-    hidden: true,
-    multiple: true,
-    onChange: ({ currentTarget }) => {
-      if (currentTarget.files !== null) void onPick(currentTarget.files)
-      currentTarget.value = ''
-    },
-  })
-  const importing = picker((list) => imports.import(fromInput(list), 'chosen'))
-  const attaching = picker((list) => notes.files.attach([...list]))
-  return (
-    <>
-      <input
-        ref={files}
-        {...importing}
-        aria-label={t('Files to import')}
-        accept={importable.join(',')}
-      />
-      <input
-        ref={(input) => {
-          folder.current = input
-          if (input !== null) input.webkitdirectory = true
-        }}
-        {...importing}
-        aria-label={t('Folder to import')}
-      />
-      <input ref={attached} {...attaching} aria-label={t('Files to attach')} />
-      {isOver ? (
-        <div className="drop-here">
-          {t('Drop notes to import them, or drop files on the text to attach them')}
-        </div>
-      ) : null}
-    </>
-  )
+  return isOver ? (
+    <div className="drop-here">
+      {t('Drop notes to import them, or drop files on the text to attach them')}
+    </div>
+  ) : null
 }
 
 /**

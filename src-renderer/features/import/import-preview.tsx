@@ -1,7 +1,6 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CodePageGuess, ImportPreview } from '../../../src-shared/ipc/imports.ts'
 import { notebookProblem } from '../../notes/name-problems.ts'
-import { useNotes } from '../../notes/notes.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { escapeBidi, formatNumber, listed } from '../../ui/number-format.ts'
@@ -9,10 +8,11 @@ import { richText } from '../../ui/rich-text.tsx'
 import { useStore } from '../../ui/store.ts'
 import { Destination } from './import-destination.tsx'
 import { FileList } from './import-lists.tsx'
+import { useImports } from './imports.ts'
 
 /** What was found. Nothing has changed yet. */
 export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) {
-  const { imports } = useNotes()
+  const imports = useImports()
   const { notes, unchanged, trashed, notebooks, attachments } = preview
   const { formats, refused, warnings, codePage } = preview
   const typed = useStore(imports.destination)
@@ -112,7 +112,7 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
 }
 
 function CodePage({ guess }: { readonly guess: CodePageGuess }) {
-  const { imports } = useNotes()
+  const imports = useImports()
   return (
     <label className="import-option">
       {guess.isSure

@@ -13,6 +13,7 @@ import type {
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
+import { createService } from '../../ui/service.ts'
 import { createStore, type Readable, type Store } from '../../ui/store.ts'
 import type { ChosenFile } from './chosen-files.ts'
 import { batchesOf } from './sending.ts'
@@ -220,3 +221,5 @@ function validateFile({ path, file }: ChosenFile): string | null {
     ? t('It is larger than {max} GiB.', { max: fileBytesMax / 2 ** 30 })
     : null
 }
+
+export const [useImports, provideImports] = createService<Imports>()

@@ -1,8 +1,7 @@
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
+import { base64Of, uploadBatchBytes } from '../../bridge/upload.ts'
 import type { ChosenFile } from './chosen-files.ts'
 
-/** Size of one call: small enough to show progress, large enough to be fast. */
-export const importBatchBytes = 1024 * 1024
 export const importBatchFiles = 200
 
 export interface Batch {
@@ -40,29 +39,14 @@ export async function* batchesOf(
     for (
       let from = 0;
       (from === 0 || from < chosen.file.size) && !failed.has(chosen);
-      from += importBatchBytes
+      from += uploadBatchBytes
     ) {
-      const blob = chosen.file.slice(from, from + importBatchBytes)
-      if (size + blob.size > importBatchBytes || chunks.length >= importBatchFiles)
+      const blob = chosen.file.slice(from, from + uploadBatchBytes)
+      if (size + blob.size > uploadBatchBytes || chunks.length >= importBatchFiles)
         yield await flush()
       chunks.push({ chosen, from, blob })
       size += blob.size
     }
   }
   yield await flush()
-}
-
-/** Null: the file is gone, or may not be read. */
-export async function base64Of(file: Blob): Promise<string | null> {
-  try {
-    const bytes = new Uint8Array(await file.arrayBuffer())
-    let binary = ''
-    for (let at = 0; at < bytes.length; at += 0x8000) {
-      binary += String.fromCharCode(...bytes.subarray(at, at + 0x8000))
-    }
-    return btoa(binary)
-  } catch (error) {
-    if (error instanceof DOMException) return null
-    throw error
-  }
 }

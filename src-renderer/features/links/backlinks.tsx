@@ -4,12 +4,16 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { LinkContext, LinkingNotes } from '../../../src-shared/ipc/links.ts'
 import { errorMessageOf } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { backlinksPanel } from '../../editor/view-settings.ts'
 import { useLiveQuery } from '../../notes/live-query.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { Button, IconButton, ShowMore } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
+import { useRouter } from '../../workspace/router.ts'
+import { useWorkspace } from '../../workspace/workspace.ts'
 import './backlinks.css'
 
 /** How many notes are listed at first, and added by "Show more". */
@@ -19,8 +23,8 @@ const mentionsGapMs = 3_000
 
 /** The footer's buttons: the number of backlinks, which opens their panel, and the note's graph. */
 export function BacklinksButtons({ id }: { readonly id: NoteId }) {
-  const { backlinks, workspace } = useNotes()
-  const isOpen = useStore(backlinks) === 'open'
+  const workspace = useWorkspace()
+  const isOpen = useStore(backlinksPanel) === 'open'
   const { data } = useLiveQuery('links/backlinks', { id, limit: 0 }, { ignoring: id })
   return (
     <>
@@ -28,7 +32,7 @@ export function BacklinksButtons({ id }: { readonly id: NoteId }) {
         type="button"
         className="backlinks-toggle"
         aria-expanded={isOpen}
-        onClick={() => backlinks.set(isOpen ? 'closed' : 'open')}
+        onClick={() => backlinksPanel.set(isOpen ? 'closed' : 'open')}
       >
         <Link2 size={14} aria-hidden />
         {data === null || data.total === 0
@@ -47,11 +51,11 @@ export function BacklinksButtons({ id }: { readonly id: NoteId }) {
 
 /** The notes that link to this one, and those that only mention its name. */
 export function BacklinksPanel({ id }: { readonly id: NoteId }) {
-  const notes = useNotes()
+  const router = useRouter()
   const [limit, setLimit] = useState(pageSize)
   const { data, refresh } = useLiveQuery('links/backlinks', { id, limit }, { ignoring: id })
   const leave = (event: KeyboardEvent): void => {
-    if (event.key === 'Escape') notes.focusText()
+    if (event.key === 'Escape') router.focusText()
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape returns to the text from any button inside.
@@ -68,7 +72,8 @@ export function BacklinksPanel({ id }: { readonly id: NoteId }) {
 }
 
 function Mentions({ id, onLinked }: { readonly id: NoteId; readonly onLinked: () => void }) {
-  const { device, notices } = useNotes()
+  const bridge = useBridge()
+  const notices = useNotices()
   const [isOpen, setOpen] = useState(false)
   const [limit, setLimit] = useState(pageSize)
   const { data, refresh } = useLiveQuery('links/mentions', isOpen ? { id, limit } : null, {
@@ -77,7 +82,7 @@ function Mentions({ id, onLinked }: { readonly id: NoteId; readonly onLinked: ()
   })
   const link = async (note: NoteId, { from, to, match }: LinkContext): Promise<void> => {
     const request = { id, note, from, to, match }
-    notices.report(await errorMessageOf(device.call('links/link-mention', request)))
+    notices.report(await errorMessageOf(bridge.call('links/link-mention', request)))
     onLinked()
     await refresh()
   }

@@ -6,13 +6,13 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { nameMatchesMax } from '../../../src-shared/ipc/link-calls.ts'
-import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import { noteInLink, noteLink } from '../../../src-shared/ipc/note-link.ts'
 import { labelSource } from '../../../src-shared/links/link-spelling.ts'
 import { errorMessage, unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
 import { linkPorts } from '../../editor/preview/link-ports.ts'
 import { requestRedraw } from '../../editor/preview/revealing.ts'
 import { suggester } from '../../editor/properties/suggestions.tsx'
+import { announceRename } from '../../notes/rename-notice.ts'
 import { noteOf } from '../../session/note-of.ts'
 import type { Sessions } from '../../session/sessions.ts'
 import { when } from '../../ui/store.ts'
@@ -22,32 +22,22 @@ import { isIn, linkCompletion } from './link-completion.ts'
 import { createLinkStore } from './link-store.ts'
 import { NoteEmbed } from './note-embed.ts'
 import { propertySuggester } from './property-suggester.ts'
-import { announceRename } from './rename-notice.ts'
 import { titleLine } from './title-line.ts'
 import './links.css'
 
 export interface NoteLinksPorts extends FollowingPorts {
-  sessions(): Pick<Sessions, 'unsent' | 'unconfirmed'>
+  readonly sessions: Pick<Sessions, 'unsent' | 'unconfirmed'>
   showTag(tag: string): void
 }
 
-export interface NoteLinks {
-  /** For the editor. */
-  readonly inText: Extension
-  /** An address with a scheme, which may be that of a note. */
-  openAddress(address: string): void
-  /** Says what a rename has done, with its Undo. */
-  announce(done: string, renamed: Renamed): void
-}
-
-export function createNoteLinks(bridge: WindowBridge, ports: NoteLinksPorts): NoteLinks {
+export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): Extension {
   const { notices, summary } = ports
   const store = createLinkStore(bridge)
   const following = createFollowing(bridge, store, ports)
   const content = { store, following, showTag: ports.showTag }
 
   const titleLeft = async (id: NoteId): Promise<void> => {
-    await sent(ports.sessions(), id)
+    await sent(ports.sessions, id)
     const renamed = await bridge.call('links/title-left', { id })
     if (!renamed.ok) notices.notify(errorText(renamed.error))
     else if (renamed.value.updated.length > 0)
@@ -61,7 +51,7 @@ export function createNoteLinks(bridge: WindowBridge, ports: NoteLinksPorts): No
     notices.notify(t('Copied a link to this block.'))
   }
 
-  const inText = [
+  return [
     linkPorts.of({
       openNote: (link, view, event) => following.follow(noteOf(view.state), link, event),
       isMissing: (link, state) => link.name !== '' && store.target(noteOf(state), link) === null,
@@ -77,6 +67,7 @@ export function createNoteLinks(bridge: WindowBridge, ports: NoteLinksPorts): No
         if (id !== null)
           copyBlockLink(id, block).catch((error) => notices.notify(errorMessage(error)))
       },
+      openAddress: (address) => following.openAddress(address),
       searchTag: (tag) => ports.showTag(tag),
     }),
     ViewPlugin.define((view) => ({ destroy: store.subscribe(() => requestRedraw(view)) })),
@@ -95,15 +86,10 @@ export function createNoteLinks(bridge: WindowBridge, ports: NoteLinksPorts): No
       return `[${selected === '' || selected.includes('\n') ? title : selected}](${noteLink(id)})`
     }),
   ]
-  return {
-    inText,
-    openAddress: following.openAddress,
-    announce: (done, renamed) => announceRename(bridge, notices, done, renamed),
-  }
 }
 
 /** Resolves when the device has all that was typed into the note. */
-async function sent(sessions: ReturnType<NoteLinksPorts['sessions']>, id: NoteId): Promise<void> {
+async function sent(sessions: NoteLinksPorts['sessions'], id: NoteId): Promise<void> {
   // The editor calls during an update, before the session has counted the last keystroke.
   await Promise.resolve()
   const isSent = () => !sessions.unconfirmed().some((session) => session.id === id)

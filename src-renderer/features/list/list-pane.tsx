@@ -3,28 +3,31 @@ import { type KeyboardEvent, type ReactNode, type Ref, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, queryLengthMax } from '../../../src-shared/notes/query.ts'
-import { type Filter, sidebarCountsOf } from '../../notes/browse.ts'
-import { useNotes } from '../../notes/notes.ts'
-import { useCommands } from '../../notes/window-context.ts'
+import { useCommands } from '../../commands/commands.ts'
+import { type Filter, sidebarCountsOf, titleOf } from '../../notes/browse.ts'
+import { useBrowse } from '../../notes/browse-store.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
+import { createService } from '../../ui/service.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
-import { NoteList, titleOf } from './note-list.tsx'
+import { useRouter } from '../../workspace/router.ts'
+import { NoteList } from './note-list.tsx'
+import { useSearches } from './saved-searches.ts'
 import { SortButton } from './sort-button.tsx'
 import './list-pane.css'
 
 interface ListPaneProps {
   /** Layout buttons shown before the title. */
   readonly before: ReactNode
-  readonly searchField: Ref<HTMLInputElement>
   readonly onChosen: () => void
 }
 
 /** The middle pane: title, search field and list of notes. */
-export function ListPane({ before, searchField, onChosen }: ListPaneProps) {
-  const { keysOf } = useCommands()
-  const notes = useNotes()
-  const { filter } = useStore(notes.browse)
-  const hasTrash = useSelected(notes.store, ({ byId }) => sidebarCountsOf(byId).trash > 0)
+export function ListPane({ before, onChosen }: ListPaneProps) {
+  const { run, keysOf } = useCommands()
+  const router = useRouter()
+  const { filter } = useStore(useBrowse())
+  const hasTrash = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).trash > 0)
   return (
     <>
       <header className="pane-bar list-bar">
@@ -35,18 +38,18 @@ export function ListPane({ before, searchField, onChosen }: ListPaneProps) {
           label={t('New note')}
           keys={keysOf('note.new')}
           onClick={() => {
-            notes.newNote()
+            router.newNote()
             onChosen()
           }}
         >
           <SquarePen size={17} aria-hidden />
         </IconButton>
       </header>
-      <SearchField field={searchField} />
+      <SearchField />
       <FoundWhere />
       {filter.kind === 'trash' && hasTrash ? (
         <div className="list-trash">
-          <Button variant="quiet" onClick={() => notes.openDialog.set('empty-trash')}>
+          <Button variant="quiet" onClick={() => run('trash.empty')}>
             <Trash2 size={14} aria-hidden /> {t('Empty Trash…')}
           </Button>
         </div>
@@ -56,9 +59,12 @@ export function ListPane({ before, searchField, onChosen }: ListPaneProps) {
   )
 }
 
-function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
-  const notes = useNotes()
-  const { query, filter } = useStore(notes.browse)
+export const [useSearchField, provideSearchField] = createService<Ref<HTMLInputElement>>()
+
+function SearchField() {
+  const field = useSearchField()
+  const browse = useBrowse()
+  const { query, filter } = useStore(browse)
   const label =
     filter.kind === 'all'
       ? t('Search all notes')
@@ -72,11 +78,11 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
   const keys = (event: KeyboardEvent): void => {
     if (event.key === 'Escape' && query !== '') {
       event.preventDefault()
-      notes.browse.search('')
+      browse.search('')
     } else if (event.key === 'ArrowDown' || event.key === 'Enter') {
       event.preventDefault()
       // Users often press Enter before the results arrive. Wait for them, and one frame for the list to render.
-      void notes.browse.answer().then(() => requestAnimationFrame(openFirst))
+      void browse.answer().then(() => requestAnimationFrame(openFirst))
     }
   }
   return (
@@ -91,12 +97,12 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
         aria-label={label}
         value={query}
         spellCheck={false}
-        onChange={(event) => notes.browse.search(event.target.value)}
+        onChange={(event) => browse.search(event.target.value)}
         onKeyDown={keys}
-        onFocus={notes.browse.prepare}
+        onFocus={browse.prepare}
       />
       {query === '' ? null : (
-        <IconButton label={t('Clear search')} onClick={() => notes.browse.search('')}>
+        <IconButton label={t('Clear search')} onClick={() => browse.search('')}>
           <X size={14} aria-hidden />
         </IconButton>
       )}
@@ -121,24 +127,23 @@ function foundText({ total: count, isComplete }: SearchResult, filter: Filter): 
 
 /** Shows the number of hits, and a button for the hits outside the current filter. */
 function FoundWhere() {
-  const notes = useNotes()
-  const { query, resultQuery, filter, counted } = useStore(notes.browse)
-  useStore(notes.searches)
+  const { run } = useCommands()
+  const browse = useBrowse()
+  const searches = useSearches()
+  const { query, resultQuery, filter, counted } = useStore(browse)
+  useStore(searches)
   if (resultQuery === '' || !hasQuery(query)) return null
   const { elsewhere } = counted
   return (
     <div className="search-summary">
       <span role="status">{foundText(counted, filter)}</span>
       {elsewhere === 0 ? null : (
-        <Button variant="plain" onClick={() => notes.browse.show({ kind: 'all' })}>
+        <Button variant="plain" onClick={() => browse.show({ kind: 'all' })}>
           {t('Show {count, number} more in all notes', { count: elsewhere })}
         </Button>
       )}
-      {notes.searches.active() === undefined ? (
-        <IconButton
-          label={t('Save this search')}
-          onClick={() => notes.openDialog.set('save-search')}
-        >
+      {searches.active() === undefined ? (
+        <IconButton label={t('Save this search')} onClick={() => run('search.save')}>
           <BookmarkPlus size={15} aria-hidden />
         </IconButton>
       ) : null}

@@ -3,13 +3,17 @@ import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
-import { type Filter, type Row, rowsOf } from '../../notes/browse.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { type Filter, type Row, rowsOf, titleOf } from '../../notes/browse.ts'
+import { useBrowse } from '../../notes/browse-store.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { usePresence } from '../../session/presence-store.ts'
 import { rowForKey } from '../../ui/keys.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { whereFor } from '../../workspace/open-options.ts'
+import { useRouter } from '../../workspace/router.ts'
+import { useWorkspace } from '../../workspace/workspace.ts'
 import { NoteRow } from './note-row.tsx'
 import { usePicking } from './picking.ts'
 import './note-list.css'
@@ -29,10 +33,12 @@ interface NoteListProps {
 }
 
 export function NoteList({ onChosen }: NoteListProps) {
-  const notes = useNotes()
-  const { phase, first, byId } = useStore(notes.store)
-  const { filter, query, found, resultQuery, current, draft, sort } = useStore(notes.browse)
-  const open = useStore(notes.presence.open)
+  const browse = useBrowse()
+  const workspace = useWorkspace()
+  const router = useRouter()
+  const { phase, first, byId } = useStore(useNoteStore())
+  const { filter, query, found, resultQuery, current, draft, sort } = useStore(browse)
+  const open = useStore(usePresence().open)
   const picking = usePicking(onChosen)
   const { picked, click } = picking
   const now = useNow()
@@ -60,8 +66,8 @@ export function NoteList({ onChosen }: NoteListProps) {
   })
   const lastSeen = virtual.getVirtualItems().at(-1)?.index ?? 0
   useEffect(() => {
-    if (hits.length > 0 && lastSeen >= hits.length - 1 - rowsAhead) notes.browse.more()
-  }, [hits, lastSeen, notes])
+    if (hits.length > 0 && lastSeen >= hits.length - 1 - rowsAhead) browse.more()
+  }, [hits, lastSeen, browse])
   const at = rows.findIndex((row) => row.note.id === current)
   const scrolledTo = useRef<string | null>(null)
   // Scroll to the chosen note only once: remote edits reorder the rows, and must not scroll the list.
@@ -82,7 +88,7 @@ export function NoteList({ onChosen }: NoteListProps) {
     if (where !== 'here' && at >= 0) {
       event.preventDefault()
       onChosen()
-      return notes.workspace.detach(where)
+      return workspace.detach(where)
     }
     if (picking.key(event, rows)) return
     const to = rowForKey(event.key, at, rows.length, pageRows)
@@ -90,10 +96,10 @@ export function NoteList({ onChosen }: NoteListProps) {
     if ((to === undefined && !isEnter) || event.ctrlKey || event.metaKey || event.altKey) return
     event.preventDefault()
     const row = to === undefined ? undefined : rows[to]
-    if (row !== undefined) notes.open(row.note.id)
+    if (row !== undefined) router.open(row.note.id)
     if (!isEnter) return
     onChosen()
-    notes.focusText()
+    router.focusText()
   }
   return (
     <div
@@ -149,18 +155,6 @@ export function NoteList({ onChosen }: NoteListProps) {
 
 function rowId(id: string | null): string {
   return `note-${id}`
-}
-
-export function titleOf(filter: Filter): string {
-  if (filter.kind === 'notebook') return escapeBidi(filter.notebook)
-  return filter.kind === 'tag' ? `#${escapeBidi(filter.tag)}` : filterTitles[filter.kind]
-}
-
-const filterTitles = {
-  all: t('All notes'),
-  pinned: t('Pinned'),
-  trash: t('Trash'),
-  review: t('Conflicts'),
 }
 
 function FreshRow() {

@@ -6,12 +6,15 @@ import { matchesOf } from '../../../src-shared/notes/search-matches.ts'
 import { Badge } from '../../notes/badge.tsx'
 import type { Row } from '../../notes/browse.ts'
 import { dragNotes, dragOut } from '../../notes/drag-out.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useSelection } from '../../notes/selection.ts'
 import { classes } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { exactTime, relativeTime } from '../../ui/time.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import { middleButton } from '../../workspace/open-options.ts'
+import { useRouter } from '../../workspace/router.ts'
+import { usePane } from '../../workspace/workspace.ts'
+import { useMenu } from './context-menu.tsx'
 
 interface NoteRowProps {
   readonly id: string
@@ -37,10 +40,13 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
   const { id, row, now, time, highlights, openOn, isCurrent, isPicked, position, size, onClick } =
     props
   const { note, hit } = row
-  const notes = useNotes()
+  const selection = useSelection()
+  const router = useRouter()
+  const menu = useMenu()
+  const pane = usePane()
   const drag = (event: DragEvent): void => {
-    dragNotes(event.dataTransfer, isPicked ? notes.organise.chosen() : [note.id])
-    const session = notes.session.get()
+    dragNotes(event.dataTransfer, isPicked ? selection.chosen() : [note.id])
+    const session = pane.session.get()
     if (session?.id === note.id) dragOut(event.dataTransfer, note.title, session.text)
   }
   return (
@@ -57,12 +63,12 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
       onDragStart={drag}
       onClick={(event) => onClick(event, note.id)}
       onAuxClick={({ button }) =>
-        button === middleButton && notes.openAt(note.id, { where: 'tab' })
+        button === middleButton && router.openAt(note.id, { where: 'tab' })
       }
       onContextMenu={(event) => {
         event.preventDefault()
-        if (!isPicked) notes.open(note.id)
-        notes.menu.set({ about: 'note', x: event.clientX, y: event.clientY })
+        if (!isPicked) router.open(note.id)
+        menu.set({ about: 'note', x: event.clientX, y: event.clientY })
       }}
     >
       <span className="note-row-head">

@@ -1,32 +1,37 @@
 import { type KeyboardEvent, type MouseEvent, useCallback } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Row } from '../../notes/browse.ts'
-import { type Notes, useNotes } from '../../notes/notes.ts'
+import { useBrowse } from '../../notes/browse-store.ts'
+import type { NoteSelection } from '../../notes/selection.ts'
+import { useSelection } from '../../notes/selection.ts'
 import { useStore } from '../../ui/store.ts'
-import { idsInList } from '../../workspace/open-note.ts'
+import { useRouter } from '../../workspace/router.ts'
 
 /** Multiple selection in the list: Shift selects a range from the open note; Ctrl or Command toggles one note. */
 export function usePicking(onChosen: () => void) {
-  const notes = useNotes()
-  const { picked: store } = notes.organise
+  const selection = useSelection()
+  const browse = useBrowse()
+  const router = useRouter()
+  const { picked: store } = selection
   const picked = useStore(store)
   const click = useCallback(
     (event: MouseEvent, id: NoteId): void => {
-      if (event.shiftKey) return store.set(idsBetween(notes, id))
-      if (event.ctrlKey || event.metaKey) return store.set(toggled(notes, id))
+      const { current } = browse.get()
+      if (event.shiftKey) return store.set(idsBetween(selection.inList(), current, id))
+      if (event.ctrlKey || event.metaKey) return store.set(toggled(store.get(), current, id))
       store.set(new Set())
-      notes.open(id)
+      router.open(id)
       onChosen()
     },
-    [notes, store, onChosen],
+    [selection, browse, router, store, onChosen],
   )
   /** Returns whether the key was handled. */
   const key = (event: KeyboardEvent, rows: readonly Row[]): boolean => {
     const isAll = event.key === 'a' && (event.ctrlKey || event.metaKey)
     const step = event.shiftKey ? { ArrowDown: 1, ArrowUp: -1 }[event.key] : undefined
-    if (isAll) void pickAll(notes)
+    if (isAll) void pickAll(selection)
     else if (event.key === 'Escape' && picked.size > 0) store.set(new Set())
-    else if (step !== undefined) store.set(extended(notes, rows, step))
+    else if (step !== undefined) store.set(extended(store.get(), browse.get().current, rows, step))
     else {
       if (!event.ctrlKey && !event.metaKey && !event.altKey) store.set(new Set())
       return false
@@ -38,34 +43,38 @@ export function usePicking(onChosen: () => void) {
   return { picked, click, key }
 }
 
-async function pickAll({ store, browse, organise, ensureWholeList }: Notes): Promise<void> {
-  if (await ensureWholeList()) organise.picked.set(new Set(idsInList(store, browse)))
+async function pickAll({ picked, inList, ensureWholeList }: NoteSelection): Promise<void> {
+  if (await ensureWholeList()) picked.set(new Set(inList()))
 }
 
-function toggled({ browse, organise }: Notes, id: NoteId): ReadonlySet<NoteId> {
-  const { current } = browse.get()
-  const picked = organise.picked.get()
+function toggled(
+  picked: ReadonlySet<NoteId>,
+  current: NoteId | null,
+  id: NoteId,
+): ReadonlySet<NoteId> {
   const next = new Set(picked.size === 0 && current !== null ? [current] : picked)
   if (!next.delete(id)) next.add(id)
   return next
 }
 
-function idsBetween({ store, browse }: Notes, id: NoteId): ReadonlySet<NoteId> {
-  const { current } = browse.get()
-  const ids = idsInList(store, browse)
+function idsBetween(
+  ids: readonly NoteId[],
+  current: NoteId | null,
+  id: NoteId,
+): ReadonlySet<NoteId> {
   const ends = [ids.indexOf(current ?? id), ids.indexOf(id)].sort((a, b) => a - b)
   return new Set(ids.slice(Math.max(0, ends[0] ?? 0), (ends[1] ?? 0) + 1))
 }
 
 /** Extends or shrinks the selection by one row. The open note is the anchor. */
 function extended(
-  { browse, organise }: Notes,
+  picked: ReadonlySet<NoteId>,
+  current: NoteId | null,
   rows: readonly Row[],
   step: number,
 ): ReadonlySet<NoteId> {
   const ids = rows.map(({ note }) => note.id)
-  const from = Math.max(0, ids.indexOf(browse.get().current ?? ''))
-  const picked = organise.picked.get()
+  const from = Math.max(0, ids.indexOf(current ?? ''))
   const positions = ids.flatMap((id, at) => (picked.has(id) ? [at] : []))
   const [first = from, last = from] = [positions[0], positions.at(-1)]
   const end = Math.max(0, Math.min(ids.length - 1, (first < from ? first : last) + step))

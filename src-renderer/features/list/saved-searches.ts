@@ -2,6 +2,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { type Filter, sameFilter } from '../../notes/browse.ts'
 import type { BrowseStore } from '../../notes/browse-store.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
+import { createService } from '../../ui/service.ts'
 import type { Readable } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
 
@@ -61,3 +62,5 @@ function isSavedSearch(value: unknown): value is SavedSearch {
   if (filter.kind === 'tag') return typeof filter.tag === 'string'
   return ['all', 'pinned', 'trash', 'review'].includes(filter.kind)
 }
+
+export const [useSearches, provideSearches] = createService<SavedSearches>()

@@ -14,6 +14,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import { folded, isSameName } from '../../../src-shared/notes/scope.ts'
+import { useCommands } from '../../commands/commands.ts'
 import {
   type Filter,
   notebookRows,
@@ -21,13 +22,19 @@ import {
   sidebarCountsOf,
   tagRowsOf,
 } from '../../notes/browse.ts'
+import { useBrowse } from '../../notes/browse-store.ts'
 import { draggedNotes, isNotes } from '../../notes/drag-out.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { useOrganise } from '../../notes/organise.ts'
 import { movedPath, type TreeRow, visibleRows } from '../../notes/sidebar-tree.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
+import { useTrash } from '../../workspace/trash.ts'
+import { useMenu } from './context-menu.tsx'
+import { useSearches } from './saved-searches.ts'
 import { type DropTarget, SidebarRow, type SidebarRowProps, useDrop } from './sidebar-row.tsx'
 import './sidebar-nav.css'
 
@@ -43,10 +50,13 @@ const notebookType = 'application/x-quire-notebook'
 
 /** The sidebar's filters: all notes, pinned, trash, saved searches, notebooks and tags. Most are drop targets for notes. */
 export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps) {
-  const notes = useNotes()
-  const { organise, searches } = notes
-  const { filter } = useStore(notes.browse)
-  const { phase, byId } = useStore(notes.store)
+  const browse = useBrowse()
+  const menu = useMenu()
+  const organise = useOrganise()
+  const searches = useSearches()
+  const { run } = useCommands()
+  const { filter } = useStore(browse)
+  const { phase, byId } = useStore(useNoteStore())
   const counts = sidebarCountsOf(byId)
   const notebooks = notebookRows(counts, useStore(organise.empty))
   const saved = useStore(searches)
@@ -54,8 +64,8 @@ export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps)
   const branches = useBranches()
   const { onDrag, into } = useNotebookDrag(notebooks)
   const show = (to: Filter): void => {
-    if (activeSearch !== undefined) notes.browse.search('')
-    notes.browse.show(to)
+    if (activeSearch !== undefined) browse.search('')
+    browse.show(to)
   }
   const item = (to: Filter, more: Omit<SidebarRowProps, 'onShow'>) => (
     <SidebarRow
@@ -69,15 +79,15 @@ export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps)
       onMenu={(x, y) => {
         if (to.kind !== 'notebook' && to.kind !== 'tag') return
         show(to)
-        notes.menu.set({ about: to.kind, x, y })
+        menu.set({ about: to.kind, x, y })
       }}
     />
   )
   const showFiles = (): void => {
-    notes.openDialog.set('files')
+    run('files.list')
     onChosen()
   }
-  const trash = forNotes((ids) => notes.trashAll(ids))
+  const toTrash = forNotes(useTrash().trashAll)
   return (
     <nav className="sidebar-nav" aria-label={t('Notes')}>
       <ul>
@@ -87,7 +97,7 @@ export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps)
         <SidebarRow label={t('Attachments')} icon={Paperclip} opensDialog onShow={showFiles} />
         {item(
           { kind: 'trash' },
-          { label: t('Trash'), icon: Trash2, number: counts.trash, target: trash },
+          { label: t('Trash'), icon: Trash2, number: counts.trash, target: toTrash },
         )}
         {counts.review === 0 && filter.kind !== 'review'
           ? null
@@ -113,7 +123,7 @@ export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps)
                 }}
                 onMenu={(x, y) => {
                   searches.show(search)
-                  notes.menu.set({ about: 'search', x, y })
+                  menu.set({ about: 'search', x, y })
                 }}
               />
             ))}
@@ -121,10 +131,7 @@ export function SidebarNav({ isElsewhere, onChosen, children }: SidebarNavProps)
         </>
       )}
       <Heading label={t('Notebooks')} target={into(null)}>
-        <IconButton
-          label={t('Add a notebook')}
-          onClick={() => notes.openDialog.set('new-notebook')}
-        >
+        <IconButton label={t('Add a notebook')} onClick={() => run('notebook.new')}>
           <Plus size={14} aria-hidden />
         </IconButton>
       </Heading>
@@ -173,7 +180,8 @@ function useBranches() {
 }
 
 function useNotebookDrag(notebooks: readonly TreeRow[]) {
-  const { organise, notices } = useNotes()
+  const organise = useOrganise()
+  const notices = useNotices()
   /** The data of a drag cannot be read before the drop. */
   const dragged = useRef('')
   const onDrag = (path: string) => (data: DataTransfer) => {

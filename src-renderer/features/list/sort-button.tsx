@@ -1,12 +1,12 @@
 import { ArrowDownUp } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { useBrowse } from '../../notes/browse-store.ts'
 import { isSort, sortLabels } from '../../notes/list-sort.ts'
-import { useNotes } from '../../notes/notes.ts'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import { useSelected } from '../../ui/store.ts'
 
 export function SortButton() {
-  const { browse } = useNotes()
+  const browse = useBrowse()
   const sort = useSelected(browse, (state) => state.sort)
   const items = Object.entries(sortLabels).map(([key, label]) => {
     return { key, label: t(label), keys: null, isChecked: key === sort }

@@ -3,12 +3,12 @@ import { useCallback, useSyncExternalStore } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { modeOf } from '../../editor/preview/mode.ts'
 import { modeChangeEvent, toggleReading } from '../../editor/preview/mode-switch.ts'
-import { useNotes } from '../../notes/notes.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
+import { usePane } from '../../workspace/workspace.ts'
 
 export function ModeButton({ keys }: { readonly keys: string | null }) {
-  const view = useStore(useNotes().editor)
+  const view = useStore(usePane().editor)
   const subscribe = useCallback(
     (listener: () => void) => {
       view?.dom.addEventListener(modeChangeEvent, listener)

@@ -2,9 +2,11 @@ import { useEffect, useRef } from 'react'
 import { setWritable } from '../../editor/editor-setup.ts'
 import { showEditor } from '../../editor/editor-view.ts'
 import { markFound } from '../../editor/found-marks.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useBrowse } from '../../notes/browse-store.ts'
+import { usePresence } from '../../session/presence-store.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { useSelected } from '../../ui/store.ts'
+import { usePane } from '../../workspace/workspace.ts'
 import '../../editor/editor.css'
 import '../../editor/media/files.css'
 import '../../editor/preview/blocks.css'
@@ -19,7 +21,9 @@ interface NoteEditorProps {
 }
 
 export function NoteEditor({ session, isWritable }: NoteEditorProps) {
-  const { browse, editor, presence } = useNotes()
+  const browse = useBrowse()
+  const presence = usePresence()
+  const { editor } = usePane()
   const phase = useSelected(session.status, (status) => status.phase)
   const host = useRef<HTMLDivElement>(null)
   const isHere = phase === 'open' || phase === 'gone'

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { validateIcon } from '../../../src-shared/notes/fields.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useOrganise } from '../../notes/organise.ts'
 import { classes } from '../../ui/button.tsx'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 
@@ -33,7 +33,7 @@ interface NoteIconProps {
 
 /** The icon before the title. A click opens the icon picker. */
 export function NoteIcon({ note, isWritable }: NoteIconProps) {
-  const notes = useNotes()
+  const organise = useOrganise()
   const [isChoosing, setChoosing] = useState(false)
   const { id, icon } = note
   const choices = (typed: string): readonly PickerItem[] => {
@@ -64,7 +64,7 @@ export function NoteIcon({ note, isWritable }: NoteIconProps) {
           placeholder={t('Search, or type an emoji…')}
           choices={choices}
           nothing={() => t('No matches. Type a single emoji or character to use it as the icon.')}
-          onChoose={(key) => void notes.organise.setIcon(id, key === none.key ? null : key)}
+          onChoose={(key) => void organise.setIcon(id, key === none.key ? null : key)}
           onClose={() => setChoosing(false)}
         />
       ) : null}

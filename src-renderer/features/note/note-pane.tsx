@@ -1,23 +1,25 @@
 import { Book, FilePen, History, Pin, RotateCcw, Trash2 } from 'lucide-react'
-import type { ReactNode } from 'react'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { attempt } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
+import { useCommands } from '../../commands/commands.ts'
 import { NotSavedBadge, useNotSaved } from '../../notes/badge.tsx'
-import type { Notes } from '../../notes/notes.ts'
-import { useNotes } from '../../notes/notes.ts'
-import { useCommands, useNameOf, useReadOnlyReason } from '../../notes/window-context.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { useOrganise } from '../../notes/organise.ts'
+import { usePresence } from '../../session/presence-store.ts'
 import type { NoteSession } from '../../session/session.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { exactTime, relativeTimePhrase, useIsBefore, useNow } from '../../ui/time.ts'
-import { HistoryDialog } from '../history/history-dialog.tsx'
-import { ReviewStrip } from '../history/review-strip.tsx'
-import { BacklinksButtons, BacklinksPanel } from '../links/backlinks.tsx'
-import { Outline } from '../outline/outline.tsx'
-import { TextStats } from '../outline/text-stats.tsx'
+import type { PageProps } from '../../workspace/feature.tsx'
+import { Slot } from '../../workspace/feature.tsx'
+import { useRouter } from '../../workspace/router.ts'
+import { useTrash } from '../../workspace/trash.ts'
+import { usePane, useWorkspace } from '../../workspace/workspace.ts'
 import { ModeButton } from './mode-button.tsx'
 import { NoteEditor } from './note-editor.tsx'
 import { NoteIcon } from './note-icon.tsx'
@@ -26,24 +28,20 @@ import { TagsField } from './tags-field.tsx'
 import { TitleField } from './title-field.tsx'
 import './note-pane.css'
 
-export interface NotePaneProps {
-  /** Layout buttons shown before the title. */
-  readonly before: ReactNode
-}
+type NotePaneProps = Pick<PageProps, 'before'>
 
 /** A pane's open note, or an empty state. */
 export function NotePane({ before }: NotePaneProps) {
-  const session = useStore(useNotes().session)
+  const session = useStore(usePane().session)
   if (session === null) return <NoNote message={t('No note selected')} before={before} />
   return <OpenNote before={before} session={session} />
 }
 
 function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteSession }) {
-  const notes = useNotes()
   const readOnlyReason = useReadOnlyReason()
-  const showsHistory = useSelected(notes.openDialog, (dialog) => dialog === 'history')
-  const current = useSelected(notes.workspace, () => session.id)
-  const note = useSelected(notes.store, ({ byId }) => byId.get(current ?? ''))
+  const { run } = useCommands()
+  const current = useSelected(useWorkspace(), () => session.id)
+  const note = useSelected(useNoteStore(), ({ byId }) => byId.get(current ?? ''))
   const phase = useSelected(session.status, (status) => status.phase)
   const isEarly = useSelected(session.status, (status) => status.isEarly)
   if (phase === 'missing') {
@@ -71,7 +69,7 @@ function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteS
                     title={t('In {notebook}. Click to move to another notebook.', {
                       notebook: escapeBidi(note.notebook),
                     })}
-                    onClick={() => notes.openDialog.set('notebook')}
+                    onClick={() => run('note.notebook')}
                   >
                     <Book size={13} aria-hidden /> <span>{escapeBidi(note.notebook)}</span>
                   </button>
@@ -84,19 +82,19 @@ function OpenNote({ before, session }: NotePaneProps & { readonly session: NoteS
         {note === undefined ? <Unlisted session={session} /> : <NoteActions note={note} />}
       </header>
       <NoteStrip session={session} note={note} />
-      {note !== undefined && showsHistory ? (
-        <HistoryDialog
-          key={`history-${note.id}`}
-          {...{ note, session }}
-          onClose={() => notes.openDialog.set(null)}
-        />
-      ) : null}
       <div className="note-body">
         <NoteEditor session={session} isWritable={isWritable} />
-        <NoteOutline />
+        <Slot name="besideText" />
       </div>
-      {note === undefined ? null : <ReviewStrip key={note.id} note={note} />}
-      <NoteFooter id={note === undefined || note.trashed ? null : note.id} />
+      {note === undefined ? null : <Slot key={note.id} name="belowText" note={note} />}
+      <div className="note-footer">
+        <div className="note-footer-start">
+          {note === undefined ? null : <Slot key={note.id} name="footerStart" note={note} />}
+        </div>
+        <div className="note-footer-end">
+          <Slot name="footerEnd" />
+        </div>
+      </div>
     </>
   )
 }
@@ -114,7 +112,8 @@ function Edited({ note, session }: SessionProps & { readonly note: NoteSummary }
   const now = useNow()
   const remoteEdit = useSelected(session.status, (status) => status.remoteEdit)
   const isRecent = useIsBefore((remoteEdit?.at ?? 0) + remoteEditMs)
-  const { presence, workspace } = useNotes()
+  const presence = usePresence()
+  const workspace = useWorkspace()
   const elsewhere = useStore(presence.open).get(note.id) ?? null
   const isOtherPane = workspace
     .get()
@@ -158,9 +157,10 @@ function Unlisted({ session }: { readonly session: NoteSession }) {
 }
 
 function NoteActions({ note }: { readonly note: NoteSummary }) {
-  const { keysOf } = useCommands()
+  const { run, keysOf } = useCommands()
   const blocked = useReadOnlyReason()
-  const notes = useNotes()
+  const organise = useOrganise()
+  const trash = useTrash()
   return (
     <div className="note-actions">
       <SavedButton key={note.id} note={note} />
@@ -168,7 +168,7 @@ function NoteActions({ note }: { readonly note: NoteSummary }) {
       <IconButton
         label={t('Version history')}
         keys={keysOf('note.history')}
-        onClick={() => notes.openDialog.set('history')}
+        onClick={() => run('note.history')}
       >
         <History size={17} aria-hidden />
       </IconButton>
@@ -179,7 +179,7 @@ function NoteActions({ note }: { readonly note: NoteSummary }) {
             keys={keysOf('note.pin')}
             pressed={note.pinned}
             blocked={blocked}
-            onClick={() => void notes.organise.pin([note.id])}
+            onClick={() => void organise.pin([note.id])}
           >
             <Pin size={17} aria-hidden fill={note.pinned ? 'currentColor' : 'none'} />
           </IconButton>
@@ -187,7 +187,7 @@ function NoteActions({ note }: { readonly note: NoteSummary }) {
             label={t('Move to Trash')}
             blocked={blocked}
             keys={keysOf('note.trash')}
-            onClick={() => void notes.trash(note.id)}
+            onClick={() => void trash.trash(note.id)}
           >
             <Trash2 size={17} aria-hidden />
           </IconButton>
@@ -199,16 +199,23 @@ function NoteActions({ note }: { readonly note: NoteSummary }) {
 
 /** A banner above the text if the note is in the trash, was deleted, or an edit was rejected. */
 function NoteStrip({ session, note }: SessionProps) {
-  const notes = useNotes()
+  const bridge = useBridge()
+  const router = useRouter()
+  const notices = useNotices()
+  const trash = useTrash()
   const phase = useSelected(session.status, (status) => status.phase)
   const problem = useSelected(session.status, (status) => status.problem)
+  const { run } = useCommands()
+  const saveCopy = async (): Promise<void> => {
+    const created = await attempt(bridge.call('notes/create', { body: session.text }))
+    if (created.ok) router.open(created.value.id, 'text')
+    else notices.notify(created.error)
+  }
   if (phase === 'gone') {
     return (
       <div className="note-strip" role="status">
         <p>{t('This note was permanently deleted. You can still save its text.')}</p>
-        <Button onClick={() => void saveCopy(notes, session.text)}>
-          {t('Save as a new note')}
-        </Button>
+        <Button onClick={() => void saveCopy()}>{t('Save as a new note')}</Button>
       </div>
     )
   }
@@ -225,58 +232,27 @@ function NoteStrip({ session, note }: SessionProps) {
   return (
     <div className="note-strip" role="status">
       <p>{t('This note is in Trash.')}</p>
-      <Button onClick={() => void notes.restore([note.id])}>
+      <Button onClick={() => void trash.restore([note.id])}>
         <RotateCcw size={14} aria-hidden /> {t('Restore')}
       </Button>
-      <Button variant="quiet" onClick={() => notes.openDialog.set('purge')}>
+      <Button variant="quiet" onClick={() => run('note.purge')}>
         {t('Delete permanently…')}
       </Button>
     </div>
   )
 }
 
-async function saveCopy(notes: Notes, body: string): Promise<void> {
-  const created = await attempt(notes.device.call('notes/create', { body }))
-  if (created.ok) notes.open(created.value.id, 'text')
-  else notes.notices.notify(created.error)
-}
-
-function NoteOutline() {
-  const { editor, showsOutline } = useNotes()
-  const view = useStore(editor)
-  if (!useStore(showsOutline)) return null
-  return <Outline view={view} onClose={() => showsOutline.set(false)} />
-}
-
-/** `id` is null for a draft or a trashed note, which have no backlinks. */
-function NoteFooter({ id }: { readonly id: NoteId | null }) {
-  const isOpen = useStore(useNotes().backlinks) === 'open'
-  return (
-    <>
-      {id !== null && isOpen ? <BacklinksPanel key={id} id={id} /> : null}
-      <div className="note-footer">
-        <div className="note-footer-start">
-          {id === null ? null : <BacklinksButtons key={id} id={id} />}
-        </div>
-        <div className="note-footer-end">
-          <TextStats />
-        </div>
-      </div>
-    </>
-  )
-}
-
 function NoNote({ message, before }: NotePaneProps & { readonly message: string }) {
   const keys = useCommands().keysOf('note.new')
-  const notes = useNotes()
-  const { phase } = useStore(notes.store)
+  const router = useRouter()
+  const { phase } = useStore(useNoteStore())
   return (
     <>
       <header className="pane-bar note-bar">{before}</header>
       {phase === 'loading' ? null : (
         <div className="no-note">
           <p>{message}</p>
-          <Button onClick={() => notes.newNote()} title={keys ?? undefined}>
+          <Button onClick={() => router.newNote()} title={keys ?? undefined}>
             {t('New note')}
           </Button>
         </div>

@@ -1,19 +1,19 @@
 import { useEffect, useId, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { useCommands } from '../../commands/commands.ts'
 import { Badge, durabilitySentence, isWaitingLong, useNotSaved } from '../../notes/badge.tsx'
-import { useNotes } from '../../notes/notes.ts'
-import { useCommands } from '../../notes/window-context.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { useStore } from '../../ui/store.ts'
 import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
+import { usePane } from '../../workspace/workspace.ts'
 import './saved-button.css'
 
 /** The open note's badge. A click or the Save shortcut opens its explanation. */
 export function SavedButton({ note }: { readonly note: NoteSummary }) {
   const keys = useCommands().keysOf('note.saved')
-  const { openDialog, editor } = useNotes()
-  const isRequested = useStore(openDialog) === 'saved'
+  const { request, editor } = usePane()
+  const isRequested = useStore(request) === 'note.saved'
   const now = useNow()
   const notSaved = useNotSaved(note.id)
   const card = useRef<HTMLDivElement>(null)
@@ -41,7 +41,7 @@ export function SavedButton({ note }: { readonly note: NoteSummary }) {
         className="saved-card"
         onToggle={(event) => {
           if (event.newState === 'open') return
-          openDialog.set(null)
+          request.set(null)
           if (document.activeElement === document.body) editor.get()?.focus()
         }}
       >

@@ -13,11 +13,15 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { tagLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { sidebarCountsOf } from '../../notes/browse.ts'
-import { useNotes } from '../../notes/notes.ts'
 import { classes } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import './tags-field.css'
+import { useBrowse } from '../../notes/browse-store.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
+import { useRouter } from '../../workspace/router.ts'
+import { usePane } from '../../workspace/workspace.ts'
 
 /** The note's tags with remove buttons, and an input that suggests the tags of other notes. */
 export function TagsField({
@@ -27,20 +31,24 @@ export function TagsField({
   readonly note: NoteSummary
   readonly isWritable: boolean
 }) {
-  const notes = useNotes()
-  const openDialog = useStore(notes.openDialog)
+  const notices = useNotices()
+  const store = useNoteStore()
+  const browse = useBrowse()
+  const router = useRouter()
+  const { request } = usePane()
+  const isRequested = useStore(request) === 'note.tags'
   const [isAdding, setAdding] = useState(false)
   const [isAll, setAll] = useState(false)
   const list = useRef<HTMLUListElement>(null)
   const { fitting, spare } = useFitting(list, note.tags)
   const edit = async (add: readonly string[], remove: readonly string[]): Promise<void> => {
-    notes.notices.report(await notes.store.edit({ id: note.id, tags: { add, remove } }))
+    notices.report(await store.edit({ id: note.id, tags: { add, remove } }))
   }
   useEffect(() => {
-    if (openDialog !== 'tags' || notes.organise.picked.get().size > 1) return
+    if (!isRequested) return
     setAdding(true)
-    notes.openDialog.set(null)
-  }, [openDialog, notes])
+    request.set(null)
+  }, [isRequested, request])
   return (
     <div
       className={classes('tags', isAll && 'is-all')}
@@ -53,7 +61,7 @@ export function TagsField({
               type="button"
               className="tag-name"
               title={t('Show notes tagged “{tag}”', { tag: escapeBidi(tag) })}
-              onClick={() => notes.browse.show({ kind: 'tag', tag })}
+              onClick={() => browse.show({ kind: 'tag', tag })}
             >
               #{escapeBidi(tag)}
             </button>
@@ -90,7 +98,7 @@ export function TagsField({
           }}
           onEnd={(isByKey) => {
             setAdding(false)
-            if (isByKey) notes.focusText()
+            if (isByKey) router.focusText()
           }}
         />
       ) : (
@@ -156,8 +164,7 @@ interface TagInputProps {
 
 /** Enter adds the tag and closes the input; a comma adds it and starts the next tag. */
 function TagInput({ existing, onAdd, onEnd }: TagInputProps) {
-  const notes = useNotes()
-  const counts = sidebarCountsOf(useStore(notes.store).byId)
+  const counts = sidebarCountsOf(useStore(useNoteStore()).byId)
   const [typed, setTyped] = useState('')
   const known = useId()
   const isEnded = useRef(false)

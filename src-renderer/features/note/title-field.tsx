@@ -4,10 +4,15 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { announceRename } from '../../notes/rename-notice.ts'
 import type { NoteSession } from '../../session/session.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
+import { useRouter } from '../../workspace/router.ts'
+import { usePane } from '../../workspace/workspace.ts'
 
 interface TitleFieldProps {
   readonly session: NoteSession
@@ -26,8 +31,11 @@ function untitled(session: NoteSession, note: NoteSummary | undefined): string {
  * it has the focus. Changing it renames the note; clearing the field returns to the derived title.
  */
 export function TitleField({ session, note, isWritable }: TitleFieldProps) {
-  const notes = useNotes()
-  const openDialog = useStore(notes.openDialog)
+  const bridge = useBridge()
+  const notices = useNotices()
+  const router = useRouter()
+  const { request } = usePane()
+  const isRequested = useStore(request) === 'note.title'
   const field = useRef<HTMLInputElement>(null)
   /** Escape moves the focus before the field is drawn again. */
   const isCancelled = useRef(false)
@@ -35,7 +43,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
   const [isFocused, setFocused] = useState(false)
   const waiting = useStore(session.title)
   // Until the list arrives, only the rows of the previous run have a title.
-  const cached = useSelected(notes.store, ({ phase, first }) =>
+  const cached = useSelected(useNoteStore(), ({ phase, first }) =>
     phase === 'loading' && session.id !== null
       ? (first.find(({ id }) => id === session.id)?.title ?? '')
       : null,
@@ -48,11 +56,11 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
     if (isFocused && isDerived) field.current?.select()
   }, [isFocused, isDerived])
   useEffect(() => {
-    if (openDialog !== 'title') return
+    if (!isRequested) return
     field.current?.focus()
     field.current?.select()
-    notes.openDialog.set(null)
-  }, [openDialog, notes])
+    request.set(null)
+  }, [isRequested, request])
 
   const save = async (): Promise<void> => {
     setFocused(false)
@@ -65,26 +73,28 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
     try {
       const error = await session.retitle(requested, (renamed) => {
         if (!isNews && renamed.updated.length === 0) return
-        notes.links.announce(
+        announceRename(
+          bridge,
+          notices,
           requested === '' ? t('Title removed.') : t('Renamed to “{title}”.', { title: requested }),
           renamed,
         )
       })
       if (error === null) return
-      notes.notices.notify(errorText(error))
+      notices.notify(errorText(error))
       setTyped((since) => since ?? requested) // so that the user can shorten it or retry
     } catch (error) {
-      notes.notices.notify(errorMessage(error))
+      notices.notify(errorMessage(error))
     }
   }
   const keys = (event: KeyboardEvent): void => {
     if (event.key === 'Enter' && !event.nativeEvent.isComposing) {
       event.preventDefault()
-      notes.focusText()
+      router.focusText()
     } else if (event.key === 'Escape') {
       setTyped(given)
       isCancelled.current = true
-      notes.focusText()
+      router.focusText()
     }
   }
   const placeholder = cached ?? (derived === '' ? untitled(session, note) : derived)

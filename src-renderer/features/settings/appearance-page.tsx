@@ -1,7 +1,7 @@
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
+import { Choices } from '../../ui/setting-controls.tsx'
 import { useStore } from '../../ui/store.ts'
 import { appearance } from './appearance.ts'
-import { Choices } from './controls.tsx'
 
 export function AppearancePage() {
   const { theme, face, size } = useStore(appearance)

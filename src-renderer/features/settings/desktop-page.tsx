@@ -5,7 +5,7 @@ import type {
   DesktopOptions,
   DesktopPreferences,
 } from '../../../src-shared/ipc/desktop.ts'
-import { Toggle } from './controls.tsx'
+import { Toggle } from '../../ui/setting-controls.tsx'
 
 export function DesktopPage({ desktop }: { readonly desktop: DesktopPreferences }) {
   const [options, setOptions] = useState<DesktopOptions | null>(null)

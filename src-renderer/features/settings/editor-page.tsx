@@ -1,18 +1,18 @@
 import { useState } from 'react'
-import { flushSync } from 'react-dom'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { hidesToolbar } from '../../editor/formatting/toolbar-setting.ts'
 import { defaultMode, setDefaultMode } from '../../editor/preview/mode-switch.ts'
-import { useNotes } from '../../notes/notes.ts'
-import { Button } from '../../ui/button.tsx'
+import { backlinksPanel, showsOutline, usesVimKeys } from '../../editor/view-settings.ts'
+import { usePresence } from '../../session/presence-store.ts'
+import { Choices, Toggle } from '../../ui/setting-controls.tsx'
 import { useStore } from '../../ui/store.ts'
-import { openDailyTemplate, opensTodayAtStart } from '../daily/daily-settings.ts'
-import { Choices, Toggle } from './controls.tsx'
+import { Slot } from '../../workspace/feature.tsx'
+import { useWorkspace } from '../../workspace/workspace.ts'
 
 /** `onLeave` closes Settings, to show a note. */
 export function EditorPage({ onLeave }: { readonly onLeave: () => void }) {
-  const notes = useNotes()
-  const { usesVimKeys, showsOutline, backlinks, presence, workspace } = notes
+  const presence = usePresence()
+  const workspace = useWorkspace()
   const [mode, setMode] = useState(defaultMode)
   return (
     <>
@@ -43,8 +43,8 @@ export function EditorPage({ onLeave }: { readonly onLeave: () => void }) {
       <Toggle
         label={t('Backlinks')}
         hint={t('Show the notes that link to this one below the text.')}
-        isOn={useStore(backlinks) === 'open'}
-        onChange={(isOn) => backlinks.set(isOn ? 'open' : 'closed')}
+        isOn={useStore(backlinksPanel) === 'open'}
+        onChange={(isOn) => backlinksPanel.set(isOn ? 'open' : 'closed')}
       />
       <Toggle
         label={t('Vim key bindings')}
@@ -57,26 +57,7 @@ export function EditorPage({ onLeave }: { readonly onLeave: () => void }) {
         isOn={useStore(presence).on}
         onChange={presence.setSharing}
       />
-      <h3>{t('Daily notes')}</h3>
-      <Toggle
-        label={t('Open today’s note at startup')}
-        isOn={useStore(opensTodayAtStart)}
-        onChange={opensTodayAtStart.set}
-      />
-      <div className="setting">
-        <div>
-          {t('Daily note template')}
-          <p>{t('Each new daily note starts with this text.')}</p>
-        </div>
-        <Button
-          onClick={() => {
-            flushSync(onLeave)
-            void openDailyTemplate(notes)
-          }}
-        >
-          {t('Edit template')}
-        </Button>
-      </div>
+      <Slot name="editorSettings" onLeave={onLeave} />
     </>
   )
 }

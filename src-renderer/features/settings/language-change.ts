@@ -1,6 +1,6 @@
 import type { LanguageSetting } from '../../../src-shared/i18n/languages.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
-import type { Notes } from '../../notes/notes.ts'
+import type { UnconfirmedEdits } from '../../session/unconfirmed.ts'
 import { storeLanguageSetting } from '../../ui/language.ts'
 import { tryToStore } from '../../ui/storage.ts'
 
@@ -10,7 +10,7 @@ const returnKey = 'quire.changed-language'
 export async function changeLanguage(
   setting: LanguageSetting,
   { desktop, connection }: WindowBridge,
-  { unconfirmed }: Notes,
+  unconfirmed: UnconfirmedEdits,
 ): Promise<boolean> {
   // Without its device, a browser could not load the page again.
   if ((await unconfirmed.handOver()) !== null || connection.get().kind !== 'open') return false

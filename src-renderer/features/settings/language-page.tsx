@@ -6,20 +6,20 @@ import {
 } from '../../../src-shared/i18n/languages.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useUnconfirmed } from '../../session/unconfirmed.ts'
 import { languageSetting } from '../../ui/language.ts'
 import { changeLanguage } from './language-change.ts'
 
 type Offered = keyof typeof languageNames
 
 export function LanguagePage({ bridge }: { readonly bridge: WindowBridge }) {
-  const notes = useNotes()
+  const unconfirmed = useUnconfirmed()
   const [setting, setSetting] = useState(languageSetting)
   const [hasFailed, setFailed] = useState(false)
   const choose = async (next: LanguageSetting): Promise<void> => {
     setSetting(next)
     setFailed(false)
-    if (await changeLanguage(next, bridge, notes)) return
+    if (await changeLanguage(next, bridge, unconfirmed)) return
     setSetting(languageSetting())
     setFailed(true)
   }

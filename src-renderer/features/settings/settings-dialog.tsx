@@ -1,39 +1,29 @@
 import { Tabs } from '@base-ui/react/tabs'
-import {
-  AppWindow,
-  Archive,
-  FolderSync,
-  Keyboard,
-  Languages,
-  type LucideIcon,
-  Palette,
-  PenLine,
-} from 'lucide-react'
+import { AppWindow, Keyboard, Languages, type LucideIcon, Palette, PenLine } from 'lucide-react'
 import { type ReactNode, useSyncExternalStore } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { WindowBridge } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
 import { Dialog } from '../../ui/dialog.tsx'
-import { BackupSettings } from '../backup/backup-settings.tsx'
-import { MirrorSettings } from '../backup/mirror-settings.tsx'
-import { useStatus } from '../status/status-store.ts'
+import type { DialogProps } from '../../ui/dialogs.tsx'
+import type { Store } from '../../ui/store.ts'
+import { useStore } from '../../ui/store.ts'
+import type { SettingsPage } from '../../workspace/feature.tsx'
+import { useLayout } from '../../workspace/layout-store.ts'
 import { AppearancePage } from './appearance-page.tsx'
 import { DesktopPage } from './desktop-page.tsx'
 import { EditorPage } from './editor-page.tsx'
 import { LanguagePage } from './language-page.tsx'
-import type { SettingsPage } from './pages.ts'
 import { ShortcutsPage } from './shortcuts-page.tsx'
 import './settings.css'
 
-interface SettingsDialogProps {
-  readonly bridge: WindowBridge
-  readonly page: SettingsPage
-  readonly onPage: (page: SettingsPage) => void
-  /** Called before a note is opened, to reveal the note pane. */
-  readonly onNote: () => void
-  readonly onClose: () => void
+interface SettingsDialogProps extends DialogProps {
+  /** The id of the page that is shown. */
+  readonly shown: Store<string>
+  /** The pages of other features. */
+  readonly others: readonly SettingsPage[]
 }
 
-type Page = readonly [id: SettingsPage, title: string, icon: LucideIcon, content: ReactNode]
+type Page = readonly [id: string, title: string, icon: LucideIcon, content: ReactNode]
 
 /** Must agree with settings.css. */
 const narrow = matchMedia('(width < 620px)')
@@ -43,10 +33,13 @@ function subscribeToWidth(listener: () => void): () => void {
   return () => narrow.removeEventListener('change', listener)
 }
 
-export function SettingsDialog({ bridge, page, onPage, onNote, onClose }: SettingsDialogProps) {
+export function SettingsDialog({ shown, others, onClose }: SettingsDialogProps) {
+  const bridge = useBridge()
+  const layout = useLayout()
+  const page = useStore(shown)
   const leave = (): void => {
     onClose()
-    onNote()
+    layout.showNotes('main')
   }
   const isNarrow = useSyncExternalStore(subscribeToWidth, () => narrow.matches)
   const pages: Page[] = [
@@ -54,8 +47,9 @@ export function SettingsDialog({ bridge, page, onPage, onNote, onClose }: Settin
     ['editor', t('Editor'), PenLine, <EditorPage key="page" onLeave={leave} />],
     ['language', t('Language'), Languages, <LanguagePage key="page" bridge={bridge} />],
     ['shortcuts', t('Keyboard shortcuts'), Keyboard, <ShortcutsPage key="page" bridge={bridge} />],
-    ['backups', t('Backups'), Archive, <Backups key="page" bridge={bridge} />],
-    ['mirror', t('Mirror'), FolderSync, <Mirror key="page" bridge={bridge} />],
+    ...others.map(
+      ({ command, title, icon, Content }): Page => [command, title, icon, <Content key="page" />],
+    ),
   ]
   const { desktop } = bridge
   if (desktop !== null) {
@@ -71,7 +65,7 @@ export function SettingsDialog({ bridge, page, onPage, onNote, onClose }: Settin
       <Tabs.Root
         className="settings"
         value={page}
-        onValueChange={onPage}
+        onValueChange={(id) => shown.set(id)}
         orientation={isNarrow ? 'horizontal' : 'vertical'}
       >
         <Tabs.List className="settings-tabs" aria-label={t('Settings')} activateOnFocus>
@@ -88,23 +82,5 @@ export function SettingsDialog({ bridge, page, onPage, onNote, onClose }: Settin
         ))}
       </Tabs.Root>
     </Dialog>
-  )
-}
-
-function Backups({ bridge }: { readonly bridge: WindowBridge }) {
-  const status = useStatus()?.backup
-  return status === undefined ? (
-    <p>{t('Loading…')}</p>
-  ) : (
-    <BackupSettings bridge={bridge} status={status} />
-  )
-}
-
-function Mirror({ bridge }: { readonly bridge: WindowBridge }) {
-  const status = useStatus()
-  return status === null ? (
-    <p>{t('Loading…')}</p>
-  ) : (
-    <MirrorSettings bridge={bridge} status={status.mirror ?? null} />
   )
 }

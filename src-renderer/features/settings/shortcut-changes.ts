@@ -1,6 +1,7 @@
 /** The rules for giving keys to a shortcut. */
+
+import type { Shortcut } from '../../commands/shortcut-table.ts'
 import { currentKeys, type ShortcutChanges } from '../../ui/changed-shortcuts.ts'
-import type { Shortcut } from './shortcut-table.ts'
 
 export type Assignment =
   /** The keys would type or move in the text. */

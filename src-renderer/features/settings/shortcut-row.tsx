@@ -2,12 +2,12 @@ import { RotateCcw, X } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { DesktopPreferences } from '../../../src-shared/ipc/desktop.ts'
+import type { Shortcut } from '../../commands/shortcut-table.ts'
 import { Button, classes, IconButton } from '../../ui/button.tsx'
 import { changedShortcuts, currentKeys, type ShortcutChanges } from '../../ui/changed-shortcuts.ts'
 import { acceleratorOf, formatShortcut, isApple } from '../../ui/keys.ts'
 import { listed } from '../../ui/number-format.ts'
 import { type Assignment, assignKeys } from './shortcut-changes.ts'
-import type { Shortcut } from './shortcut-table.ts'
 
 interface ShortcutRowProps {
   readonly shortcut: Shortcut

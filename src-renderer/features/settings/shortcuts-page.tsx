@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
+import { groupTitles, shortcutTable } from '../../commands/shortcut-table.ts'
 import { Button } from '../../ui/button.tsx'
 import { changedShortcuts, currentKeys } from '../../ui/changed-shortcuts.ts'
 import { Confirm } from '../../ui/confirm.tsx'
 import { formatShortcut, isApple } from '../../ui/keys.ts'
 import { useStore } from '../../ui/store.ts'
 import { ShortcutRow } from './shortcut-row.tsx'
-import { groupTitles, shortcutTable } from './shortcut-table.ts'
 import './shortcuts.css'
 
 export function ShortcutsPage({ bridge }: { readonly bridge: WindowBridge }) {

@@ -4,9 +4,11 @@ import { translate } from '../../../src-shared/i18n/message.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { keptNotesMessage } from '../../../src-shared/ipc/kept-notes.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
+import { unlessLost } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { type Readable, useSelected, useStore } from '../../ui/store.ts'
-import { useStatusModel } from './status-store.ts'
 import './failure-strip.css'
 
 interface FailureStripProps {
@@ -21,9 +23,9 @@ interface FailureStripProps {
  * and it is not modal, so the user can keep writing. A caution is shown only when there is no problem.
  */
 export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
-  const model = useStatusModel()
-  const status = useStore(model.status)
-  const connection = useStore(model.connection)
+  const bridge = useBridge()
+  const status = useStatus()
+  const connection = useStore(bridge.connection)
   const isLost = connection.kind === 'lost'
   // The count changes twice with every key, and matters only without a connection.
   const hasUnsent = useSelected(unsent, (count) => isLost && count > 0)
@@ -39,22 +41,25 @@ export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
       (status && fieldText(status.diagnostics.store, 'failure')) ??
       (otherName === null ? null : otherDeviceMessage(otherName)))
   const advice = message === null && status !== null ? adviceOf(status) : null
+  /** The notice was read, and is not shown again on this device. */
+  const dismiss = (notice: 'caution' | 'loss' | 'upgrade' | 'keptNotes'): void =>
+    void bridge.call('status/dismiss', notice).catch(unlessLost)
   return (
     <div className="banner-area" role="status" aria-live="polite">
       {advice === null ? null : (
         <div className="banner is-advice">
           <advice.Icon size={17} aria-hidden />
           <p>{advice.text}</p>
-          <Button onClick={() => model.dismiss(advice.kind)}>{t('OK')}</Button>
+          <Button onClick={() => dismiss(advice.kind)}>{t('OK')}</Button>
         </div>
       )}
       {message === null ? null : (
         <div className="banner">
           <CircleAlert size={17} aria-hidden />
           <p>{message}</p>
-          {isLost ? <Button onClick={() => model.retryNow()}>{t('Try again')}</Button> : null}
+          {isLost ? <Button onClick={() => bridge.retryNow()}>{t('Try again')}</Button> : null}
           {message === loss || message === keptNotesText ? (
-            <Button onClick={() => model.dismiss(message === loss ? 'loss' : 'keptNotes')}>
+            <Button onClick={() => dismiss(message === loss ? 'loss' : 'keptNotes')}>
               {t('OK')}
             </Button>
           ) : null}

@@ -3,12 +3,13 @@ import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/catching-up.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
 import { type Readable, useStore } from '../../ui/store.ts'
 import { relativeTime, useNow } from '../../ui/time.ts'
 import { memberLabel, withLeader } from './member-label.ts'
-import { useStatusModel } from './status-store.ts'
 import { useSentence } from './use-sentence.ts'
 import './group-panel.css'
 
@@ -23,9 +24,9 @@ interface GroupPanelProps {
 /** The upper part of the sidebar: the status sentence, and one line per device. */
 export function GroupPanel(props: GroupPanelProps) {
   const { isDevicesVisible, onDevices, onDetails, notSaved } = props
-  const model = useStatusModel()
-  const status = useStore(model.status)
-  const connection = useStore(model.connection)
+  const bridge = useBridge()
+  const status = useStatus()
+  const connection = useStore(bridge.connection)
   const now = useNow()
   const isLost = connection.kind === 'lost'
   const unsaved = useStore(notSaved)

@@ -1,17 +1,17 @@
 import { type SubmitEvent, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
 import { Button } from '../../ui/button.tsx'
-import { useStatusModel } from './status-store.ts'
 import './locked.css'
 
 /** Shown when the page has no token, or a token from an earlier start. */
 export function Locked() {
-  const model = useStatusModel()
+  const bridge = useBridge()
   const [pasted, setPasted] = useState('')
   const [problem, setProblem] = useState<string | null>(null)
   const open = (event: SubmitEvent): void => {
     event.preventDefault()
-    setProblem(model.unlock(pasted))
+    setProblem(bridge.unlock(pasted))
   }
   return (
     <main className="locked">

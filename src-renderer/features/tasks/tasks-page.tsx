@@ -2,8 +2,8 @@ import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily-calls.ts'
-import { useNotes } from '../../notes/notes.ts'
-import { useReadOnlyReason } from '../../notes/window-context.ts'
+import { useReadOnlyReason } from '../../bridge/status.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { classes, ShowMore } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
@@ -13,6 +13,7 @@ import { createStoredChoice } from '../../ui/stored.ts'
 import { useNow } from '../../ui/time.ts'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
 import { whereFor } from '../../workspace/open-options.ts'
+import { useRouter } from '../../workspace/router.ts'
 import { groupTasks, type Period, periodOf, taskId } from './task-groups.ts'
 import { type Tasks, useTasks } from './use-tasks.ts'
 import './tasks.css'
@@ -100,7 +101,8 @@ interface TaskRowProps {
 
 function TaskRow({ task, tasks, today, namesNote }: TaskRowProps) {
   const readOnlyReason = useReadOnlyReason()
-  const notes = useNotes()
+  const notices = useNotices()
+  const router = useRouter()
   const { noteId, text, due } = task
   const isDone = tasks.isDone(task)
   const at = { offset: task.offset }
@@ -112,11 +114,11 @@ function TaskRow({ task, tasks, today, namesNote }: TaskRowProps) {
           type="checkbox"
           aria-label={escapeBidi(text)}
           checked={isDone}
-          onChange={() => notes.notices.report(readOnlyReason) && void tasks.tick(task, !isDone)}
+          onChange={() => notices.report(readOnlyReason) && void tasks.tick(task, !isDone)}
           onKeyDown={(event) => {
             if (event.key !== 'Enter') return
             event.preventDefault()
-            notes.openAt(noteId, { at, where: whereFor(event) })
+            router.openAt(noteId, { at, where: whereFor(event) })
           }}
         />
       </label>

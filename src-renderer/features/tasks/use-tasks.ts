@@ -1,8 +1,9 @@
 import { useMemo, useRef, useState } from 'react'
 import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
 import { errorMessageOf } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
 import { useLiveQuery } from '../../notes/live-query.ts'
-import { useNotes } from '../../notes/notes.ts'
+import { useNotices } from '../../ui/announce.ts'
 import { taskId, withKeptRows } from './task-groups.ts'
 
 export interface Tasks {
@@ -16,7 +17,8 @@ export interface Tasks {
 }
 
 export function useTasks(request: TasksRequest): Tasks {
-  const { device, notices } = useNotes()
+  const bridge = useBridge()
+  const notices = useNotices()
   const { data, refresh } = useLiveQuery('tasks/list', request)
   /** The ticks that the list does not reflect yet. */
   const [pending, setPending] = useState<ReadonlyMap<string, { readonly done: boolean }>>(new Map())
@@ -34,7 +36,7 @@ export function useTasks(request: TasksRequest): Tasks {
       const [id, change] = [taskId(task), { done }]
       setPending((old) => new Map(old).set(id, change))
       const tick = { id: task.noteId, key: task.key, done }
-      const error = await errorMessageOf(device.call('tasks/tick', tick))
+      const error = await errorMessageOf(bridge.call('tasks/tick', tick))
       if (error !== null) notices.notify(error)
       else if (done) ticked.current.add(id)
       else ticked.current.delete(id)

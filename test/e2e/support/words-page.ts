@@ -29,7 +29,7 @@ async function wordsOf(text: string): Promise<{ reading: string; saved: string }
   const saved = wordsIn(main)
   main.remove()
 
-  const extensions = [editorExtensions({ nonce: '', openLink: () => undefined }), tables]
+  const extensions = [editorExtensions(''), tables]
   const view = new EditorView({ doc: text, extensions, parent: document.body })
   ensureSyntaxTree(view.state, text.length, 60_000)
   // The editor takes its remembered mode in a microtask.

@@ -3,7 +3,6 @@ import { EditorState, type Transaction, type TransactionSpec } from '@codemirror
 import { type Command, type EditorView, keymap } from '@codemirror/view'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { writingActions } from '../../../src-renderer/app/writing-actions.ts'
 import { editorExtensions } from '../../../src-renderer/editor/editor-setup.ts'
 import { insertBlock } from '../../../src-renderer/editor/formatting/block-commands.ts'
 import { propertiesPanel } from '../../../src-renderer/editor/properties/properties.ts'
@@ -11,6 +10,7 @@ import { tableAt } from '../../../src-renderer/editor/tables/find-table.ts'
 import { rowOf } from '../../../src-renderer/editor/tables/table-model.ts'
 import { tables } from '../../../src-renderer/editor/tables/tables.ts'
 import { templateInsertion } from '../../../src-renderer/features/daily/template-insertion.ts'
+import { writingActions } from '../../../src-renderer/features/writing/writing.commands.ts'
 
 // The parser stops by the clock, which on a busy machine is before it has begun.
 beforeAll(() => {
@@ -23,7 +23,7 @@ beforeAll(() => {
 })
 afterAll(() => void vi.useRealTimers().unstubAllGlobals())
 
-const extensions = [editorExtensions({ nonce: '', openLink: () => {} }), tables, propertiesPanel]
+const extensions = [editorExtensions(''), tables, propertiesPanel]
 const stateOf = (doc: string, anchor = 0, head = anchor) =>
   EditorState.create({ doc, selection: { anchor, head }, extensions })
 

@@ -15,7 +15,7 @@ function scene() {
     { call: silent, connection },
     { get: (known, key) => Reflect.get(known, key) ?? (() => () => {}) },
   )
-  const editors = createPaneEditors(createSessions(bridge as unknown as WindowBridge, []), () => {})
+  const editors = createPaneEditors(createSessions(bridge as unknown as WindowBridge), () => {})
   /** Each pane shows its first tab. Returns their sessions, which hold the undo history. */
   return (...all: Tab[][]) => {
     const panes = all.map((tabs, key) => ({ key, tabs, active: tabs[0]!.key }))

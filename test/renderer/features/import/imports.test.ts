@@ -1,11 +1,8 @@
 import { expect, test } from 'vitest'
+import { uploadBatchBytes } from '../../../../src-renderer/bridge/upload.ts'
 import { type ChosenFile, chosen } from '../../../../src-renderer/features/import/chosen-files.ts'
 import { createImports } from '../../../../src-renderer/features/import/imports.ts'
-import {
-  batchesOf,
-  importBatchBytes,
-  importBatchFiles,
-} from '../../../../src-renderer/features/import/sending.ts'
+import { batchesOf, importBatchFiles } from '../../../../src-renderer/features/import/sending.ts'
 import { fileName } from '../../../../src-renderer/notes/drag-out.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import { fileBytesMax } from '../../../../src-shared/files/file.ts'
@@ -47,12 +44,12 @@ async function batches(files: readonly ChosenFile[]) {
 test('a batch is limited in files and bytes, and a large file is split', async () => {
   const small = Array.from({ length: importBatchFiles + 1 }, (_, at) => file(`${at}.md`))
   expect((await batches(small)).map((batch) => batch.length)).toEqual([importBatchFiles, 1])
-  const half = importBatchBytes / 2
+  const half = uploadBatchBytes / 2
   const large = [
     file('a', half),
     file('b', half),
     file('c', 1),
-    file('d', importBatchBytes + 1),
+    file('d', uploadBatchBytes + 1),
     file('e', 0),
   ]
   expect(
@@ -96,7 +93,7 @@ test('one plain file that was chosen waits, so that it can be given a notebook',
 
 test('cancelling while files are sent stops sending; cancelling the import shows its report', async () => {
   const sending = importsWith({ 'imports/add': () => sending.imports.cancel() })
-  await sending.imports.import([file('a.enex', 3 * importBatchBytes)])
+  await sending.imports.import([file('a.enex', 3 * uploadBatchBytes)])
   expect(sending.names()).toEqual(['imports/add', 'imports/cancel'])
   const importing = importsWith({ 'imports/start': () => ok({ ...report, isCancelled: true }) })
   await importing.imports.import([file('a.enex')])

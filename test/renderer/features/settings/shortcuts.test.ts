@@ -1,11 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
+import { groupTitles, shortcutTable } from '../../../../src-renderer/commands/shortcut-table.ts'
 import { assignKeys } from '../../../../src-renderer/features/settings/shortcut-changes.ts'
-import {
-  groupTitles,
-  shortcutTable,
-} from '../../../../src-renderer/features/settings/shortcut-table.ts'
 import { parseChanges } from '../../../../src-renderer/ui/changed-shortcuts.ts'
 import { formatShortcut, isAccelerator } from '../../../../src-renderer/ui/keys.ts'
 

@@ -1,0 +1,87 @@
+import type { WindowBridge } from '../bridge/bridge.ts'
+import { provideBridge } from '../bridge/bridge-service.ts'
+import { createStatus, provideStatus } from '../bridge/status.ts'
+import { createBrowseStore, provideBrowse } from '../notes/browse-store.ts'
+import { createNotesStore, provideNoteStore } from '../notes/notes-store.ts'
+import { createOrganise, provideOrganise } from '../notes/organise.ts'
+import { createSelection, provideSelection } from '../notes/selection.ts'
+import { preserveUnsentEdits } from '../session/edit-recovery.ts'
+import { createPresence, providePresence } from '../session/presence-store.ts'
+import { createSessions } from '../session/sessions.ts'
+import { editStorageIn } from '../session/stored-edits.ts'
+import { followUnconfirmed, provideUnconfirmed } from '../session/unconfirmed.ts'
+import { createNotices, provideNotices } from '../ui/announce.ts'
+import { createDialogs } from '../ui/dialogs.tsx'
+import type { Provider } from '../ui/service.ts'
+import { createLayout, provideLayout } from '../workspace/layout-store.ts'
+import { createRouter, provideRouter } from '../workspace/router.ts'
+import type { Services } from '../workspace/services.ts'
+import { createTrash, provideTrash } from '../workspace/trash.ts'
+import { createWorkspace, providePane, provideWorkspace } from '../workspace/workspace.ts'
+
+export function createServices(bridge: WindowBridge): Services {
+  const status = createStatus(bridge)
+  const notices = createNotices()
+  const sessions = createSessions(bridge)
+  const additions: Services['additions'] = new Map()
+  const store = createNotesStore(bridge, sessions.purged)
+  const browse = createBrowseStore(bridge)
+  const selection = createSelection(store, browse, notices)
+  const workspace = createWorkspace({
+    sessions,
+    notices,
+    exists: (id) => store.get().phase === 'loading' || store.get().byId.has(id),
+    file: (id, notebook) => void store.edit({ id, notebook }).then(notices.report),
+  })
+  const router = createRouter(workspace, store, browse)
+  const editStorage = editStorageIn(sessionStorage)
+  return {
+    ...{
+      bridge,
+      status,
+      notices,
+      sessions,
+      additions,
+      store,
+      browse,
+      selection,
+      workspace,
+      router,
+    },
+    dialogs: createDialogs(),
+    unconfirmed: followUnconfirmed({ bridge, sessions, status, additions }),
+    editRecovery: preserveUnsentEdits({
+      bridge,
+      sessions,
+      status,
+      notices,
+      editStorage,
+      open: router.open,
+    }),
+    presence: createPresence(bridge),
+    organise: createOrganise(store, browse, notices),
+    layout: createLayout(),
+    trash: createTrash({ store, browse, selection, workspace, router, notices }),
+  }
+}
+
+/** What the hooks of components return. */
+export function providersOf(services: Services): readonly Provider[] {
+  const { workspace } = services
+  return [
+    provideBridge(services.bridge),
+    provideStatus(services.status),
+    provideNotices(services.notices),
+    provideUnconfirmed(services.unconfirmed),
+    providePresence(services.presence),
+    provideNoteStore(services.store),
+    provideBrowse(services.browse),
+    provideSelection(services.selection),
+    provideOrganise(services.organise),
+    provideLayout(services.layout),
+    provideWorkspace(workspace),
+    providePane({ ...workspace.editors, request: workspace.request }),
+    provideRouter(services.router),
+    provideTrash(services.trash),
+  ]
+}

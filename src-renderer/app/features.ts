@@ -1,0 +1,48 @@
+import type { CommandTable } from '../commands/commands.ts'
+import { usesVimKeys } from '../editor/view-settings.ts'
+import { writingTools } from '../editor/writing-tools.ts'
+import { attachmentsFeature } from '../features/attachments/feature.tsx'
+import { backupFeature } from '../features/backup/feature.ts'
+import { dailyFeature } from '../features/daily/feature.ts'
+import { devicesFeature } from '../features/devices/feature.ts'
+import { graphFeature } from '../features/graph/feature.tsx'
+import { historyFeature } from '../features/history/feature.ts'
+import { importFeature } from '../features/import/feature.tsx'
+import { linksFeature } from '../features/links/feature.tsx'
+import { listFeature } from '../features/list/feature.ts'
+import { noteFeature } from '../features/note/feature.ts'
+import { outlineFeature } from '../features/outline/feature.tsx'
+import { settingsFeature } from '../features/settings/feature.tsx'
+import { tasksFeature } from '../features/tasks/feature.ts'
+import type { Feature } from '../workspace/feature.tsx'
+import type { Services } from '../workspace/services.ts'
+
+/** Every file named `*.commands.ts` or `*.commands.tsx` exports `commands`, and is found here. */
+const commandFiles = import.meta.glob<(services: Services) => CommandTable>(
+  '../**/*.commands.{ts,tsx}',
+  { eager: true, import: 'commands' },
+)
+
+/** Their order is that of their editor extensions, and of their parts in a slot. */
+export function createFeatures(services: Services): readonly Feature[] {
+  const attachments = attachmentsFeature(services)
+  const { attach } = attachments
+  const features: readonly Feature[] = [
+    noteFeature(services),
+    listFeature(services),
+    attachments,
+    { editor: writingTools({ usesVimKeys, attach: (files, at) => void attach(files, at) }) },
+    historyFeature,
+    linksFeature(services),
+    outlineFeature,
+    graphFeature,
+    tasksFeature,
+    dailyFeature(services),
+    importFeature(services, attach),
+    devicesFeature(services),
+    backupFeature,
+    ...Object.values(commandFiles).map((commands) => ({ commands: commands(services) })),
+  ]
+  const pages = features.flatMap(({ settings = [] }) => settings)
+  return [...features, settingsFeature(services, pages)]
+}

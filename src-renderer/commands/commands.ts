@@ -1,0 +1,70 @@
+/** What the commands of src-shared/ipc/commands.ts do: one table, for the keys, the palette, the buttons and the native menu. */
+
+import { assert } from '../../src-shared/base/assert.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import {
+  type CommandEntry,
+  type CommandId,
+  commands,
+  labelOf,
+  neededBy,
+} from '../../src-shared/ipc/commands.ts'
+import type { Notices } from '../ui/announce.ts'
+import { createService } from '../ui/service.ts'
+
+export interface Command {
+  run(): void
+  /** Why it cannot run now; null if it can. Asked only if what its row `needs` is there. */
+  disabledReason?(): string | null
+  /** Instead of its row's label: that of a toggle says what it would do. */
+  label?(): string
+  /** True while it can run without what its row `needs`. */
+  needsNothing?(): boolean
+}
+
+export type CommandTable = { readonly [Id in CommandId]?: Command | (() => void) }
+
+export interface Commands {
+  /** If the command cannot run, a notice says why. */
+  run(command: CommandId): void
+  labelOf(command: CommandId): string
+  disabledReason(command: CommandId): string | null
+}
+
+interface CommandPorts {
+  readonly notices: Pick<Notices, 'report'>
+  /** Why what a row needs is not there; null if it is. */
+  missing(needs: NonNullable<CommandEntry['needs']>): string | null
+}
+
+/** Throws unless the tables implement every command exactly once. */
+export function createCommands(
+  tables: readonly CommandTable[],
+  { notices, missing }: CommandPorts,
+): Commands {
+  const find = (id: CommandId): Command => {
+    const [found, ...others] = tables.flatMap((table) => table[id] ?? [])
+    assert(found !== undefined && others.length === 0, `${id} is implemented exactly once`)
+    return typeof found === 'function' ? { run: found } : found
+  }
+  const byId = Object.fromEntries(commands.map(({ id }) => [id, find(id)])) as Record<
+    CommandId,
+    Command
+  >
+  const disabledReason = (id: CommandId): string | null => {
+    const needs = byId[id].needsNothing?.() ? null : neededBy(id)
+    return (needs && missing(needs)) ?? byId[id].disabledReason?.() ?? null
+  }
+  return {
+    run: (id) => notices.report(disabledReason(id)) && byId[id].run(),
+    labelOf: (id) => byId[id].label?.() ?? t(labelOf(id)),
+    disabledReason,
+  }
+}
+
+export interface CommandsWithKeys extends Commands {
+  /** The shortcut as menus and tooltips show it. */
+  keysOf(command: CommandId): string | null
+}
+
+export const [useCommands, provideCommands] = createService<CommandsWithKeys>()

@@ -1,0 +1,143 @@
+import { EditorView, runScopeHandlers } from '@codemirror/view'
+import { type CommandId, isCommandId } from '../../src-shared/ipc/commands.ts'
+import type { WindowBridge } from '../bridge/bridge.ts'
+import { activeCell } from '../editor/tables/find-table.ts'
+import { changedShortcuts, currentKeys, type ShortcutChanges } from '../ui/changed-shortcuts.ts'
+import { acceleratorOf, formatShortcut, isApple, matches, pressOf } from '../ui/keys.ts'
+import type { Commands } from './commands.ts'
+import { pressedShortcuts } from './pressed-shortcuts.ts'
+import { type Shortcut, shortcutTable } from './shortcut-table.ts'
+
+type Shell = 'desktop' | 'browser'
+
+/** The shortcut of each command, as menus and tooltips show it. */
+export function keysIn(
+  shell: Shell,
+  changes: ShortcutChanges,
+): (command: CommandId) => string | null {
+  const labels = new Map<string, string>()
+  for (const shortcut of shortcutTable(shell, isApple())) {
+    const keys = currentKeys(shortcut, changes)
+    if (keys !== null) labels.set(shortcut.id, formatShortcut(keys))
+  }
+  return (command) => labels.get(command) ?? null
+}
+
+/** Runs the commands that come from the keyboard, the mouse's side buttons and the native menu. Returns a function that stops. */
+export function listenForCommands(
+  bridge: Pick<WindowBridge, 'shell' | 'onCommand'>,
+  { run, disabledReason }: Commands,
+): () => void {
+  const canRun = (command: CommandId): boolean => disabledReason(command) === null
+  const stops = [
+    listenForKeys(bridge.shell, run, canRun),
+    listenForBackAndForward((command) => canRun(command) && run(command)),
+    bridge.onCommand(run),
+  ]
+  return () => {
+    for (const stop of stops) stop()
+  }
+}
+
+/**
+ * Handles shortcuts wherever the focus is. The editor's keymaps know only the default keys, and take priority for those by calling
+ * preventDefault. Keys that the user has changed are handled before the editor sees them.
+ */
+function listenForKeys(
+  shell: Shell,
+  run: (command: CommandId) => void,
+  canRun: (command: CommandId) => boolean,
+): () => void {
+  const table = shortcutTable(shell, isApple())
+  const isChanged = (shortcut: Shortcut): boolean => currentKeys(shortcut) !== shortcut.keys
+
+  const runCommand = (event: KeyboardEvent): void => {
+    if (event.isComposing) return
+    const pressed = pressedShortcuts(table, changedShortcuts.get(), event, isApple())
+    const shortcut = pressed.find((each) => !isOfEditor(each))
+    if (shortcut === undefined || !isCommandId(shortcut.id)) return
+    if (shortcut.scope === 'not-typing' && !isChanged(shortcut) && isTyping(event.target)) return
+    if (shortcut.scope === 'if-possible' && !canRun(shortcut.id)) return
+    event.preventDefault() // even if no command runs: the browser's default action would surprise the user
+    if (document.querySelector('dialog[open]') === null) run(shortcut.id)
+  }
+
+  const runInEditor = ({ id, keys, runInTable }: Shortcut, view: EditorView): void => {
+    if (runInTable !== undefined) return void runInTable(view)
+    // As if the default keys were pressed, so that tables and properties keep their own meaning for them.
+    const isHandled = runScopeHandlers(
+      view,
+      new KeyboardEvent('keydown', pressOf(keys ?? '')),
+      'editor',
+    )
+    if (!isHandled && isCommandId(id)) run(id)
+  }
+
+  const beforeEditor = (event: KeyboardEvent): void => {
+    if (Object.keys(changedShortcuts.get()).length === 0 || event.isComposing) return
+    const [view, pressed] = [editorOf(event.target), acceleratorOf(event)]
+    if (view === null || pressed === null) return
+    const here = table.filter(({ scope }) => scope !== 'table' || activeCell(view.state) !== null)
+    const active = here.filter((each) => currentKeys(each) === pressed)
+    const assigned = active.find(isChanged)
+    const isGivenUp = here.some(
+      (each) => each.keys === pressed && isChanged(each) && isBoundInEditor(each),
+    )
+    if (assigned === undefined && !isGivenUp) return
+    event.preventDefault()
+    event.stopPropagation()
+    const shortcut = assigned ?? active.find(({ scope }) => scope === 'table')
+    if (shortcut !== undefined && isOfEditor(shortcut)) runInEditor(shortcut, view)
+    else runCommand(event)
+  }
+
+  const listening = new AbortController()
+  const { signal } = listening
+  addEventListener('keydown', beforeEditor, { capture: true, signal })
+  addEventListener('keydown', (event) => event.defaultPrevented || runCommand(event), { signal })
+  return () => listening.abort()
+}
+
+function isOfEditor({ scope }: Shortcut): boolean {
+  return scope === 'editor' || scope === 'table'
+}
+
+function isBoundInEditor(shortcut: Shortcut): boolean {
+  return isOfEditor(shortcut) || shortcut.id === 'find.here'
+}
+
+/** Null also for a field inside the editor, such as a property's. */
+function editorOf(target: EventTarget | null): EditorView | null {
+  const isText = target instanceof HTMLElement && target.classList.contains('cm-content')
+  return isText ? EditorView.findFromDOM(target) : null
+}
+
+const byButton: Readonly<Record<number, CommandId>> = { 3: 'go.back', 4: 'go.forward' }
+
+/** The mouse's side buttons, and Alt with an arrow as in browsers. On macOS those keys move by words. */
+function listenForBackAndForward(run: (command: CommandId) => void): () => void {
+  const go = (event: Event, command: CommandId | undefined): void => {
+    if (command === undefined) return
+    event.preventDefault() // or the browser would leave the page
+    if (document.querySelector('dialog[open]') !== null) return
+    event.stopPropagation()
+    run(command)
+  }
+  const buttons = (event: MouseEvent): void => go(event, byButton[event.button])
+  const keys = (event: KeyboardEvent): void => {
+    if (isApple()) return
+    if (matches('Alt+Left', event)) go(event, 'go.back')
+    else if (matches('Alt+Right', event)) go(event, 'go.forward')
+  }
+  const listening = new AbortController()
+  addEventListener('mouseup', buttons, { capture: true, signal: listening.signal })
+  addEventListener('keydown', keys, { capture: true, signal: listening.signal })
+  return () => listening.abort()
+}
+
+function isTyping(target: EventTarget | null): boolean {
+  return (
+    target instanceof HTMLElement &&
+    (target.isContentEditable || /^(INPUT|TEXTAREA)$/.test(target.tagName))
+  )
+}

@@ -1,0 +1,6 @@
+import { createStoredChoice, createStoredFlag } from '../ui/stored.ts'
+
+/** What this device shows with every note. */
+export const usesVimKeys = createStoredFlag('quire.vim')
+export const showsOutline = createStoredFlag('quire.outline')
+export const backlinksPanel = createStoredChoice('quire.backlinks', ['closed', 'open'])

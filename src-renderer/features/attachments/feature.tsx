@@ -1,0 +1,42 @@
+import { createRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { FileInput } from '../../ui/file-input.tsx'
+import type { Feature } from '../../workspace/feature.tsx'
+import type { Services } from '../../workspace/services.ts'
+import type { NoteFiles } from './note-files.ts'
+import { createNoteFiles, provideFiles } from './note-files.ts'
+import { PictureDialog } from './picture-dialog.tsx'
+
+export function attachmentsFeature({
+  bridge,
+  notices,
+  additions,
+  workspace,
+  router,
+}: Services): Feature & Pick<NoteFiles, 'attach'> {
+  const files = createNoteFiles(bridge, { open: workspace.editors.session.get, notices, additions })
+  const picker = createRef<HTMLInputElement>()
+  return {
+    attach: files.attach,
+    providers: [provideFiles(files)],
+    editor: files.inText,
+    commands: {
+      'note.attach': {
+        run: () => picker.current?.click(),
+        disabledReason: () => (router.current()?.trashed ? t('This note is in Trash.') : null),
+      },
+    },
+    slots: {
+      window: () => (
+        <>
+          <FileInput
+            ref={picker}
+            aria-label={t('Files to attach')}
+            onPick={(list) => files.attach([...list])}
+          />
+          <PictureDialog />
+        </>
+      ),
+    },
+  }
+}

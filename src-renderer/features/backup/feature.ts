@@ -1,0 +1,14 @@
+import { Archive, FolderSync } from 'lucide-react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { deferred } from '../../ui/deferred.tsx'
+import type { Feature } from '../../workspace/feature.tsx'
+
+const Backups = deferred(async () => (await import('./settings-pages.tsx')).BackupsPage)
+const Mirror = deferred(async () => (await import('./settings-pages.tsx')).MirrorPage)
+
+export const backupFeature: Feature = {
+  settings: [
+    { command: 'backups.open', title: t('Backups'), icon: Archive, Content: Backups },
+    { command: 'mirror.open', title: t('Mirror'), icon: FolderSync, Content: Mirror },
+  ],
+}

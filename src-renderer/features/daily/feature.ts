@@ -1,0 +1,20 @@
+import { deferred } from '../../ui/deferred.tsx'
+import type { Feature } from '../../workspace/feature.tsx'
+import type { Services } from '../../workspace/services.ts'
+import { openToday } from './daily-actions.ts'
+import { openTodayIfEnabled } from './daily-settings.ts'
+
+const DailySection = deferred(async () => (await import('./daily-section.tsx')).DailySection)
+
+export function dailyFeature(services: Services): Feature {
+  return {
+    commands: {
+      'go.today': () => {
+        services.layout.showNotes('main')
+        void openToday(services)
+      },
+    },
+    slots: { editorSettings: DailySection },
+    start: () => openTodayIfEnabled(services),
+  }
+}

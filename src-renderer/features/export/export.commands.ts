@@ -1,0 +1,76 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { errorMessage } from '../../bridge/bridge.ts'
+import type { CommandTable } from '../../commands/commands.ts'
+import { listed } from '../../ui/number-format.ts'
+import type { Services } from '../../workspace/services.ts'
+import type { PaperFormat } from './paper.ts'
+
+export function commands(services: Services): CommandTable {
+  const { bridge, notices, selection, router, workspace } = services
+  const exportList = async (): Promise<void> => {
+    if (await selection.ensureListed()) await exportNotes(services, selection.listed())
+  }
+  const onPaper = (format: PaperFormat) => (): void => {
+    const [session, note] = [workspace.editors.session.get(), router.current()]
+    if (session === null || note === undefined) return
+    const source = { id: note.id, text: session.state.doc.toString() }
+    import('./paper.ts')
+      .then(({ putOnPaper }) =>
+        putOnPaper(source, note.title || t('Untitled'), format, { bridge, notices }),
+      )
+      .catch((error) => notices.notify(errorMessage(error)))
+  }
+  return {
+    'files.export': () => void exportNotes(services, null),
+    'note.export': () => void exportNotes(services, selection.chosen()),
+    'list.export': {
+      run: () => void exportList(),
+      disabledReason: () => (selection.listed().length === 0 ? t('This list is empty.') : null),
+    },
+    'note.print': onPaper('print'),
+    'note.pdf': onPaper('pdf'),
+    'note.html': onPaper('html'),
+  }
+}
+
+/** Exports these notes (null: all), and says how it went. */
+async function exportNotes(
+  { bridge, notices }: Pick<Services, 'bridge' | 'notices'>,
+  ids: readonly NoteId[] | null,
+): Promise<void> {
+  notices.notify(t('Exporting…'))
+  const missing = await bridge.call('files/missing', { ids }).catch(errorMessage)
+  if (typeof missing === 'string') return notices.notify(missing)
+  const exported = await bridge.exportNotes(ids)
+  if ('name' in exported) {
+    const result = exportedText(exported.kind, exported.name, ids?.length ?? null)
+    notices.notify([result, ...missingText(missing)].join(' '))
+  } else if (exported.kind === 'failed') notices.notify(exported.message)
+  else notices.clear()
+}
+
+function exportedText(kind: 'begun' | 'saved', name: string, count: number | null): string {
+  if (count === null) {
+    return kind === 'begun'
+      ? t('Downloading as {name}.', { name })
+      : t('Exported as {name}.', { name })
+  }
+  return kind === 'begun'
+    ? t('Downloading {count, plural, one {# note} other {# notes}} as {name}.', { count, name })
+    : t('Exported {count, plural, one {# note} other {# notes}} as {name}.', { count, name })
+}
+
+const namedMax = 5
+
+function missingText(paths: readonly string[]): readonly string[] {
+  const count = paths.length
+  if (count === 0) return []
+  const names = listed(paths, namedMax)
+  return [
+    t(
+      '{count, plural, one {# attachment isn’t on this device and was} other {# attachments aren’t on this device and were}} left out: {names}.',
+      { count, names },
+    ),
+  ]
+}

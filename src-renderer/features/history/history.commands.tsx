@@ -1,0 +1,201 @@
+import { useEffect, useMemo, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { NoteVersion, RetainedHistory } from '../../../src-shared/ipc/history.ts'
+import { attempt } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
+import type { CommandTable } from '../../commands/commands.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { difference, textOf } from '../../session/difference.ts'
+import type { NoteSession } from '../../session/session.ts'
+import { asUndoGroup } from '../../session/undo-groups.ts'
+import { useNotices } from '../../ui/announce.ts'
+import { Button } from '../../ui/button.tsx'
+import { Dialog, DialogActions } from '../../ui/dialog.tsx'
+import type { DialogProps } from '../../ui/dialogs.tsx'
+import { useSelected, useStore } from '../../ui/store.ts'
+import { relativeTimePhrase, useNow } from '../../ui/time.ts'
+import { requestInPane } from '../../workspace/command-needs.ts'
+import type { Services } from '../../workspace/services.ts'
+import { usePane } from '../../workspace/workspace.ts'
+import { ChosenVersion } from './chosen-version.tsx'
+import { ForgetDialog } from './forget-dialog.tsx'
+import { forgettingBlocked, retentionSentence } from './retained-history.ts'
+import { VersionGroupList } from './version-group-list.tsx'
+import { groupVersions } from './version-groups.ts'
+import './history.css'
+
+export function commands(services: Services): CommandTable {
+  const { layout, dialogs, router } = services
+  return {
+    'note.history': () => {
+      layout.showNotes('main')
+      dialogs.open(HistoryOfOpenNote)
+    },
+    'note.review': {
+      run: () => requestInPane('note.review', services),
+      disabledReason: () =>
+        router.current()?.reviews === 0 ? t('This note has no conflicts.') : null,
+    },
+  }
+}
+
+function HistoryOfOpenNote({ onClose }: DialogProps) {
+  const session = useStore(usePane().session)
+  const note = useSelected(useNoteStore(), ({ byId }) => byId.get(session?.id ?? ''))
+  if (session === null || note === undefined) return null
+  return <HistoryDialog key={note.id} {...{ note, session, onClose }} />
+}
+
+interface HistoryDialogProps {
+  readonly note: NoteSummary
+  readonly session: NoteSession
+  readonly onClose: () => void
+}
+
+/** Shows the version groups on the left, the chosen version on the right, and the restore button below. */
+function HistoryDialog({ note, session, onClose }: HistoryDialogProps) {
+  const readOnlyReason = useReadOnlyReason()
+  const memberName = useNameOf()
+  const bridge = useBridge()
+  const notices = useNotices()
+  const { versions, isComplete, kept, cursor, problem, more } = useVersions(note.id)
+  const versionGroups = useMemo(() => groupVersions(versions ?? []), [versions])
+  const nameOf = (device: string): string | null =>
+    memberName(device) ?? versions?.find(({ deviceId }) => deviceId === device)?.deviceName ?? null
+  const [chosen, choose] = useState(0)
+  const [slid, slide] = useState<NoteVersion | null>(null)
+  const versionGroup = versionGroups[Math.min(chosen, versionGroups.length - 1)]
+  const version =
+    versionGroup?.versions.find(({ rev }) => rev === slid?.rev) ?? versionGroup?.newest
+  // The oldest version group that is loaded may go on in the next page.
+  const isCutOff = cursor !== null && problem === null && versionGroup === versionGroups.at(-1)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each cursor is asked for once.
+  useEffect(() => {
+    if (isCutOff) more()
+  }, [isCutOff, cursor])
+  const isOpen = useSelected(session.status, ({ phase }) => phase === 'open')
+  const blocked = isOpen
+    ? blockedBy(note, readOnlyReason)
+    : t('Open the note to restore a version.')
+  const [isForgetting, setForgetting] = useState(false)
+  const now = useNow()
+  return (
+    <>
+      <Dialog title={t('Version history')} placement="wide" onClose={onClose}>
+        <div className="history">
+          <div className="history-list">
+            <VersionGroupList
+              {...{ versionGroups, nameOf, now }}
+              chosen={Math.min(chosen, versionGroups.length - 1)}
+              newest={note.rev}
+              onChoose={choose}
+            />
+            {cursor === null || isCutOff ? null : (
+              <Button variant="quiet" onClick={more}>
+                {t('Show older versions')}
+              </Button>
+            )}
+            {isComplete ? null : (
+              <p className="history-hint">{t('Older versions are on devices that are offline.')}</p>
+            )}
+          </div>
+          <div className="history-text">
+            {problem === null ? null : <p className="history-hint">{problem}</p>}
+            {versionGroup === undefined || version === undefined ? null : (
+              <ChosenVersion
+                {...{ session, versionGroup, version, blocked, nameOf }}
+                note={note.id}
+                onChoose={slide}
+              />
+            )}
+          </div>
+        </div>
+        <DialogActions>
+          <p className="history-retention">{retentionSentence(kept)}</p>
+          <Button
+            variant="quiet"
+            blocked={forgettingBlocked(versionGroup, kept, readOnlyReason)}
+            onClick={() => setForgetting(true)}
+          >
+            {t('Delete older versions…')}
+          </Button>
+          <Button
+            variant="main"
+            blocked={
+              blocked ?? (version?.rev === note.rev ? t('This is the current version.') : null)
+            }
+            onClick={() => {
+              if (version !== undefined) {
+                void restoreVersion({ bridge: bridge, notices: notices }, session, {
+                  note: note.id,
+                  version,
+                })
+              }
+              onClose()
+            }}
+          >
+            {t('Restore this version')}
+          </Button>
+        </DialogActions>
+      </Dialog>
+      {!isForgetting || versionGroup === undefined || kept === null ? null : (
+        <ForgetDialog
+          {...{ note, versionGroup, kept }}
+          onClose={() => setForgetting(false)}
+          onForgotten={onClose}
+        />
+      )}
+    </>
+  )
+}
+
+function blockedBy(note: NoteSummary, readOnlyReason: string | null): string | null {
+  return readOnlyReason ?? (note.trashed ? t('This note is in Trash.') : null)
+}
+
+/** Restores the version as one undo step of this window. */
+async function restoreVersion(
+  { bridge, notices }: Pick<Services, 'bridge' | 'notices'>,
+  session: NoteSession,
+  { note, version }: { readonly note: string; readonly version: NoteVersion },
+): Promise<void> {
+  const found = await attempt(bridge.call('notes/version', { id: note, rev: version.rev }))
+  if (!found.ok) return notices.notify(found.error)
+  const text = textOf(found.value.text)
+  session.change((state) => asUndoGroup(state, difference(state.doc, text)))
+  notices.notify(
+    t('Restored the version saved {time}.', { time: relativeTimePhrase(version.at, Date.now()) }),
+  )
+}
+
+interface Loaded {
+  readonly versions: readonly NoteVersion[] | null
+  readonly cursor: string | null
+  readonly isComplete: boolean
+  readonly kept: RetainedHistory | null
+  readonly problem: string | null
+}
+
+function useVersions(id: string): Loaded & { more(): void } {
+  const bridge = useBridge()
+  const [loaded, setLoaded] = useState<Loaded>(nothingYet)
+  const load = async (before: Loaded): Promise<void> => {
+    const page = await attempt(bridge.call('notes/history', { id, cursor: before.cursor }))
+    if (!page.ok) return setLoaded({ ...before, problem: page.error })
+    const versions = [...(before.versions ?? []), ...page.value.versions]
+    setLoaded({ ...page.value, versions, problem: null })
+  }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the dialog shows one note, and loads once.
+  useEffect(() => void load(nothingYet), [id])
+  return { ...loaded, more: () => void load(loaded) }
+}
+
+const nothingYet: Loaded = {
+  versions: null,
+  cursor: null,
+  isComplete: true,
+  kept: null,
+  problem: null,
+}

@@ -1,0 +1,44 @@
+import { flushSync } from 'react-dom'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { backlinksPanel } from '../../editor/view-settings.ts'
+import { useStore } from '../../ui/store.ts'
+import type { Feature } from '../../workspace/feature.tsx'
+import type { Services } from '../../workspace/services.ts'
+import { BacklinksButtons, BacklinksPanel } from './backlinks.tsx'
+import { LinkDialog } from './link-dialog.tsx'
+import { noteLinks } from './note-links.ts'
+
+export function linksFeature(services: Services): Feature {
+  const { bridge, notices, sessions, store, browse, router, dialogs, layout, workspace } = services
+  const toggleBacklinks = (): void => {
+    layout.showNotes('main')
+    flushSync(() => backlinksPanel.set(backlinksPanel.get() === 'closed' ? 'open' : 'closed'))
+    const panel = document.querySelector<HTMLElement>('.is-active .backlinks')
+    if (panel === null) workspace.focus()
+    else panel.focus()
+  }
+  return {
+    commands: { 'go.backlinks': toggleBacklinks },
+    editor: noteLinks(bridge, {
+      notices,
+      sessions,
+      summary: (id) => store.get().byId.get(id),
+      openAt: router.openAt,
+      openOutside: (address) =>
+        dialogs.open((props) => <LinkDialog {...props} address={address} />),
+      showTag: (tag) => {
+        browse.search('')
+        browse.show({ kind: 'tag', tag })
+      },
+    }),
+    slots: {
+      belowText: Backlinks,
+      footerStart: ({ note }) => (note.trashed ? null : <BacklinksButtons id={note.id} />),
+    },
+  }
+}
+
+function Backlinks({ note }: { readonly note: NoteSummary }) {
+  const isOpen = useStore(backlinksPanel) === 'open'
+  return isOpen && !note.trashed ? <BacklinksPanel id={note.id} /> : null
+}

@@ -1,0 +1,75 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { type CommandId, commands } from '../../../src-shared/ipc/commands.ts'
+import { useCommands } from '../../commands/commands.ts'
+import { useSelection } from '../../notes/selection.ts'
+import { Menu } from '../../ui/menu.tsx'
+import { createService } from '../../ui/service.ts'
+import type { Store } from '../../ui/store.ts'
+import { useStore } from '../../ui/store.ts'
+
+export interface MenuRequest {
+  readonly about: 'note' | 'notebook' | 'tag' | 'search'
+  readonly x: number
+  readonly y: number
+}
+
+/** Position and target of the open context menu. */
+export const [useMenu, provideMenu] = createService<Store<MenuRequest | null>>()
+
+/** The commands offered for each kind of target. The palette has the same commands and labels. */
+const about: Readonly<Record<MenuRequest['about'], readonly CommandId[]>> = {
+  note: [
+    'note.pin',
+    'note.notebook',
+    'note.tags',
+    'note.title',
+    'note.link',
+    'tab.detach',
+    'tab.detach-beside',
+    'note.window',
+    'note.history',
+    'note.export',
+    'note.trash',
+    'note.restore',
+    'note.purge',
+  ],
+  notebook: ['note.new', 'notebook.new', 'notebook.rename', 'list.export', 'notebook.remove'],
+  tag: ['tag.rename', 'list.export', 'tag.remove'],
+  search: ['search.rename', 'search.remove'],
+}
+
+/** Commands that act on a single note; hidden when several are selected. */
+const ofOneNote: ReadonlySet<CommandId> = new Set([
+  'tab.detach',
+  'tab.detach-beside',
+  'note.title',
+  'note.link',
+  'note.window',
+  'note.history',
+])
+
+export function ContextMenu() {
+  const { run, labelOf, keysOf, disabledReason } = useCommands()
+  const opened = useMenu()
+  const menu = useStore(opened)
+  const picked = useStore(useSelection().picked)
+  if (menu === null) return null
+  const isSeveral = menu.about === 'note' && picked.size > 1
+  const items = commands
+    .filter(({ id }) => about[menu.about].includes(id) && !(isSeveral && ofOneNote.has(id)))
+    .filter(({ id }) => disabledReason(id) === null)
+    .map(({ id }) => ({ key: id, label: labelOf(id), keys: keysOf(id) }))
+  return (
+    <Menu
+      label={
+        isSeveral
+          ? t('{count, plural, one {# note} other {# notes}}', { count: picked.size })
+          : null
+      }
+      at={menu}
+      items={items}
+      onChoose={(key) => run(key as CommandId)}
+      onClose={() => opened.set(null)}
+    />
+  )
+}

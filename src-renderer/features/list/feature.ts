@@ -1,0 +1,69 @@
+import { createRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { nameDialog } from '../../ui/name-dialog.tsx'
+import { createStore } from '../../ui/store.ts'
+import type { Feature } from '../../workspace/feature.tsx'
+import type { Services } from '../../workspace/services.ts'
+import type { MenuRequest } from './context-menu.tsx'
+import { provideMenu } from './context-menu.tsx'
+import { provideSearchField } from './list-pane.tsx'
+import { createSavedSearches, provideSearches, searchNameLengthMax } from './saved-searches.ts'
+
+export function listFeature({ browse, notices, layout, dialogs }: Services): Feature {
+  const searches = createSavedSearches(browse, notices)
+  const field = createRef<HTMLInputElement>()
+  const show = (kind: 'all' | 'pinned' | 'trash') => (): void => {
+    browse.show({ kind })
+    layout.showNotes('list')
+  }
+  const nameSearch = (): void => {
+    const old = searches.active()
+    const dialog = nameDialog({
+      title: old === undefined ? t('Save this search') : t('Rename this saved search'),
+      label: t('Name'),
+      name: old?.name ?? browse.get().query.trim().slice(0, searchNameLengthMax),
+      confirmLabel: old === undefined ? 'save' : 'rename',
+      clean: (typed) => typed.trim(),
+      validate: ({ length }) =>
+        length > searchNameLengthMax
+          ? t('Use {max, number} characters or fewer.', { max: searchNameLengthMax })
+          : null,
+      done: searches.save,
+    })
+    dialogs.open(dialog)
+  }
+  const unlessSaved = (): string | null =>
+    searches.active() ? null : t('Select a saved search in the sidebar first.')
+  return {
+    providers: [
+      provideSearches(searches),
+      provideMenu(createStore<MenuRequest | null>(null)),
+      provideSearchField(field),
+    ],
+    commands: {
+      'show.all': show('all'),
+      'show.pinned': show('pinned'),
+      'show.trash': show('trash'),
+      'sort.edited': () => browse.sortBy('edited'),
+      'sort.created': () => browse.sortBy('created'),
+      'sort.title': () => browse.sortBy('title'),
+      'find.all': () => {
+        show('all')()
+        // At once, or the next letters would go into the note. A field that was hidden until now takes the focus a frame later.
+        field.current?.select()
+        requestAnimationFrame(() => {
+          if (document.activeElement !== field.current) field.current?.select()
+        })
+      },
+      'search.save': {
+        run: nameSearch,
+        disabledReason: () => {
+          if (browse.get().query.trim() === '') return t('Type a search first.')
+          return searches.active() === undefined ? null : t('This search is already saved.')
+        },
+      },
+      'search.rename': { run: nameSearch, disabledReason: unlessSaved },
+      'search.remove': { run: searches.remove, disabledReason: unlessSaved },
+    },
+  }
+}

@@ -1,0 +1,74 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { isSameName } from '../../../src-shared/notes/scope.ts'
+import type { CommandTable } from '../../commands/commands.ts'
+import { notebookRows, sidebarCountsOf } from '../../notes/browse.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { useOrganise } from '../../notes/organise.ts'
+import { useSelection } from '../../notes/selection.ts'
+import type { DialogProps } from '../../ui/dialogs.tsx'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { Picker, type PickerItem } from '../../ui/picker.tsx'
+import { useStore } from '../../ui/store.ts'
+import type { Services } from '../../workspace/services.ts'
+
+const noneKey = 'none'
+const makeKey = 'make'
+const named = 'named:'
+
+export function commands({ layout, dialogs }: Services): CommandTable {
+  return {
+    'note.notebook': () => {
+      layout.showNotes('main')
+      dialogs.open(NotebookPicker)
+    },
+  }
+}
+
+/** Moves the selected notes, or the open note, to an existing notebook, a new one, or none. */
+function NotebookPicker({ onClose }: DialogProps) {
+  const selection = useSelection()
+  const organise = useOrganise()
+  const { byId } = useStore(useNoteStore())
+  const ids = selection.chosen()
+  const current = new Set(ids.map((id) => byId.get(id)?.notebook ?? null))
+  const empty = useStore(organise.empty)
+  const choices = (typed: string): readonly PickerItem[] => {
+    const entered = typed.trim()
+    const all = notebookRows(sidebarCountsOf(byId), empty)
+    const found = all.filter(({ path: name }) => name.toLowerCase().includes(entered.toLowerCase()))
+    const known: PickerItem[] = found.map(({ path: name, notes: number }) => ({
+      key: `${named}${name}`,
+      label: escapeBidi(name),
+      hint:
+        current.size === 1 && current.has(name)
+          ? t('Current notebook')
+          : t('{count, plural, one {# note} other {# notes}}', { count: number }),
+    }))
+    const out: PickerItem[] =
+      (current.size === 1 && current.has(null)) || entered !== ''
+        ? []
+        : [{ key: noneKey, label: t('No notebook') }]
+    const isNew = entered !== '' && !all.some(({ path: name }) => isSameName(name, entered))
+    const made = {
+      key: makeKey,
+      label: t('New notebook “{name}”', { name: entered }),
+      hint: t('Create'),
+    }
+    return [...known, ...out, ...(isNew ? [made] : [])]
+  }
+  return (
+    <Picker
+      title={t('Move to a notebook')}
+      placeholder={t('Notebook…')}
+      choices={choices}
+      nothing={() => t('No notebooks yet. Type a name to create one.')}
+      onChoose={(key, typed) => void organise.file(ids, chosen(key, typed))}
+      onClose={onClose}
+    />
+  )
+}
+
+function chosen(key: string, typed: string): string | null {
+  if (key === noneKey) return null
+  return key === makeKey ? typed.trim() : key.slice(named.length)
+}

@@ -1,0 +1,64 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { isSameName } from '../../../src-shared/notes/scope.ts'
+import type { CommandTable } from '../../commands/commands.ts'
+import { sidebarCountsOf } from '../../notes/browse.ts'
+import { tagProblem } from '../../notes/name-problems.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import { useOrganise } from '../../notes/organise.ts'
+import { useSelection } from '../../notes/selection.ts'
+import type { DialogProps } from '../../ui/dialogs.tsx'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { Picker, type PickerItem } from '../../ui/picker.tsx'
+import { useStore } from '../../ui/store.ts'
+import { requestInPane } from '../../workspace/command-needs.ts'
+import type { Services } from '../../workspace/services.ts'
+
+export function commands(services: Services): CommandTable {
+  const { selection, layout, dialogs } = services
+  return {
+    'note.tags': () => {
+      if (selection.picked.get().size <= 1) return requestInPane('note.tags', services)
+      layout.showNotes('main')
+      dialogs.open(TagPicker)
+    },
+  }
+}
+
+/** Adds a tag to all selected notes, or removes it from all. */
+function TagPicker({ onClose }: DialogProps) {
+  const selection = useSelection()
+  const organise = useOrganise()
+  const { byId } = useStore(useNoteStore())
+  const ids = selection.chosen()
+  const choices = (typed: string): readonly PickerItem[] => {
+    const name = typed.trim().replace(/^#+/, '')
+    const known = sidebarCountsOf(byId).tags
+    const found = known.filter(({ tag }) => tag.toLowerCase().includes(name.toLowerCase()))
+    const hasAll = (tag: string) =>
+      ids.every((id) => byId.get(id)?.tags.some((other) => isSameName(other, tag)))
+    const isNew = name !== '' && !known.some(({ tag }) => isSameName(tag, name))
+    const made = {
+      key: name,
+      label: t('New tag “{name}”', { name }),
+      blocked: tagProblem(name),
+    }
+    return [
+      ...found.map(({ tag }) => ({
+        key: tag,
+        label: `#${escapeBidi(tag)}`,
+        hint: hasAll(tag) ? t('Remove') : '',
+      })),
+      ...(isNew ? [made] : []),
+    ]
+  }
+  return (
+    <Picker
+      title={t('Tag {count, plural, one {# note} other {# notes}}', { count: ids.length })}
+      placeholder={t('Tag…')}
+      choices={choices}
+      nothing={() => t('No tags yet. Type a name to create one.')}
+      onChoose={(tag) => void organise.tag(ids, tag, 'toggles')}
+      onClose={onClose}
+    />
+  )
+}

@@ -1,8 +1,0 @@
-export type SettingsPage =
-  | 'appearance'
-  | 'editor'
-  | 'language'
-  | 'shortcuts'
-  | 'backups'
-  | 'mirror'
-  | 'desktop'

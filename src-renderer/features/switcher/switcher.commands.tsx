@@ -1,0 +1,106 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { pathRank } from '../../../src-shared/links/name-ranking.ts'
+import { unlessLost } from '../../bridge/bridge.ts'
+import { useBridge } from '../../bridge/bridge-service.ts'
+import type { CommandTable } from '../../commands/commands.ts'
+import { notesNamed } from '../../notes/browse.ts'
+import { type RankedNote, rankNotes } from '../../notes/note-ranking.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
+import type { DialogProps } from '../../ui/dialogs.tsx'
+import { escapeBidi } from '../../ui/number-format.ts'
+import { Picker, type PickerItem } from '../../ui/picker.tsx'
+import { useStore } from '../../ui/store.ts'
+import { relativeTime, useNow } from '../../ui/time.ts'
+import { useLoaded } from '../../ui/use-loaded.ts'
+import { useLayout } from '../../workspace/layout-store.ts'
+import { displayTitle } from '../../workspace/open-button.tsx'
+import { whereFor } from '../../workspace/open-options.ts'
+import { useRouter } from '../../workspace/router.ts'
+import type { Services } from '../../workspace/services.ts'
+
+const visibleMax = 50
+const createKey = 'new'
+
+type Aliases = ReadonlyMap<NoteId, readonly string[]>
+
+/** The aliases as of the last time that a picker opened; they stand in until the current ones arrive. */
+let lastAliases: Aliases = new Map()
+
+function useAliases(): Aliases {
+  const bridge = useBridge()
+  const load = async (): Promise<Aliases> => {
+    const notes = await bridge.call('links/aliases', null)
+    lastAliases = new Map(notes.map(({ id, names }) => [id, names]))
+    return lastAliases
+  }
+  return useLoaded(() => load().catch(unlessLost), []) ?? lastAliases
+}
+
+/** The notes that match the typed text, best first. */
+export function useNoteChoices(max = visibleMax): (typed: string) => readonly PickerItem[] {
+  const { byId } = useStore(useNoteStore())
+  const aliases = useAliases()
+  const now = useNow()
+  return (typed) =>
+    matches(byId, aliases, typed, max).map(({ note, alias }) => {
+      const title = displayTitle(note.title)
+      const time = relativeTime(note.updatedAt, now)
+      return {
+        key: note.id,
+        label: alias === null ? title : `${escapeBidi(alias)} → ${title}`,
+        hint: note.notebook === null ? time : `${escapeBidi(note.notebook)} · ${time}`,
+      }
+    })
+}
+
+/** Notes that match by a tag or a notebook come after those whose name holds the words, and before looser matches. */
+function matches(
+  byId: ReadonlyMap<NoteId, NoteSummary>,
+  aliases: Aliases,
+  typed: string,
+  max: number,
+): readonly Omit<RankedNote, 'rank'>[] {
+  const ranked = typed.trim() === '' ? [] : rankNotes(byId.values(), aliases, typed, max)
+  const close = ranked.filter(({ rank }) => rank < pathRank)
+  if (close.length === max) return close
+  const filed = notesNamed(byId, typed)
+    .slice(0, max)
+    .map((note) => ({ note, alias: null }))
+  const all = [...close, ...filed, ...ranked.slice(close.length)]
+  return all
+    .filter(({ note }, at) => all.findIndex((each) => each.note === note) === at)
+    .slice(0, max)
+}
+
+export function commands({ dialogs }: Services): CommandTable {
+  return { 'note.switch': () => dialogs.open(Switcher) }
+}
+
+/** Opens a note by part of its title or of an alias, or creates a note with that title. */
+function Switcher({ onClose }: DialogProps) {
+  const layout = useLayout()
+  const router = useRouter()
+  const named = useNoteChoices()
+  const choices = (typed: string): readonly PickerItem[] => {
+    const found = named(typed)
+    if (typed.trim() === '') return found
+    const label = t('New note “{title}”', { title: typed.trim() })
+    return [...found, { key: createKey, label, hint: t('Create') }]
+  }
+  return (
+    <Picker
+      title={t('Go to note')}
+      placeholder={t('Go to note…')}
+      choices={choices}
+      nothing={() => t('No notes yet')}
+      onChoose={(key, typed, event) => {
+        layout.showNotes('main')
+        if (key === createKey) router.newNote(`# ${typed.trim()}\n\n`, whereFor(event))
+        else router.openAt(key, { where: whereFor(event) })
+      }}
+      onClose={onClose}
+    />
+  )
+}

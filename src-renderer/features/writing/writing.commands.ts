@@ -1,0 +1,61 @@
+import { moveLineDown, moveLineUp } from '@codemirror/commands'
+import { unfoldAll } from '@codemirror/language'
+import { openSearchPanel } from '@codemirror/search'
+import type { EditorView } from '@codemirror/view'
+import type { Command, CommandTable } from '../../commands/commands.ts'
+import { foldAll, toggleFold } from '../../editor/folding/fold-ranges.ts'
+import { insertTable, setLineKind } from '../../editor/formatting/block-commands.ts'
+import { makeLink, toggleMark, toggleTask } from '../../editor/markdown-keys.ts'
+import { followAtCursor } from '../../editor/preview/following.ts'
+import { toggleReading, toggleSource } from '../../editor/preview/mode-switch.ts'
+import { startProperty } from '../../editor/properties/properties.ts'
+import { asOneUndoStep, redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
+import type { Services } from '../../workspace/services.ts'
+
+/** The commands that edit, format and fold the open note. */
+export function commands({ workspace }: Services): CommandTable {
+  const inEditor = (command: (view: EditorView) => unknown) => (): void => {
+    const view = workspace.editors.editor.get()
+    view?.focus()
+    if (view !== null) command(view)
+  }
+  // On macOS a text field gets these keys only through the menu, also where no note is open.
+  const alsoInField = (name: string, command: (view: EditorView) => unknown): Command => ({
+    run: () => (isInField() ? document.execCommand(name) : inEditor(command)()),
+    needsNothing: isInField,
+  })
+  return {
+    'edit.undo': alsoInField('undo', undoWithGroups),
+    'edit.redo': alsoInField('redo', redoWithGroups),
+    'find.here': inEditor(openSearchPanel),
+    'line.up': inEditor(asOneUndoStep(moveLineUp)),
+    'line.down': inEditor(asOneUndoStep(moveLineDown)),
+    'link.follow': inEditor((view) => followAtCursor(view, new KeyboardEvent('keydown'))),
+    'view.reading': inEditor(toggleReading),
+    'view.source': inEditor(toggleSource),
+    'format.bold': inEditor(toggleMark('**')),
+    'format.italic': inEditor(toggleMark('*')),
+    'format.link': inEditor(makeLink),
+    'format.task': inEditor(asOneUndoStep(toggleTask)),
+    'note.property': inEditor(startProperty),
+    'format.strikethrough': inEditor(toggleMark('~~')),
+    'format.highlight': inEditor(toggleMark('==')),
+    'format.code': inEditor(toggleMark('`')),
+    'format.h1': inEditor(setLineKind('h1')),
+    'format.h2': inEditor(setLineKind('h2')),
+    'format.h3': inEditor(setLineKind('h3')),
+    'format.bullets': inEditor(setLineKind('bullet')),
+    'format.numbers': inEditor(setLineKind('numbered')),
+    'format.checklist': inEditor(setLineKind('task')),
+    'format.quote': inEditor(setLineKind('quote')),
+    'format.table': inEditor(insertTable),
+    'fold.toggle': inEditor(toggleFold),
+    'fold.all': inEditor(foldAll),
+    'fold.none': inEditor(unfoldAll),
+  }
+}
+
+function isInField(): boolean {
+  const focused = document.activeElement
+  return focused instanceof HTMLInputElement || focused instanceof HTMLTextAreaElement
+}

@@ -1,0 +1,71 @@
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import type { Notices } from '../ui/announce.ts'
+import { createService } from '../ui/service.ts'
+import type { Store } from '../ui/store.ts'
+import { createStore } from '../ui/store.ts'
+import { rowsOf } from './browse.ts'
+import type { BrowseStore } from './browse-store.ts'
+import type { NotesStore } from './notes-store.ts'
+
+/** The notes that commands act on. */
+export interface NoteSelection {
+  /** The multiple selection in the list. Empty: only the open note is selected. */
+  readonly picked: Store<ReadonlySet<NoteId>>
+  /** The selected notes, or else the open note. */
+  chosen(): readonly NoteId[]
+  /** All notes in the list, in its order. */
+  inList(): readonly NoteId[]
+  /** The selected notes, or else all notes in the list. */
+  listed(): readonly NoteId[]
+  /** Call before acting on the whole list. Loads all hits of a search; if that fails, it says so and resolves to false. */
+  ensureWholeList(): Promise<boolean>
+  /** Call before acting on `listed`. Like `ensureWholeList`, unless notes are selected: those are loaded. */
+  ensureListed(): Promise<boolean>
+}
+
+export function createSelection(
+  store: NotesStore,
+  browse: BrowseStore,
+  notices: Notices,
+): NoteSelection {
+  const picked = createStore<ReadonlySet<NoteId>>(new Set())
+  const inList = (): readonly NoteId[] => {
+    const { filter, query, found, sort } = browse.get()
+    return rowsOf(store.get().byId, filter, query, found.hits, sort).map(({ note }) => note.id)
+  }
+  const listed = (): readonly NoteId[] =>
+    inList().filter((id) => picked.get().size === 0 || picked.get().has(id))
+  const ensureWholeList = async (): Promise<boolean> => {
+    const isWhole = await browse.whole()
+    if (!isWhole)
+      notices.notify(t('The search was interrupted, so nothing was changed. Try again.'))
+    return isWhole
+  }
+  // Opening another note clears the selection. Notes that leave the list are deselected, so commands affect no hidden note.
+  let viewed = browse.get().current
+  const prune = (): void => {
+    const { current } = browse.get()
+    const isElsewhere = current !== viewed
+    viewed = current
+    if (picked.get().size === 0) return
+    const left = isElsewhere ? [] : listed()
+    if (left.length < picked.get().size) picked.set(new Set(left))
+  }
+  browse.subscribe(prune)
+  store.subscribe(prune)
+  return {
+    picked,
+    chosen: () => {
+      const ids = [...picked.get()].filter((id) => store.get().byId.has(id))
+      const { current } = browse.get()
+      return ids.length > 0 || current === null ? ids : [current]
+    },
+    inList,
+    listed,
+    ensureWholeList,
+    ensureListed: async () => picked.get().size > 0 || ensureWholeList(),
+  }
+}
+
+export const [useSelection, provideSelection] = createService<NoteSelection>()

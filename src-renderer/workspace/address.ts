@@ -1,0 +1,30 @@
+import { freshPage, noteHash, noteInHash } from '../../src-shared/ipc/note-address.ts'
+import type { Services } from './services.ts'
+
+/**
+ * Keeps the URL fragment and the open note in sync, in both directions, so that a reload after a crash or restart opens the same
+ * note.
+ */
+export function followAddress({
+  router,
+  workspace,
+  browse,
+  layout,
+}: Pick<Services, 'router' | 'workspace' | 'browse' | 'layout'>): void {
+  const go = (focus?: 'text'): void => {
+    const isFresh = location.hash === freshPage
+    const id = noteInHash(location.hash)
+    if (id === null && !isFresh) return
+    layout.showNotes('main')
+    if (id === null) router.newNote()
+    else router.open(id, focus)
+  }
+  addEventListener('hashchange', () => go('text'))
+  const { avoided } = workspace
+  if (avoided === null || noteInHash(location.hash) !== avoided) go()
+  browse.subscribe(() => {
+    const hash = noteHash(browse.get().current)
+    if (hash === location.hash) return // even an unchanged URL costs a message to the browser process
+    history.replaceState(null, '', `${location.pathname}${location.search}${hash}`)
+  })
+}

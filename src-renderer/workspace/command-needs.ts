@@ -1,0 +1,28 @@
+import { t } from '../../src-shared/i18n/translate.ts'
+import type { CommandEntry, CommandId } from '../../src-shared/ipc/commands.ts'
+import type { Services } from './services.ts'
+
+/** Why what a command needs is not there; null if it is. */
+export function missingReason(
+  needs: NonNullable<CommandEntry['needs']>,
+  { layout, store, browse, router }: Pick<Services, 'layout' | 'store' | 'browse' | 'router'>,
+): string | null {
+  if (needs === 'note') {
+    if (layout.get().screen !== 'notes') return t('Open a note first.')
+    if (store.get().phase === 'loading') return t('Your notes are still loading.')
+    return router.current() === undefined ? t('Open a note first.') : null
+  }
+  if (browse.get().filter.kind === needs) return null
+  return needs === 'tag'
+    ? t('Select a tag in the sidebar first.')
+    : t('Select a notebook in the sidebar first.')
+}
+
+/** Brings the open note into view, and leaves the command to the control that watches the pane's `request`. */
+export function requestInPane(
+  command: CommandId,
+  { layout, workspace }: Pick<Services, 'layout' | 'workspace'>,
+): void {
+  layout.showNotes('main')
+  workspace.request.set(command)
+}

@@ -1,0 +1,64 @@
+import type { Extension } from '@codemirror/state'
+import type { LucideIcon } from 'lucide-react'
+import type { ComponentType, ReactNode } from 'react'
+import type { CommandId } from '../../src-shared/ipc/commands.ts'
+import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import type { CommandTable } from '../commands/commands.ts'
+import type { Provider } from '../ui/service.ts'
+import { createService } from '../ui/service.ts'
+import type { Page } from './tabs.ts'
+
+/** What a feature adds to the window. Features know each other only through these places, and through commands. */
+export interface Feature {
+  /** Commands that need the feature's own state. Others are in files named `*.commands.tsx`, which need no listing. */
+  readonly commands?: CommandTable
+  /** The content of each kind of tab. */
+  readonly pages?: { readonly [Kind in Page['kind']]?: ComponentType<PageProps> }
+  readonly editor?: Extension
+  readonly slots?: { readonly [Name in keyof Slots]?: ComponentType<Slots[Name]> }
+  readonly settings?: readonly SettingsPage[]
+  /** The feature's own state, for its components. */
+  readonly providers?: readonly Provider[]
+  /** Called once, when the stored tabs are open. */
+  start?(): void
+}
+
+export interface PageProps {
+  readonly page: Page
+  /** Layout buttons shown before the title. */
+  readonly before: ReactNode
+}
+
+export interface SettingsPage {
+  /** Opens Settings at this page. */
+  readonly command: CommandId
+  readonly title: string
+  readonly icon: LucideIcon
+  readonly Content: ComponentType
+}
+
+/** The places for components, with their props. */
+interface Slots {
+  /** Always mounted: dialogs that follow a feature's state, and hidden inputs. */
+  readonly window: object
+  readonly besideText: object
+  readonly belowText: { readonly note: NoteSummary }
+  readonly footerStart: { readonly note: NoteSummary }
+  readonly footerEnd: object
+  /** The end of the Editor page in Settings. `onLeave` closes Settings, to show a note. */
+  readonly editorSettings: { readonly onLeave: () => void }
+}
+
+export const [useFeatures, provideFeatures] = createService<readonly Feature[]>()
+
+/** What the features have for this place, in their order. */
+export function Slot<Name extends keyof Slots>({
+  name,
+  ...props
+}: { readonly name: Name } & Slots[Name]) {
+  return useFeatures().map(({ slots }, key) => {
+    const Part = slots?.[name] as ComponentType<object> | undefined
+    // biome-ignore lint/suspicious/noArrayIndexKey: the list of features never changes.
+    return Part === undefined ? null : <Part key={key} {...props} />
+  })
+}

@@ -1,0 +1,49 @@
+import type { CommandTable } from '../commands/commands.ts'
+import { type Layout, type Pane, visiblePanes } from './layout-store.ts'
+import type { Services } from './services.ts'
+import type { Workspace } from './workspace.ts'
+
+export function commands({ layout, workspace }: Services): CommandTable {
+  return {
+    'view.sidebar': layout.toggleSidebar,
+    'view.list': layout.toggleList,
+    'view.editor': () => {
+      layout.justMain()
+      focusPane('main', workspace)
+    },
+    'pane.next': () => cyclePane(layout, workspace, 1),
+    'pane.previous': () => cyclePane(layout, workspace, -1),
+  }
+}
+
+function cyclePane(layout: Layout, workspace: Workspace, step: number): void {
+  const panes = visiblePanes(layout.get())
+  const focusedPane = document.activeElement?.closest<HTMLElement>('[data-pane]')?.dataset.pane
+  const at = panes.indexOf(focusedPane as Pane)
+  const halves = layout.get().screen === 'notes' ? workspace.get().panes : []
+  const half = halves[halves.findIndex(({ key }) => key === workspace.get().active) + step]
+  if (focusedPane === 'main' && half !== undefined) {
+    workspace.select(half.active)
+    return workspace.focus()
+  }
+  const next = panes[(at + step + panes.length) % panes.length]
+  if (next === undefined) return
+  const entered = halves.at(step > 0 ? 0 : -1)
+  if (next === 'main' && entered !== undefined) workspace.select(entered.active)
+  layout.reveal(next)
+  // Panes under the sidebar overlay can take the focus only after it has closed.
+  requestAnimationFrame(() => focusPane(next, workspace))
+}
+
+function focusPane(pane: Pane, { editors }: Workspace): void {
+  const view = editors.editor.get()
+  if (pane === 'main' && view !== null) return view.focus()
+  const target = {
+    sidebar: ['[aria-current="page"]', '.member', 'button'],
+    list: ['[role="listbox"]', 'input'],
+    main: ['.is-active [data-page-focus]', '[tabindex="0"]', 'button'],
+  }[pane]
+  const box = document.querySelector(`[data-pane="${pane}"]`)
+  const found = target.flatMap((each) => box?.querySelector<HTMLElement>(each) ?? [])
+  found[0]?.focus()
+}

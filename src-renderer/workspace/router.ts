@@ -1,0 +1,57 @@
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import { markFound } from '../editor/found-marks.ts'
+import type { BrowseStore } from '../notes/browse-store.ts'
+import type { NotesStore } from '../notes/notes-store.ts'
+import { createService } from '../ui/service.ts'
+import type { OpenOptions, Where } from './open-options.ts'
+import { activePage } from './tabs.ts'
+import type { Workspace } from './workspace.ts'
+
+/** Opens notes and drafts in the workspace. */
+export interface Router {
+  /** The note in the active pane; undefined for a draft or another page. */
+  current(): NoteSummary | undefined
+  open(id: NoteId, focus?: 'text' | undefined): void
+  /** Opens a note at a heading, block or offset: here, in a new tab or beside. */
+  openAt(id: NoteId, options?: OpenOptions): void
+  /** Opens a draft, with the cursor after `text`. */
+  newNote(text?: string, where?: Where): void
+  focusText(): void
+}
+
+/** Also keeps `browse` informed of the open note. */
+export function createRouter(workspace: Workspace, store: NotesStore, browse: BrowseStore): Router {
+  const { session, editor } = workspace.editors
+  const followPage = (): void => {
+    const page = activePage(workspace.get())
+    const current = page.kind === 'note' ? page.id : null
+    browse.follow({ current, draft: page.kind === 'draft' ? page.draft : 0 })
+  }
+  workspace.subscribe(followPage)
+  followPage()
+  const openAt: Router['openAt'] = (id, options) => workspace.open({ kind: 'note', id }, options)
+  return {
+    current: () => store.get().byId.get(session.get()?.id ?? ''),
+    openAt,
+    open: (id, focus) => {
+      const { current, query } = browse.get()
+      const view = editor.get()
+      openAt(id, { focus: focus === 'text' })
+      // Choosing the open note again scrolls to the first match of the current search.
+      if (id === current && view !== null) markFound(view, query, true)
+    },
+    newNote: (text = '', where = 'here') => {
+      const { filter } = browse.get()
+      if (filter.kind === 'trash') browse.show({ kind: 'all' })
+      browse.search('')
+      workspace.openDraft(filter.kind === 'notebook' ? filter.notebook : null, where)
+      if (text === '') return
+      const typed = { changes: { from: 0, insert: text }, selection: { anchor: text.length } }
+      session.get()?.change((state) => state.update(typed))
+    },
+    focusText: workspace.focus,
+  }
+}
+
+export const [useRouter, provideRouter] = createService<Router>()

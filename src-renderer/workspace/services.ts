@@ -1,0 +1,42 @@
+import type { WindowBridge } from '../bridge/bridge.ts'
+import type { StatusStore } from '../bridge/status.ts'
+import type { BrowseStore } from '../notes/browse-store.ts'
+import type { NotesStore } from '../notes/notes-store.ts'
+import type { Organise } from '../notes/organise.ts'
+import type { NoteSelection } from '../notes/selection.ts'
+import type { EditRecovery } from '../session/edit-recovery.ts'
+import type { PresenceStore } from '../session/presence-store.ts'
+import type { NoteSession } from '../session/session.ts'
+import type { Sessions } from '../session/sessions.ts'
+import type { UnconfirmedEdits } from '../session/unconfirmed.ts'
+import type { Notices } from '../ui/announce.ts'
+import type { Dialogs } from '../ui/dialogs.tsx'
+import type { Layout } from './layout-store.ts'
+import type { Router } from './router.ts'
+import type { Trash } from './trash.ts'
+import type { Workspace } from './workspace.ts'
+
+/**
+ * What the layers below offer to a feature. Only its entry points get all of it, and name their part in their parameter; a component
+ * takes each service by its hook.
+ */
+export interface Services {
+  readonly bridge: WindowBridge
+  readonly status: StatusStore
+  readonly notices: Notices
+  readonly dialogs: Dialogs
+  readonly sessions: Sessions
+  /** Files that are being added, each with its note. One resolves when its links are in the text. */
+  readonly additions: Map<Promise<unknown>, NoteSession>
+  readonly unconfirmed: UnconfirmedEdits
+  readonly editRecovery: EditRecovery
+  readonly presence: PresenceStore
+  readonly store: NotesStore
+  readonly browse: BrowseStore
+  readonly selection: NoteSelection
+  readonly organise: Organise
+  readonly layout: Layout
+  readonly workspace: Workspace
+  readonly router: Router
+  readonly trash: Trash
+}

@@ -1,0 +1,123 @@
+/** Removes notes, and decides which note is open instead, and at the start. */
+
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import type { ErrorMessage } from '../bridge/bridge.ts'
+import { rowsOf } from '../notes/browse.ts'
+import type { BrowseState } from '../notes/browse-store.ts'
+import type { NotesStore } from '../notes/notes-store.ts'
+import type { NoteSelection } from '../notes/selection.ts'
+import type { Notices } from '../ui/announce.ts'
+import { undoAction } from '../ui/announce.ts'
+import { createService } from '../ui/service.ts'
+import type { Readable } from '../ui/store.ts'
+import type { Router } from './router.ts'
+import { activePage, emptyPage } from './tabs.ts'
+import type { Workspace } from './workspace.ts'
+
+export interface Trash {
+  trash(id: NoteId): Promise<void>
+  /** Trashes the notes with a single Undo. */
+  trashAll(ids: readonly NoteId[]): Promise<void>
+  restore(ids: readonly NoteId[]): Promise<void>
+  /** False: it failed, and the user was told why. */
+  purge(ids: readonly NoteId[]): Promise<boolean>
+}
+
+interface TrashPorts {
+  readonly store: NotesStore
+  readonly browse: Readable<BrowseState>
+  readonly selection: Pick<NoteSelection, 'picked' | 'inList'>
+  readonly workspace: Workspace
+  readonly router: Pick<Router, 'open'>
+  readonly notices: Notices
+}
+
+export function createTrash({
+  store,
+  browse,
+  selection,
+  workspace,
+  router,
+  notices,
+}: TrashPorts): Trash {
+  /** Summaries of notes that are being removed but are still in the list. */
+  const leaving = new WeakSet<NoteSummary>()
+
+  /** The note to open when `removed` leave the list: the next remaining one below them, else above. */
+  const neighbour = (removed: readonly NoteId[]): NoteId | null => {
+    const ids = selection.inList()
+    const last = ids.findLastIndex((id) => removed.includes(id))
+    const stays = (id: NoteId): boolean => {
+      const note = store.get().byId.get(id)
+      return note !== undefined && !leaving.has(note)
+    }
+    return (
+      ids.slice(last + 1).find(stays) ?? ids.slice(0, Math.max(0, last)).findLast(stays) ?? null
+    )
+  }
+
+  /** Opens a neighbouring note before removing these, so that the keyboard focus is kept. */
+  const removeNotes = async (
+    ids: readonly NoteId[],
+    action: (ids: readonly NoteId[]) => Promise<ErrorMessage>,
+  ): Promise<boolean> => {
+    const { current } = browse.get()
+    const isOpen = current !== null && ids.includes(current)
+    const removed = ids.flatMap((id) => store.get().byId.get(id) ?? [])
+    for (const note of removed) leaving.add(note)
+    const next = isOpen ? neighbour(ids) : null
+    const isInText = workspace.editors.editor.get()?.hasFocus === true
+    if (next !== null) router.open(next, isInText ? 'text' : undefined)
+    else if (isOpen) workspace.open(emptyPage, { focus: false })
+    const isDone = notices.report(await action(ids))
+    if (!isDone) for (const note of removed) leaving.delete(note)
+    if (isOpen && !isDone) router.open(current)
+    return isDone
+  }
+
+  // After the first list arrives, opens the last used note, else the top of the list, or a draft if there are no notes. Later changes
+  // only fill an empty editor: a note deleted on another device stays open until the user leaves it.
+  let isFirst = true
+  store.subscribe(() => {
+    const { phase, byId } = store.get()
+    if (phase === 'loading') return
+    workspace.closeMissing(isFirst)
+    isFirst = false
+    if (activePage(workspace.get()).kind !== 'empty') return
+    const rows = rowsOf(byId, { kind: 'all' }, '', [], browse.get().sort)
+    const first = rows.find(({ note }) => note.id !== workspace.avoided && !leaving.has(note))
+    if (first !== undefined) router.open(first.note.id)
+    else if (byId.size === 0) workspace.openDraft(null)
+  })
+
+  return {
+    trash: async (id) => {
+      if (!(await removeNotes([id], store.trash))) return
+      notices.notify(
+        t('Moved to Trash.'),
+        undoAction(() => {
+          void store.restore([id]).then((error) => notices.report(error) && router.open(id))
+        }),
+      )
+    },
+    trashAll: async (ids) => {
+      if (!(await removeNotes(ids, store.trash))) return
+      selection.picked.set(new Set())
+      notices.notify(
+        t('Moved {count, plural, one {# note} other {# notes}} to Trash.', { count: ids.length }),
+        undoAction(() => void store.restore(ids).then(notices.report)),
+      )
+    },
+    restore: async (ids) => {
+      if (!notices.report(await store.restore(ids))) return
+      notices.notify(
+        t('{count, plural, one {Restored.} other {Restored # notes.}}', { count: ids.length }),
+      )
+    },
+    purge: (ids) => removeNotes(ids, store.purge),
+  }
+}
+
+export const [useTrash, provideTrash] = createService<Trash>()
