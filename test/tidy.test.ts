@@ -44,6 +44,7 @@ const layers = [
   ['features/pairing', 'features/mirror', 'features/daily', 'features/threads'],
   ['features/backup'],
   ['app'],
+  ['entry/operations'],
   ['entry/serve'],
   ['entry/shell', 'entry/cli'],
   ['entry/launch'],
@@ -280,11 +281,11 @@ const rules: Readonly<Record<string, Rule>> = {
     ...deviceModule('app'),
     modules: [...below('app'), 'src-main/app/membership'],
   },
+  'src-main/entry/operations': deviceModule('operations', 'hono', '@hono/node-server'),
   'src-main/entry/serve': {
     modules: [
-      'src-main/features/import/limits.ts',
+      'src-main/entry/operations',
       'src-main/features/threads',
-      'src-shared/notes/query.ts',
       ...base,
       'src-shared/files',
       'src-shared/ipc',
@@ -307,6 +308,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/storage/host/busy-retry.ts',
       'src-main/storage/host/system-random.ts',
       'src-main/network/identity/vault.ts',
+      'src-main/entry/operations/window-handlers.ts',
       // Both shells take the same options, serve the same page and take in what was left for them.
       'src-main/entry/serve/assets.ts',
       'src-main/entry/serve/file-response.ts',
@@ -324,7 +326,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/features/import/archive-names.ts',
       'src-main/features/import/limits.ts',
       'src-main/entry/serve/api-client.ts',
-      'src-main/entry/serve/note-lookup.ts',
+      'src-main/entry/operations/note-lookup.ts',
       'src-main/entry/serve/options.ts',
     ],
     packages: ['commander', 'tar-stream', 'yauzl', 'node:*'],

@@ -1,9 +1,7 @@
-/** The window's calls for backups and the mirror, and their responses. */
-import { z } from 'zod'
-import { isNoteId, type NoteId } from '../base/ids.ts'
+/** The responses of the window's calls for backups and the mirror. */
+import type { NoteId } from '../base/ids.ts'
 import type { Translatable } from '../i18n/fields.ts'
-import { passphraseLengthMax, validatePassphrase } from './backup-passphrase.ts'
-import { type CallError, call } from './call.ts'
+import type { CallError } from './call.ts'
 import type { ReportLine } from './imports.ts'
 
 export interface BackupInfo {
@@ -97,36 +95,3 @@ export interface RestoreError extends CallError {
   readonly missing?: readonly MissingPart[] | null
   readonly older?: BackupInfo | null
 }
-
-export const folderPathLengthMax = 4096
-export const restoredNotesMax = 100_000
-
-export const folderPath = z.string().min(1).max(folderPathLengthMax)
-const passphrase = z.string().min(1).max(passphraseLengthMax)
-export const newPassphrase = z.string().superRefine((text, context) => {
-  const problem = validatePassphrase(text)
-  if (problem !== null) context.addIssue(problem.text)
-})
-export const passphraseChange = z.strictObject({ passphrase: newPassphrase.nullable() })
-export const oneBackup = z.strictObject({ path: folderPath, passphrase: passphrase.optional() })
-export const backupSchedule = z.strictObject({ folder: folderPath.nullable() })
-export const notesToRestore = oneBackup.extend({
-  ids: z.array(z.string().refine(isNoteId, '32 hexadecimal digits')).min(1).max(restoredNotesMax),
-})
-
-export const backupCalls = {
-  /** Newest first: the backups in `folder`, or with null in all folders that this device has used. */
-  'backups/list': call(backupSchedule).returns<readonly BackupInfo[]>(),
-  'backups/create': call(z.strictObject({ folder: folderPath })).tries<BackupInfo>(),
-  'backups/schedule': call(backupSchedule).tries<BackupStatus>(),
-  'backups/passphrase': call(passphraseChange).tries<BackupStatus>(),
-  'backups/verify': call(oneBackup).tries<BackupInfo>(),
-  'backups/notes': call(oneBackup).tries<readonly BackedUpNote[]>(),
-  /** Like `backups/notes`, but also of a damaged backup. */
-  'backups/contents': call(oneBackup).tries<BackupContents, RestoreError>(),
-  'backups/restore': call(notesToRestore).tries<readonly RestoredNote[], RestoreError>(),
-  'backups/restore-partial': call(notesToRestore).tries<Restored, RestoreError>(),
-  'mirror/choose': call(
-    backupSchedule.extend({ confirm: z.boolean().optional() }),
-  ).tries<MirrorStatus | null>(),
-} as const

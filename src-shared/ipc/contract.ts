@@ -1,4 +1,4 @@
-/** The notes, presence and events that a device and its windows exchange. The calls are listed in calls.ts. */
+/** The notes, presence and events that a device and its windows exchange. */
 
 import type { DeviceId, NoteId } from '../base/ids.ts'
 import type { Cursor } from '../notes/editing/cursors.ts'

@@ -1,9 +1,5 @@
-/** The calls for daily notes and tasks, and their types. */
-import { z } from 'zod'
+/** The types of the window's calls for daily notes and tasks. */
 import type { NoteId } from '../base/ids.ts'
-import { isDate, isTimeOfDay } from '../daily/local-time.ts'
-import { call } from './call.ts'
-import { noteIdSchema } from './schemas.ts'
 
 export interface DailyNote {
   readonly id: NoteId
@@ -38,22 +34,3 @@ export interface TaskPage {
 }
 
 export const tasksLimitMax = 100_000
-
-/** What is absent is taken from the device's clock and time zone. */
-export const daySchema = z.strictObject({
-  date: z.string().refine(isDate, 'a date as YYYY-MM-DD').optional(),
-  time: z.string().refine(isTimeOfDay, 'a time as HH:mm').optional(),
-})
-
-export const dailyCalls = {
-  /** The note of a day, which is created if needed. */
-  'daily/open': call(daySchema).tries<DailyNote>(),
-  /** The open tasks of all notes except templates and the trash. */
-  'tasks/list': call(
-    z.strictObject({ by: z.enum(['note', 'due']), limit: z.int().min(1).max(tasksLimitMax) }),
-  ).returns<TaskPage>(),
-  /** Fails if the task was reworded or removed since it was listed. */
-  'tasks/tick': call(
-    z.strictObject({ id: noteIdSchema, key: z.string().max(64), done: z.boolean() }),
-  ).tries<null>(),
-} as const

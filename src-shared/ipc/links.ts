@@ -1,4 +1,4 @@
-/** The types of the window's calls and events about links. The calls are listed in link-calls.ts. */
+/** The types of the window's calls and events about links. */
 import type { NoteId } from '../base/ids.ts'
 
 /** The note that a link leads to. */

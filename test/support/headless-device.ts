@@ -7,6 +7,8 @@ import { createInterface } from 'node:readline'
 import { setTimeout as wait } from 'node:timers/promises'
 
 const currentProgram = resolve(import.meta.dirname, '../../dist/serve.js')
+/** Tests check every response against the OpenAPI document. Benchmarks would measure the check. */
+const openApi = process.env.VITEST ? await import('./openapi.ts') : null
 
 export interface Ready {
   readonly api: string
@@ -126,7 +128,9 @@ export class HeadlessDevice {
       ...init,
     })
     const text = await response.text()
-    return { status: response.status, body: (text === '' ? null : JSON.parse(text)) as T }
+    const parsed = text === '' ? null : JSON.parse(text)
+    if (this.#program === currentProgram) openApi?.checkResponse(method, path, response, parsed)
+    return { status: response.status, body: parsed as T }
   }
 
   async bytes(path: string): Promise<Buffer> {

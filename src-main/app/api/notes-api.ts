@@ -1,7 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
-import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type {
   FirstRow,
   NewNote,
@@ -28,6 +27,7 @@ import type {
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
+import type { SearchRequest } from '../../core/search/search.ts'
 import type { FileApi } from '../../features/attachments/file-api.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { movesAmong, withLinksRepaired } from '../../features/links/moving.ts'
@@ -91,9 +91,9 @@ export class NotesApi {
     return ok({ ...page.value, notes: await withInlineTags(links, page.value.notes) })
   }
 
-  async search(request: Calls['notes/search']['params']): Promise<SearchResult> {
+  async search(request: SearchRequest): Promise<SearchResult> {
     const { texts, view, links } = await this.#ports.member()
-    if (request.within.kind === 'tag' || namesTag(request.query)) await links.index.read()
+    if (request.within?.kind === 'tag' || namesTag(request.query)) await links.index.read()
     await texts.loadAll()
     return view.search(request)
   }

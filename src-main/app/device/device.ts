@@ -68,8 +68,8 @@ const nameWaitMs = 60_000
 const startDelayMsMax = 1_000
 
 /**
- * The device as every shell sees it, on top of its current membership. Its API is the classes of `api/`. Callers (window-handlers.ts,
- * serve) validate the shape of a request; the API checks its meaning and returns errors as values.
+ * The device as every shell sees it, on top of its current membership. Its API is the classes of `api/`. The operations
+ * validate the shape of a request; the API checks its meaning and returns errors as values.
  */
 export class Device {
   readonly #ports: DevicePorts
@@ -283,6 +283,11 @@ export class Device {
     names: readonly DeviceEvent['name'][] | null = null,
   ): () => void {
     return this.#events.subscribe(listener, names)
+  }
+
+  /** The current membership; waits while it is being opened or replaced. */
+  member(): Promise<Membership> {
+    return this.#memberships.settled()
   }
 
   async status(): Promise<Status> {

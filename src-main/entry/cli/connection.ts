@@ -11,8 +11,8 @@ export interface Connection {
   readonly api: ApiClient
   /** The device was opened for this command, and talks to no other device. */
   readonly isOffline: boolean
-  /** The query string for a write, which says how long to wait for the other devices. */
-  readonly wait: string
+  /** How long a write waits for the other devices, in ms. */
+  readonly wait: number
 }
 
 /** How long a command waits for one process that has the directory but does not respond. */
@@ -86,13 +86,13 @@ export async function withDevice<T>(
       throw new CommandError(`Quire is running on ${dataDir}. Restore into an empty folder.`)
     }
     if (running !== null) {
-      return work({ api: running, isOffline: false, wait: `?wait=${commitMsMax}` })
+      return work({ api: running, isOffline: false, wait: commitMsMax })
     }
     if (!mayCreate && !hasNotes(dataDir)) throw missingNotes(context)
     const opened = await (await context.loadEngine()).openOffline(dataDir, restoring)
     if (opened.ok) {
       const { address, isAlone, close } = opened.value
-      const wait = `?wait=${isAlone ? commitMsMax : 0}`
+      const wait = isAlone ? commitMsMax : 0
       return work({ api: new ApiClient(address), isOffline: true, wait }).finally(close)
     }
     const { kind, message } = opened.error

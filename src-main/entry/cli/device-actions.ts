@@ -1,7 +1,5 @@
 /** What the verbs of `quire device` do. */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { DestructiveAction, PairingState } from '../../../src-shared/ipc/devices.ts'
-import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { ApiClient, ApiError } from '../serve/api-client.ts'
 import { CommandError, type Context, usageError } from './command.ts'
 import { type ImportOptions, openSource, printReport, upload } from './commands/import.ts'
@@ -9,7 +7,6 @@ import {
   codeLines,
   confirmationText,
   joiningLines,
-  type PairingCode,
   recoveredLines,
   statusLines,
 } from './device-lines.ts'
@@ -35,13 +32,13 @@ export interface Request {
 const pollMs = 250
 
 export async function showStatus({ api, context }: Request): Promise<void> {
-  const status = await api.call<Status>('GET', '/v1/status')
-  const pairing = await api.call<PairingState>('GET', '/v1/pairing')
+  const status = await api.call('GET /v1/status')
+  const pairing = await api.call('GET /v1/pairing')
   context.out.result(status, [...statusLines(status), ...joiningLines(pairing)])
 }
 
 export async function showCode({ api, context: { out }, options }: Request): Promise<void> {
-  const pairing = await api.call<PairingCode>('POST', '/v1/pairing')
+  const pairing = await api.call('POST /v1/pairing')
   out.result(pairing, codeLines(pairing))
   if (out.isTerminal && !out.isJson) {
     const command = `quire device add --address ${pairing.address} --code ${pairing.code}`
@@ -50,7 +47,7 @@ export async function showCode({ api, context: { out }, options }: Request): Pro
   if (!options.wait) return
   const print = (text: string): void => (out.isJson ? out.notice(text) : out.result(null, [text]))
   for (let printed = ''; ; await wait(pollMs)) {
-    const pairing = await api.call<PairingState>('GET', '/v1/pairing')
+    const pairing = await api.call('GET /v1/pairing')
     const { state, detail } = pairing
     if (state === 'joined') return print(detail ?? 'This device has joined the group.')
     if (state !== 'waiting' && state !== 'joining') {
@@ -67,40 +64,43 @@ export async function addDevice({ api, context, options }: Request): Promise<voi
   if (code === undefined || (address === undefined) === (ref === undefined)) {
     throw usageError('Give --code, and either --address or --ref.')
   }
-  const request = { code, address, ref, ...(bring && { notes: 'bring' }) }
-  const added = await api
-    .call<{ deviceId: string }>('POST', '/v1/devices', request)
-    .catch((error: ApiError) => {
-      if (error.kind !== 'newcomer-has-notes') throw error
-      throw new CommandError(`${error.message}\nAdd --bring to include its notes.`)
-    })
+  const request = { code, address, ref, ...(bring && { notes: 'bring' as const }) }
+  const added = await api.call('POST /v1/devices', {}, request).catch((error: ApiError) => {
+    if (error.kind !== 'newcomer-has-notes') throw error
+    throw new CommandError(`${error.message}\nAdd --bring to include its notes.`)
+  })
   context.out.result(added, [`Added the device as ${added.deviceId}.`])
 }
 
 /** Accepts or declines the device that waits to join. */
 export function decide(welcome: boolean) {
   return async ({ api }: Request): Promise<unknown> => {
-    const { state } = await api.call<PairingState>('GET', '/v1/pairing')
+    const { state } = await api.call('GET /v1/pairing')
     if (state !== 'asking') throw new CommandError('No device is waiting to join.')
-    return api.call('POST', '/v1/pairing/answer', { welcome })
+    return api.call('POST /v1/pairing/answer', {}, { welcome })
   }
 }
 
-export async function setAddress({ api, context, args: [named, address] }: Request): Promise<void> {
-  const path = `/v1/devices/${await idOf(api, named)}/address`
-  const result = await api.call<{ detail: string }>('POST', path, { address })
+export async function setAddress({
+  api,
+  context,
+  args: [named, address = ''],
+}: Request): Promise<void> {
+  const id = await idOf(api, named)
+  const result = await api.call('POST /v1/devices/{id}/address', { id }, { address })
   context.out.result(result, [result.detail])
 }
 
 export async function removeDevice({ api, args: [named], options }: Request): Promise<unknown> {
-  const path = `/v1/devices/${await idOf(api, named)}`
-  if (options.by === undefined) return api.call('DELETE', path)
-  return api.call('POST', `${path}/replace`, { by: await idOf(api, options.by) })
+  const id = await idOf(api, named)
+  if (options.by === undefined) return api.call('DELETE /v1/devices/{id}', { id })
+  return api.call('POST /v1/devices/{id}/replace', { id }, { by: await idOf(api, options.by) })
 }
 
 export function setVoters({ api, args: [max = ''] }: Request): Promise<unknown> {
-  if (!['3', '5', 'all'].includes(max)) throw usageError('The number of voters is 3, 5 or all.')
-  return api.call('PUT', '/v1/voters', { most: max === 'all' ? max : Number(max) })
+  const most = ([3, 5, 'all'] as const).find((each) => String(each) === max)
+  if (most === undefined) throw usageError('The number of voters is 3, 5 or all.')
+  return api.call('PUT /v1/voters', {}, { most })
 }
 
 /** Unlike `quire import`, this verb has always left a file's source unnamed. Its earlier imports are recognized by that. */
@@ -118,15 +118,15 @@ export async function confirmed(
   { out }: Context,
   confirm: string | undefined,
 ): Promise<void> {
-  const preview = await api.call<DestructiveAction>('GET', `/v1/${verb}`)
+  const preview = await api.call(`GET /v1/${verb}`)
   if (!preview.allowed) throw new CommandError(preview.lines.join('\n'))
   if (confirm === undefined) throw new CommandError(confirmationText(preview))
-  const result = await api.call<{ backup?: string }>('POST', `/v1/${verb}`, { confirm })
-  out.result(result, recoveredLines(result))
+  const result = await api.call(`POST /v1/${verb}`, {}, { confirm })
+  out.result(result, recoveredLines('backup' in result ? result : {}))
 }
 
 export async function idOf(api: ApiClient, named = ''): Promise<string> {
-  const { members } = await api.call<Status>('GET', '/v1/status')
+  const { members } = await api.call('GET /v1/status')
   const ids = members
     .filter(({ id, name, removed }) => !removed && (id === named || name === named))
     .map(({ id }) => id)

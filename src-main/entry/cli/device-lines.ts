@@ -1,25 +1,11 @@
 /** The texts that `quire status` and `quire device` print. */
 
-import type { MirrorStatus } from '../../../src-shared/ipc/backup-calls.ts'
-import type {
-  DestructiveAction,
-  DoctorReport,
-  Nearby,
-  PairingState,
-  Unsent,
-} from '../../../src-shared/ipc/devices.ts'
 import { needsAdministrator } from '../../../src-shared/ipc/firewall.ts'
-import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
+import type { ApiResult } from '../serve/api-client.ts'
 import { counted, formatBytes, printableField, shellWord } from './printable.ts'
 
-export interface PairingCode {
-  readonly code: string
-  readonly address: string
-  readonly expiresAt: string
-  readonly otherAddresses?: readonly string[]
-  /** A command that opens the firewall. */
-  readonly opening?: string
-}
+type Status = ApiResult<'GET /v1/status'>
+type MemberStatus = Status['members'][number]
 
 export function statusLines(status: Status): readonly string[] {
   const { sentence, voting, members, outbox, upgrade, trouble, loss } = status
@@ -31,15 +17,15 @@ export function statusLines(status: Status): readonly string[] {
     trouble === sentence ? null : trouble,
     loss,
     upgrade,
-    ...mirrorLines(status.mirror ?? null),
+    ...mirrorLines(status.mirror),
     status.backup?.error && `The last backup failed: ${printableField(status.backup.error)}`,
   ]
   return lines.filter((line) => typeof line === 'string')
 }
 
 /** A device without a window has no sidebar to say this. */
-function mirrorLines(mirror: MirrorStatus | null): readonly string[] {
-  if (mirror === null) return []
+function mirrorLines(mirror: Status['mirror']): readonly string[] {
+  if (!mirror) return []
   const { folder, error, isUpToDate, skipped, unconfirmed } = mirror
   const running =
     skipped.length > 0 ? 'skipped some files' : isUpToDate ? 'is up to date' : 'is updating'
@@ -67,7 +53,11 @@ function connectionText({ online, isApart }: MemberStatus): string {
 }
 
 /** The progress of a join; empty if there is none. */
-export function joiningLines({ state, detail, progress }: PairingState): readonly string[] {
+export function joiningLines({
+  state,
+  detail,
+  progress,
+}: ApiResult<'GET /v1/pairing'>): readonly string[] {
   if (state === 'asking') return [`${detail} Run quire device welcome, or quire device turn-away.`]
   if (state !== 'joining') return []
   const text = detail ?? 'Adding this device…'
@@ -78,7 +68,7 @@ export function joiningLines({ state, detail, progress }: PairingState): readonl
     : [`${text} ${done} of ${counted(total, 'change')}.`]
 }
 
-export function nearbyLines({ devices }: { readonly devices: readonly Nearby[] }): string[] {
+export function nearbyLines({ devices }: ApiResult<'GET /v1/discovery'>): string[] {
   if (devices.length === 0)
     return ['No devices found nearby. You can still add one by its address.']
   return devices.map(({ name, address, ref, state }) =>
@@ -90,11 +80,11 @@ export function nearbyLines({ devices }: { readonly devices: readonly Nearby[] }
 
 const findingLabels = { good: '[ok]', warn: '[warning]', bad: '[error]' } as const
 
-export function findingLines({ findings }: DoctorReport): readonly string[] {
+export function findingLines({ findings }: ApiResult<'GET /v1/doctor'>): readonly string[] {
   return findings.map(({ what, state, detail }) => `${findingLabels[state]} ${what}: ${detail}`)
 }
 
-export function outboxLines({ notes }: { readonly notes: readonly Unsent[] }): readonly string[] {
+export function outboxLines({ notes }: ApiResult<'GET /v1/outbox'>): readonly string[] {
   if (notes.length === 0) return ['All edits have synced.']
   return notes.map(
     ({ id, title, pending }) => `${printableField(title)} (${id}): ${counted(pending, 'edit')}`,
@@ -102,7 +92,7 @@ export function outboxLines({ notes }: { readonly notes: readonly Unsent[] }): r
 }
 
 /** Scripts read the first line. */
-export function codeLines(pairing: PairingCode): readonly string[] {
+export function codeLines(pairing: ApiResult<'POST /v1/pairing'>): readonly string[] {
   const { code, address, expiresAt, otherAddresses = [], opening } = pairing
   return [
     `Code ${code}, address ${address}, until ${expiresAt}`,
@@ -114,7 +104,7 @@ export function codeLines(pairing: PairingCode): readonly string[] {
 export function confirmationText({
   lines,
   confirm,
-}: Pick<DestructiveAction, 'lines' | 'confirm'>): string {
+}: Pick<ApiResult<'GET /v1/erase'>, 'lines' | 'confirm'>): string {
   const word = shellWord(confirm)
   const advice = `To continue, add: --confirm ${word === confirm ? `"${word}"` : word}`
   return [...lines, advice].join('\n')

@@ -1,24 +1,14 @@
 /** Notes as the local API returns them, and how commands name them. */
-import type { ApiClient } from '../serve/api-client.ts'
+import type { ApiClient, ApiParams, ApiResult } from '../serve/api-client.ts'
 import { CommandError, type Context, usageError } from './command.ts'
 import type { Connection } from './connection.ts'
 import { formatTime, printableField, quoted } from './printable.ts'
 
-export interface ListedNote {
-  readonly id: string
-  readonly title: string
-  readonly notebook?: string | null
-  readonly updatedAt: string
-  readonly trashed?: boolean
-}
+export type ListedNote = Pick<Note, 'id' | 'title' | 'updatedAt'> &
+  Partial<Pick<Note, 'notebook' | 'trashed'>>
 
-export interface Note extends ListedNote {
-  readonly rev: number
-  readonly titleDerived: boolean
-  readonly tags: readonly string[]
-  /** Includes the edits that have not reached the other devices. */
-  readonly body: string
-}
+/** `body` includes the edits that have not reached the other devices. */
+export type Note = Omit<ApiResult<'GET /v1/notes/{id}'>, 'draft'>
 
 export interface Written {
   readonly id: string
@@ -30,24 +20,23 @@ const pageNotes = 10_000
 const candidatesMax = 10
 
 export async function readNote(api: ApiClient, id: string): Promise<Note> {
-  const { draft, ...note } = await api.call<Note & { draft?: string }>('GET', `/v1/notes/${id}`)
+  const { draft, ...note } = await api.call('GET /v1/notes/{id}', { id })
   return { ...note, body: draft ?? note.body }
 }
 
-/** `filter` has the query parameters of `GET /v1/notes`. */
 export async function listNotes(
   api: ApiClient,
-  filter: Readonly<Record<string, string>>,
+  filter: ApiParams<'GET /v1/notes'>,
   limit = Number.POSITIVE_INFINITY,
 ): Promise<readonly ListedNote[]> {
   let all: ListedNote[] = []
   for (let cursor: string | null = ''; cursor !== null && all.length < limit; ) {
-    const size = String(Math.min(pageNotes, limit - all.length))
-    const query: URLSearchParams = new URLSearchParams({ ...filter, limit: size, cursor })
-    const page = await api.call<{ notes: ListedNote[]; cursor: string | null }>(
-      'GET',
-      `/v1/notes?${query}`,
-    )
+    const size = Math.min(pageNotes, limit - all.length)
+    const page: ApiResult<'GET /v1/notes'> = await api.call('GET /v1/notes', {
+      ...filter,
+      limit: size,
+      cursor,
+    })
     all = all.concat(page.notes)
     cursor = page.cursor
   }
@@ -57,10 +46,7 @@ export async function listNotes(
 /** Finds the one note with this id, start of an id, title or `Notebook/Title`. Never guesses. */
 export async function findNote(api: ApiClient, name: string): Promise<ListedNote> {
   if (name.trim() === '') throw usageError('Name a note by its title or id.')
-  const { notes, similar } = await api.call<Record<'notes' | 'similar', ListedNote[]>>(
-    'GET',
-    `/v1/lookup?${new URLSearchParams({ name: name.slice(0, 2_000) })}`,
-  )
+  const { notes, similar } = await api.call('GET /v1/lookup', { name: name.slice(0, 2_000) })
   const [note] = notes
   if (note === undefined) {
     const hint = similar.length === 0 ? '' : ` Similar titles:\n${candidateLines(similar)}`

@@ -4,17 +4,17 @@ import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { findRunningDevice } from '../serve/api-client.ts'
+import { type ApiClient, findRunningDevice } from '../serve/api-client.ts'
 import { type Headless, headlessProgram, startHeadless } from './headless.ts'
 import { createPrinter } from './print.ts'
 
 const program = join(import.meta.dirname, headlessProgram)
 const names = ['Laptop', 'Desktop', 'NAS']
 
-async function post(name: string, path: string, body?: unknown): Promise<unknown> {
+async function connect(name: string): Promise<ApiClient> {
   const api = await findRunningDevice(join(folder, name))
   if (api === null) throw new Error(`the device ${name} is not running`)
-  return api.call('POST', path, body)
+  return api
 }
 
 const folder = await mkdtemp(join(tmpdir(), 'quire-demo-'))
@@ -44,7 +44,14 @@ async function startAll(): Promise<void> {
     devices.push(await startHeadless(program, args))
   }
   const [first = '', ...joiners] = names
-  for (const name of joiners) await post(first, '/v1/devices', await post(name, '/v1/pairing'))
+  for (const name of joiners) {
+    const { code, address } = await (await connect(name)).call('POST /v1/pairing')
+    await (await connect(first)).call(
+      'POST /v1/devices',
+      {},
+      { code: code ?? '', address: address ?? '' },
+    )
+  }
 }
 
 await startAll().catch((error: Error) => {

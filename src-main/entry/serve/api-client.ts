@@ -1,7 +1,8 @@
 /** A client for the local API, over TCP or the private channel. It uses `node:http`: `fetch` loads slowly and gives up on long calls. */
 import { stat } from 'node:fs/promises'
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
-import type { Readable } from 'node:stream'
+import { Readable } from 'node:stream'
+import type { Routes } from '../operations/operations.ts'
 import { type ChannelAddress, readApiFile, readChannelFile } from './api-file.ts'
 
 export type ApiAddress = ChannelAddress | { readonly api: string; readonly token: string }
@@ -16,7 +17,23 @@ export class ApiError extends Error {
   }
 }
 
-export interface Upload {
+export type ApiResult<Name extends keyof Routes> = Routes[Name]['result']
+export type ApiParams<Name extends keyof Routes> = {
+  readonly [Key in Routes[Name]['params']]?: string | number | boolean
+} & Record<PathParams<Name>, string | number>
+
+type PathParams<Path> = Path extends `${string}{${infer Key}}${infer Rest}`
+  ? (Key extends `+${infer Name}` ? Name : Key) | PathParams<Rest>
+  : never
+
+/** Only what the route needs is required. */
+type Arguments<Name extends keyof Routes> = [keyof Routes[Name]['body']] extends [never]
+  ? [PathParams<Name>] extends [never]
+    ? [params?: ApiParams<Name>, upload?: Readable]
+    : [params: ApiParams<Name>, upload?: Readable]
+  : [params: ApiParams<Name>, body: Routes[Name]['body']]
+
+interface Upload {
   readonly body?: string | Readable
   readonly headers?: OutgoingHttpHeaders
   readonly signal?: AbortSignal
@@ -29,11 +46,25 @@ export class ApiClient {
     this.address = address
   }
 
-  /** Sends and receives JSON. Throws an `ApiError`. */
-  async call<T>(method: string, path: string, body?: unknown): Promise<T> {
-    const headers = { 'content-type': 'application/json' }
-    const upload = body === undefined ? {} : { headers, body: JSON.stringify(body) }
-    return readJson(await this.stream(method, path, upload))
+  /** `params` go into the route's path or its query. A `Readable` body is sent as it is, any other as JSON. Throws an `ApiError`. */
+  async call<Name extends keyof Routes>(
+    route: Name,
+    ...rest: Arguments<Name>
+  ): Promise<ApiResult<Name>> {
+    const [params = {}, body] = rest as [Record<string, unknown>?, unknown?]
+    let [method = '', path = ''] = route.split(' ')
+    const query = new URLSearchParams()
+    for (const [name, value] of Object.entries(params)) {
+      const filled = path.replace(new RegExp(`{\\+?${name}}`), encodeURIComponent(String(value)))
+      if (filled === path && value !== undefined) query.set(name, String(value))
+      path = filled
+    }
+    const json = { headers: { 'content-type': 'application/json' } }
+    const upload =
+      body === undefined || body instanceof Readable
+        ? { body }
+        : { ...json, body: JSON.stringify(body) }
+    return readJson(await this.stream(method, query.size > 0 ? `${path}?${query}` : path, upload))
   }
 
   /** Resolves when a successful response begins. */
@@ -63,7 +94,7 @@ export class ApiClient {
   }
 }
 
-export async function readJson<T>(response: IncomingMessage): Promise<T> {
+async function readJson<T>(response: IncomingMessage): Promise<T> {
   try {
     const chunks: Buffer[] = []
     for await (const chunk of response) chunks.push(chunk)

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { extname, join, normalize, sep } from 'node:path'
-import { problemResponse } from './problem.ts'
-import { decodedOrNull } from './request.ts'
+import { decodedOrNull } from '../operations/parameters.ts'
+import { problemResponse } from '../operations/problem.ts'
 
 /** Replaced in the page by the nonce of the content security policy. */
 export const noncePlaceholder = '__CSP_NONCE__'

@@ -4,8 +4,8 @@ import type { z } from 'zod'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { bodyBytesMax, describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import { offloadLengthMin } from '../../features/threads/threads.ts'
+import { ProblemError } from '../operations/problem.ts'
 import { jsonLimitError } from './json-limits.ts'
-import { ProblemError } from './problem.ts'
 
 /**
  * Fits the largest single edit with every unit escaped as six bytes, plus some overhead. The largest note also fits if it is

@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
-import { problem } from './problem.ts'
+import { problem } from '../operations/problem.ts'
 
 /** Concurrent connections, including WebSockets and event streams. With the open files they fit a limit of 1,024 descriptors. */
 export const connectionsMax = 768

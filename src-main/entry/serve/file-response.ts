@@ -1,10 +1,8 @@
 import { mediaKindOf, unknownType } from '../../../src-shared/files/media.ts'
 import type { FileApi, OpenedFile } from '../../features/attachments/file-api.ts'
-import { problemResponse } from './problem.ts'
+import { problemResponse } from '../operations/problem.ts'
 import { streamed } from './responses.ts'
 
-/** URL prefix of attachments for browser pages. The page's key follows, then the part that `serveInlineFile` parses. */
-export const inlineFilesPath = '/files/'
 /** The last path segment for a web picture, whose URL is in the query. */
 const webName = 'web'
 

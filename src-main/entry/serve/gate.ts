@@ -26,3 +26,9 @@ export function isToken(token: string, given: string): boolean {
   const [expected, other] = [Buffer.from(token), Buffer.from(given)]
   return expected.length === other.length && timingSafeEqual(expected, other)
 }
+
+/** The path of a request target, given as "/path?query" or as an absolute URL; null if it is neither. */
+export function pathOf(target: string): string | null {
+  // Concatenate, because a relative URL that begins with two slashes would be parsed as a host.
+  return URL.parse(target.startsWith('/') ? `http://127.0.0.1${target}` : target)?.pathname ?? null
+}

@@ -58,7 +58,7 @@ export async function addFromTerminal(
 async function isHandedOver(notes: string, id: NoteId, body: string): Promise<boolean> {
   try {
     const api = await findRunningDevice(notes)
-    await api?.call('POST', '/v1/notes?wait=0', { id, body })
+    await api?.call('POST /v1/notes', { wait: 0 }, { id, body })
     return api !== null
   } catch {
     return false // it reads the inbox at its next start

@@ -1,27 +1,28 @@
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import type { Written } from '../../core/notes/writes/write-requests.ts'
-import type { ApiError } from '../../core/requests/errors.ts'
-import { ProblemError } from './problem.ts'
+import type { z } from 'zod'
+import { describeIssues } from '../../../src-shared/ipc/schemas.ts'
+import type { Log } from '../../consensus/replica/ports.ts'
 
-export function json(body: unknown, status = 200): Response {
-  return new Response(JSON.stringify(body), {
+export function uncached(
+  body: string | ReadableStream<Uint8Array>,
+  type: string,
+  { status = 200, headers = {} } = {},
+): Response {
+  return new Response(body, {
     status,
-    headers: { 'content-type': 'application/json', 'cache-control': 'no-store' },
+    headers: { 'content-type': type, ...headers, 'cache-control': 'no-store' },
   })
 }
 
-/** The value of a device's result. An error ends the route with its problem. */
-export function unwrap<T>(result: Outcome<T, ApiError>): T {
-  if (result.ok) return result.value
-  throw new ProblemError(result.error.kind, result.error.message)
+export function json(body: unknown, status = 200): Response {
+  return uncached(JSON.stringify(body), 'application/json', { status })
 }
 
-/** {id, rev, index} with 200 or 201 once it is committed and applied here; 202 while it is only in the outbox. */
-export function written(result: Outcome<Written, ApiError>, status: 200 | 201 = 200): Response {
-  const write = unwrap(result)
-  const { id, rev } = write
-  if (write.state === 'saved') return json({ id, rev, state: 'saved' }, 202)
-  return json({ id, rev, index: write.index }, write.isRepeat ? 200 : status)
+/** Only the fields that the schema names. A value that does not fit is sent as it is: a finished write must not be reported as failed. */
+export function publicFields(schema: z.ZodType, value: unknown, log: Pick<Log, 'error'>): unknown {
+  const parsed = schema.safeParse(value)
+  if (parsed.success) return parsed.data
+  log.error(`serve: a response does not match its schema: ${describeIssues(parsed.error)}`)
+  return value
 }
 
 /**

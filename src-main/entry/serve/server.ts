@@ -4,26 +4,14 @@ import type { AddressInfo } from 'node:net'
 import { getRequestListener } from '@hono/node-server'
 import { Hono } from 'hono'
 import type { Device } from '../../app/device/open-device.ts'
-import { handlers } from '../../app/device/window-handlers.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
+import { noSuchRoute, ProblemError, problemResponse } from '../operations/problem.ts'
+import { handlers } from '../operations/window-handlers.ts'
 import { serveAsset } from './assets.ts'
 import { boundedConnections, type Connections, connectionsMax } from './connections.ts'
-import { inlineFilesPath, serveInlineFile } from './file-response.ts'
-import { checkBearer, checkOrigin, type GateVerdict } from './gate.ts'
+import { checkBearer, checkOrigin, type GateVerdict, pathOf } from './gate.ts'
 import { PageKeys } from './page-keys.ts'
-import { ProblemError, problemResponse } from './problem.ts'
-import { type Api, pathOf } from './request.ts'
-import { attachmentRoutes } from './routes/attachments.ts'
-import { backupRoutes } from './routes/backups.ts'
-import { dailyRoutes } from './routes/daily.ts'
-import { deviceRoutes } from './routes/devices.ts'
-import { eventRoutes } from './routes/events.ts'
-import { historyRoutes } from './routes/history.ts'
-import { linkRoutes } from './routes/links.ts'
-import { nameRoutes } from './routes/names.ts'
-import { noteRoutes } from './routes/notes.ts'
-import { textRoutes } from './routes/text.ts'
-import { transferRoutes } from './routes/transfer.ts'
+import { type Api, addRoutes } from './routes.ts'
 import { windowSockets } from './window-socket.ts'
 
 /** Timeouts for the headers and for the whole request, in ms. The longest request is an import of 512 MiB. */
@@ -115,7 +103,7 @@ async function listen(app: Api, { port, log }: Options, connections: Connections
 }
 
 function routes(options: RouteOptions): Api {
-  const { device, token, assets, keys, connections } = options
+  const { device, token, assets, connections } = options
   const app: Api = new Hono()
   app.use('*', async (c, next) => {
     options.beforeResponse()
@@ -129,24 +117,11 @@ function routes(options: RouteOptions): Api {
     await device.whenOpen()
     return next()
   })
-  noteRoutes(app, device)
-  linkRoutes(app, device)
-  dailyRoutes(app, device)
-  textRoutes(app, device)
-  nameRoutes(app, device)
-  historyRoutes(app, device)
-  deviceRoutes(app, device)
-  transferRoutes(app, device, connections)
-  attachmentRoutes(app, device)
-  backupRoutes(app, device)
-  eventRoutes(app, device)
-  app.get(`${inlineFilesPath}:key/:name`, async (c) => {
-    if (!keys.has(c.req.param('key'))) return problemResponse('no-such-call', 'unknown page key')
-    connections.proven(c.env.incoming.socket)
-    return serveInlineFile(device.files, c.req.raw)
-  })
+  addRoutes(app, device, options)
   rejectOtherMethods(app)
-  app.all('/v1/*', () => problemResponse('no-such-call', 'see docs/api.md for the routes'))
+  app.all('/v1/*', () => {
+    throw noSuchRoute()
+  })
   if (assets !== null) app.get('*', (c) => serveAsset(assets, pathOf(c.req.url) ?? ''))
   app.all('*', () => problemResponse('wrong-method', 'pages are read-only'))
   app.onError((error) => {

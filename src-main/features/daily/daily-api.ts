@@ -1,9 +1,8 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
-import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
+import { type LocalTime, localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type { TaskPage, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
 import { withTextEdits } from '../../core/notes/writes/replacements.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
@@ -29,10 +28,8 @@ export class DailyApi {
     this.#parts = parts
   }
 
-  async open(
-    day: Calls['daily/open']['params'],
-    wait: Wait,
-  ): Promise<Outcome<OpenedDay, ApiError>> {
+  /** What is absent is taken from the device's clock and time zone. */
+  async open(day: Partial<LocalTime>, wait: Wait): Promise<Outcome<OpenedDay, ApiError>> {
     const member = await this.#parts()
     const now = localTimeOf(new Date(member.clock.wall()))
     return openDailyNote(member, { date: day.date ?? now.date, time: day.time ?? now.time }, wait)
@@ -53,7 +50,9 @@ export class DailyApi {
   }
 
   async tick(
-    { id, key, done }: Calls['tasks/tick']['params'],
+    id: NoteId,
+    key: string,
+    done: boolean,
     wait: Wait,
   ): Promise<Outcome<Written, ApiError>> {
     const writes = (await this.#parts()).writes()

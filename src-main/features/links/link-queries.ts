@@ -181,3 +181,14 @@ export async function tagCounts(index: LinkIndex): Promise<readonly TagCount[]> 
   }
   return [...counts].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
 }
+
+/** The names of notes besides their titles: aliases, and the name of an imported file. */
+export async function otherNames(
+  index: LinkIndex,
+): Promise<readonly { readonly id: NoteId; readonly names: readonly string[] }[]> {
+  await index.named()
+  return [...index.all()].flatMap(({ trashed, names: { id, title, name, aliases } }) => {
+    const names = name === title || title === '' ? aliases : [name, ...aliases]
+    return trashed || names.length === 0 ? [] : { id, names }
+  })
+}

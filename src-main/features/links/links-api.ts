@@ -1,25 +1,16 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import { inlineTagsUndo, type Renamed } from '../../../src-shared/ipc/links.ts'
 import { paragraphsOf } from '../../../src-shared/links/anchors.ts'
 import type { Documents } from '../../core/notes/editing/documents.ts'
 import { withTextEdits } from '../../core/notes/writes/replacements.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
-import { type ApiError, noSuchNote, notNow } from '../../core/requests/errors.ts'
+import { type ApiError, noSuchNote, notNow, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
-import type { TextEviction } from '../../core/state/text-eviction.ts'
 import type { Attachments } from '../attachments/attachments.ts'
-import { findBacklinks, findMentions, mentionEdits, withSentences } from './backlinks.ts'
+import { type Mention, mentionEdits } from './backlinks.ts'
 import { exportLocations } from './export-locations.ts'
-import {
-  linkGraph,
-  matchNames,
-  notesWithOpenTasks,
-  resolveLinks,
-  tagCounts,
-} from './link-queries.ts'
 import type { Links } from './links.ts'
 import { listLinks, type NoteLinks } from './outgoing-links.ts'
 
@@ -28,12 +19,9 @@ export interface LinksApiParts {
   readonly links: Links
   readonly attachments: Pick<Attachments, 'names' | 'records'>
   readonly documents: Pick<Documents, 'get'>
-  readonly texts: Pick<TextEviction, 'loadAll'>
   writes(): Writes
 }
 
-type Request<N extends keyof Calls> = Calls[N]['params']
-type Response<N extends keyof Calls> = Promise<Calls[N]['result']>
 type Renaming = Promise<Outcome<Renamed, ApiError>>
 
 /** The API for links between notes, and for renames. */
@@ -52,67 +40,25 @@ export class LinksApi {
     return listed === null ? fail(noSuchNote) : ok(listed)
   }
 
-  async resolve({ from, links }: Request<'links/resolve'>): Response<'links/resolve'> {
-    return resolveLinks((await this.#links()).index, from, links)
-  }
-
-  async backlinks(request: Request<'links/backlinks'>): Response<'links/backlinks'> {
-    return findBacklinks(await this.#links(), request, withSentences)
-  }
-
-  async mentions(request: Request<'links/mentions'>): Response<'links/mentions'> {
-    const { links, texts } = await this.#parts()
-    await texts.loadAll() // as for a search: reading them one by one would take seconds
-    return findMentions(links, request)
-  }
-
-  async linkMention(mention: Request<'links/link-mention'>): Promise<Outcome<null, ApiError>> {
+  async linkMention(mention: Mention): Result<unknown> {
     const { index, write } = await this.#links()
     await index.named()
-    const written = await write(mention.note, (document, at) => {
+    return write(mention.note, (document, at) => {
       const edits = mentionEdits(index, document.text, mention)
       return edits.length === 0 ? fail(mentionChanged) : withTextEdits(document, edits, at)
     })
-    return written.ok ? ok(null) : written
   }
 
-  async nameBlock(request: Request<'links/name-block'>): Promise<Outcome<null, ApiError>> {
-    const written = await (await this.#links()).write(request.id, (document, at) => {
-      const found = paragraphsOf(document.text).find(({ source }) => source === request.paragraph)
+  async nameBlock(id: NoteId, paragraph: string, block: string): Result<unknown> {
+    return (await this.#links()).write(id, (document, at) => {
+      const found = paragraphsOf(document.text).find(({ source }) => source === paragraph)
       if (found === undefined) return fail(mentionChanged)
-      const edit = { from: found.to, to: found.to, insert: ` ^${request.block}` }
+      const edit = { from: found.to, to: found.to, insert: ` ^${block}` }
       return withTextEdits(document, [edit], at)
     })
-    return written.ok ? ok(null) : written
   }
 
-  async graph(request: Request<'links/graph'>): Response<'links/graph'> {
-    const { index, slices } = await this.#links()
-    return linkGraph(index, slices, request)
-  }
-
-  async names(request: Request<'links/names'>): Response<'links/names'> {
-    return matchNames((await this.#links()).index, request)
-  }
-
-  async aliases(): Response<'links/aliases'> {
-    const { index } = await this.#links()
-    await index.named()
-    return [...index.all()].flatMap(({ trashed, names: { id, title, name, aliases } }) => {
-      const names = name === title || title === '' ? aliases : [name, ...aliases]
-      return trashed || names.length === 0 ? [] : { id, names }
-    })
-  }
-
-  async tasks(): Response<'links/tasks'> {
-    return notesWithOpenTasks((await this.#links()).index)
-  }
-
-  async tags(): Response<'links/tags'> {
-    return tagCounts((await this.#links()).index)
-  }
-
-  async text(id: NoteId): Response<'links/text'> {
+  async text(id: NoteId): Promise<string | null> {
     return (await this.#links()).notes.text(id)
   }
 

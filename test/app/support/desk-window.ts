@@ -1,6 +1,6 @@
 import { EditorSelection, type Transaction, type TransactionSpec } from '@codemirror/state'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
-import { handlers } from '../../../src-main/app/device/window-handlers.ts'
+import { handlers } from '../../../src-main/entry/operations/window-handlers.ts'
 import { NoteSession } from '../../../src-renderer/session/session.ts'
 import {
   redoWithGroups,

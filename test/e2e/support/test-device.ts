@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { ChangeSet, Text } from '@codemirror/state'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
-import { handlers } from '../../../src-main/app/device/window-handlers.ts'
+import { handlers } from '../../../src-main/entry/operations/window-handlers.ts'
 import { type ApiServer, startServer } from '../../../src-main/entry/serve/server.ts'
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'

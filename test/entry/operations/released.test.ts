@@ -1,7 +1,7 @@
 /** released.json only grows: scripts and older windows rely on every route and call in it. */
 import { readFileSync } from 'node:fs'
 import { afterAll, expect, test } from 'vitest'
-import { type Handlers, handlers } from '../../../src-main/app/device/window-handlers.ts'
+import { type Handlers, handlers } from '../../../src-main/entry/operations/window-handlers.ts'
 import { startServer } from '../../../src-main/entry/serve/server.ts'
 import { Household } from '../../app/support/devices.ts'
 

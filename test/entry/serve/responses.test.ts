@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { streamed } from '../../../src-main/entry/serve/responses.ts'
+import { z } from 'zod'
+import { publicFields, streamed } from '../../../src-main/entry/serve/responses.ts'
 
 test('cancelling a body that was never read releases its source', async () => {
   let isReleased = false
@@ -15,4 +16,14 @@ test('cancelling a body that was never read releases its source', async () => {
   await setImmediate()
   await body.cancel()
   expect(isReleased).toBe(true)
+})
+
+test('a response has only the fields of its schema; one that does not fit is logged and still sent', () => {
+  const errors: string[] = []
+  const log = { error: (line: string) => void errors.push(line) }
+  const schema = z.object({ id: z.string() })
+  expect(publicFields(schema, { id: 'a', internal: 1 }, log)).toEqual({ id: 'a' })
+  expect(errors).toEqual([])
+  expect(publicFields(schema, { id: 1 }, log)).toEqual({ id: 1 })
+  expect(errors).toEqual([expect.stringContaining('does not match its schema: id:')])
 })

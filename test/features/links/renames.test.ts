@@ -2,7 +2,7 @@
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
-import { handlers } from '../../../src-main/app/device/window-handlers.ts'
+import { handlers } from '../../../src-main/entry/operations/window-handlers.ts'
 import { Renames, undosMax } from '../../../src-main/features/links/renames.ts'
 import { inlineTagsUndo } from '../../../src-shared/ipc/links.ts'
 import { formerNamesMax } from '../../../src-shared/links/note-names.ts'

@@ -5,7 +5,6 @@ import { type DeviceId, isNoteId, type NoteId } from '../../../../src-shared/bas
 import { isWallTime } from '../../../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { sleep, timeSlices } from '../../../../src-shared/base/time-slices.ts'
-import type { Calls } from '../../../../src-shared/ipc/calls.ts'
 import type {
   Durability,
   FirstRow,
@@ -27,7 +26,7 @@ import {
   type ReplicationStatus,
 } from '../../cluster/replication/replication-status.ts'
 import type { ApiError } from '../../requests/errors.ts'
-import { search } from '../../search/search.ts'
+import { type SearchRequest, search } from '../../search/search.ts'
 import { SearchIndex } from '../../search/search-index.ts'
 import type { Documents } from '../editing/documents.ts'
 import { AgeOrder } from './age-order.ts'
@@ -188,7 +187,7 @@ export class NotesView {
   }
 
   /** All texts must be in memory, as for `page` with a query. */
-  search(request: Calls['notes/search']['params']): Promise<SearchResult> {
+  search(request: SearchRequest): Promise<SearchResult> {
     return search(this.searchIndex.candidates(), request, this.#ports.clock)
   }
 

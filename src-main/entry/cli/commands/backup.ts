@@ -1,6 +1,5 @@
 import { dirname, resolve } from 'node:path'
-import type { BackupInfo, BackupStatus } from '../../../../src-shared/ipc/backup-calls.ts'
-import type { Status } from '../../../../src-shared/ipc/status.ts'
+import type { BackupInfo } from '../../../../src-shared/ipc/backup-calls.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import {
   newPassphrase,
@@ -42,7 +41,7 @@ export const backup: Command<BackupFlags> = {
     if (!encrypt && !stopEncrypting) return backUp(context, folder, scripted)
     const passphrase = encrypt ? await newPassphrase(context, scripted) : null
     const status = await withDevice(context, ({ api }) =>
-      api.call<BackupStatus>('PUT', '/v1/backups/passphrase', { passphrase }),
+      api.call('PUT /v1/backups/passphrase', {}, { passphrase }),
     )
     if (folder !== null) return backUp(context, folder, undefined)
     context.out.result(status, [`New backups are ${encrypt ? '' : 'not '}encrypted.`])
@@ -60,7 +59,7 @@ async function backUp(
     withDevice(context, async ({ api }) => {
       const request = { folder: folder ?? (await previousFolder(api)), passphrase }
       return withProgress(out.streams.stderr, 'Backing up', () =>
-        api.call<BackupInfo & Pick<BackupStatus, 'warning'>>('POST', '/v1/backups', request),
+        api.call('POST /v1/backups', {}, request),
       )
     }),
   )
@@ -75,7 +74,7 @@ async function backUp(
   warn(context, made.warning)
 }
 
-function warn({ out }: Context, warning: string | null): void {
+function warn({ out }: Context, warning?: string | null): void {
   if (warning) out.notice(`${warning} See them with: quire backup --list`)
 }
 
@@ -83,7 +82,7 @@ async function printBackups(context: Context, folder: string | null): Promise<vo
   const { out } = context
   const { backups, status } = await withDevice(context, async ({ api }) => ({
     backups: await listBackups(api, folder),
-    status: await api.call<Status>('GET', '/v1/status'),
+    status: await api.call('GET /v1/status'),
   }))
   const usesEncryption = status.backup?.isEncrypted || backups.some((each) => each.isEncrypted)
   const rows = backups.map(({ createdAt, notes, verified, path, isEncrypted, isLocked }) => [
@@ -97,13 +96,15 @@ async function printBackups(context: Context, folder: string | null): Promise<vo
   if (backups.length === 0 && !out.isJson) out.notice('No backups.')
 }
 
-export async function listBackups(api: ApiClient, folder: string | null): Promise<BackupInfo[]> {
-  const query = folder === null ? '' : `?${new URLSearchParams({ folder })}`
-  return (await api.call<{ backups: BackupInfo[] }>('GET', `/v1/backups${query}`)).backups
+export async function listBackups(
+  api: ApiClient,
+  folder: string | null,
+): Promise<readonly BackupInfo[]> {
+  return (await api.call('GET /v1/backups', { folder: folder ?? undefined })).backups
 }
 
 async function previousFolder(api: ApiClient): Promise<string> {
-  const daily = (await api.call<Status>('GET', '/v1/status')).backup?.folder
+  const daily = (await api.call('GET /v1/status')).backup?.folder
   if (daily) return daily
   const [newest] = await listBackups(api, null)
   if (newest === undefined) throw usageError('Name the folder to back up to: quire backup FOLDER')

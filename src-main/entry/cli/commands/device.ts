@@ -1,6 +1,5 @@
 /** `quire status` and `quire device VERB`: the Devices screen on the command line. */
-import type { DoctorReport, Nearby, Unsent } from '../../../../src-shared/ipc/devices.ts'
-import type { Status } from '../../../../src-shared/ipc/status.ts'
+import type { ApiResult } from '../../serve/api-client.ts'
 import { type Command, CommandError } from '../command.ts'
 import { connectIfRunning, connectToRunning } from '../connection.ts'
 import {
@@ -30,6 +29,7 @@ const confirmOption = {
   '--confirm <name>': 'go ahead; without it, only explains what would happen',
 }
 
+type PlainRoute = `GET /v1/${'discovery' | 'doctor' | 'outbox'}` | 'POST /v1/pairing/host'
 type Action = (request: Request) => Promise<void>
 
 /** A verb that needs a running device. `example` is what follows the verb. */
@@ -49,9 +49,12 @@ function verb(
   }
 }
 
-function report<T>(method: string, path: string, lines: (data: T) => readonly string[]) {
+function report<Name extends PlainRoute>(
+  route: Name,
+  lines: (data: ApiResult<Name>) => readonly string[],
+) {
   return async ({ api, context }: Request): Promise<void> => {
-    const data = await api.call<T>(method, path)
+    const data = (await api.call<PlainRoute>(route)) as ApiResult<Name>
     context.out.result(data, lines(data))
   }
 }
@@ -63,9 +66,9 @@ function change(send: (request: Request) => Promise<unknown>) {
 }
 
 /** Posts the id of the device that the first argument names. */
-function postDevice(path: string): Action {
+function postDevice(route: 'POST /v1/leader' | 'POST /v1/voters'): Action {
   return change(async ({ api, args: [named] }) =>
-    api.call('POST', path, { deviceId: await idOf(api, named) }),
+    api.call(route, {}, { deviceId: await idOf(api, named) }),
   )
 }
 
@@ -99,7 +102,7 @@ export const device: Command = {
     verb(
       'nearby',
       'list the devices on this network that you can add',
-      report<{ devices: Nearby[] }>('GET', '/v1/discovery', nearbyLines),
+      report('GET /v1/discovery', nearbyLines),
     ),
     verb('code', 'on the new device: show a pairing code', showCode, {
       example: '--wait',
@@ -117,7 +120,7 @@ export const device: Command = {
     verb(
       'invite',
       'show a code here, for a new device behind a firewall to enter with "add"',
-      report('POST', '/v1/pairing/host', codeLines),
+      report('POST /v1/pairing/host', codeLines),
     ),
     verb('welcome', 'accept the device that entered the invitation code', change(decide(true))),
     verb('turn-away', 'decline the device that entered the invitation code', change(decide(false))),
@@ -130,8 +133,8 @@ export const device: Command = {
     verb(
       'rename <device> <name>',
       'rename a device',
-      change(async ({ api, args: [named, name] }) =>
-        api.call('PATCH', `/v1/devices/${await idOf(api, named)}`, { name }),
+      change(async ({ api, args: [named, name = ''] }) =>
+        api.call('PATCH /v1/devices/{id}', { id: await idOf(api, named) }, { name }),
       ),
       { example: 'raspberrypi NAS' },
     ),
@@ -143,15 +146,17 @@ export const device: Command = {
       'leave',
       'remove this device from the group',
       change(async ({ api }) => {
-        const { device } = await api.call<Status>('GET', '/v1/status')
-        return api.call('DELETE', `/v1/devices/${device.id}`)
+        const { device } = await api.call('GET /v1/status')
+        return api.call('DELETE /v1/devices/{id}', { id: device.id })
       }),
     ),
-    verb('lead <device>', 'make a device the leader', postDevice('/v1/leader'), { example: 'NAS' }),
+    verb('lead <device>', 'make a device the leader', postDevice('POST /v1/leader'), {
+      example: 'NAS',
+    }),
     verb(
       'vote <device>',
       'make a device a voter, in place of the one that is online least',
-      postDevice('/v1/voters'),
+      postDevice('POST /v1/voters'),
       { example: 'NAS' },
     ),
     verb('voters <count>', 'set how many devices vote: 3, 5 or all', change(setVoters), {
@@ -160,12 +165,12 @@ export const device: Command = {
     verb(
       'doctor',
       'troubleshoot the connection to your other devices',
-      report<DoctorReport>('GET', '/v1/doctor', findingLines),
+      report('GET /v1/doctor', findingLines),
     ),
     verb(
       'outbox',
       'list the notes with edits that haven’t synced',
-      report<{ notes: Unsent[] }>('GET', '/v1/outbox', outboxLines),
+      report('GET /v1/outbox', outboxLines),
     ),
     verb('import <file>', 'import a file into the running device', importFile, {
       example: 'Travel.enex',

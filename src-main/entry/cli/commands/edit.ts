@@ -88,21 +88,21 @@ const messages = {
 
 async function save(connection: Connection, base: Note, body: string) {
   const { api, wait } = connection
-  const path = `/v1/notes/${base.id}`
+  const params = { id: base.id, wait }
   let state: keyof typeof messages = 'saved'
   let written: Written
   try {
-    written = await api.call('POST', `${path}/merge${wait}`, { base: base.body, body })
+    written = await api.call('POST /v1/notes/{id}/merge', params, { base: base.body, body })
   } catch (error) {
     if (!(error instanceof ApiError && error.kind === 'not-found')) throw error
     const title = base.titleDerived ? null : base.title
     const copy = { body, title, tags: base.tags, notebook: base.notebook }
-    written = await api.call('POST', `/v1/notes${wait}`, copy)
+    written = await api.call('POST /v1/notes', { wait }, copy)
     state = 'created'
   }
   const note = await readNote(api, written.id)
   if (note.trashed) {
-    written = await api.call('POST', `${path}/restore${wait}`)
+    written = await api.call('POST /v1/notes/{id}/restore', params)
     state = 'restored'
   } else if (note.body !== body) state = 'merged'
   return {

@@ -1,7 +1,6 @@
 import { existsSync, rmSync } from 'node:fs'
 import { mkdir, open, readdir, rename, stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import type { Status } from '../../../../src-shared/ipc/status.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, CommandError, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
@@ -79,9 +78,9 @@ async function makeFolder(path: string): Promise<void> {
 }
 
 async function download(api: ApiClient, path: string, progress: Progress) {
-  const status = await api.call<Status>('GET', '/v1/status')
+  const status = await api.call('GET /v1/status')
   const trashed = await listNotes(api, { trashed: 'true' })
-  const { files } = await api.call<{ files: ExportedFile[] }>('GET', '/v1/files')
+  const { files } = await api.call('GET /v1/files')
   const file = await open(path, 'wx', 0o600)
   try {
     let bytes = 0
@@ -96,10 +95,4 @@ async function download(api: ApiClient, path: string, progress: Progress) {
   }
   const missingFiles = files.filter((each) => !each.here && !each.trashed).map((each) => each.path)
   return { notes: status.notes.total - trashed.length, missingFiles }
-}
-
-interface ExportedFile {
-  readonly path: string
-  readonly here: boolean
-  readonly trashed: boolean
 }

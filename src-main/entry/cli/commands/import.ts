@@ -1,7 +1,6 @@
 import { Readable } from 'node:stream'
 import type { ImportReport } from '../../../../src-shared/ipc/imports.ts'
-import type { Status } from '../../../../src-shared/ipc/status.ts'
-import { type ApiClient, ApiError, readJson } from '../../serve/api-client.ts'
+import { type ApiClient, ApiError } from '../../serve/api-client.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
 import type { ImportSource } from '../folder-archive.ts'
@@ -49,12 +48,17 @@ export async function upload(
   from: ImportSource,
   { source = from.source, codePage = '', yes = false, notebook = '' }: ImportOptions,
 ): Promise<ImportReport> {
-  const query = new URLSearchParams({ name: from.name, source, codePage, confirmed: String(yes) })
+  const query = {
+    name: from.name,
+    source,
+    codePage,
+    confirmed: yes,
+    notebook: notebook || undefined,
+  }
   // Loaded here, because every command pays for what the main bundle holds.
   const { validateNotebook } = await import('../../../../src-shared/notes/fields.ts')
   const error = validateNotebook(notebook || null)
   if (error !== null) throw usageError(`--notebook: ${error}`)
-  if (notebook !== '') query.set('notebook', notebook)
   return withProgress(out.streams.stderr, 'Reading', async (progress) => {
     const before = await countNotes(api)
     let timer: NodeJS.Timeout | undefined
@@ -70,10 +74,7 @@ export async function upload(
       timer = setInterval(() => showCount(api, progress, before, from.notes), pollMs).unref()
     }
     try {
-      const upload = { body: Readable.from(body()) }
-      const report = await readJson<ImportReport>(
-        await api.stream('POST', `/v1/import?${query}`, upload),
-      )
+      const report = await api.call('POST /v1/import', query, Readable.from(body()))
       return { ...report, refused: [...from.refused, ...report.refused] }
     } catch (error) {
       if (!(error instanceof ApiError && error.kind === 'to-confirm')) throw error
@@ -86,7 +87,7 @@ export async function upload(
 
 /** A device of an earlier release gives no count. */
 async function countNotes(api: ApiClient): Promise<number> {
-  return (await api.call<Partial<Status>>('GET', '/v1/status')).notes?.total ?? 0
+  return (await api.call('GET /v1/status')).notes?.total ?? 0
 }
 
 function showCount(api: ApiClient, progress: Progress, before: number, total: number | null): void {

@@ -1,4 +1,3 @@
-import type { TaskPage } from '../../../../src-shared/ipc/daily-calls.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, type Context, parseLimit, usageError } from '../command.ts'
 import { NoNotesYet, withDevice } from '../connection.ts'
@@ -21,17 +20,12 @@ export const list: Command<{ tag?: string; notebook?: string; trash?: boolean; l
   },
   async run(context, _args, { tag = '', notebook = '', trash = false, limit: limitText }) {
     const limit = parseLimit(limitText, Number.POSITIVE_INFINITY)
-    const filter = { tag: tag.replace(/^#/, ''), notebook, trashed: String(trash) }
+    const filter = { tag: tag.replace(/^#/, ''), notebook, trashed: trash }
     const notes = await readOr(context, [], (api) => listNotes(api, filter, limit))
     const rows = notes.map((note) => rowOf(context, note))
     context.out.table(notes, rows)
     if (notes.length === 0) emptyNotice(context, 'No notes.')
   },
-}
-
-interface Found {
-  readonly notes: readonly (ListedNote & { readonly excerpt: string })[]
-  readonly hasMore: boolean
 }
 
 export const search: Command<{ limit?: string; all?: boolean }> = {
@@ -48,9 +42,9 @@ export const search: Command<{ limit?: string; all?: boolean }> = {
     if (query.trim() === '') throw usageError('Enter something to search for.')
     const limit = options.all ? hitsMax : parseLimit(options.limit, searchLimitDefault)
     // The device refuses a query that is too long. One far beyond that would not even fit the request.
-    const request = { query: query.slice(0, 1_200), limit: String(Math.min(limit, hitsMax)) }
-    const { notes, hasMore } = await readOr<Found>(context, { notes: [], hasMore: false }, (api) =>
-      api.call('GET', `/v1/search?${new URLSearchParams(request)}`),
+    const request = { query: query.slice(0, 1_200), limit: Math.min(limit, hitsMax) }
+    const { notes, hasMore } = await readOr(context, { notes: [], hasMore: false }, (api) =>
+      api.call('GET /v1/search', request),
     )
     const { out } = context
     const rows = notes.flatMap((note) => {
@@ -93,8 +87,8 @@ export const tasks: Command<{ by?: string; limit?: string }> = {
   async run(context, _args, { by = 'note', limit: limitText }) {
     if (by !== 'note' && by !== 'due') throw usageError('--by needs "note" or "due".')
     const limit = Math.min(parseLimit(limitText, tasksMax), tasksMax)
-    const page = await readOr<TaskPage>(context, { tasks: [], total: 0 }, (api) =>
-      api.call('GET', `/v1/tasks?by=${by}&limit=${limit}`),
+    const page = await readOr(context, { tasks: [], total: 0 }, (api) =>
+      api.call('GET /v1/tasks', { by, limit }),
     )
     const rows = page.tasks.map(({ noteId, noteTitle, text, due }) =>
       context.out.isTerminal
@@ -114,7 +108,11 @@ export const tasks: Command<{ by?: string; limit?: string }> = {
 }
 
 /** Returns `empty` for a directory that has no notes yet. */
-function readOr<T>(context: Context, empty: T, read: (api: ApiClient) => Promise<T>): Promise<T> {
+function readOr<T>(
+  context: Context,
+  empty: NoInfer<T>,
+  read: (api: ApiClient) => Promise<T>,
+): Promise<T> {
   return withDevice(context, ({ api }) => read(api)).catch((error: unknown) => {
     if (error instanceof NoNotesYet) return empty
     throw error

@@ -4,12 +4,10 @@ import type {
   BackedUpNote,
   BackupContents,
   MissingPart,
-  Restored,
 } from '../../../../src-shared/ipc/backup-calls.ts'
 import { candidates } from '../../../../src-shared/ipc/backup-candidates.ts'
-import type { Status } from '../../../../src-shared/ipc/status.ts'
+import { matchNotes } from '../../operations/note-lookup.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
-import { matchNotes } from '../../serve/note-lookup.ts'
 import { chooseBackup, prepareRestore } from '../backup-choice.ts'
 import { type PassphraseFlags, scriptedPassphrase, withPassphrase } from '../backup-passphrase.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
@@ -64,7 +62,7 @@ async function restoreNotes(
     withDevice(context, ({ api }) => work(api), { mayCreate: !list })
   const given = scriptedPassphrase(context, flags)
   const choices = await onDevice(async (api) => {
-    const { cluster } = await api.call<Status>('GET', '/v1/status')
+    const { cluster } = await api.call('GET /v1/status')
     return candidates(await listBackups(api, from), cluster.id)
   })
   const path = (await chooseBackup(context, choices))?.path ?? from
@@ -76,7 +74,7 @@ async function restoreNotes(
       : names.map((name) => pick(contents, name))
     if (list || chosen.length === 0) return { ...contents, restored: [] }
     const request = { ...opening, ids: chosen.map(({ id }) => id) }
-    return { ...contents, ...(await api.call<Restored>('POST', '/v1/backups/restore', request)) }
+    return { ...contents, ...(await api.call('POST /v1/backups/restore', {}, request)) }
   }
   const { notes, restored, missing } = await withPassphrase(context, given, (passphrase) =>
     withProgress(out.streams.stderr, list ? 'Reading' : 'Restoring', () =>
@@ -102,9 +100,8 @@ async function contentsOf(
   opening: { readonly path: string; readonly passphrase?: string; readonly partial?: boolean },
 ): Promise<Contents> {
   const { path, passphrase, partial } = opening
-  if (passphrase !== undefined || partial) return api.call('POST', '/v1/backups/notes', opening)
-  const address = `/v1/backups/notes?${new URLSearchParams({ path })}`
-  return { ...(await api.call<Contents>('GET', address)), missing: [] }
+  if (passphrase !== undefined || partial) return api.call('POST /v1/backups/notes', {}, opening)
+  return { ...(await api.call('GET /v1/backups/notes', { path })), missing: [] }
 }
 
 async function restoreAll(context: Context, from: string, flags: RestoreFlags): Promise<void> {
@@ -113,7 +110,7 @@ async function restoreAll(context: Context, from: string, flags: RestoreFlags): 
   const missing: MissingPart[] = []
   const onMissing = flags.partial ? (part: MissingPart) => void missing.push(part) : undefined
   const { notes } = await withProgress(out.streams.stderr, 'Restoring', () =>
-    withDevice(context, ({ api }) => api.call<Status>('GET', '/v1/status'), {
+    withDevice(context, ({ api }) => api.call('GET /v1/status'), {
       mayCreate: true,
       restoreFrom,
       restore: { passphrase: () => passphrase, onMissing },

@@ -25,7 +25,7 @@ export const add: Command<{ title?: string; tag?: string[]; notebook?: string }>
     // An unset shell variable means that there is none.
     const note = { body, tags, title: title?.trim() || null, notebook: notebook || null }
     await write(context, { words, text: body, verb: 'Added', mayCreate: true }, ({ api, wait }) =>
-      api.call('POST', `/v1/notes${wait}`, note),
+      api.call('POST /v1/notes', { wait }, note),
     )
   },
 }
@@ -40,7 +40,7 @@ export const append: Command = {
     if (text.trim() === '') throw noText('append')
     await write(context, { words, text, verb: 'Added to' }, async ({ api, wait }) => {
       const { id } = await findWritableNote(api, name)
-      return api.call('POST', `/v1/notes/${id}/append${wait}`, { text })
+      return api.call('POST /v1/notes/{id}/append', { id, wait }, { text })
     })
   },
 }
@@ -59,13 +59,13 @@ export const today: Command<{ date?: string; edit?: boolean; raw?: boolean }> = 
     if (date !== undefined && !isDate(date)) throw usageError('--date needs a date as YYYY-MM-DD.')
     if (edit && words.length > 0) throw usageError('Use either text or --edit.')
     const openDay = ({ api, wait }: Connection): Promise<Written> =>
-      api.call('POST', `/v1/daily${wait}`, { ...localTime(), ...(date !== undefined && { date }) })
+      api.call('POST /v1/daily', { wait }, { ...localTime(), ...(date && { date }) })
     if (words.length > 0) {
       const text = await readText(context, words)
       if (text.trim() === '') throw noText('add')
       return write(context, { words, text, verb: 'Added to', mayCreate: true }, async (device) => {
         const { id } = await openDay(device)
-        return device.api.call('POST', `/v1/notes/${id}/append${device.wait}`, { text })
+        return device.api.call('POST /v1/notes/{id}/append', { id, wait: device.wait }, { text })
       })
     }
     const editor = edit ? findEditor(context.env) : null

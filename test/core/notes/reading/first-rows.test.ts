@@ -2,7 +2,7 @@ import { cp, readFile, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import type { Device } from '../../../../src-main/app/device/open-device.ts'
-import { handlers } from '../../../../src-main/app/device/window-handlers.ts'
+import { handlers } from '../../../../src-main/entry/operations/window-handlers.ts'
 import { firstRowsMax } from '../../../../src-shared/notes/list-order.ts'
 import { applied, Household, until, value, wait } from '../../../app/support/devices.ts'
 

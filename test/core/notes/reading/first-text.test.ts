@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest'
-import { handlers } from '../../../../src-main/app/device/window-handlers.ts'
 import { snapshotBytes } from '../../../../src-main/consensus/replica/snapshots.ts'
 import { copiedLengthMax, readOneText } from '../../../../src-main/core/notes/reading/first-text.ts'
+import { handlers } from '../../../../src-main/entry/operations/window-handlers.ts'
 import { withDisk } from '../../../../src-main/storage/host/node-disk.ts'
 import { applied, Household, value, wait } from '../../../app/support/devices.ts'
 import { fillDirectory, noteIdAt } from '../../../support/filled-directory.ts'

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { handlers } from '../../../../src-main/app/device/window-handlers.ts'
+import { handlers } from '../../../../src-main/entry/operations/window-handlers.ts'
 import { bulkConfirmMin } from '../../../../src-shared/ipc/contract.ts'
 import { applied, Household, wait } from '../../../app/support/devices.ts'
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { handlers } from '../../../../src-main/app/device/window-handlers.ts'
+import { handlers } from '../../../../src-main/entry/operations/window-handlers.ts'
 import { DeskWindow } from '../../../app/support/desk-window.ts'
 import { applied, Household, textOf, until, value, wait } from '../../../app/support/devices.ts'
 

@@ -1,4 +1,5 @@
-import type { ApiErrorKind } from '../../core/requests/errors.ts'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { ApiError, ApiErrorKind } from '../../core/requests/errors.ts'
 
 /** RFC 9457. `type` is stable: scripts may switch on it. */
 export interface Problem {
@@ -75,4 +76,14 @@ export class ProblemError extends Error {
     super(detail)
     this.kind = kind
   }
+}
+
+export function noSuchRoute(): ProblemError {
+  return new ProblemError('no-such-call', 'see /v1/openapi.json for the routes')
+}
+
+/** The value of a device's result. An error ends the route with its problem. */
+export function unwrap<T>(result: Outcome<T, ApiError>): T {
+  if (result.ok) return result.value
+  throw new ProblemError(result.error.kind, result.error.message)
 }

@@ -1,20 +1,21 @@
 import { afterEach, expect, test } from 'vitest'
+import { operations } from '../../../src-main/entry/operations/operations.ts'
 import {
   type Handlers,
   handlers,
   MalformedRequest,
-} from '../../src-main/app/device/window-handlers.ts'
-import { type CallName, calls as table } from '../../src-shared/ipc/calls.ts'
-import { searchLimitMax } from '../../src-shared/ipc/contract.ts'
+} from '../../../src-main/entry/operations/window-handlers.ts'
+import type { CallName } from '../../../src-shared/ipc/calls.ts'
+import { searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import {
   bodyBytesMax,
   codeLengthMax,
   notesPerRequestMax,
   stepsPerPushMax,
-} from '../../src-shared/ipc/schemas.ts'
-import { queryLengthMax } from '../../src-shared/notes/query.ts'
-import { tagLengthMax, titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
-import { Household, until } from './support/devices.ts'
+} from '../../../src-shared/ipc/schemas.ts'
+import { queryLengthMax } from '../../../src-shared/notes/query.ts'
+import { tagLengthMax, titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { Household, until } from '../../app/support/devices.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -29,7 +30,9 @@ async function opened(): Promise<Handlers> {
 const noteId = 'ab'.repeat(16)
 
 test('every call of the contract has a handler', async () => {
-  expect(Object.keys(await opened()).sort()).toEqual(Object.keys(table).sort())
+  expect(Object.keys(await opened()).sort()).toEqual(
+    operations.flatMap((row) => ('call' in row ? row.call.name : [])).sort(),
+  )
 })
 
 test('a window creates a note, types in it and finds it again', async () => {

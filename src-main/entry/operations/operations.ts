@@ -1,0 +1,42 @@
+/** All tables, and the types that the window and the HTTP client take from them. */
+import { backupOperations } from './tables/backups.ts'
+import { dailyOperations } from './tables/daily.ts'
+import { deviceOperations } from './tables/devices.ts'
+import { editingOperations } from './tables/editing.ts'
+import { fileOperations } from './tables/files.ts'
+import { historyOperations } from './tables/history.ts'
+import { importOperations } from './tables/imports.ts'
+import { linkOperations } from './tables/links.ts'
+import { noteOperations } from './tables/notes.ts'
+import { pairingOperations } from './tables/pairing.ts'
+import { searchOperations } from './tables/search.ts'
+import { statusOperations } from './tables/status.ts'
+
+export const operations = [
+  ...noteOperations,
+  ...editingOperations,
+  ...searchOperations,
+  ...linkOperations,
+  ...historyOperations,
+  ...dailyOperations,
+  ...fileOperations,
+  ...importOperations,
+  ...backupOperations,
+  ...statusOperations,
+  ...pairingOperations,
+  ...deviceOperations,
+] as const
+
+type Part<Key extends string> = Extract<
+  (typeof operations)[number],
+  Record<Key, { name: string; types?: unknown }>
+>[Key]
+type TypesByName<Rows extends { name: string; types?: unknown }> = {
+  readonly [Row in Rows as Row['name']]: NonNullable<Row['types']>
+}
+
+export type Routes = TypesByName<Part<'http'>>
+
+declare module '../../../src-shared/ipc/calls.ts' {
+  interface Calls extends TypesByName<Part<'call'>> {}
+}

@@ -1,0 +1,172 @@
+/** Backups and the mirror. */
+import { isAbsolute } from 'node:path'
+import { z } from 'zod'
+import { ok } from '../../../../src-shared/base/outcome.ts'
+import {
+  passphraseLengthMax,
+  validatePassphrase,
+} from '../../../../src-shared/ipc/backup-passphrase.ts'
+import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
+import { call, fallible, object, route } from '../operation.ts'
+import { fileName, invalid, required, wait } from '../parameters.ts'
+import { boolean, int, reportLines, string, stringOrNull, translation } from '../shared-schemas.ts'
+
+const folderPathLengthMax = 4096
+const restoredNotesMax = 100_000
+
+const path = string.min(1).max(folderPathLengthMax)
+const newPassphrase = string.superRefine((text, context) => {
+  const problem = validatePassphrase(text)
+  if (problem !== null) context.addIssue(problem.text)
+})
+const passphrase = string.min(1).max(passphraseLengthMax).optional()
+const ids = z.array(noteIdSchema).min(1).max(restoredNotesMax)
+const confirm = boolean.optional()
+const folderOrNone = z.strictObject({ folder: path.nullable() })
+const passphraseChange = z.strictObject({ passphrase: newPassphrase.nullable() })
+const oneBackup = z.strictObject({ path, passphrase })
+const someNotes = oneBackup.extend({ ids })
+
+/** A script's working directory is not the device's. */
+const fullPath = path.refine(isAbsolute, 'expected an absolute path')
+const fullPathOrNone = z.strictObject({ folder: fullPath.nullable() })
+const opening = z.strictObject({ path: fullPath, passphrase, partial: boolean.optional() })
+const absolute = (text: string | null, name: string) =>
+  text !== null && isAbsolute(text) ? text : invalid(name, 'an absolute path')
+
+const backupFields = {
+  path: string,
+  createdAt: string,
+  device: string,
+  clusterId: string,
+  notes: int,
+  trashed: int,
+  files: int,
+  missingFiles: int,
+  missingNotes: int,
+  verified: boolean,
+  isEncrypted: boolean,
+  isLocked: boolean,
+}
+const backupInfo = object(() => backupFields, 'Backup')
+const error = { error: stringOrNull, errorI18n: translation }
+export const backupStatus = object(
+  () => ({
+    folder: stringOrNull,
+    lastFolder: stringOrNull,
+    isRunning: boolean,
+    verifiedAt: stringOrNull,
+    ...error,
+    isOverdue: boolean,
+    isEncrypted: boolean,
+    warning: stringOrNull,
+    warningI18n: translation,
+  }),
+  'BackupStatus',
+)
+export const mirrorStatus = object(
+  () => ({
+    folder: string,
+    isUpToDate: boolean,
+    ...error,
+    skipped: reportLines,
+    unconfirmed: int.optional(),
+  }),
+  'MirrorStatus',
+)
+const notes = z.array(
+  object(() => ({ id: string, title: string, updatedAt: string, trashed: boolean })),
+)
+const missing = z.array(
+  object(() => ({
+    kind: z.enum(['note', 'edits', 'details', 'history', 'attachment']),
+    name: string,
+    id: string.optional(),
+  })),
+)
+
+export const backupOperations = [
+  // `folder` null: all folders that this device has used.
+  call('backups/list', folderOrNone, ({ folder }, { backup }) => backup.list(folder)).route(
+    'GET /v1/backups',
+    'List backups, newest first',
+    {
+      params: { folder: fileName((text, name) => (text === null ? null : absolute(text, name))) },
+      output: object(() => ({ backups: z.array(backupInfo) })),
+      present: (backups) => ({ backups }),
+    },
+  ),
+  fallible('backups/create', z.strictObject({ folder: path }), ({ folder }, { backup }) =>
+    backup.create(folder),
+  ),
+  route('POST /v1/backups', 'Make a backup, and verify it', {
+    body: z.strictObject({ folder: fullPath, passphrase: newPassphrase.optional() }),
+    output: object(() => ({ ...backupFields, warning: string.optional() })),
+    isCreated: true,
+    run: async ({ folder, passphrase }, { backup }) => {
+      const made = await backup.create(folder, passphrase)
+      return made.ok ? { ...made.value, warning: backup.backups.status.warning ?? undefined } : made
+    },
+  }),
+  fallible('backups/schedule', folderOrNone, ({ folder }, { backup }) =>
+    backup.schedule(folder),
+  ).route('PUT /v1/backups/schedule', 'Set the folder of the daily backup', {
+    body: fullPathOrNone,
+    output: backupStatus,
+  }),
+  fallible('backups/passphrase', passphraseChange, ({ passphrase }, { backup }) =>
+    backup.setPassphrase(passphrase),
+  ).route('PUT /v1/backups/passphrase', 'Set the passphrase of new backups', {
+    output: backupStatus,
+  }),
+  fallible('backups/verify', oneBackup, ({ path, passphrase }, { backup }) =>
+    backup.verify(path, passphrase),
+  ).route('POST /v1/backups/verify', 'Verify a backup with a trial restore', {
+    body: oneBackup.extend({ path: fullPath }),
+    output: backupInfo,
+  }),
+
+  fallible('backups/notes', oneBackup, async ({ path, passphrase }, { backup }) => {
+    const read = await backup.contents(path, { passphrase })
+    return read.ok ? ok(read.value.notes) : read
+  }),
+  // Like `backups/notes`, but also of a damaged backup.
+  fallible('backups/contents', oneBackup, ({ path, passphrase }, { backup }) =>
+    backup.contents(path, { passphrase, partial: true }),
+  ),
+  route('GET /v1/backups/notes', 'List the notes in a backup', {
+    params: { path: required(fileName(absolute)) },
+    output: object(() => ({ notes })),
+    run: async ({ path }, { backup }) => backup.withAdvice(await backup.contents(path)),
+  }),
+  // A passphrase does not belong in an address.
+  route('POST /v1/backups/notes', 'List the notes in an encrypted or damaged backup', {
+    body: opening,
+    output: object(() => ({ notes, isDamaged: boolean, missing, older: backupInfo.nullable() })),
+    run: async ({ path, ...how }, { backup }) =>
+      backup.withAdvice(await backup.contents(path, how)),
+  }),
+
+  fallible('backups/restore', someNotes, async ({ path, ids, passphrase }, { backup }) => {
+    const result = await backup.restore(path, ids, { passphrase })
+    return result.ok ? ok(result.value.restored) : result
+  }),
+  fallible('backups/restore-partial', someNotes, ({ path, ids, passphrase }, { backup }) =>
+    backup.restore(path, ids, { passphrase, partial: true }),
+  ),
+  route('POST /v1/backups/restore', 'Restore notes from a backup as new versions', {
+    params: { wait },
+    body: opening.extend({ ids }),
+    output: object(() => ({ restored: z.array(z.object({ from: string, id: string })), missing })),
+    run: async ({ path, ids, ...how }, { backup }, { wait }) =>
+      backup.withAdvice(await backup.restore(path, ids, { ...how, wait })),
+  }),
+
+  fallible('mirror/choose', folderOrNone.extend({ confirm }), ({ folder, confirm }, { mirror }) =>
+    mirror.choose(folder, confirm),
+  ).route('PUT /v1/mirror', 'Choose the mirror folder, or turn the mirror off', {
+    body: fullPathOrNone.extend({ confirm }),
+    output: object(() => ({ mirror: mirrorStatus.nullable() })),
+    present: (mirror) => ({ mirror }),
+  }),
+] as const

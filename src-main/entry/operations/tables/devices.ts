@@ -1,0 +1,136 @@
+/** Managing the members of the group, and leaving it. */
+import { z } from 'zod'
+import { isDeviceId } from '../../../../src-shared/base/ids.ts'
+import { addressSchema, deviceNameSchema } from '../../../../src-shared/ipc/schemas.ts'
+import { call, fallible, nothing, object, route, write } from '../operation.ts'
+import { parameter } from '../parameters.ts'
+import { ProblemError, unwrap } from '../problem.ts'
+import { boolean, int, string, strings, translation } from '../shared-schemas.ts'
+
+const confirmLengthMax = 256
+
+const deviceId = string.refine(isDeviceId, 'expected the id of a device')
+const oneDevice = z.strictObject({ id: deviceId })
+const newAddress = oneDevice.extend({ address: string.trim().pipe(addressSchema) })
+const newName = oneDevice.extend({ name: deviceNameSchema })
+const removal = oneDevice.extend({ successor: deviceId.nullable() })
+/** Must be the device's name. The handler checks that, so that its error can state the expected text. */
+const confirmation = z.strictObject({ confirm: string.max(confirmLengthMax) })
+export const voterLimit = z.literal([3, 5, 'all'])
+const voters = z.strictObject({ most: voterLimit })
+
+const params = {
+  id: parameter({ type: 'string' }, (id) => {
+    if (id !== null && isDeviceId(id)) return id
+    throw new ProblemError('unknown-device', `there is no device ${id?.slice(0, 64)}`)
+  }),
+}
+const namedDevice = object(() => ({ deviceId: string }))
+/** For a route that names the device in its body, and returns that. */
+const byDeviceId = {
+  body: z.strictObject({ deviceId }).transform(({ deviceId }) => ({ id: deviceId })),
+  output: namedDevice,
+  present: (_: unknown, { id }: { readonly id: string }) => ({ deviceId: id }),
+}
+
+const detail = { detail: string, detailI18n: translation }
+const finding = object(() => ({
+  what: string,
+  whatI18n: translation,
+  state: z.enum(['good', 'warn', 'bad']),
+  ...detail,
+}))
+const unsent = object(() => ({ id: string, title: string, pending: int, updatedAt: string }))
+const consequences = object(
+  () => ({
+    allowed: boolean,
+    lines: strings,
+    linesI18n: z.array(z.union([string, translation.unwrap()])).optional(),
+    confirm: string,
+  }),
+  'Consequences',
+)
+
+export const deviceOperations = [
+  fallible('devices/reach', newAddress, ({ id, address }, { group }) =>
+    group.reach(id, address),
+  ).route('POST /v1/devices/{id}/address', 'Set the address of a member, and try to reach it', {
+    params,
+    output: object(() => detail),
+  }),
+  write('devices/rename', newName, ({ id, name }, { group }) => group.rename(id, name)).route(
+    'PATCH /v1/devices/{id}',
+    'Rename a device',
+    { params, output: object(() => ({ id: string, name: string })), present: (_, named) => named },
+  ),
+  // The consequences of removing a device, shown before the user confirms.
+  call('devices/consequences', oneDevice, ({ id }, { group }) => group.consequences(id)),
+  // `successor`: the learner that replaces the removed voter; null: any suitable one.
+  write('devices/remove', removal, ({ id, successor }, { group }) => group.remove(id, successor)),
+  route('DELETE /v1/devices/{id}', 'Remove a device permanently', {
+    params,
+    output: object(() => ({ id: string })),
+    run: async ({ id }, { group }) => unwrap(await group.remove(id)) ?? { id },
+  }),
+  route('POST /v1/devices/{id}/replace', 'Remove a voter, and promote a learner in its place', {
+    params,
+    body: z.strictObject({ by: deviceId }),
+    output: object(() => ({ id: string, by: string })),
+    run: async ({ id, by }, { group }) => unwrap(await group.remove(id, by)) ?? { id, by },
+  }),
+  write('devices/lead', oneDevice, ({ id }, { group }) => group.lead(id)).route(
+    'POST /v1/leader',
+    'Transfer leadership',
+    byDeviceId,
+  ),
+  write('devices/vote', oneDevice, ({ id }, { group }) => group.letVote(id)).route(
+    'POST /v1/voters',
+    'Promote a learner',
+    byDeviceId,
+  ),
+  write('devices/voters', voters, ({ most }, { group }) => group.setVoterLimit(most)).route(
+    'PUT /v1/voters',
+    'Set the maximum number of voters',
+    { output: voters, present: (_, limit) => limit },
+  ),
+  call('devices/doctor', nothing, (_, { group }) => group.doctor()).route(
+    'GET /v1/doctor',
+    'Diagnose the connections to the other devices',
+    { output: object(() => ({ at: string, findings: z.array(finding) })) },
+  ),
+  call('devices/unsent', nothing, (_, { group }) => group.unsent()).route(
+    'GET /v1/outbox',
+    'List the notes with edits that have not reached the other devices',
+    { output: object(() => ({ notes: z.array(unsent) })), present: (notes) => ({ notes }) },
+  ),
+
+  call('devices/recovering', nothing, (_, { group }) => group.recovering()).route(
+    'GET /v1/recover',
+    'Read the consequences of recovering',
+    { output: consequences },
+  ),
+  fallible('devices/recover', confirmation, ({ confirm }, { group }) => group.recover(confirm)),
+  route('POST /v1/recover', 'Start a group of one with the data of this device', {
+    body: confirmation,
+    output: object(() => ({ deviceId: string, clusterId: string, backup: string })),
+    run: async ({ confirm }, device) => {
+      const { backup } = unwrap(await device.group.recover(confirm))
+      const { device: self, cluster } = await device.status()
+      return { deviceId: self.id, clusterId: cluster.id, backup }
+    },
+  }),
+  call('devices/erasing', nothing, (_, { group }) => group.erasing()).route(
+    'GET /v1/erase',
+    'Read the consequences of erasing',
+    { output: consequences },
+  ),
+  write('devices/erase', confirmation, ({ confirm }, { group }) => group.erase(confirm)),
+  route('POST /v1/erase', 'Delete all data of a removed device', {
+    body: confirmation,
+    output: namedDevice,
+    run: async ({ confirm }, device) => {
+      unwrap(await device.group.erase(confirm))
+      return { deviceId: (await device.status()).device.id }
+    },
+  }),
+] as const

@@ -1,0 +1,108 @@
+/** Attachments. */
+import { z } from 'zod'
+import { isNoteId } from '../../../../src-shared/base/ids.ts'
+import { stateFrom } from '../../../../src-shared/files/codec.ts'
+import { fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
+import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
+import {
+  chosenNotesSchema,
+  linksPerRequestMax,
+  noteIdSchema as note,
+} from '../../../../src-shared/ipc/schemas.ts'
+import type { Result } from '../../../core/requests/errors.ts'
+import { call, fallible, nothing, object, route, write } from '../operation.ts'
+import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
+import { noSuchRoute, ProblemError, unwrap } from '../problem.ts'
+import {
+  chunk,
+  file,
+  fileFields,
+  publicFile,
+  runSchema as run,
+  saved,
+  string,
+  strings,
+  withBytes,
+} from '../shared-schemas.ts'
+
+/** A link to a file, or the address of an image on the web. */
+const address = string.max(2 * filePathLengthMax)
+const fileChunk = z.strictObject({ run, note, name: string.max(filePathLengthMax), ...chunk })
+const noteLinks = z.strictObject({ note, links: z.array(address).max(linksPerRequestMax) })
+const exportedNotes = z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })
+const mark = z.strictObject({
+  path: string.max(2 * filePathLengthMax + 1),
+  as: z.enum(['kept', 'trashed', 'purged']),
+})
+const linkingNote = parameter({ type: 'string' }, (id, name) =>
+  id === null || isNoteId(id) ? id : invalid(name, 'the id of a note'),
+)
+
+const marked = async (marking: Result<FileInfo>) => publicFile(unwrap(await marking))
+
+export const fileOperations = [
+  // The largest first.
+  call('files/list', nothing, async (_, { files }) =>
+    (await files.list({ note: null, unused: null })).toSorted((a, b) => b.size - a.size),
+  ),
+  route('GET /v1/files', 'List attachments', {
+    params: { note: linkingNote, unused: flag },
+    output: object(() => ({ files: z.array(z.object({ ...fileFields, notes: strings })) })),
+    run: async (filter, { files }) => ({
+      files: (await files.list(filter)).map((each) => ({ ...publicFile(each), notes: each.notes })),
+    }),
+  }),
+  // Resolves each link to a file, in order; null where there is none.
+  call('files/look', noteLinks, ({ note, links }, { files }) => files.resolveLinks(note, links)),
+  // The files that an export of these notes (null: all) would lack, because they are not on this device.
+  call('files/missing', exportedNotes, ({ ids }, { transfer }) => transfer.missingFiles(ids)),
+  // For each file that no note links to any more: how many older versions do, by path. Reads every note's history.
+  call('files/past', nothing, (_, { files }) => files.inOlderVersions()),
+  // A file for a note, in chunks. Null: send the next chunk. The last response waits until bytes and name are durable here.
+  fallible('files/add', fileChunk, (part, { files }, { window }) =>
+    files.addChunk(withBytes(part), window),
+  ),
+  route('PUT /v1/files/{+path}', 'Add or replace an attachment', {
+    params: { wait, path: filePath, replace: flag },
+    consumes: '*/*',
+    output: object(() => ({ ...fileFields, state: saved })),
+    run: async ({ path, replace }, { files }, { wait, http }) => {
+      if (Number(http.req.header('content-length')) > fileBytesMax)
+        throw new ProblemError(
+          'too-large',
+          `The file is larger than ${fileBytesMax / 2 ** 30} GiB.`,
+        )
+      const bytes = http.env.incoming.iterator({ destroyOnReturn: false })
+      const { info, state } = unwrap(await files.put(path, bytes, wait, replace === true))
+      return {
+        ...publicFile(info),
+        ...(state === 'saved' && { state }),
+        isNew: state === 'applied',
+      }
+    },
+    isCreated: ({ isNew }) => isNew,
+    isPending: ({ state }) => state === 'saved',
+  }),
+  // Allows this web image to be loaded through the device.
+  call('files/want', z.strictObject({ address }), ({ address }, { files }) =>
+    files.requested.add(address),
+  ),
+  // Downloads an image from the web and adds it as a file of the note.
+  fallible('files/keep', z.strictObject({ note, address }), ({ note, address }, { files }) =>
+    files.saveFromWeb(note, address),
+  ),
+  write('files/mark', mark, ({ path, as }, { files }) => files.mark(path, stateFrom(as))),
+  route('DELETE /v1/files/{+path}', 'Move an attachment to the trash, or delete it permanently', {
+    params: { path: filePath, purge: flag },
+    output: file,
+    run: ({ path, purge }, { files }) => marked(files.mark(path, purge ? 'purged' : 'trashed')),
+  }),
+  route('POST /v1/files/{+path}/restore', 'Restore an attachment from the trash', {
+    params: { path: filePath },
+    output: file,
+    run: ({ path }, { files }) => {
+      if (!path.endsWith('/restore')) throw noSuchRoute()
+      return marked(files.mark(path.slice(0, -'/restore'.length), 'active'))
+    },
+  }),
+] as const

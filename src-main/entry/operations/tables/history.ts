@@ -1,0 +1,129 @@
+/** The versions of a note, and merges that wait for a review. */
+import { z } from 'zod'
+import { bodyBytesMax, sectionsMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
+import { historyPageVersions } from '../../../features/history/history-view.ts'
+import { fallible, object, route, write } from '../operation.ts'
+import { integer, invalid, note, parameter, required, wait, wholeNumber } from '../parameters.ts'
+import { boolean, int, oneNote, string, stringOrNull, strings, written } from '../shared-schemas.ts'
+
+/** A revision, or "title". */
+const reviewId = string.regex(/^([0-9]{1,15}|title)$/)
+const choice = z.enum(['mine', 'theirs', 'both', 'done'])
+const ownText = z.strictObject({ text: string.max(bodyBytesMax) })
+/** One choice for each conflict, in order; absent: the one choice holds for all. */
+const places = z
+  .array(z.union([z.enum(['mine', 'theirs', 'both']), ownText]))
+  .max(sectionsMax)
+  .optional()
+const resolution = oneNote.extend({ review: reviewId, as: choice, places })
+const page = oneNote.extend({ cursor: string.max(20).nullable() })
+
+const revision = parameter(
+  { type: 'integer', minimum: 0 },
+  (text, name) => wholeNumber(text) ?? invalid(name, 'a revision number'),
+)
+const cursor = parameter({ type: 'string' }, (text, name) =>
+  text && wholeNumber(text) === null
+    ? invalid(name, 'the cursor of the previous page')
+    : text || null,
+)
+const review = parameter(
+  { type: 'string' },
+  (text, name) => reviewId.safeParse(text).data ?? invalid(name, 'a revision number or "title"'),
+)
+
+const version = () => ({
+  rev: int,
+  index: int,
+  term: int,
+  deviceId: string,
+  deviceName: string.optional(),
+  at: string,
+})
+const merge = { id: string, rev: int, deviceId: string, at: string }
+const place = object(() => ({
+  mine: string,
+  theirs: string,
+  now: string,
+  before: string,
+  after: string,
+}))
+const textReceipt = object(() => ({
+  ...merge,
+  kind: z.literal('text'),
+  base: int,
+  over: z.tuple([int, int]),
+  others: strings,
+  places: z.array(place).nullable(),
+  isRemoval: boolean.optional(),
+}))
+const titleReceipt = object(() => ({
+  ...merge,
+  kind: z.literal('title'),
+  lost: string,
+  title: stringOrNull,
+}))
+
+export const historyOperations = [
+  fallible('notes/history', page, ({ id, cursor }, { versions }) =>
+    versions.list(id, { limit: historyPageVersions, cursor }),
+  ),
+  route('GET /v1/notes/{id}/history', 'List the versions of a note, newest first', {
+    params: { id: note, limit: integer(1, listLimitMax, listLimitDefault), cursor },
+    output: object(() => ({
+      versions: z.array(z.object(version())),
+      cursor: stringOrNull,
+      complete: boolean,
+      retention: string,
+      kept: z.object({ from: int, at: stringOrNull, policy: z.enum(['everything', 'since']) }),
+    })),
+    run: async ({ id, ...request }, { versions }) => {
+      const listed = await versions.list(id, request)
+      if (!listed.ok) return listed
+      const { kept, isComplete } = listed.value
+      const since = kept.policy === 'everything' ? '' : ` since revision ${kept.from}`
+      return { ...listed.value, complete: isComplete, retention: `every version${since} is kept` }
+    },
+  }),
+  fallible('notes/version', oneNote.extend({ rev: int.min(0) }), ({ id, rev }, { versions }) =>
+    versions.read(id, rev),
+  ).route('GET /v1/notes/{id}/history/{rev}', 'Read a version', {
+    // A read does not wait, but rejects an invalid value.
+    params: { id: note, rev: revision, wait },
+    output: object(() => ({ id: string, ...version(), body: string })),
+    present: (found, { id }) => ({ ...found, id, body: found.text }),
+  }),
+  route('POST /v1/notes/{id}/history/{rev}/restore', 'Restore a text as a new version', {
+    params: { id: note, rev: revision, wait },
+    ...written,
+    run: ({ id, rev }, { versions }, { wait }) => versions.revert(id, rev, wait),
+  }),
+  write(
+    'notes/forget',
+    oneNote.extend({ before: int.min(0) }),
+    ({ id, before }, device, { wait }) => device.versions.forget(id, before, wait),
+  ).route('DELETE /v1/notes/{id}/history', 'Delete older versions permanently, on every device', {
+    params: { id: note, before: required(revision), wait },
+    ...written,
+  }),
+  fallible('notes/reviews', oneNote, ({ id }, { versions }) => versions.reviews(id)).route(
+    'GET /v1/notes/{id}/receipts',
+    'List the unresolved conflicts of a note',
+    {
+      params: { id: note },
+      output: object(() => ({ receipts: z.array(z.union([textReceipt, titleReceipt])) })),
+      present: (receipts) => ({ receipts }),
+    },
+  ),
+  write('notes/resolve', resolution, ({ id, ...request }, { versions }, { wait, window }) =>
+    versions.resolve(id, request, wait, window),
+  ),
+  route('POST /v1/notes/{id}/receipts/{review}', 'Resolve a conflict', {
+    params: { id: note, review, wait },
+    body: z.strictObject({ resolve: choice, places }),
+    ...written,
+    run: ({ id, review, resolve, places }, { versions }, { wait }) =>
+      versions.resolve(id, { review, as: resolve, places }, wait),
+  }),
+] as const

@@ -1,0 +1,137 @@
+/** Importing. Exports are streams. */
+import { z } from 'zod'
+import { timeSchema } from '../../../../src-shared/ipc/schemas.ts'
+import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
+import { pathLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import type { Device } from '../../../app/device/open-device.ts'
+import { uploadBytesMax, uploadTooLarge } from '../../../features/import/limits.ts'
+import { call, fallible, nothing, object, route } from '../operation.ts'
+import { fileName, flag, invalid, type Parameter, segment } from '../parameters.ts'
+import { ProblemError } from '../problem.ts'
+import {
+  boolean,
+  chunk,
+  int,
+  reportLines,
+  runSchema as run,
+  string,
+  strings,
+  withBytes,
+} from '../shared-schemas.ts'
+
+const filesPerRequestMax = 50_000
+const archiveTypes = /^application\/(zip|x-zip-compressed|octet-stream|x-tar|gzip)\s*(;|$)/i
+
+const source = string.max(pathLengthMax)
+const path = source.min(1)
+const word = string.max(64)
+const confirmed = boolean.optional()
+const notebook = string.refine(
+  (name) => validateNotebook(name) === null,
+  'expected the name of a notebook',
+)
+const wholeFile = z.strictObject({ path, bytes: chunk.bytes, modifiedAt: timeSchema.optional() })
+const parts = z.array(wholeFile.extend({ source, ...chunk })).max(filesPerRequestMax)
+const preview = z.strictObject({ run, language: word, codePage: word.optional(), confirmed })
+const start = z.strictObject({ run, notebook: notebook.optional() })
+const batch = z.strictObject({ run, source, files: z.array(wholeFile).max(filesPerRequestMax) })
+const importChunk = z.strictObject({ run, source, ...chunk })
+
+const shortName = fileName(
+  (text, name) =>
+    source.safeParse(text ?? '').data ?? invalid(name, `at most ${pathLengthMax} characters`),
+)
+/** Programs label an export as they like, so with a name any content type is accepted. */
+const archiveName: Parameter<string> = {
+  ...shortName,
+  read: (request, name) => {
+    if (request.query(name) || archiveTypes.test(request.header('content-type') ?? ''))
+      return shortName.read(request, name)
+    throw new ProblemError('wrong-content-type', 'the body must be application/zip, or have a name')
+  },
+}
+const destination = fileName((text, name) =>
+  text ? (notebook.safeParse(text).data ?? invalid(name, 'a notebook, such as Work/2020')) : null,
+)
+
+const codePageChoice = object(() => ({ name: string, label: string, sample: string }))
+const report = object(() => ({
+  imported: int,
+  unchanged: int,
+  refused: reportLines,
+  warnings: reportLines.optional(),
+  files: z.object({
+    created: strings,
+    changed: strings,
+    unchanged: strings,
+    attached: strings,
+    trashed: strings.optional(),
+  }),
+  formats: z.array(z.object({ format: string, label: string })).optional(),
+  codePage: z.object({ used: string, isSure: boolean, choices: z.array(codePageChoice) }).nullish(),
+  id: string.optional(),
+  isCancelled: boolean.optional(),
+}))
+
+const staged = async ({ transfer }: Device) => (await transfer.importing()).staged
+
+export const importOperations = [
+  // Hands over files of any format, in order; a large one in chunks. `isFirst` starts a run and discards the window's last.
+  fallible(
+    'imports/add',
+    z.strictObject({ run, isFirst: boolean, parts }),
+    async ({ run, isFirst, parts }, device, { window }) =>
+      (await staged(device)).add(window, run, isFirst, parts.map(withBytes)),
+  ),
+  // Reads the run's files without changing anything. May be repeated: with `confirmed` after `to-confirm`, or with a code page.
+  fallible('imports/preview', preview, async (request, device, { window }) => {
+    const { run, language, codePage = null, confirmed: isConfirmed = false } = request
+    return (await staged(device)).preview(window, run, { language, codePage, isConfirmed })
+  }),
+  fallible('imports/start', start, async ({ run, notebook }, device, { window }) =>
+    (await staged(device)).start(window, run, notebook),
+  ),
+  call('imports/progress', nothing, async (_, device, { window }) =>
+    (await staged(device)).progress(window),
+  ),
+  // Discards the window's run. If it is importing, it stops and answers with its report.
+  call('imports/cancel', nothing, async (_, device, { window }) =>
+    (await staged(device)).cancel(window),
+  ),
+  route('POST /v1/import', 'Import a zip of Markdown, or the export of another app', {
+    params: {
+      name: archiveName,
+      source: shortName,
+      notebook: destination,
+      confirmed: flag,
+      codePage: fileName((text) => text?.toLowerCase() || null),
+    },
+    consumes: '*/*',
+    output: report,
+    run: ({ confirmed, ...from }, { transfer }, { http: { req, env } }) => {
+      if (Number(req.header('content-length')) > uploadBytesMax)
+        throw new ProblemError('too-large', uploadTooLarge.text)
+      const language = /^[a-z]{2,3}(-\w{2,8}){0,3}/i.exec(req.header('accept-language') ?? '')?.[0]
+      const bytes = env.incoming.iterator({ destroyOnReturn: false })
+      return transfer.importZip(bytes, { ...from, language, isConfirmed: confirmed ?? false })
+    },
+  }),
+  fallible('imports/undo', z.strictObject({ id: word }), async ({ id }, { transfer }) =>
+    (await transfer.importing()).undo(id),
+  ).route('POST /v1/imports/{id}/undo', 'Undo an import', {
+    params: { id: segment },
+    output: object(() => ({ trashed: int, reverted: int, kept: reportLines })),
+  }),
+  fallible('files/import', batch, ({ files, ...run }, { transfer }, { window }) =>
+    transfer.importFiles(run, files.map(withBytes), window),
+  ),
+  // A zip in chunks. Null: send the next chunk. A zip that expands to far more than its size is rejected as `to-confirm`, and
+  // accepted when it is sent again with `confirmed`.
+  fallible('files/zip', importChunk.extend({ confirmed }), (part, { transfer }, { window }) =>
+    transfer.zipUploads.add(withBytes(part), window),
+  ),
+  // An imported attachment that is too large for one call, in chunks. Null: send the next chunk.
+  fallible('files/attach', importChunk.extend({ path }), (part, { transfer }, { window }) =>
+    transfer.attachmentUploads.add(withBytes(part), window),
+  ),
+] as const

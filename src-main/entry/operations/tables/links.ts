@@ -1,0 +1,134 @@
+/** Links and renames. All wait until the link index is current, and leave out the trash. */
+import { z } from 'zod'
+import {
+  linkNameLengthMax,
+  nameMatchesMax,
+  paragraphLengthMax,
+} from '../../../../src-shared/ipc/link-calls.ts'
+import {
+  noteIdSchema as id,
+  linksPerRequestMax,
+  titleSchema,
+} from '../../../../src-shared/ipc/schemas.ts'
+import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
+import type { Device } from '../../../app/device/open-device.ts'
+import { findBacklinks, findMentions, withSentences } from '../../../features/links/backlinks.ts'
+import {
+  linkGraph,
+  matchNames,
+  notesWithOpenTasks,
+  otherNames,
+  resolveLinks,
+  tagCounts,
+} from '../../../features/links/link-queries.ts'
+import { call, fallible, nothing, object, route, write } from '../operation.ts'
+import { note, noteWrite } from '../parameters.ts'
+import {
+  boolean,
+  int,
+  isPending,
+  oneNote,
+  saved,
+  string,
+  stringOrNull,
+  strings,
+} from '../shared-schemas.ts'
+
+const graphDepthMax = 3
+
+const count = int.min(0)
+const linkName = string.max(linkNameLengthMax)
+const link = z.strictObject({ form: z.enum(['wiki', 'markdown']), name: linkName })
+const linksFrom = z.strictObject({
+  from: id.nullable(),
+  links: z.array(link).max(linksPerRequestMax),
+})
+const someNotes = oneNote.extend({ limit: count })
+const mention = oneNote.extend({ note: id, from: count, to: count, match: linkName })
+const block = oneNote.extend({
+  paragraph: string.max(paragraphLengthMax),
+  block: string.regex(/^[A-Za-z0-9-]{1,32}$/),
+})
+const graph = z.strictObject({ id: id.nullable(), depth: int.min(1).max(graphDepthMax) })
+const nameQuery = z.strictObject({
+  query: string.max(queryLengthMax),
+  limit: int.min(1).max(nameMatchesMax),
+  from: id.optional(),
+})
+const newName = oneNote.extend({ name: titleSchema.nullable() })
+const undoToken = z.strictObject({ undo: string.max(64) })
+
+const outgoingLink = object(() => ({
+  text: string,
+  target: stringOrNull,
+  noteId: stringOrNull,
+  heading: stringOrNull,
+  block: stringOrNull,
+  embed: boolean,
+}))
+const backlink = object(() => ({ id: string, title: string, context: string }))
+
+const indexOf = async (device: Device) => (await device.member()).links.index
+
+export const linkOperations = [
+  // The note that each link leads to, in order. `from` null: a note that does not exist yet.
+  call('links/resolve', linksFrom, async ({ from, links }, device) =>
+    resolveLinks(await indexOf(device), from, links),
+  ),
+  call('links/backlinks', someNotes, async (request, device) =>
+    findBacklinks((await device.member()).links, request, withSentences),
+  ),
+  route('GET /v1/notes/{id}/links', 'List the links and backlinks of a note', {
+    params: { id: note },
+    output: object(() => ({
+      path: string,
+      links: z.array(outgoingLink),
+      backlinks: z.array(backlink),
+    })),
+    run: ({ id }, { links }) => links.of(id),
+  }),
+  // Where the note's title, name or aliases stand without a link.
+  call('links/mentions', someNotes, async (request, device) => {
+    const { links, texts } = await device.member()
+    await texts.loadAll() // as for a search: reading them one by one would take seconds
+    return findMentions(links, request)
+  }),
+  // Makes the mention in `note` a link to `id`.
+  write('links/link-mention', mention, (request, { links }) => links.linkMention(request)),
+  // Gives the paragraph with this source text a block id, so that a link can lead to it.
+  write('links/name-block', block, ({ id, paragraph, block }, { links }) =>
+    links.nameBlock(id, paragraph, block),
+  ),
+  // `id` null: all notes.
+  call('links/graph', graph, async (request, device) => {
+    const { index, slices } = (await device.member()).links
+    return linkGraph(index, slices, request)
+  }),
+  // Notes by title, name, alias or path, best first; the newest for an empty query.
+  call('links/names', nameQuery, async (query, device) => matchNames(await indexOf(device), query)),
+  call('links/aliases', nothing, async (_, device) => otherNames(await indexOf(device))),
+  // The notes with open tasks, newest first.
+  call('links/tasks', nothing, async (_, device) => notesWithOpenTasks(await indexOf(device))),
+  // Tags of both kinds, with the parents of nested ones.
+  call('links/tags', nothing, async (_, device) => tagCounts(await indexOf(device))),
+  // A note's text with its pending edits, without opening it.
+  call('links/text', oneNote, ({ id }, { links }) => links.text(id)),
+  // `name` null: back to the name that the note's file or first line gives it.
+  fallible('links/rename', newName, ({ id, name }, { links }) => links.rename(id, name)),
+  route('POST /v1/notes/{id}/rename', 'Rename a note, and repair the links to it', {
+    params: noteWrite,
+    body: z.strictObject({ name: string.trim().min(1).pipe(titleSchema) }),
+    output: object(() => ({ id: string, updated: strings, state: saved })),
+    isPending,
+    run: async ({ id, name }, { links }, { wait }) => {
+      const renamed = await links.rename(id, name)
+      if (!renamed.ok) return renamed
+      const { updated } = renamed.value
+      const isApplied = await links.areApplied([id, ...updated], wait)
+      return { id, updated, state: isApplied ? undefined : ('saved' as const) }
+    },
+  }),
+  // The cursor has left the line that the note takes its title from. If that was changed, this is a rename.
+  fallible('links/title-left', oneNote, ({ id }, { links }) => links.titleLeft(id)),
+  fallible('links/undo', undoToken, ({ undo }, { links }) => links.undo(undo)),
+] as const

@@ -1,0 +1,269 @@
+/** Listing, reading and writing notes, and renaming notebooks and tags. */
+import { z } from 'zod'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { ok } from '../../../../src-shared/base/outcome.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
+import { bulkConfirmMin, type NoteSummary } from '../../../../src-shared/ipc/contract.ts'
+import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
+import {
+  changesSchema,
+  noteIdSchema,
+  notesPerRequestMax,
+  someFields,
+  tagsSchema,
+  timeSchema,
+  titleSchema,
+} from '../../../../src-shared/ipc/schemas.ts'
+import {
+  bodyBytesMax,
+  mergedBodyBytesMax,
+  notebookLengthMax,
+} from '../../../../src-shared/notes/replicated/limits.ts'
+import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
+import { failWith, type Result } from '../../../core/requests/errors.ts'
+import { call, fallible, nothing, object, route, write } from '../operation.ts'
+import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
+import {
+  boolean,
+  file,
+  int,
+  isPending,
+  oneNote,
+  publicFile,
+  saved,
+  string,
+  strings,
+  written,
+} from '../shared-schemas.ts'
+
+const metadata = {
+  tags: tagsSchema.optional(),
+  ...someFields,
+  createdAt: timeSchema.optional(),
+  updatedAt: timeSchema.optional(),
+}
+const newNote = z.strictObject({
+  id: noteIdSchema.optional(),
+  title: titleSchema.optional(),
+  /** The limit is in UTF-8 bytes. A UTF-16 unit takes at least one byte, so this first check rejects no valid text. */
+  body: string.max(bodyBytesMax).optional(),
+  ...metadata,
+})
+const title = titleSchema.nullable().optional()
+const noteEdit = oneNote.extend({
+  title,
+  tags: z.strictObject({ add: tagsSchema, remove: tagsSchema }).optional(),
+  ...someFields,
+})
+const noteEdits = z.strictObject({ edits: z.array(noteEdit).max(notesPerRequestMax) })
+const noteIds = z.strictObject({ ids: z.array(noteIdSchema).max(notesPerRequestMax) })
+const deletion = noteIds.extend({ confirmed: boolean.optional() })
+const name = string.max(notebookLengthMax)
+const nameChange = z.strictObject({ what: z.enum(['notebook', 'tag']), from: name, to: name })
+
+/** Only bounds parsing. The device checks the real limit in UTF-8 bytes, which results in 413. */
+const body = string.max(2 * mergedBodyBytesMax)
+const edits = { title, ...metadata }
+const textChange = z.strictObject({ baseRev: int.min(0), changes: changesSchema })
+const fieldChange = z
+  .strictObject(edits)
+  .refine(
+    (edit) => Object.keys(edit).length > 0,
+    `expected one of ${Object.keys(edits).join(', ')}`,
+  )
+/** Picks the schema by the fields present, so that a validation error refers to the form that the client meant. */
+const patch = z.looseObject({}).transform((fields, context) => {
+  const isChange = 'changes' in fields || 'baseRev' in fields
+  const read = (isChange ? textChange : fieldChange).safeParse(fields)
+  if (read.success) return read.data
+  for (const { path, message } of read.error.issues) {
+    context.addIssue({ code: 'custom', path, message })
+  }
+  return z.NEVER
+})
+
+const noteFields = () => ({
+  id: string,
+  title: string,
+  titleDerived: boolean,
+  rev: int,
+  tags: strings,
+  inlineTags: strings,
+  trashed: boolean,
+  ...z.object(someFields).required().shape,
+  createdAt: string,
+  updatedAt: string,
+  durability: z.object({
+    state: z.enum(['unsaved', 'saved', 'safe', 'all']),
+    holders: int.nullable(),
+    members: int,
+    filesOn: int.optional(),
+  }),
+  files: z.array(file),
+})
+const listedNote = object(noteFields, 'ListedNote')
+const wholeNote = object(
+  () => ({ ...noteFields(), body: string, draft: string.optional(), pending: int.optional() }),
+  'Note',
+)
+
+export const noteOperations = [
+  // The top rows of the list, answered at once: while the device replays its log, the rows that it saved last.
+  call('notes/first', nothing, (_, { notes }) => notes.first()),
+  // While the device replays its log: one note's text with all saved edits. Null: wait for `notes/open`.
+  call('notes/first-text', oneNote, ({ id }, { notes }) => notes.firstText(id)),
+  call('notes/list', nothing, (_, { notes }) => notes.all()),
+  route('GET /v1/notes', 'List notes, newest first', {
+    params: {
+      query: text,
+      tag: text,
+      notebook: text,
+      trashed: flag,
+      limit: integer(1, listLimitMax, listLimitDefault),
+      cursor: text,
+    },
+    output: object(() => ({ notes: z.array(listedNote), cursor: string.nullable() })),
+    run: async (request, { notes, files }) => {
+      const page = await notes.list(request)
+      if (!page.ok) return page
+      const rows = page.value.notes.map(async (row) => listed(row, await files.linkedFrom(row.id)))
+      return { notes: await Promise.all(rows), cursor: page.value.cursor }
+    },
+  }),
+  route('GET /v1/notes/{id}', 'Read a note', {
+    params: { id: note, read: oneOf('local', 'linearizable') },
+    output: wholeNote,
+    run: async ({ id, read }, { notes }) => {
+      const found = await notes.read(id, { linearizable: read === 'linearizable' })
+      if (!found.ok) return found
+      const { summary, files, body, draft, pending } = found.value
+      return {
+        ...listed(summary, files),
+        body,
+        ...(pending > 0 && { draft: draft ?? body, pending }),
+      }
+    },
+  }),
+
+  fallible('notes/create', newNote, async (request, { notes }, { wait }) => {
+    const created = await notes.create(request, wait)
+    return created.ok ? ok({ id: created.value.id }) : created
+  }),
+  route('POST /v1/notes', 'Create a note', {
+    params: { wait },
+    body: newNote.extend({ body: body.optional(), title }),
+    ...written,
+    run: ({ title, ...note }, { notes }, { wait }) =>
+      notes.create({ ...note, title: title ?? undefined }, wait),
+    isCreated: (write) => write.state === 'applied' && !write.isRepeat,
+  }),
+  route('PUT /v1/notes/{id}', 'Replace the text of a note', {
+    params: noteWrite,
+    body: z.strictObject({ body, baseRev: int.min(0).optional(), ...someFields }),
+    ...written,
+    run: ({ id, baseRev = null, ...note }, { notes }, { wait }) =>
+      notes.putText(id, { ...note, baseRev }, wait),
+  }),
+  route('POST /v1/notes/{id}/append', 'Add text to the end of a note', {
+    params: noteWrite,
+    body: z.strictObject({ text: string.min(1) }),
+    ...written,
+    run: ({ id, text }, { notes }, { wait }) => notes.appendText(id, text, wait),
+  }),
+  route('POST /v1/notes/{id}/merge', 'Merge the difference between two texts into a note', {
+    params: noteWrite,
+    body: z.strictObject({ base: string, body: string }),
+    ...written,
+    run: ({ id, ...merge }, { notes }, { wait }) => notes.mergeText(id, merge, wait),
+  }),
+  route('PATCH /v1/notes/{id}', 'Apply a change set to a note, or set its fields', {
+    params: noteWrite,
+    body: patch,
+    documentedBody: z.union([textChange, fieldChange]),
+    ...written,
+    run: ({ id, ...edit }, { notes }, { wait }) =>
+      'changes' in edit ? notes.changeText(id, edit, wait) : notes.edit(id, edit, wait),
+  }),
+  write('notes/edit', noteEdit, ({ id, ...edit }, { notes }, { wait }) =>
+    notes.edit(id, edit, wait),
+  ),
+  // Every edit is attempted, even if one fails.
+  write('notes/edit-all', noteEdits, ({ edits }, { notes }) => notes.editAll(edits)),
+
+  write('notes/trash', deletion, (request, { notes }, { wait }) =>
+    deleteEach(request, (id) => notes.trash(id, wait)),
+  ),
+  write('notes/purge', deletion, (request, { notes }, { wait }) =>
+    deleteEach(request, (id) => notes.purge(id, wait)),
+  ),
+  route('DELETE /v1/notes/{id}', 'Move a note to the trash, or delete it permanently', {
+    params: { ...noteWrite, purge: flag },
+    ...written,
+    run: ({ id, purge }, { notes }, { wait }) =>
+      purge ? notes.purge(id, wait) : notes.trash(id, wait),
+  }),
+  write('notes/restore', noteIds, ({ ids }, { notes }, { wait }) =>
+    each(ids, (id) => notes.restore(id, wait)),
+  ),
+  route('POST /v1/notes/{id}/restore', 'Restore a note from the trash', {
+    params: noteWrite,
+    ...written,
+    run: ({ id }, { notes }, { wait }) => notes.restore(id, wait),
+  }),
+
+  // Renames a notebook or a tag, and those nested in it, also in notes that arrive later.
+  write('names/rename', nameChange, (change, { notes }, { wait }) => notes.renameAll(change, wait)),
+  renameRoute('notebook'),
+  renameRoute('tag'),
+] as const
+
+function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
+  return route(`POST /v1/${what}s/rename`, `Rename a ${what}, and those nested in it`, {
+    params: { wait },
+    // The device checks the names.
+    body: z.strictObject({ from: string.min(1), to: string.min(1) }),
+    output: object(() => ({
+      from: string,
+      to: string,
+      notes: int,
+      index: int.optional(),
+      state: saved,
+    })),
+    isPending,
+    run: async (names, { notes }, { wait }) => {
+      const renamed = await notes.renameAll({ what, ...names }, wait)
+      if (!renamed.ok) return renamed
+      const { index } = renamed.value
+      const progress = index === null ? ({ state: 'saved' } as const) : { index }
+      return { ...names, notes: renamed.value.notes.length, ...progress }
+    },
+  })
+}
+
+function listed(note: NoteSummary, files: readonly FileInfo[]) {
+  return { ...note, inlineTags: note.inlineTags ?? [], files: files.map(publicFile) }
+}
+
+type Write = (id: NoteId) => Result<unknown>
+
+/** Tries all writes, and returns the first error. */
+async function each(ids: readonly NoteId[], write: Write): Result<unknown> {
+  const results = await Promise.all(ids.map(write))
+  return results.find((result) => !result.ok) ?? ok(null)
+}
+
+/** Like `each`, but many notes need `confirmed`: the window has asked the user. */
+async function deleteEach(
+  { ids, confirmed }: z.output<typeof deletion>,
+  write: Write,
+): Result<unknown> {
+  if (ids.length <= bulkConfirmMin || confirmed === true) return each(ids, write)
+  return failWith(
+    'not-now',
+    message(
+      'note.confirm-many',
+      'Confirm that you want to delete {notes, plural, one {# note} other {# notes}}.',
+      { notes: ids.length },
+    ),
+  )
+}

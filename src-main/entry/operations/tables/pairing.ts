@@ -1,0 +1,98 @@
+/** Both sides of adding a device. */
+import { z } from 'zod'
+import { ok } from '../../../../src-shared/base/outcome.ts'
+import { addressSchema, codeLengthMax } from '../../../../src-shared/ipc/schemas.ts'
+import { call, fallible, nothing, object, route } from '../operation.ts'
+import { boolean, int, string, stringOrNull, strings, translation } from '../shared-schemas.ts'
+
+const code = string.trim().min(1).max(codeLengthMax)
+const addition = z.strictObject({ address: addressSchema, code, bring: boolean })
+
+const codeFields = () => ({
+  code: stringOrNull,
+  expiresAt: stringOrNull,
+  address: stringOrNull,
+  otherAddresses: strings.optional(),
+  opening: string.optional(),
+})
+const pairingState = object(
+  () => ({
+    state: z.enum([
+      'closed',
+      'waiting',
+      'asking',
+      'joining',
+      'joined',
+      'burnt',
+      'expired',
+      'failed',
+    ]),
+    isHost: boolean.optional(),
+    ...codeFields(),
+    detail: stringOrNull,
+    detailI18n: translation,
+    progress: z.object({ unit: z.enum(['bytes', 'changes']), done: int, total: int }).nullable(),
+  }),
+  'Pairing',
+)
+const nearby = object(() => ({
+  ref: string,
+  name: string,
+  state: z.enum(['waiting', 'other']),
+  address: string,
+}))
+
+export const pairingOperations = [
+  call('devices/nearby', nothing, (_, { pairing }) => pairing.nearby()).route(
+    'GET /v1/discovery',
+    'List the nearby devices that can be added',
+    {
+      output: object(() => ({ devices: z.array(nearby) })),
+      present: (devices) => ({ devices }),
+    },
+  ),
+  call('pairing/get', nothing, (_, { pairing }) => pairing.state()).route(
+    'GET /v1/pairing',
+    'Read the state of pairing',
+    { output: pairingState },
+  ),
+  fallible('pairing/open', nothing, (_, { pairing }) => pairing.open()).route(
+    'POST /v1/pairing',
+    'On a new device: show a code',
+    { output: object(codeFields), isCreated: true },
+  ),
+  call('pairing/close', nothing, (_, { pairing }) => pairing.close()).route(
+    'DELETE /v1/pairing',
+    'Cancel the code',
+    { output: pairingState },
+  ),
+  fallible('pairing/host', nothing, (_, { pairing }) => pairing.host()).route(
+    'POST /v1/pairing/host',
+    'On a member: show a code for a new device to enter',
+    { output: pairingState, isCreated: true },
+  ),
+  call('pairing/answer', z.strictObject({ welcome: boolean }), ({ welcome }, { pairing }) =>
+    pairing.respond(welcome),
+  ).route('POST /v1/pairing/answer', 'Accept or decline the device that asks to join', {
+    output: pairingState,
+  }),
+  fallible('devices/add', addition, async (request, { pairing }) => {
+    const added = await pairing.add({ ref: null, ...request })
+    return added.ok ? ok({ id: added.value.deviceId }) : added
+  }),
+  route('POST /v1/devices', 'Add the device that shows a code', {
+    // Not strict: a script may pass on the joiner's whole response to POST /v1/pairing.
+    body: z
+      .object({
+        ref: addressSchema.optional(),
+        address: addressSchema.optional(),
+        code,
+        notes: z.literal('bring').optional(),
+      })
+      .refine(({ ref, address }) => !ref !== !address, 'expected either ref or address'),
+    output: object(() => ({ deviceId: string })),
+    isCreated: true,
+    run: ({ ref = null, address = null, code, notes }, { pairing }) =>
+      pairing.add({ ref, address, code, bring: notes === 'bring' }),
+  }),
+] as const

@@ -1,0 +1,72 @@
+/** Searching, and finding a note by name. */
+import { z } from 'zod'
+import { isNoteId } from '../../../../src-shared/base/ids.ts'
+import { searchLimitMax } from '../../../../src-shared/ipc/contract.ts'
+import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
+import { notebookLengthMax, tagLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { matchNotes, similarNotes } from '../note-lookup.ts'
+import { call, object, route } from '../operation.ts'
+import { integer, invalid, parameter, required } from '../parameters.ts'
+import { ProblemError } from '../problem.ts'
+import { boolean, int, string, stringOrNull, strings } from '../shared-schemas.ts'
+
+const search = z.strictObject({
+  query: string.max(queryLengthMax),
+  within: z.discriminatedUnion('kind', [
+    z.strictObject({ kind: z.enum(['all', 'pinned', 'trash', 'review']) }),
+    z.strictObject({ kind: z.literal('notebook'), notebook: string.min(1).max(notebookLengthMax) }),
+    z.strictObject({ kind: z.literal('tag'), tag: string.min(1).max(tagLengthMax) }),
+  ]),
+  limit: int.min(1).max(searchLimitMax),
+  /** Also count the matches beyond `limit`, which takes longer. */
+  isCounted: boolean.optional(),
+})
+const query = parameter({ type: 'string', maxLength: queryLengthMax }, (text) => {
+  if ((text ?? '').length <= queryLengthMax) return text ?? ''
+  throw new ProblemError('malformed', `A search can have at most ${queryLengthMax} characters.`)
+})
+const titleOrId = parameter({ type: 'string' }, (text, name) =>
+  text?.trim() ? text : invalid(name, 'a title or an id'),
+)
+
+const brief = {
+  id: string,
+  title: string,
+  notebook: stringOrNull,
+  tags: strings,
+  trashed: boolean,
+  updatedAt: string,
+}
+const briefNotes = z.array(object(() => brief, 'BriefNote'))
+
+export const searchOperations = [
+  call('notes/search', search, (request, { notes }) => notes.search(request)),
+  route('GET /v1/search', 'Search notes, title matches first', {
+    params: { query, limit: integer(1, searchLimitMax, 100) },
+    output: object(() => ({
+      notes: z.array(z.object({ ...brief, excerpt: string })),
+      hasMore: boolean,
+    })),
+    run: async ({ query, limit }, { notes }) => {
+      const request = { query, limit: Math.min(limit + 1, searchLimitMax) }
+      const { hits, isComplete } = await notes.search({ ...request, within: { kind: 'all' } })
+      const page = hits.slice(0, limit)
+      const summaries = await notes.summaries(page.map(({ id }) => id))
+      const found = page.flatMap(({ excerpt }, at) => {
+        const note = summaries[at]
+        return note ? [{ ...note, excerpt }] : []
+      })
+      return { notes: found, hasMore: hits.length > limit || !isComplete }
+    },
+  }),
+  route('GET /v1/lookup', 'Find the notes that a title or an id names', {
+    params: { name: required(titleOrId) },
+    output: object(() => ({ notes: briefNotes, similar: briefNotes })),
+    run: async ({ name }, { notes }) => {
+      const [byId] = isNoteId(name) ? await notes.summaries([name]) : []
+      const all = byId ? [byId] : await notes.all()
+      const found = matchNotes(all, name)
+      return { notes: found, similar: found.length === 0 ? similarNotes(all, name) : [] }
+    },
+  }),
+] as const

@@ -1,0 +1,40 @@
+import type { Device } from '../../app/device/open-device.ts'
+import { member, publicMember, publicStatus, status } from '../operations/tables/status.ts'
+import { publicFields } from './responses.ts'
+
+/** Interval of the comment lines that keep an idle stream from being closed, in ms. */
+export const keepAliveMs = 15_000
+/** Buffer limit for a slow client. Beyond it the stream ends, and the client must reconnect. */
+export const eventBytesWaitingMax = 1024 * 1024
+
+const streamedEvents = ['applied', 'status', 'member'] as const
+
+/** Server-sent events: `note` {id, rev}, `status`, `member`. */
+export function eventStream(device: Device): ReadableStream<Uint8Array> {
+  const { log } = device
+  let stop = (): void => undefined
+  const start = (controller: ReadableStreamDefaultController<Uint8Array>): void => {
+    const encoder = new TextEncoder()
+    const send = (text: string): void => {
+      const bytes = encoder.encode(text)
+      if ((controller.desiredSize ?? 0) >= bytes.length) return controller.enqueue(bytes)
+      stop()
+      controller.close()
+    }
+    const timer = setInterval(() => send(': still here\n\n'), keepAliveMs)
+    const emit = (name: string, data: unknown): void =>
+      send(`event: ${name}\ndata: ${JSON.stringify(data)}\n\n`)
+    const unsubscribe = device.subscribe(({ name, event }) => {
+      if (name === 'applied') emit('note', { id: event.id, rev: event.rev })
+      else if (name === 'status') emit(name, publicFields(status, publicStatus(event), log))
+      else if (name === 'member') emit(name, publicFields(member, publicMember(event), log))
+    }, streamedEvents)
+    stop = () => {
+      clearInterval(timer)
+      unsubscribe()
+    }
+    send('retry: 1000\n\n')
+  }
+  const strategy = new ByteLengthQueuingStrategy({ highWaterMark: eventBytesWaitingMax })
+  return new ReadableStream({ start, cancel: () => stop() }, strategy)
+}

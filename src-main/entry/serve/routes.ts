@@ -1,0 +1,46 @@
+/** Serves the routes of the operation tables and the streams. */
+import type { HttpBindings } from '@hono/node-server'
+import type { Hono } from 'hono'
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import type { Device } from '../../app/device/open-device.ts'
+import type { ApiError } from '../../core/requests/errors.ts'
+import type { HttpCaller, Operation, Route } from '../operations/operation.ts'
+import { operations } from '../operations/operations.ts'
+import { unwrap } from '../operations/problem.ts'
+import { readJson } from './body.ts'
+import { openApiRoute } from './openapi.ts'
+import { json, publicFields } from './responses.ts'
+import { type StreamPorts, streams } from './streams.ts'
+
+export type Api = Hono<{ Bindings: HttpBindings }>
+
+export function allRoutes(ports: StreamPorts): readonly Route[] {
+  const rows: readonly Operation[] = [...operations, ...streams(ports)]
+  const routes = rows.flatMap(({ http }) => http ?? [])
+  return [...routes, openApiRoute(routes)]
+}
+
+export function addRoutes(app: Api, device: Device, ports: StreamPorts): void {
+  for (const route of allRoutes(ports)) {
+    const [method = '', path = ''] = route.name.split(' ')
+    const pattern = path.replace(/\{\+.*/, '*').replace(/\{(\w+)\}/g, ':$1')
+    app.on(method, pattern, (http) => respond(route, device, http))
+  }
+}
+
+async function respond(route: Route, device: Device, http: HttpCaller['http']): Promise<Response> {
+  const { params = {}, body, output, present, isCreated, isPending } = route
+  const read = Object.entries(params).map(([name, each]) => [name, each.read(http.req, name)])
+  const { wait: ms = 0, ...given } = Object.fromEntries(read)
+  const fields = body && ((await readJson(http.env.incoming, body)) as object)
+  const input = { ...fields, ...given } as never
+  const result = await route.run(input, device, { window: 'http', wait: { ms }, http })
+  if (output === undefined) return result as Response
+  const value = (isOutcome(result) ? unwrap(result) : result) as never
+  const status = isPending?.(value) ? 202 : isCreated === true || isCreated?.(value) ? 201 : 200
+  return json(publicFields(output, present ? present(value, input) : value, device.log), status)
+}
+
+function isOutcome(result: unknown): result is Outcome<unknown, ApiError> {
+  return typeof result === 'object' && result !== null && 'ok' in result
+}
