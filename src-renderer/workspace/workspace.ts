@@ -202,7 +202,11 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
       ),
     canGo: (tab, step) => (step < 0 ? tab.back : tab.forward).some(isThere),
     select: (key) => {
-      if (activePane(store.get()).active !== key) change((state) => selectTab(state, key))
+      const state = store.get()
+      if (activePane(state).active === key) return
+      // A visible tab keeps its place. Its pane may get the focus during an editor's update, when nothing can be measured.
+      if (state.panes.some(({ active }) => active === key)) commit(selectTab(state, key))
+      else change((placedState) => selectTab(placedState, key))
     },
     close: (key) =>
       change((state) => {

@@ -268,3 +268,17 @@ test('a tab keeps its undo while many notes are read in another', async ({ page,
   await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(() => device.text(id)).toBe('Keep these words')
 })
+
+test('a find bar that opens in the other pane makes that pane the active one', async ({
+  page,
+  device,
+}) => {
+  await start(page, device)
+  await page.keyboard.press('ControlOrMeta+\\')
+  await expect(page.locator('.cm-content').nth(1)).toBeFocused()
+  // The bar takes the focus in the middle of an update, when the editor cannot be measured.
+  await page.locator('.cm-content').first().dispatchEvent('keydown', { key: 'F3' })
+  const first = page.locator('.workspace-pane').first()
+  await expect(first.locator('[main-field]')).toBeFocused()
+  await expect(first).toHaveClass(/is-active/)
+})
