@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import {
@@ -12,18 +12,22 @@ import type { Status } from '../../../src-shared/ipc/status.ts'
 
 /** Only what hangs takes so long: on a busy machine everything may take many times its usual time. */
 const patienceMs = 240_000
-const pollMs = 5
+/** A long wait is polled less often: with several devices in one process, the polling itself slows them down. */
+const pollMsMin = 5
+const pollMsMax = 50
 
 /** Looks again and again until it is there; fails with what was seen last. */
 export async function until<T>(
   what: string,
   check: () => Promise<T | null | undefined | false> | T | null | undefined | false,
 ): Promise<T> {
-  const deadline = performance.now() + patienceMs
+  const start = performance.now()
   for (;;) {
     const seen = await check()
     if (seen !== null && seen !== undefined && seen !== false) return seen
-    if (performance.now() > deadline) throw new Error(`not in time: ${what}`)
+    const waitedMs = performance.now() - start
+    if (waitedMs > patienceMs) throw new Error(`not in time: ${what}`)
+    const pollMs = Math.min(pollMsMin + waitedMs / 20, pollMsMax)
     await new Promise((resume) => setTimeout(resume, pollMs))
   }
 }
@@ -82,9 +86,22 @@ export class Household {
   async pair(member: Device, joiner: Device, bring = false): Promise<string> {
     const { code, address } = value(await joiner.pairing.open())
     const request = { ref: null, address, code: code ?? '', bring }
-    const { deviceId } = value(await member.pairing.add(request))
+    const added = await member.pairing.add(request)
+    // The error alone does not say why the other device stayed silent.
+    if (!added.ok && added.error.kind === 'not-now') console.error(await this.#logs())
+    const { deviceId } = value(added)
     await until('the newcomer has joined', () => joiner.id === deviceId)
     return deviceId
+  }
+
+  /** The end of each device's log. */
+  async #logs(): Promise<string> {
+    const ends: string[] = []
+    for (const folder of this.#dirs.map((dir) => join(dir, 'logs'))) {
+      for (const name of await readdir(folder).catch(() => []))
+        ends.push(`${folder}:\n${(await readFile(join(folder, name), 'utf8')).slice(-6_000)}`)
+    }
+    return ends.join('\n')
   }
 
   /** So many devices in one group, all voters as far as they should be. */
