@@ -19,6 +19,7 @@ const windowPackages = [
   'react',
   'react-dom',
   'lucide-react',
+  '@tanstack/react-query',
   '@tanstack/react-virtual',
   '@base-ui/react',
 ]
@@ -104,7 +105,7 @@ const windowRules = Object.fromEntries([
   ...readdirSync(join(root, 'src-renderer/features')).map((name) =>
     windowRule(`features/${name}`, editorPackages),
   ),
-  windowRule('bridge', []),
+  windowRule('bridge', ['react', '@tanstack/react-query']),
   windowRule('markdown', ['@codemirror/state', '@lezer/common', 'dompurify']),
   windowRule('editor/preview', ['@codemirror/*', '@lezer/*', 'lucide-react', 'katex', 'mermaid']),
   windowRule('editor/properties', [...editorPackages, 'yaml']),

@@ -3,10 +3,11 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile, FileInfo } from '../../../src-shared/ipc/files.ts'
-import { attempt, unlessLost, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
+import { attempt, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
+import { createLinkLookup } from '../../bridge/link-lookup.ts'
 import { base64Of, uploadBatchBytes } from '../../bridge/upload.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
-import { createStore, type Readable } from '../../ui/store.ts'
+import type { Readable } from '../../ui/store.ts'
 
 /** The window's cache of file metadata. The store's value is a counter that increases with every change. */
 export interface FilesView extends Readable<number> {
@@ -31,54 +32,28 @@ export interface FilesView extends Readable<number> {
 /** Maximum number of cached links. */
 const linksMax = 20_000
 export function createFileStore(bridge: WindowBridge): FilesView {
-  const changes = createStore(0)
-  const changed = (): void => changes.set(changes.get() + 1)
-  const known = new Map<string, { info: FileInfo | null | undefined; isFresh: boolean }>()
-  const pendingLookups = new Map<NoteId, Set<string>>()
+  const lookup = createLinkLookup(
+    linksMax,
+    (link: string) => link,
+    (note: NoteId, links) => bridge.call('files/look', { note, links }),
+  )
   /** Hashes of the files that failed to load. */
   const broken = new Set<string>()
-
-  const resolveLinks = async (note: NoteId): Promise<void> => {
-    const links = [...(pendingLookups.get(note) ?? [])]
-    pendingLookups.delete(note)
-    const found = await bridge.call('files/look', { note, links })
-    links.forEach((link, at) => {
-      known.set(keyOf(note, link), { info: found[at] ?? null, isFresh: true })
-    })
-    changed()
-  }
-  const requestLookup = (note: NoteId, link: string): void => {
-    const links = pendingLookups.get(note)
-    if (links !== undefined) return void links.add(link)
-    pendingLookups.set(note, new Set([link]))
-    // Batches all links of one render into one call.
-    queueMicrotask(() => void resolveLinks(note).catch(unlessLost))
-  }
   const renew = (): void => {
-    for (const each of known.values()) each.isFresh = false
     broken.clear()
-    changed()
+    lookup.outdate()
   }
   bridge.subscribe('files', renew)
   whenConnected(bridge, renew)
 
   return {
-    get: changes.get,
-    subscribe: changes.subscribe,
-    info: (note, link) => {
-      const key = keyOf(note, link)
-      const cached = known.get(key)
-      if (cached?.isFresh === true) return cached.info
-      if (known.size >= linksMax) known.clear()
-      // The stale value is shown until the reply arrives.
-      known.set(key, { info: cached?.info, isFresh: true })
-      requestLookup(note, link)
-      return cached?.info
-    },
+    get: lookup.get,
+    subscribe: lookup.subscribe,
+    info: lookup.target,
     url: ({ hash }) => (broken.has(hash) ? null : bridge.filesAt + hash),
     failed: ({ hash }) => {
       broken.add(hash)
-      changed()
+      lookup.emit()
     },
     requested: new Set(),
     webUrl: async (address) => {
@@ -95,10 +70,6 @@ export function createFileStore(bridge: WindowBridge): FilesView {
 /** The name to show, or to offer for a saved copy. */
 export function nameOf({ path }: Pick<FileInfo, 'path'>): string {
   return escapeBidi(path.slice(path.lastIndexOf('/') + 1))
-}
-
-function keyOf(note: NoteId, link: string): string {
-  return `${note} ${link}`
 }
 
 async function upload(

@@ -3,8 +3,7 @@ import { folded } from '../../../src-shared/base/fold.ts'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/files.ts'
-import { errorMessage } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
@@ -15,7 +14,6 @@ import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import type { DialogProps } from '../../ui/dialogs.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
-import { useLoaded } from '../../ui/use-loaded.ts'
 import { useRouter } from '../../workspace/router.ts'
 import type { Services } from '../../workspace/services.ts'
 import { useFiles } from './note-files.ts'
@@ -36,24 +34,18 @@ export function commands({ dialogs }: Services): CommandTable {
 
 /** All pictures and other files, the largest first, with the notes that show them. */
 function FilesDialog({ onClose }: DialogProps) {
-  const bridge = useBridge()
-  const { call } = bridge
   const { byId } = useStore(useNoteStore())
   const [query, setQuery] = useState('')
   const [rows, setRows] = useState(pageRows)
-  const changes = useStore(useFiles().store)
   const [choice, setChoice] = useState<Choice>('all')
-  const files = useLoaded(() => call('files/list', null).catch(errorMessage), [changes])
+  const { data: files, error } = useCall('files/list', null, { follows: { event: 'files' } })
   /** For each file that no note uses now, by path: how many older versions use it. */
-  const historyUses = useLoaded(
-    async () => (choice === 'unused' ? call('files/past', null).catch(() => null) : undefined),
-    [choice],
-  )
+  const historyUses = useCall('files/past', null, { enabled: choice === 'unused' }).data
   const matches = (name = '') => folded(name.normalize()).includes(folded(query.trim().normalize()))
   const isFound = (file: ListedFile) =>
     matches(nameOf(file)) || file.notes.some((id) => matches(byId.get(id)?.title))
   const visible =
-    typeof files === 'string' || files === null ? [] : files.filter(filters[choice]).filter(isFound)
+    error !== null || files === null ? [] : files.filter(filters[choice]).filter(isFound)
   return (
     <Dialog title={t('Attachments')} placement="wide" onClose={onClose}>
       <div className="dialog-body">
@@ -76,11 +68,7 @@ function FilesDialog({ onClose }: DialogProps) {
             onChange={(event) => setQuery(event.target.value)}
           />
           <span role="status">
-            {files === null
-              ? t('Loading…')
-              : typeof files === 'string'
-                ? files
-                : totalLabel(visible)}
+            {error ?? (files === null ? t('Loading…') : totalLabel(visible))}
           </span>
         </fieldset>
         <ul className="file-rows">

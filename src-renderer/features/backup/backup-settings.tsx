@@ -5,9 +5,9 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { BackupInfo, BackupStatus } from '../../../src-shared/ipc/backup-calls.ts'
 import type { CallError } from '../../../src-shared/ipc/call.ts'
 import { unlessLost, type WindowBridge } from '../../bridge/bridge.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import { Button, classes } from '../../ui/button.tsx'
 import { useNow } from '../../ui/time.ts'
-import { useLoaded } from '../../ui/use-loaded.ts'
 import { backupTime, summaryOf } from './backup-time.ts'
 import { EncryptionSettings } from './encryption-settings.tsx'
 import { FolderField } from './folder-field.tsx'
@@ -25,9 +25,9 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
   const [result, setResult] = useState<{ text: string; isError: boolean } | null>(null)
   const now = useNow()
   const path = folder.trim()
-  const list = () => bridge.call('backups/list', { folder: path || null }).catch(unlessLost)
   // Each backup or verification changes the list.
-  const backups = useLoaded(list, [path, status.verifiedAt, status.isEncrypted, result]) ?? []
+  const version = [status.verifiedAt, status.isEncrypted, result]
+  const backups = useCall('backups/list', { folder: path || null }, { version }).data ?? []
 
   const run = (
     call: Promise<Outcome<unknown, CallError>>,

@@ -4,9 +4,8 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Nearby } from '../../../src-shared/ipc/devices.ts'
 import { Button } from '../../ui/button.tsx'
 import { richText } from '../../ui/rich-text.tsx'
-import { useStore } from '../../ui/store.ts'
 import { CodeDialog, type Purpose } from './code-dialog.tsx'
-import { useDevices } from './devices-store.ts'
+import { useNearby } from './devices-store.ts'
 import { HostCode } from './host-code.tsx'
 import { Problem } from './parts.tsx'
 
@@ -61,7 +60,7 @@ interface PickDeviceProps {
 }
 
 function PickDevice({ blocked, purpose }: PickDeviceProps) {
-  const discovered = useStore(useDevices()).nearby
+  const discovered = useNearby()
   const nearby = discovered.filter(({ state }) => purpose === 'add' || state === 'waiting')
   const [target, setTarget] = useState<Pick<Nearby, 'address' | 'name'> | null>(null)
   return (

@@ -59,7 +59,7 @@ export function RecoverDialog({ onClose }: { readonly onClose: () => void }) {
       title={t('Recover with this copy?')}
       confirmLabel={t('Recover')}
       busy={t('Recovering…')}
-      preview={() => call('devices/recovering', null)}
+      preview="devices/recovering"
       run={recover}
       onClose={onClose}
     />

@@ -2,19 +2,15 @@
 import { translateText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Consequences } from '../../../src-shared/ipc/devices.ts'
-import { errorMessage } from '../../bridge/bridge.ts'
+import type { Response } from '../../bridge/use-call.ts'
 
 /** Translates the lines. If the call fails, the action is not allowed, and the only line says why. */
-export function loadConsequences(
-  pending: Promise<Consequences>,
-): Promise<Consequences & { readonly confirm?: string }> {
-  return pending.then(
-    (response) => ({
-      ...response,
-      lines: (response.linesI18n ?? response.lines).map(translateText),
-    }),
-    (error: unknown) => ({ allowed: false, lines: [errorMessage(error)] }),
-  )
+export function consequencesOf({
+  data,
+  error,
+}: Response<Consequences>): (Consequences & { readonly confirm?: string }) | null {
+  if (error !== null) return { allowed: false, lines: [error] }
+  return data && { ...data, lines: (data.linesI18n ?? data.lines).map(translateText) }
 }
 
 export function ConsequenceList({ of }: { readonly of: Consequences | null }) {

@@ -1,12 +1,11 @@
 import { type SubmitEvent, useId, useState } from 'react'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { DestructiveAction } from '../../../src-shared/ipc/devices.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { richText } from '../../ui/rich-text.tsx'
-import { useLoaded } from '../../ui/use-loaded.ts'
-import { ConsequenceList, loadConsequences, notAllowedReason } from './consequences.tsx'
+import { ConsequenceList, consequencesOf, notAllowedReason } from './consequences.tsx'
 
 interface DestructiveDialogProps {
   readonly title: string
@@ -14,7 +13,7 @@ interface DestructiveDialogProps {
   readonly confirmLabel: string
   /** Its label while the action runs. */
   readonly busy: string
-  readonly preview: () => Promise<DestructiveAction>
+  readonly preview: 'devices/recovering' | 'devices/erasing'
   /** Either outcome is a message for the user. */
   readonly run: (confirm: string) => Promise<Outcome<string, string>>
   readonly onClose: () => void
@@ -23,7 +22,7 @@ interface DestructiveDialogProps {
 /** Confirms an irreversible action: lists the consequences and requires the user to type the device's name. */
 export function DestructiveDialog(props: DestructiveDialogProps) {
   const { title, confirmLabel, busy, preview, run, onClose } = props
-  const consequences = useLoaded(() => loadConsequences(preview()), [])
+  const consequences = consequencesOf(useCall(preview, null))
   const [typed, setTyped] = useState('')
   const [isBusy, setBusy] = useState(false)
   const [result, setResult] = useState<Outcome<string, string> | null>(null)

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect } from 'react'
+import type { ReactNode } from 'react'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
@@ -6,7 +6,7 @@ import { useStore } from '../../ui/store.ts'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
 import { Checkup } from './checkup.tsx'
-import { changesDisabledReason, useDevices } from './devices-store.ts'
+import { changesDisabledReason, useDevices, useNearby } from './devices-store.ts'
 import { JoinerCode } from './joiner-code.tsx'
 import { MemberCard } from './member-card.tsx'
 import { RemovedPart } from './removed-part.tsx'
@@ -23,7 +23,7 @@ interface DevicesScreenProps {
 export function DevicesScreen({ before }: DevicesScreenProps) {
   const devices = useDevices()
   const { status } = useStore(devices)
-  useEffect(() => devices.pollNearby(), [devices])
+  useNearby() // from the start, so that the list is there when it is needed
   const members = status?.members.filter((member) => !member.removed) ?? []
   const blocked = changesDisabledReason(status)
   const isRemoved = status?.device.role === 'removed'

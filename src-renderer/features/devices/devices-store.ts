@@ -9,13 +9,13 @@ import {
   type WindowBridge,
   whenConnected,
 } from '../../bridge/bridge.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import { createService } from '../../ui/service.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 
 export interface DevicesState {
   readonly status: Status | null
   readonly pairing: PairingState | null
-  readonly nearby: readonly Nearby[]
 }
 
 export interface Devices extends Readable<DevicesState> {
@@ -24,23 +24,16 @@ export interface Devices extends Readable<DevicesState> {
   showCode(how: 'open' | 'host'): Promise<ErrorMessage>
   closePairing(): void
   respondToPairing(welcome: boolean): void
-  /** Polls for nearby devices. Returns a function that stops polling. */
-  pollNearby(): () => void
 }
 
 const pollMs = 2_500
 
 export function createDevices(bridge: WindowBridge, status: Readable<Status | null>): Devices {
-  const store = createStore<DevicesState>({ status: status.get(), pairing: null, nearby: [] })
+  const store = createStore<DevicesState>({ status: status.get(), pairing: null })
   const setPairing = (pairing: PairingState): void => store.merge({ pairing })
   status.subscribe(() => store.merge({ status: status.get() }))
   bridge.subscribe('pairing', setPairing)
   whenConnected(bridge, () => bridge.call('pairing/get', null).then(setPairing))
-
-  const poll = (): void => {
-    if (bridge.connection.get().kind !== 'open') return
-    bridge.call('devices/nearby', null).then((nearby) => store.merge({ nearby }), unlessLost)
-  }
   return {
     get: store.get,
     subscribe: store.subscribe,
@@ -53,12 +46,12 @@ export function createDevices(bridge: WindowBridge, status: Readable<Status | nu
     closePairing: () => void bridge.call('pairing/close', null).then(setPairing, unlessLost),
     respondToPairing: (welcome) =>
       void bridge.call('pairing/answer', { welcome }).then(setPairing, unlessLost),
-    pollNearby: () => {
-      poll()
-      const timer = setInterval(poll, pollMs)
-      return () => clearInterval(timer)
-    },
   }
+}
+
+/** Polls while the component is shown. */
+export function useNearby(): readonly Nearby[] {
+  return useCall('devices/nearby', null, { refetchInterval: pollMs }).data ?? []
 }
 
 /** Why the group cannot be changed now, shown on disabled actions; null if it can. */

@@ -3,12 +3,12 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
 import { errorMessageOf } from '../../bridge/bridge.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
-import { useLoaded } from '../../ui/use-loaded.ts'
 import { RecoverDialog } from './advanced.tsx'
-import { ConsequenceList, loadConsequences, notAllowedReason } from './consequences.tsx'
+import { ConsequenceList, consequencesOf, notAllowedReason } from './consequences.tsx'
 import { useDevices } from './devices-store.ts'
 
 interface RemoveDialogProps {
@@ -21,10 +21,7 @@ interface RemoveDialogProps {
 export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
   const devices = useDevices()
   const { id } = member
-  const consequences = useLoaded(
-    () => loadConsequences(devices.call('devices/consequences', { id })),
-    [id],
-  )
+  const consequences = consequencesOf(useCall('devices/consequences', { id }))
   const [problem, setProblem] = useState<string | null>(null)
   const [isBusy, setBusy] = useState(false)
   const [successor, setSuccessor] = useState<DeviceId | null>(null)

@@ -2,10 +2,10 @@ import { useState } from 'react'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { attempt, unlessLost } from '../../bridge/bridge.ts'
+import { attempt } from '../../bridge/bridge.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
-import { useLoaded } from '../../ui/use-loaded.ts'
 import { DestructiveDialog } from './destructive-dialog.tsx'
 import { useDevices } from './devices-store.ts'
 import { JoinerCode } from './joiner-code.tsx'
@@ -13,7 +13,7 @@ import { JoinerCode } from './joiner-code.tsx'
 /** Shown on a removed device: lists its unsent edits, and offers to rejoin or erase. */
 export function RemovedPart({ sentence }: { readonly sentence: string }) {
   const { call } = useDevices()
-  const unsent = useLoaded(() => call('devices/unsent', null).catch(unlessLost), []) ?? []
+  const unsent = useCall('devices/unsent', null).data ?? []
   const [isErasing, setErasing] = useState(false)
   const erase = async (confirm: string): Promise<Outcome<string, string>> => {
     const erased = await attempt(call('devices/erase', { confirm }))
@@ -55,7 +55,7 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
           title={t('Delete all notes from this device?')}
           confirmLabel={t('Delete notes')}
           busy={t('Deleting…')}
-          preview={() => call('devices/erasing', null)}
+          preview="devices/erasing"
           run={erase}
           onClose={() => setErasing(false)}
         />

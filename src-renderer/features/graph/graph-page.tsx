@@ -1,7 +1,8 @@
 import { type ReactNode, useDeferredValue, useEffect, useMemo, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { useLiveQuery } from '../../notes/live-query.ts'
+import { linksGapMs } from '../../bridge/queries.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { escapeBidi } from '../../ui/number-format.ts'
 import { Segments } from '../../ui/segments.tsx'
@@ -32,10 +33,10 @@ export function GraphPage({ around, before }: GraphPageProps) {
   const [viewKind, steps] = [useStore(form), useStore(depth)]
   const [typed, setTyped] = useState('')
   const filter = useDeferredValue(typed)
-  const { data } = useLiveQuery(
+  const { data } = useCall(
     'links/graph',
     { id: around, depth: around === null ? 1 : Number(steps) },
-    around === null ? { gapMs: wholeGapMs } : {},
+    { follows: { event: 'links', gapMs: around === null ? wholeGapMs : linksGapMs } },
   )
   const model = useMemo(() => modelOf(data ?? { nodes: [], edges: [] }, around), [data, around])
   const matches = useMemo(() => matchingNodes(model, filter), [model, filter])

@@ -1,12 +1,12 @@
 import type { ChangeSet, Text } from '@codemirror/state'
 import { useId, useState } from 'react'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
-import { attempt } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
 import type { NameOf } from '../../bridge/status.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import { difference } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { asUndoGroup } from '../../session/undo-groups.ts'
@@ -14,7 +14,6 @@ import { Button } from '../../ui/button.tsx'
 import { nonceOfPage } from '../../ui/nonce.ts'
 import { useStore } from '../../ui/store.ts'
 import { exactTime } from '../../ui/time.ts'
-import { useLoaded } from '../../ui/use-loaded.ts'
 import { namesOf } from './version-group-list.tsx'
 import type { VersionGroup } from './version-groups.ts'
 import { VersionText } from './version-text.tsx'
@@ -140,10 +139,8 @@ function restorePart(session: NoteSession, visible: Text, part: ChangeSet): void
 
 /** The text at a revision, or an error message. Null before the first result. */
 function useText(id: string, rev: number): Outcome<string, string> | null {
-  const bridge = useBridge()
-  return useLoaded(async () => {
-    if (rev === 0) return ok('')
-    const found = await attempt(bridge.call('notes/version', { id, rev }))
-    return found.ok ? ok(found.value.text) : found
-  }, [id, rev])
+  const { data, error } = useCall('notes/version', { id, rev }, { enabled: rev > 0 })
+  if (rev === 0) return ok('')
+  if (error !== null) return fail(error)
+  return data && (data.ok ? ok(data.value.text) : fail(errorText(data.error)))
 }

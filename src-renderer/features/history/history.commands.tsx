@@ -1,10 +1,12 @@
+import { useInfiniteQuery } from '@tanstack/react-query'
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import type { NoteVersion, RetainedHistory } from '../../../src-shared/ipc/history.ts'
+import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 import { attempt } from '../../bridge/bridge.ts'
 import { useBridge } from '../../bridge/bridge-service.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
+import { useQueries } from '../../bridge/use-call.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { difference, textOf } from '../../session/difference.ts'
@@ -170,32 +172,23 @@ async function restoreVersion(
   )
 }
 
-interface Loaded {
-  readonly versions: readonly NoteVersion[] | null
-  readonly cursor: string | null
-  readonly isComplete: boolean
-  readonly kept: RetainedHistory | null
-  readonly problem: string | null
-}
-
-function useVersions(id: string): Loaded & { more(): void } {
+function useVersions(id: string) {
   const bridge = useBridge()
-  const [loaded, setLoaded] = useState<Loaded>(nothingYet)
-  const load = async (before: Loaded): Promise<void> => {
-    const page = await attempt(bridge.call('notes/history', { id, cursor: before.cursor }))
-    if (!page.ok) return setLoaded({ ...before, problem: page.error })
-    const versions = [...(before.versions ?? []), ...page.value.versions]
-    setLoaded({ ...page.value, versions, problem: null })
-  }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the dialog shows one note, and loads once.
-  useEffect(() => void load(nothingYet), [id])
-  return { ...loaded, more: () => void load(loaded) }
-}
-
-const nothingYet: Loaded = {
-  versions: null,
-  cursor: null,
-  isComplete: true,
-  kept: null,
-  problem: null,
+  const { data, error, fetchNextPage } = useInfiniteQuery(
+    {
+      queryKey: ['notes/history', id],
+      queryFn: async ({ pageParam: cursor }) => {
+        const page = await attempt(bridge.call('notes/history', { id, cursor }))
+        if (!page.ok) throw new Error(page.error)
+        return page.value
+      },
+      initialPageParam: null as string | null,
+      getNextPageParam: ({ cursor }) => cursor,
+    },
+    useQueries().client,
+  )
+  const versions = useMemo(() => data?.pages.flatMap((page) => page.versions), [data])
+  const { cursor = null, isComplete = true, kept = null } = data?.pages.at(-1) ?? {}
+  const more = () => void fetchNextPage({ cancelRefetch: false })
+  return { versions, cursor, isComplete, kept, problem: error?.message ?? null, more }
 }

@@ -17,6 +17,10 @@ import { reviewSentence, useReviews } from './reviews.ts'
 
 /** Tells the user that several devices edited the same place, and offers an optional review. */
 export function ReviewStrip({ note }: { readonly note: NoteSummary }) {
+  return note.reviews === 0 ? null : <PendingReviews note={note} />
+}
+
+function PendingReviews({ note }: { readonly note: NoteSummary }) {
   const blocked = useReadOnlyReason()
   const notices = useNotices()
   const bridge = useBridge()

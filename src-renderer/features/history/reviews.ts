@@ -1,19 +1,17 @@
+import { useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { Review } from '../../../src-shared/ipc/history.ts'
-import { attempt } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
-import { useLoaded } from '../../ui/use-loaded.ts'
+import { useCall } from '../../bridge/use-call.ts'
 
 /** The note's pending reviews, fetched again whenever the note changes; null until the first reply. */
-export function useReviews(note: NoteSummary): readonly Review[] | null {
-  const bridge = useBridge()
-  const { id, rev, index, reviews } = note
-  return useLoaded(async () => {
-    if (reviews === 0) return []
-    const found = await attempt(bridge.call('notes/reviews', { id }))
-    return found.ok ? found.value : undefined
-  }, [id, rev, index, reviews])
+export function useReviews({ id, rev, index, reviews }: NoteSummary): readonly Review[] | null {
+  const version = [rev, index, reviews]
+  const { data } = useCall('notes/reviews', { id }, { version })
+  // A failed request does not close the dialog in which the user is choosing.
+  const last = useRef<readonly Review[] | null>(null)
+  if (data?.ok) last.current = data.value
+  return last.current
 }
 
 /** "2 conflicts between two devices. Both edits were kept." */

@@ -5,8 +5,9 @@ import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { LinkContext, LinkingNotes } from '../../../src-shared/ipc/links.ts'
 import { errorMessageOf } from '../../bridge/bridge.ts'
 import { useBridge } from '../../bridge/bridge-service.ts'
+import { linksGapMs } from '../../bridge/queries.ts'
+import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { backlinksPanel } from '../../editor/view-settings.ts'
-import { useLiveQuery } from '../../notes/live-query.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button, IconButton, ShowMore } from '../../ui/button.tsx'
 import { escapeBidi } from '../../ui/number-format.ts'
@@ -21,11 +22,16 @@ const pageSize = 50
 /** Finding mentions reads every text, so it is repeated less often. In ms. */
 const mentionsGapMs = 3_000
 
+function useBacklinks(id: NoteId, limit: number) {
+  const follows = { event: 'links', ignoring: id, gapMs: linksGapMs } as const
+  return useCall('links/backlinks', { id, limit }, { follows }).data
+}
+
 /** The footer's buttons: the number of backlinks, which opens their panel, and the note's graph. */
 export function BacklinksButtons({ id }: { readonly id: NoteId }) {
   const workspace = useWorkspace()
   const isOpen = useStore(backlinksPanel) === 'open'
-  const { data } = useLiveQuery('links/backlinks', { id, limit: 0 }, { ignoring: id })
+  const data = useBacklinks(id, 0)
   return (
     <>
       <button
@@ -53,7 +59,7 @@ export function BacklinksButtons({ id }: { readonly id: NoteId }) {
 export function BacklinksPanel({ id }: { readonly id: NoteId }) {
   const router = useRouter()
   const [limit, setLimit] = useState(pageSize)
-  const { data, refresh } = useLiveQuery('links/backlinks', { id, limit }, { ignoring: id })
+  const data = useBacklinks(id, limit)
   const leave = (event: KeyboardEvent): void => {
     if (event.key === 'Escape') router.focusText()
   }
@@ -66,25 +72,23 @@ export function BacklinksPanel({ id }: { readonly id: NoteId }) {
         nothing={t('No backlinks found.')}
         onMore={() => setLimit(limit + pageSize)}
       />
-      <Mentions id={id} onLinked={refresh} />
+      <Mentions id={id} />
     </div>
   )
 }
 
-function Mentions({ id, onLinked }: { readonly id: NoteId; readonly onLinked: () => void }) {
+function Mentions({ id }: { readonly id: NoteId }) {
   const bridge = useBridge()
   const notices = useNotices()
   const [isOpen, setOpen] = useState(false)
   const [limit, setLimit] = useState(pageSize)
-  const { data, refresh } = useLiveQuery('links/mentions', isOpen ? { id, limit } : null, {
-    ignoring: id,
-    gapMs: mentionsGapMs,
-  })
+  const { refresh } = useQueries()
+  const follows = { event: 'links', ignoring: id, gapMs: mentionsGapMs } as const
+  const { data } = useCall('links/mentions', { id, limit }, { follows, enabled: isOpen })
   const link = async (note: NoteId, { from, to, match }: LinkContext): Promise<void> => {
     const request = { id, note, from, to, match }
     notices.report(await errorMessageOf(bridge.call('links/link-mention', request)))
-    onLinked()
-    await refresh()
+    await Promise.all([refresh('links/backlinks'), refresh('links/mentions')])
   }
   return (
     <>

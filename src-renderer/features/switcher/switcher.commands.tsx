@@ -1,9 +1,9 @@
+import { useMemo } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { pathRank } from '../../../src-shared/links/name-ranking.ts'
-import { unlessLost } from '../../bridge/bridge.ts'
-import { useBridge } from '../../bridge/bridge-service.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { notesNamed } from '../../notes/browse.ts'
 import { type RankedNote, rankNotes } from '../../notes/note-ranking.ts'
@@ -13,7 +13,6 @@ import { escapeBidi } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { relativeTime, useNow } from '../../ui/time.ts'
-import { useLoaded } from '../../ui/use-loaded.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import { whereFor } from '../../workspace/open-options.ts'
@@ -25,17 +24,10 @@ const createKey = 'new'
 
 type Aliases = ReadonlyMap<NoteId, readonly string[]>
 
-/** The aliases as of the last time that a picker opened; they stand in until the current ones arrive. */
-let lastAliases: Aliases = new Map()
-
+/** Those of the last time that a picker opened stand in until the current ones arrive. */
 function useAliases(): Aliases {
-  const bridge = useBridge()
-  const load = async (): Promise<Aliases> => {
-    const notes = await bridge.call('links/aliases', null)
-    lastAliases = new Map(notes.map(({ id, names }) => [id, names]))
-    return lastAliases
-  }
-  return useLoaded(() => load().catch(unlessLost), []) ?? lastAliases
+  const { data } = useCall('links/aliases', null, { gcTime: Number.POSITIVE_INFINITY })
+  return useMemo(() => new Map(data?.map(({ id, names }) => [id, names])), [data])
 }
 
 /** The notes that match the typed text, best first. */

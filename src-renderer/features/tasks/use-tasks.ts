@@ -2,7 +2,8 @@ import { useMemo, useRef, useState } from 'react'
 import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
 import { errorMessageOf } from '../../bridge/bridge.ts'
 import { useBridge } from '../../bridge/bridge-service.ts'
-import { useLiveQuery } from '../../notes/live-query.ts'
+import { linksGapMs } from '../../bridge/queries.ts'
+import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { taskId, withKeptRows } from './task-groups.ts'
 
@@ -19,7 +20,10 @@ export interface Tasks {
 export function useTasks(request: TasksRequest): Tasks {
   const bridge = useBridge()
   const notices = useNotices()
-  const { data, refresh } = useLiveQuery('tasks/list', request)
+  const { data } = useCall('tasks/list', request, {
+    follows: { event: 'links', gapMs: linksGapMs },
+  })
+  const { refresh } = useQueries()
   /** The ticks that the list does not reflect yet. */
   const [pending, setPending] = useState<ReadonlyMap<string, { readonly done: boolean }>>(new Map())
   const ticked = useRef(new Set<string>())
@@ -40,7 +44,7 @@ export function useTasks(request: TasksRequest): Tasks {
       if (error !== null) notices.notify(error)
       else if (done) ticked.current.add(id)
       else ticked.current.delete(id)
-      await refresh()
+      await refresh('tasks/list')
       setPending((old) => new Map([...old].filter(([, each]) => each !== change)))
     },
   }

@@ -2,9 +2,9 @@ import { useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { bulkConfirmMin } from '../../../src-shared/ipc/contract.ts'
-import type { ListedFile } from '../../../src-shared/ipc/files.ts'
 import { errorMessageOf } from '../../bridge/bridge.ts'
 import { useBridge } from '../../bridge/bridge-service.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { sidebarCountsOf, titleOf } from '../../notes/browse.ts'
@@ -18,7 +18,6 @@ import { Confirm } from '../../ui/confirm.tsx'
 import type { DialogProps } from '../../ui/dialogs.tsx'
 import { listed } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
-import { useLoaded } from '../../ui/use-loaded.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { useTrash } from '../../workspace/trash.ts'
@@ -114,12 +113,10 @@ function useOrphanedFiles(ids: readonly NoteId[]) {
   const bridge = useBridge()
   const notices = useNotices()
   const [isChosen, choose] = useState(false)
-  const load = async (): Promise<readonly ListedFile[] | undefined> => {
-    const deleted = new Set(ids)
-    const all = await bridge.call('files/list', null).catch(() => undefined)
-    return all?.filter((file) => file.notes.length > 0 && file.notes.every((id) => deleted.has(id)))
-  }
-  const files = useLoaded(load, [ids.join()]) ?? []
+  const deleted = new Set(ids)
+  const files = (useCall('files/list', null, { version: ids }).data ?? []).filter(
+    (file) => file.notes.length > 0 && file.notes.every((id) => deleted.has(id)),
+  )
   const names = listed(
     files.map((file) => `“${nameOf(file)}”`),
     filesNamedMax,
