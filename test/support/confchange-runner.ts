@@ -7,13 +7,11 @@ import {
 import type { ChangeBasis } from '../../src-main/consensus/raft/confchange/draft.ts'
 import { describeConfChangeError } from '../../src-main/consensus/raft/confchange/errors.ts'
 import { emptyMembership } from '../../src-main/consensus/raft/tracker/configuration.ts'
-import {
-  describeConfiguration,
-  describeProgressMap,
-} from '../../src-main/consensus/raft/tracker/describe.ts'
+import { describeConfiguration } from '../../src-main/consensus/raft/tracker/describe.ts'
 import { argumentOf, parseBoolean, singleValue } from './arguments.ts'
 import { parseChanges } from './conf-change-text.ts'
 import type { Directive, Handler } from './datadriven.ts'
+import { describeProgressMap } from './describe-status.ts'
 
 /** A file's environment: one membership, changed by every command that succeeds. */
 export function newConfChangeRunner(): Handler {

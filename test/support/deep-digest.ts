@@ -1,6 +1,6 @@
 import { addToDigest, digestHex, newDigest } from '../../src-shared/notes/replicated/digest.ts'
-import { encodeState } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import type { FrozenNotesState } from '../../src-shared/notes/replicated/state.ts'
+import { encodeState } from './encode-state.ts'
 
 /** A hash over everything, texts included; costs as much as writing a snapshot. */
 export function deepDigest(state: FrozenNotesState): string {

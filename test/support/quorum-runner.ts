@@ -1,5 +1,4 @@
 import type { NodeId } from '../../src-main/consensus/raft/entry.ts'
-import { describeIndex, describeMajority } from '../../src-main/consensus/raft/quorum/describe.ts'
 import {
   allVoters,
   ascending,
@@ -17,6 +16,7 @@ import {
 } from '../../src-main/consensus/raft/quorum/majority.ts'
 import { parseId, parseIndex } from './arguments.ts'
 import type { Directive, Handler } from './datadriven.ts'
+import { describeIndex, describeMajority } from './describe-quorum.ts'
 
 interface Question {
   readonly voters: JointMajority

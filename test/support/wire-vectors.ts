@@ -1,25 +1,28 @@
 import {
   encodeConfChange,
-  encodeConfChangeSingle,
   encodeConfChangeV2,
   readConfChange,
   readConfChangeSingle,
   readConfChangeV2,
 } from '../../src-main/consensus/raft/wire/conf-change.ts'
-import { decodeConfState, encodeConfState } from '../../src-main/consensus/raft/wire/conf-state.ts'
 import { encodeEntry, readEntry } from '../../src-main/consensus/raft/wire/entry.ts'
 import { describeWireError, type WireError } from '../../src-main/consensus/raft/wire/errors.ts'
 import { decodeHardState, encodeHardState } from '../../src-main/consensus/raft/wire/hard-state.ts'
 import { encodeMessage, readMessage } from '../../src-main/consensus/raft/wire/message.ts'
 import { decode, type Reader } from '../../src-main/consensus/raft/wire/reader.ts'
 import {
-  decodeSnapshot,
   decodeSnapshotMetadata,
-  encodeSnapshot,
   encodeSnapshotMetadata,
 } from '../../src-main/consensus/raft/wire/snapshot.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import * as json from './wire-json.ts'
+import {
+  decodeConfState,
+  decodeSnapshot,
+  encodeConfChangeSingle,
+  encodeConfState,
+  encodeSnapshot,
+} from './wire-parts.ts'
 
 /**
  * One type of the wire, for a judge that knows it by name only: bytes in, what they mean and the

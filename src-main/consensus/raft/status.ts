@@ -1,9 +1,9 @@
 import type { HardState, NodeId } from './entry.ts'
 import { nobody } from './entry.ts'
-import { hardStateOf, hex, type Raft } from './raft.ts'
+import { hardStateOf, type Raft } from './raft.ts'
 import { type SoftState, softStateOf } from './ready.ts'
 import type { Configuration } from './tracker/configuration.ts'
-import { copyProgress, type Progress, type ProgressState } from './tracker/progress.ts'
+import { copyProgress, type Progress } from './tracker/progress.ts'
 
 export interface BasicStatus {
   readonly id: NodeId
@@ -50,30 +50,4 @@ export function statusOf(raft: Raft): RaftStatus {
     configuration: { ...raft.configuration, autoLeave: false },
     progress,
   }
-}
-
-const stateNames: Readonly<Record<ProgressState, string>> = {
-  probe: 'StateProbe',
-  replicate: 'StateReplicate',
-  snapshot: 'StateSnapshot',
-}
-
-/** Ids are hexadecimal strings, as in log lines. */
-export function statusToJson({ basic, progress }: RaftStatus): string {
-  const { hardState, softState } = basic
-  const members = [...progress].map(([id, { match, next, state }]) => [
-    hex(id),
-    { match, next, state: stateNames[state] },
-  ])
-  return JSON.stringify({
-    id: hex(basic.id),
-    term: hardState.term,
-    vote: hex(hardState.vote),
-    commit: hardState.commit,
-    lead: hex(softState.lead),
-    raftState: softState.raftState,
-    applied: basic.applied,
-    progress: Object.fromEntries(members),
-    leadtransferee: hex(basic.leadTransferee),
-  })
 }

@@ -15,7 +15,6 @@ import { recordFrom, recordToTuple, trustedRecordFrom } from '../../files/codec.
 import { type FileRecord, fileKey } from '../../files/file.ts'
 import { type MemberEntry, serializeMember } from '../../members/member.ts'
 import { sortedMembers } from '../../members/table.ts'
-import { asLoaded } from '../evicted-text.ts'
 import { originToTuple } from './command-tuple.ts'
 import { digestFromHex, digestHex } from './digest.ts'
 import type { Note, Series } from './note.ts'
@@ -51,14 +50,6 @@ export type SnapshotError =
 
 const kinds = ['head', 'members', 'purged', 'note', 'series', 'files'] as const
 type RecordKind = (typeof kinds)[number]
-
-/** Yields the records lazily. Later applies do not affect the frozen state. */
-export function* encodeState(state: FrozenNotesState): Generator<KeyedRecord> {
-  yield* encodeHead(state)
-  for (const note of state.notes) yield encodeNote(asLoaded(note))
-  for (const series of state.series) yield encodeSeries(series)
-  yield* encodeFiles(state.files)
-}
 
 /** The three small records: head, members and purged. */
 export function* encodeHead({

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { statusToJson } from '../../../src-main/consensus/raft/status.ts'
 import { decodeConfChange } from '../../../src-main/consensus/raft/wire/conf-change.ts'
+import { statusToJson } from '../../support/describe-status.ts'
 import { entriesOf, votersAlone } from '../../support/entries.ts'
 import { leaderOf, Member, message } from '../../support/member.ts'
 

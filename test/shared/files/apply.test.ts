@@ -11,7 +11,6 @@ import { applyEntry, applyMembers } from '../../../src-shared/notes/replicated/a
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import {
-  encodeState,
   finishReading,
   readRecord,
   snapshotReader,
@@ -22,6 +21,7 @@ import {
   newState,
   recount,
 } from '../../../src-shared/notes/replicated/state.ts'
+import { encodeState } from '../../support/encode-state.ts'
 
 const at = '2026-05-01T10:00:00.000Z'
 const later = '2026-05-01T10:00:01.000Z'

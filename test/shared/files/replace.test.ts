@@ -5,7 +5,6 @@ import { replaceCommand } from '../../../src-shared/files/replacing.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import { decodeEntry, encodeReplace } from '../../../src-shared/notes/replicated/command-codec.ts'
 import {
-  encodeState,
   finishReading,
   readRecord,
   snapshotReader,
@@ -17,6 +16,7 @@ import {
   recount,
   switchToFormat,
 } from '../../../src-shared/notes/replicated/state.ts'
+import { encodeState } from '../../support/encode-state.ts'
 
 const at = '2026-05-03T04:10:00.000Z'
 const fileWith = (letter: string, path = 'Board.canvas') => ({

@@ -11,13 +11,13 @@ import {
   titleLengthMax,
 } from '../../../src-shared/notes/replicated/limits.ts'
 import {
-  encodeState,
   finishReading,
   readRecord,
   snapshotReader,
 } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { freeze, type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
+import { encodeState } from '../../support/encode-state.ts'
 import { at, change, create, noteId, one, two } from './commands.ts'
 
 const body = 'one 👍 two\r\nthree\u0000'

@@ -22,13 +22,13 @@ import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import type { FieldValue } from '../../../src-shared/notes/replicated/field-map.ts'
 import { fieldLengthMax, notebookLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import {
-  encodeState,
   finishReading,
   readRecord,
   snapshotReader,
 } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { freeze, type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
+import { encodeState } from '../../support/encode-state.ts'
 import { create, Log, noteId, one, setting, two } from './commands.ts'
 import { Desk } from './desk.ts'
 

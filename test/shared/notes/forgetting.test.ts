@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { oldestRetainedRev, textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import {
-  encodeState,
   finishReading,
   readRecord,
   snapshotReader,
 } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { freeze } from '../../../src-shared/notes/replicated/state.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
+import { encodeState } from '../../support/encode-state.ts'
 import { change, command, create, Log, one, setting, two } from './commands.ts'
 import { Desk } from './desk.ts'
 

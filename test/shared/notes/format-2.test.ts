@@ -11,7 +11,6 @@ import { usesFormat2 } from '../../../src-shared/notes/replicated/format.ts'
 import { renamesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
 import {
-  encodeState,
   finishReading,
   readRecord,
   snapshotReader,
@@ -22,6 +21,7 @@ import {
   newState,
   recount,
 } from '../../../src-shared/notes/replicated/state.ts'
+import { encodeState } from '../../support/encode-state.ts'
 
 const at = '2026-01-01T00:00:00.000Z'
 const idOf = (number) => number.toString(16).padStart(32, '0')

@@ -7,11 +7,11 @@ import type { Command } from '../../../src-shared/notes/replicated/command-tuple
 import { entryBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import {
   encodeNote,
-  encodeState,
   readRecord,
   snapshotReader,
 } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { freeze, putMembers, putSeries } from '../../../src-shared/notes/replicated/state.ts'
+import { encodeState } from '../../support/encode-state.ts'
 import {
   at,
   change,

@@ -8,13 +8,13 @@ import {
 } from '../../../src-shared/notes/replicated/limits.ts'
 import type { ImportState } from '../../../src-shared/notes/replicated/note.ts'
 import {
-  encodeState,
   finishReading,
   readRecord,
   snapshotReader,
 } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { freeze } from '../../../src-shared/notes/replicated/state.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
+import { encodeState } from '../../support/encode-state.ts'
 import { command, create, Log } from './commands.ts'
 
 const imported: ImportState = { source: 'vault', text: textHash('hello'), rev: 1 }

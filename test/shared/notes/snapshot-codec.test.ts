@@ -10,7 +10,6 @@ import {
   encodeFiles,
   encodeHead,
   encodeNote,
-  encodeState,
   finishReading,
   noteIn,
   readRecord,
@@ -26,6 +25,7 @@ import {
   recount,
 } from '../../../src-shared/notes/replicated/state.ts'
 import { deepDigest } from '../../support/deep-digest.ts'
+import { encodeState } from '../../support/encode-state.ts'
 import { text } from './arbitraries.ts'
 import { change, command, create, Log, noteId, one, originAt, setting, two } from './commands.ts'
 

@@ -13,7 +13,6 @@ import type { ReviewChoice } from '../../../src-shared/notes/replicated/command.
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import type { AppliedChange } from '../../../src-shared/notes/replicated/note.ts'
 import {
-  encodeState,
   finishReading,
   readRecord,
   snapshotReader,
@@ -25,6 +24,7 @@ import {
   type NotesState,
   newState,
 } from '../../../src-shared/notes/replicated/state.ts'
+import { encodeState } from '../../support/encode-state.ts'
 import type { Merges } from './merges.ts'
 import { Window } from './window.ts'
 import type { LogEntry } from './world.ts'

@@ -4,10 +4,10 @@ import {
   newMessage,
 } from '../../../src-main/consensus/raft/message.ts'
 import { isVoter } from '../../../src-main/consensus/raft/quorum/joint.ts'
-import { describeProgressMap } from '../../../src-main/consensus/raft/tracker/describe.ts'
 import { argumentOf, parseId, parseIndex, singleValue } from '../arguments.ts'
 import type { Directive, Handler } from '../datadriven.ts'
 import { describeMessage } from '../describe.ts'
+import { describeProgressMap } from '../describe-status.ts'
 import { addNodes } from './add-nodes.ts'
 import { Environment, type Recipient } from './environment.ts'
 import { proposeConfChange } from './propose-conf-change.ts'

@@ -2,7 +2,7 @@ import type { NodeId } from '../entry.ts'
 import { type Configuration, isJoint } from './configuration.ts'
 import { isPaused, type Progress, type ProgressState } from './progress.ts'
 
-const stateNames: Readonly<Record<ProgressState, string>> = {
+export const stateNames: Readonly<Record<ProgressState, string>> = {
   probe: 'StateProbe',
   replicate: 'StateReplicate',
   snapshot: 'StateSnapshot',
@@ -29,11 +29,6 @@ export function describeProgress(progress: Progress): string {
   if (inflights.count > 0) text += ` inflight=${inflights.count}`
   if (inflights.count > 0 && inflights.isFull()) text += '[full]'
   return text
-}
-
-/** One line per member, ids in decimal as in every status. */
-export function describeProgressMap(progress: ReadonlyMap<NodeId, Progress>): string {
-  return [...progress].map(([id, each]) => `${id}: ${describeProgress(each)}\n`).join('')
 }
 
 function describeIds(ids: readonly NodeId[]): string {

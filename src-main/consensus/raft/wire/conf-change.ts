@@ -41,17 +41,6 @@ export function decodeConfChange(bytes: Uint8Array): Outcome<ConfChange, WireErr
   return decoded as Outcome<ConfChange, WireError>
 }
 
-export function encodeConfChangeSingle(change: AnyConfChangeSingle): Uint8Array {
-  const writer = new Writer(singleSize(change))
-  writeSingle(writer, change)
-  return writer.finish()
-}
-
-export function decodeConfChangeSingle(bytes: Uint8Array): Outcome<ConfChangeSingle, WireError> {
-  const decoded = decode(bytes, readConfChangeSingle, { unknownTypes: 'refuse' })
-  return decoded as Outcome<ConfChangeSingle, WireError>
-}
-
 export function encodeConfChangeV2(change: AnyConfChangeV2): Uint8Array {
   const { transition, changes, context } = change
   const number = transitionNumber(transition)
@@ -144,11 +133,11 @@ export function readConfChangeV2(reader: Reader): AnyConfChangeV2 {
   return { kind: 'v2', transition, changes, context }
 }
 
-function singleSize({ type, nodeId }: AnyConfChangeSingle): number {
+export function singleSize({ type, nodeId }: AnyConfChangeSingle): number {
   return 2 + typeSize(confChangeTypeNumber(type)) + idSize(nodeId)
 }
 
-function writeSingle(writer: Writer, { type, nodeId }: AnyConfChangeSingle): void {
+export function writeSingle(writer: Writer, { type, nodeId }: AnyConfChangeSingle): void {
   writer.id(0x10, nodeId)
   writer.type(0x08, confChangeTypeNumber(type))
 }

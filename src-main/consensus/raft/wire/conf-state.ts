@@ -1,8 +1,6 @@
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import type { ConfState, NodeId } from '../entry.ts'
-import type { WireError } from './errors.ts'
-import { decode, type Reader } from './reader.ts'
-import { idSize, Writer } from './writer.ts'
+import type { Reader } from './reader.ts'
+import { idSize, type Writer } from './writer.ts'
 
 const lastField = 5
 
@@ -13,21 +11,6 @@ export interface ConfStateParts {
   readonly votersOutgoing: NodeId[]
   readonly learnersNext: NodeId[]
   autoLeave: boolean
-}
-
-export function encodeConfState(state: ConfState): Uint8Array {
-  const writer = new Writer(confStateSize(state))
-  writeConfState(writer, state)
-  return writer.finish()
-}
-
-export function decodeConfState(bytes: Uint8Array): Outcome<ConfState, WireError> {
-  const read = (reader: Reader) => {
-    const parts = noConfState()
-    readConfState(reader, parts)
-    return parts
-  }
-  return decode(bytes, read, { unknownTypes: 'refuse' })
 }
 
 export function confStateSize(state: ConfState): number {

@@ -1,8 +1,6 @@
-import type { Outcome } from '../../../../src-shared/base/outcome.ts'
 import type { Entry } from '../entry.ts'
-import type { WireError } from './errors.ts'
 import { type AnyEntryType, entryTypeNumber, entryTypes } from './names.ts'
-import { decode, type Reader } from './reader.ts'
+import type { Reader } from './reader.ts'
 import { lengthDelimitedSize, numberSize, typeSize, Writer } from './writer.ts'
 
 /** An entry whose type may be unknown to this version. */
@@ -20,10 +18,6 @@ export function encodeEntry(entry: AnyEntry): Uint8Array {
   const writer = new Writer(encodedEntrySize(entry))
   writeEntry(writer, entry)
   return writer.finish()
-}
-
-export function decodeEntry(bytes: Uint8Array): Outcome<Entry, WireError> {
-  return decode(bytes, readEntry, { unknownTypes: 'refuse' }) as Outcome<Entry, WireError>
 }
 
 export function writeEntry(writer: Writer, { type, term, index, data }: AnyEntry): void {

@@ -41,21 +41,6 @@ export function decodeSnapshotMetadata(bytes: Uint8Array): Outcome<SnapshotMetad
   return decode(bytes, read, { unknownTypes: 'refuse' })
 }
 
-export function encodeSnapshot(snapshot: Snapshot): Uint8Array {
-  const writer = new Writer(snapshotSize(snapshot))
-  writeSnapshot(writer, snapshot)
-  return writer.finish()
-}
-
-export function decodeSnapshot(bytes: Uint8Array): Outcome<Snapshot, WireError> {
-  const read = (reader: Reader) => {
-    const parts = noSnapshot()
-    readSnapshot(reader, parts)
-    return parts
-  }
-  return decode(bytes, read, { unknownTypes: 'refuse' })
-}
-
 export function snapshotSize({ data, metadata }: Snapshot): number {
   const size = lengthDelimitedSize(metadataSize(metadata))
   return data === null ? size : size + lengthDelimitedSize(data.length)

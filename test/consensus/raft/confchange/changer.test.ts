@@ -18,12 +18,10 @@ import {
   emptyMembership,
   type Membership,
 } from '../../../../src-main/consensus/raft/tracker/configuration.ts'
-import {
-  describeConfiguration,
-  describeProgressMap,
-} from '../../../../src-main/consensus/raft/tracker/describe.ts'
+import { describeConfiguration } from '../../../../src-main/consensus/raft/tracker/describe.ts'
 import { newProgress, type Progress } from '../../../../src-main/consensus/raft/tracker/progress.ts'
 import { parseChanges } from '../../../support/conf-change-text.ts'
+import { describeProgressMap } from '../../../support/describe-status.ts'
 
 const limit = { messages: 8, bytes: Number.POSITIVE_INFINITY }
 

@@ -20,10 +20,8 @@ import {
   emptyMembership,
   type Membership,
 } from '../../../../src-main/consensus/raft/tracker/configuration.ts'
-import {
-  describeConfiguration,
-  describeProgressMap,
-} from '../../../../src-main/consensus/raft/tracker/describe.ts'
+import { describeConfiguration } from '../../../../src-main/consensus/raft/tracker/describe.ts'
+import { describeProgressMap } from '../../../support/describe-status.ts'
 
 const limit = { messages: 8, bytes: Number.POSITIVE_INFINITY }
 const nobodyYet = confStateOf(emptyMembership.configuration)

@@ -1,8 +1,5 @@
 import { expect, test } from 'vitest'
-import {
-  describeIndex,
-  describeMajority,
-} from '../../../../src-main/consensus/raft/quorum/describe.ts'
+import { describeIndex, describeMajority } from '../../../support/describe-quorum.ts'
 
 test('members at the same index get bars of equal length', () => {
   const acked = new Map([

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import {
   describeConfiguration,
   describeProgress,
-  describeProgressMap,
 } from '../../../../src-main/consensus/raft/tracker/describe.ts'
 import { newProgress } from '../../../../src-main/consensus/raft/tracker/progress.ts'
+import { describeProgressMap } from '../../../support/describe-status.ts'
 
 const limit = { messages: 1, bytes: Number.POSITIVE_INFINITY }
 

@@ -2,21 +2,11 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   decodeConfChange,
-  decodeConfChangeSingle,
   decodeConfChangeV2,
   encodeConfChange,
-  encodeConfChangeSingle,
   encodeConfChangeV2,
 } from '../../../../src-main/consensus/raft/wire/conf-change.ts'
-import {
-  decodeConfState,
-  encodeConfState,
-} from '../../../../src-main/consensus/raft/wire/conf-state.ts'
-import {
-  decodeEntry,
-  encodedEntrySize,
-  encodeEntry,
-} from '../../../../src-main/consensus/raft/wire/entry.ts'
+import { encodedEntrySize, encodeEntry } from '../../../../src-main/consensus/raft/wire/entry.ts'
 import type { WireError } from '../../../../src-main/consensus/raft/wire/errors.ts'
 import {
   decodeHardState,
@@ -28,9 +18,7 @@ import {
   encodeMessage,
 } from '../../../../src-main/consensus/raft/wire/message.ts'
 import {
-  decodeSnapshot,
   decodeSnapshotMetadata,
-  encodeSnapshot,
   encodeSnapshotMetadata,
 } from '../../../../src-main/consensus/raft/wire/snapshot.ts'
 import type { Outcome } from '../../../../src-shared/base/outcome.ts'
@@ -41,6 +29,15 @@ import {
   presenceSnapshot,
 } from '../../../support/presence-style.ts'
 import * as any from '../../../support/raft-arbitraries.ts'
+import {
+  decodeConfChangeSingle,
+  decodeConfState,
+  decodeEntry,
+  decodeSnapshot,
+  encodeConfChangeSingle,
+  encodeConfState,
+  encodeSnapshot,
+} from '../../../support/wire-parts.ts'
 
 type Decode = (bytes: Uint8Array) => Outcome<unknown, WireError>
 

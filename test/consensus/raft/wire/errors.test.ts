@@ -6,12 +6,7 @@ import {
   decodeConfChange,
   decodeConfChangeV2,
 } from '../../../../src-main/consensus/raft/wire/conf-change.ts'
-import { decodeConfState } from '../../../../src-main/consensus/raft/wire/conf-state.ts'
-import {
-  decodeEntry,
-  encodeEntry,
-  readEntry,
-} from '../../../../src-main/consensus/raft/wire/entry.ts'
+import { encodeEntry, readEntry } from '../../../../src-main/consensus/raft/wire/entry.ts'
 import { describeWireError } from '../../../../src-main/consensus/raft/wire/errors.ts'
 import {
   decodeHardState,
@@ -21,6 +16,7 @@ import { decodeMessage, encodeMessage } from '../../../../src-main/consensus/raf
 import { decode, nestingMax } from '../../../../src-main/consensus/raft/wire/reader.ts'
 import { decodeSnapshotMetadata } from '../../../../src-main/consensus/raft/wire/snapshot.ts'
 import { InvariantBroken } from '../../../../src-shared/base/assert.ts'
+import { decodeConfState, decodeEntry } from '../../../support/wire-parts.ts'
 
 const safeMax = BigInt(Number.MAX_SAFE_INTEGER)
 

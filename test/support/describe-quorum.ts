@@ -1,5 +1,5 @@
-import type { NodeId } from '../entry.ts'
-import type { AckedBy, Majority } from './majority.ts'
+import type { NodeId } from '../../src-main/consensus/raft/entry.ts'
+import type { AckedBy, Majority } from '../../src-main/consensus/raft/quorum/majority.ts'
 
 interface Row {
   readonly voter: NodeId
