@@ -28,11 +28,11 @@ const oneBackup = z.strictObject({ path, passphrase })
 const someNotes = oneBackup.extend({ ids })
 
 /** A script's working directory is not the device's. */
-const fullPath = path.refine(isAbsolute, 'expected an absolute path')
+const fullPath = path.refine(isAbsolute, 'expected the full path')
 const fullPathOrNone = z.strictObject({ folder: fullPath.nullable() })
 const opening = z.strictObject({ path: fullPath, passphrase, partial: boolean.optional() })
 const absolute = (text: string | null, name: string) =>
-  text !== null && isAbsolute(text) ? text : invalid(name, 'an absolute path')
+  text !== null && isAbsolute(text) ? text : invalid(name, 'the full path')
 
 const backupFields = {
   path: string,
