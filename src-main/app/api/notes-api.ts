@@ -120,8 +120,7 @@ export class NotesApi {
     const { id, title = null, tags = [], createdAt, updatedAt } = note
     const body = withPropertyTags(note.body ?? '', tags)
     if (!fitsInBytes(body, bodyBytesMax)) return fail(tooLarge)
-    const member = await this.#ports.member()
-    const writes = member.writes()
+    const writes = await this.#writes()
     // The default for `createdAt` must not be later than `updatedAt`.
     const isOlder = updatedAt !== undefined && updatedAt < this.#ports.clock.wall()
     const begun = createdAt ?? (isOlder ? updatedAt : undefined)
@@ -134,29 +133,7 @@ export class NotesApi {
       ...(begun === undefined ? {} : { createdAt: begun }),
       ...(updatedAt === undefined ? {} : { updatedAt }),
     }
-    // A repeated request creates nothing.
-    const isNew = id === undefined || !member.documents.isGiven(id)
-    const created = member.links.watchCreation()
-    const written = await (id === undefined
-      ? writes.create(metadata, wait)
-      : writes.createOnce(metadata, wait, id))
-    if (written.ok && isNew) created([written.value.id])
-    return written
-  }
-
-  /** Creates a note from a text that was left for this device; idempotent by `id`. Resolves when it is durable. */
-  async importText(id: NoteId, body: string): Promise<Outcome<null, ApiError>> {
-    const member = await this.#ports.member()
-    const error = member.self.writeBlocker()
-    if (error !== null) return fail(error)
-    const { state } = member.machine
-    const isTaken = state.notes.has(id) || state.purged.has(id)
-    if (isTaken || member.documents.get(id) !== undefined) return ok(null)
-    const note = { title: null, body, tags: [], fields: {}, origin: null }
-    const created = member.links.watchCreation()
-    await member.documents.migrate(id, { ...note, at: this.#ports.clock.wall() }, false)
-    created([id])
-    return ok(null)
+    return id === undefined ? writes.create(metadata, wait) : writes.createOnce(metadata, wait, id)
   }
 
   /** Replaces the text: the difference to the text at `baseRev`, or to what the screen shows when it is null. */

@@ -28,7 +28,8 @@ export interface EditingParts extends ReplicationParts {
 }
 
 /** None is called before the membership is complete. */
-export interface EditingListeners extends Required<Pick<WritesPorts, 'amend' | 'revisionOf'>> {
+export interface EditingListeners
+  extends Required<Pick<WritesPorts, 'amend' | 'revisionOf' | 'watchCreation'>> {
   /** A note's pending edits have changed. */
   edited(id: NoteId): void
   halt(error: unknown): void
@@ -39,7 +40,7 @@ const catchUpTicks = 30
 
 export function createEditingParts(
   parts: ReplicationParts,
-  { amend, revisionOf, edited, halt }: EditingListeners,
+  { edited, halt, ...hooks }: EditingListeners,
 ): EditingParts {
   const { options, files, machine, self, selfId, replica, peers, conditions } = parts
   const { identity, disk, clock, random, log, offload, events } = options
@@ -86,8 +87,7 @@ export function createEditingParts(
   machine.restIn(texts)
   const writes = (by?: WindowId): Writes =>
     new Writes({
-      ...(by === undefined ? {} : { by }),
-      ...{ documents, clock, offload, writeBlocker, amend, revisionOf },
+      ...{ documents, clock, offload, writeBlocker, by, ...hooks },
       load: (id) => texts.load(id),
     })
   const renames: Renames = new Renames({

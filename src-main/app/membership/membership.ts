@@ -76,6 +76,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     edited: (id) => views.changed(id, 'pending'),
     amend: (before, after, at) => withFormerName(features.links, before, after, at),
     revisionOf: (id, text) => features.historyView.revisionOf(id, text),
+    watchCreation: () => features.links.watchCreation(),
   })
   const group = createGroupParts(editing, {
     halt,

@@ -85,7 +85,7 @@ export async function importInbox(
   for (const name of waiting) {
     const text = await readFile(join(dir, name), 'utf8').catch(() => null)
     if (text === null) continue // a concurrent call took the file, or it is unreadable now
-    const imported = await notes.importText(name.slice(0, -3), text)
+    const imported = await notes.create({ id: name.slice(0, -3), body: text }, { ms: 0 })
     if (imported.ok) await retryWhileBusy(() => rm(join(dir, name), { force: true }))
   }
   return waiting.length > 0

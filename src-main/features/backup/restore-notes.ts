@@ -20,7 +20,6 @@ import type { StateMachine } from '../../core/state/machine.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import { filesLinkedFrom } from '../export/export-files.ts'
-import type { Links } from '../links/links.ts'
 import { migrateFiles } from '../pairing/migration/migrate-attachments.ts'
 import { BackupError } from './errors.ts'
 import { isIntact, type OpenedBackup, refuseDamage } from './read.ts'
@@ -35,7 +34,6 @@ export interface RestoreParts {
     Attachments,
     'naming' | 'records' | 'read' | 'stream' | 'store' | 'named'
   >
-  readonly links: Pick<Links, 'watchCreation'>
   writes(): Writes
 }
 
@@ -76,21 +74,23 @@ export async function restoreNotes(
     missing.push({ kind: 'attachment', name })
   }
   if (!isPartial) refuseDamage(backup, missing)
-  const { links, view, documents } = await parts()
+  const first = await parts()
+  const { view, documents } = first
   const isPurged = (id: NoteId) => view.summary(id) === null && documents.isGiven(id)
-  const absent = ids.filter((id) => view.summary(restoredId(id, isPurged)) === null)
-  const created = links.watchCreation()
+  const batch = first.writes()
   const now = new Map<NoteId, NoteId>()
-  for (const from of ids) {
-    const draft = await draftFor(from)
-    const files = filesOf(backup, draft).filter(({ hash }) => !damaged.has(hash))
-    const member = await parts()
-    const text = await withFilesRestored(backup, member, draft, files)
-    const hasDetails = !missing.some(({ kind, id }) => kind === 'details' && id === from)
-    const id = restoredId(from, isPurged)
-    now.set(from, await restoreNote(member, id, { ...draft, text }, hasDetails))
-  }
-  created(absent.flatMap((from) => now.get(from) ?? []))
+  await batch.inBatch(async () => {
+    for (const from of ids) {
+      const draft = await draftFor(from)
+      const files = filesOf(backup, draft).filter(({ hash }) => !damaged.has(hash))
+      const member = await parts()
+      const text = await withFilesRestored(backup, member, draft, files)
+      const hasDetails = !missing.some(({ kind, id }) => kind === 'details' && id === from)
+      const id = restoredId(from, isPurged)
+      const writes = member === first ? batch : member.writes()
+      now.set(from, await restoreNote(member, writes, id, { ...draft, text }, hasDetails))
+    }
+  })
   const restored = [...wanted].flatMap((from) => {
     const id = now.get(from)
     return id === undefined ? [] : [{ from, id }]
@@ -105,11 +105,11 @@ export function missingNotesIn({ missing }: OpenedBackup): MissingPart[] {
 
 async function restoreNote(
   member: RestoreParts,
+  writes: Writes,
   id: NoteId,
   draft: NoteDraft,
   hasDetails: boolean,
 ): Promise<NoteId> {
-  const writes = member.writes()
   const { title, text: body, tags, fields, origin, createdAt } = draft
   if (member.view.summary(id) === null) {
     return idOf(await writes.create({ title, body, tags, fields, origin, createdAt }, saved, id))

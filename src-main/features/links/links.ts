@@ -14,7 +14,7 @@ import type { NotesByIndex } from '../../core/cluster/replication/notes-by-index
 import type { Documents } from '../../core/notes/editing/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { Renames as NameRenames } from '../../core/notes/renaming/renames.ts'
-import type { Writes } from '../../core/notes/writes/writes.ts'
+import type { Created, Writes } from '../../core/notes/writes/writes.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
@@ -34,8 +34,8 @@ export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFi
   readonly renames: Renames
   readonly titles: TypedTitles
   readonly tags: TagRenames
-  /** Call before notes are created, and call the result with their ids: they may take a former name that links still use. */
-  watchCreation(): (ids: readonly NoteId[]) => void
+  /** For `Writes`, which every local creation goes through: a new note may take a former name that links still use. */
+  watchCreation(): Created
   /** Resolves when the rename in progress is saved or refused. */
   settled(): Promise<void>
   /** Starts the background work, once the membership is the device's own. */

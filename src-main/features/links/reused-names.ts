@@ -6,14 +6,12 @@
  * log then finds that the name is no longer a former one.
  */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Created } from '../../core/notes/writes/writes.ts'
 import { type Repair, repairOf } from './rename-plan.ts'
 import type { RenameRunner, RenamesPorts } from './rename-runner.ts'
 
 /** Call before notes are created, and call the result with their ids. */
-export function watchCreation(
-  ports: RenamesPorts,
-  runner: RenameRunner,
-): (ids: readonly NoteId[]) => void {
+export function watchCreation(ports: RenamesPorts, runner: RenameRunner): Created {
   const since = ports.appliedIndex()
   const repair = async (ids: readonly NoteId[]): Promise<void> => {
     if (ids.length === 0 || !(await ports.committed(ids))) return

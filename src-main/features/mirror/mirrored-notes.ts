@@ -44,7 +44,7 @@ export interface MirrorParts {
   readonly view: Pick<NotesView, 'metadata'>
   readonly documents: Pick<Documents, 'isGiven'>
   readonly historyView: Pick<HistoryView, 'version' | 'revisionOf'>
-  readonly links: Pick<Links, 'renames' | 'watchCreation'>
+  readonly links: Pick<Links, 'renames'>
   writes(): Writes
 }
 
@@ -115,11 +115,9 @@ export function mirroredNotes(member: MirrorParts, clock: Clock) {
         origin: { path, bom, imported: { source: mirrorSource, text: textHash(text), rev: 1 } },
         ...datesOf(metadata, { modifiedAt }, clock.wall()),
       }
-      const created = member.links.watchCreation()
       const preferredId = derivedId(path, text, (id) => documents.isGiven(id))
       const { id } = accepted(await writes.create(note, saved, preferredId))
       known.add(id)
-      created([id])
       return id
     },
     /**

@@ -1,7 +1,9 @@
 /** Links that a rename did not rewrite, because an offline device wrote them under the old name. */
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
+import { importInbox } from '../../../src-main/entry/serve/inbox.ts'
+import { inboxDir } from '../../../src-main/features/data-dir/layout.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { upload, zipOf } from '../import/exports.ts'
 
@@ -63,7 +65,10 @@ test.each([
     'a note from the inbox',
     async (device) => {
       const id = await create(await house.start('Other'), { title: 'Only for its id' })
-      value(await device.notes.importText(id, 'Garden'))
+      const dataDir = await house.newDir()
+      mkdirSync(join(dataDir, inboxDir))
+      writeFileSync(join(dataDir, inboxDir, `${id}.md`), 'Garden')
+      await importInbox(dataDir, device)
       await until('the note to commit', async () => (await device.status()).outbox.pending === 0)
       return id
     },
@@ -99,4 +104,16 @@ test.each([
     [garden],
   ])
   expect(await device.links.text(late)).toBe('[[Back yard#Beds]] [it](Back%20yard.md)')
+})
+
+test('a link by a former name keeps its note when a daily note takes that name', async () => {
+  const device = await house.start('Laptop')
+  const trip = await create(device, { title: '2026-03-14' })
+  value(await device.links.rename(trip, 'Trip to Ghent'))
+  const late = await create(device, { title: 'Late', body: 'See [[2026-03-14]]' })
+  const day = value(await device.daily.open({ date: '2026-03-14' }, wait))
+  expect(day.state).toBe('created')
+  const later = await create(device, { title: 'Later', body: '[[2026-03-14]]' })
+  expect([await reached(device, late), await reached(device, later)]).toEqual([[trip], [day.id]])
+  expect(await device.links.text(late)).toBe('See [[Trip to Ghent]]')
 })

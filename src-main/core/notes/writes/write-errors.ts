@@ -1,6 +1,13 @@
+import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import type { Document } from '../../../../src-shared/notes/editing/document.ts'
+import { reviewedAlready } from '../../../../src-shared/notes/replicated/apply.ts'
+import { changedSinceSeen } from '../../../../src-shared/notes/replicated/purging.ts'
 import type { ApiError } from '../../requests/errors.ts'
+import type { Fate } from '../editing/open-note.ts'
+import { doesNotFit } from './metadata-edit.ts'
+import { reviewedElsewhere, type Written } from './write-requests.ts'
 
 export const notSaved: ApiError = userError(
   'stopped',
@@ -10,7 +17,7 @@ export const notSaved: ApiError = userError(
   ),
 )
 
-export const notPurged: ApiError = userError(
+const notPurged: ApiError = userError(
   'changed-meanwhile',
   message(
     'note.changed-elsewhere',
@@ -22,3 +29,31 @@ export const unreadable: ApiError = userError(
   'stopped',
   message('note.unreadable', 'Couldn’t read this note from the disk. Nothing was changed.'),
 )
+
+/** `fate` null: the group has not decided yet. */
+export function writeResult(document: Document, fate: Fate | null): Outcome<Written, ApiError> {
+  const { noteId: id, note } = document
+  if (fate === null) return ok({ state: 'saved', id, rev: note?.rev ?? 0 })
+  switch (fate.kind) {
+    case 'applied':
+      return ok({ state: 'applied', id, rev: fate.rev, index: fate.index })
+    case 'gone':
+      return fail(
+        userError(
+          'not-found',
+          message(
+            'note.deleted-elsewhere',
+            'This note was permanently deleted on another device. Your unsynced edits were saved as a new note.',
+          ),
+        ),
+      )
+    case 'refused':
+      if (fate.reason === reviewedAlready) return fail(reviewedElsewhere)
+      if (fate.reason === changedSinceSeen) return fail(notPurged)
+      return fail(doesNotFit(fate.reason))
+    case 'removed':
+      return fail(
+        userError('removed', message('status.removed', 'This device was removed from its group.')),
+      )
+  }
+}

@@ -2,14 +2,10 @@ import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
-import { userError } from '../../../../src-shared/i18n/fields.ts'
-import { message } from '../../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import type { Document } from '../../../../src-shared/notes/editing/document.ts'
 import type { MetadataEdit } from '../../../../src-shared/notes/editing/metadata-edits.ts'
 import type { Creation } from '../../../../src-shared/notes/editing/opening.ts'
-import { reviewedAlready } from '../../../../src-shared/notes/replicated/apply.ts'
-import { changedSinceSeen } from '../../../../src-shared/notes/replicated/purging.ts'
 import { DiskFailed } from '../../../storage/disk/disk.ts'
 import { type ApiError, noSuchNote } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
@@ -21,14 +17,8 @@ import { doesNotFit, withMetadataEdits } from './metadata-edit.ts'
 import { type Edit, offloaded, type PlannedEdit } from './planned-edit.ts'
 import { withNoteEdit, withoutDroppedTags } from './tag-edits.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
-import { notPurged, notSaved, unreadable } from './write-errors.ts'
-import {
-  type ChangeText,
-  type EditNote,
-  type PutText,
-  reviewedElsewhere,
-  type Written,
-} from './write-requests.ts'
+import { notSaved, unreadable, writeResult } from './write-errors.ts'
+import type { ChangeText, EditNote, PutText, Written } from './write-requests.ts'
 
 export interface WritesPorts {
   readonly documents: Documents
@@ -44,7 +34,11 @@ export interface WritesPorts {
   readonly by?: WindowId
   /** Adds what must be saved together with an edit of a text or a title. */
   amend?(before: Document, after: Document, at: string): Document
+  /** Called before notes are created. Its result gets their ids once they are saved, and queues the repair of links. */
+  watchCreation?(): Created
 }
+
+export type Created = (ids: readonly NoteId[]) => void
 
 type Result = Outcome<Written, ApiError>
 
@@ -54,6 +48,7 @@ type Result = Outcome<Written, ApiError>
  */
 export class Writes {
   readonly #ports: WritesPorts
+  #batch: { readonly ids: NoteId[]; readonly created: Created | undefined } | null = null
 
   constructor(ports: WritesPorts) {
     this.#ports = ports
@@ -65,7 +60,23 @@ export class Writes {
     if (error !== null) return fail(error)
     const created = this.#ports.documents.create(note, id)
     if (!created.ok) return fail(doesNotFit(created.error))
-    return this.#submit(created.value, created.value.document, wait)
+    const report = this.#batch === null ? this.#ports.watchCreation?.() : undefined
+    const written = await this.#submit(created.value, created.value.document, wait)
+    if (written.ok) {
+      this.#batch?.ids.push(written.value.id)
+      report?.([written.value.id])
+    }
+    return written
+  }
+
+  /**
+   * From now on, the notes that these writes create count as one creation, so that links among them keep their meaning. Call
+   * again for each later part of the batch; links are repaired when `work` ends.
+   */
+  async inBatch<T>(work: () => Promise<T>): Promise<T> {
+    this.#batch ??= { ids: [], created: this.#ports.watchCreation?.() }
+    const { ids, created } = this.#batch
+    return work().finally(() => created?.(ids.splice(0)))
   }
 
   /** Idempotent: the caller chooses the id, so a retry creates no second note. */
@@ -255,31 +266,4 @@ export function ensureLoaded(
       return writeBlocker() ?? unreadable
     },
   )
-}
-
-function writeResult(document: Document, fate: Fate | null): Result {
-  const { noteId: id, note } = document
-  if (fate === null) return ok({ state: 'saved', id, rev: note?.rev ?? 0 })
-  switch (fate.kind) {
-    case 'applied':
-      return ok({ state: 'applied', id, rev: fate.rev, index: fate.index })
-    case 'gone':
-      return fail(
-        userError(
-          'not-found',
-          message(
-            'note.deleted-elsewhere',
-            'This note was permanently deleted on another device. Your unsynced edits were saved as a new note.',
-          ),
-        ),
-      )
-    case 'refused':
-      if (fate.reason === reviewedAlready) return fail(reviewedElsewhere)
-      if (fate.reason === changedSinceSeen) return fail(notPurged)
-      return fail(doesNotFit(fate.reason))
-    case 'removed':
-      return fail(
-        userError('removed', message('status.removed', 'This device was removed from its group.')),
-      )
-  }
 }

@@ -26,8 +26,6 @@ export interface ImportParts {
   readonly view: Pick<NotesView, 'all' | 'metadata'>
   readonly historyView: Pick<HistoryView, 'version' | 'revisionOf'>
   readonly attachments: Attachments
-  /** See `Links.watchCreation`. */
-  readonly links: { watchCreation(): (ids: readonly NoteId[]) => void }
   writes(by?: WindowId): Writes
 }
 

@@ -11,6 +11,7 @@ import type {
   ImportUndone,
 } from '../../../../src-shared/ipc/imports.ts'
 import { folderOf } from '../../../../src-shared/notes/file-path.ts'
+import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { Scratch } from '../containers/scratch.ts'
@@ -53,14 +54,8 @@ export class Importing {
     { readonly member: ImportParts; readonly undo: ImportUndo }
   >()
   #scratches = 0
-  /** The latest multi-part import. Its parts share one index of the existing notes. */
-  #last: {
-    run: string
-    member: ImportParts
-    importer: NoteImporter
-    /** One watch for all parts, so that links within the import keep meaning its own notes. */
-    created(ids: readonly NoteId[]): void
-  } | null = null
+  /** The latest multi-part import. Its parts share one index of the existing notes, and one batch of writes. */
+  #last: { run: string; member: ImportParts; importer: NoteImporter; writes: Writes } | null = null
 
   constructor(
     parts: () => Promise<ImportParts>,
@@ -140,10 +135,9 @@ export class Importing {
     const found = await this.#member()
     if (!found.ok) return found
     const member = found.value
-    const ports = () => ({ ...this.#ports(member, language, by), notebook })
-    const created = member.links.watchCreation()
-    const { report, changes, moved } = await importAll(opened, ports, control)
-    created(createdIds(changes))
+    const writes = member.writes(by)
+    const ports = () => ({ ...this.#ports(member, language, writes), notebook })
+    const { report, changes, moved } = await writes.inBatch(() => importAll(opened, ports, control))
     const removed = await removeFormerNames(member, moved)
     const id = randomUUID()
     const undo = new ImportUndo(changes, {
@@ -167,11 +161,8 @@ export class Importing {
     const member = await this.#member()
     if (!member.ok) return member
     const written = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
-    const ports = (): ImporterPorts => ({
-      ...this.#ports(member.value, language),
-      writes: { create: written, importFile: written, editMetadata: written },
-      files: unwrittenFiles,
-    })
+    const writes = { create: written, importFile: written, editMetadata: written }
+    const ports = () => ({ ...this.#ports(member.value, language, writes), files: unwrittenFiles })
     const { files, refused, warnings = [] } = (await importAll(opened, ports, control)).report
     const notes = [...files.created, ...files.changed, ...files.unchanged]
     return ok({
@@ -196,14 +187,12 @@ export class Importing {
     if (!found.ok) return found
     const member = found.value
     if (this.#last?.run !== run || this.#last.member !== member) {
-      const importer = new NoteImporter(this.#ports(member, systemLanguage(), by), source)
-      this.#last = { run, member, importer, created: member.links.watchCreation() }
+      const writes = member.writes(by)
+      const importer = new NoteImporter(this.#ports(member, systemLanguage(), writes), source)
+      this.#last = { run, member, importer, writes }
     }
-    const { importer, created } = this.#last
-    const known = importer.changes.length
-    const report = await importer.import(items)
-    created(createdIds(importer.changes.slice(known)))
-    return ok(report)
+    const { importer, writes } = this.#last
+    return ok(await writes.inBatch(() => importer.import(items)))
   }
 
   async #member(): Result<ImportParts> {
@@ -217,13 +206,13 @@ export class Importing {
     return new Scratch(this.#disk, `import-${++this.#scratches}.zip`)
   }
 
-  #ports(member: ImportParts, language: string, by?: WindowId): ImporterPorts {
+  #ports(member: ImportParts, language: string, writes: ImporterPorts['writes']): ImporterPorts {
     const { documents, historyView, attachments, offload } = member
     return {
       clock: member.clock,
       offload,
       language,
-      writes: member.writes(by),
+      writes,
       known: knownNotes(member),
       files: new AttachmentImporter(attachments),
       isGiven: (id) => documents.isGiven(id),
@@ -244,10 +233,6 @@ const unwrittenFiles: ImporterPorts['files'] = {
   movedFrom: () => [],
   drop: () => undefined,
   settle: async () => undefined,
-}
-
-function createdIds(changes: readonly ImportedChange[]): readonly NoteId[] {
-  return changes.filter(({ kind }) => kind === 'created').map(({ id }) => id)
 }
 
 /** `ports` is called for each export, so that it sees the notes of those before it. */

@@ -207,7 +207,6 @@ export class MirroredDesk {
         },
       },
       links: {
-        watchCreation: () => () => undefined,
         renames: {
           change: async (requests) => {
             this.moves.push(requests.length)
