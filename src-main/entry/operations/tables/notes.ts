@@ -137,11 +137,8 @@ export const noteOperations = [
       const found = await notes.read(id, { linearizable: read === 'linearizable' })
       if (!found.ok) return found
       const { summary, files, body, draft, pending } = found.value
-      return {
-        ...listed(summary, files),
-        body,
-        ...(pending > 0 && { draft: draft ?? body, pending }),
-      }
+      const unsent = pending > 0 ? { draft: draft ?? body, pending } : { pending: undefined }
+      return { ...listed(summary, files), body, ...unsent }
     },
   }),
 
