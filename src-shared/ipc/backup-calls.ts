@@ -1,94 +1,110 @@
-/** The responses of the window's calls for backups and the mirror. */
-import type { NoteId } from '../base/ids.ts'
-import type { Translatable } from '../i18n/fields.ts'
+/** Backups and the mirror. */
+
+import { z } from 'zod'
 import type { CallError } from './call.ts'
-import type { ReportLine } from './imports.ts'
+import { reportLines } from './imports.ts'
+import {
+  boolean,
+  int,
+  named,
+  object,
+  type Public,
+  string,
+  stringOrNull,
+  translation,
+} from './public-schema.ts'
 
-export interface BackupInfo {
+export const backupFields = {
   /** The backup's own folder. */
-  readonly path: string
+  path: string,
   /** ISO 8601 UTC. */
-  readonly createdAt: string
+  createdAt: string,
   /** The name of the device that made it. */
-  readonly device: string
+  device: string,
   /** The group that it was made in; empty if the backup is unreadable. */
-  readonly clusterId: string
+  clusterId: string,
   /** How many notes are outside the trash, and how many in it. */
-  readonly notes: number
-  readonly trashed: number
-  readonly files: number
+  notes: int,
+  trashed: int,
+  files: int,
   /** Attachments whose bytes the device did not have. */
-  readonly missingFiles: number
+  missingFiles: int,
   /** Notes that the device could not read. */
-  readonly missingNotes: number
+  missingNotes: int,
   /** The last trial restore succeeded. */
-  readonly verified: boolean
-  readonly isEncrypted: boolean
+  verified: boolean,
+  isEncrypted: boolean,
   /** This device lacks the key, so the backup needs its passphrase. `device` is then empty, and the counts are 0. */
-  readonly isLocked: boolean
+  isLocked: boolean,
 }
+export const backupInfo = named('Backup', () => backupFields)
+export type BackupInfo = Public<typeof backupInfo>
 
-export interface BackupStatus extends Translatable<'error' | 'warning'> {
+export type BackupStatus = Public<typeof backupStatus>
+export const backupStatus = named('BackupStatus', () => ({
   /** Where the daily backup goes; null: there is none. */
-  readonly folder: string | null
+  folder: stringOrNull,
   /** Where the last backup went, daily or not. */
-  readonly lastFolder: string | null
-  readonly isRunning: boolean
+  lastFolder: stringOrNull,
+  isRunning: boolean,
   /** When the last verified backup was made. */
-  readonly verifiedAt: string | null
+  verifiedAt: stringOrNull,
   /** Why the last attempt failed; null: it succeeded. */
-  readonly error: string | null
-  readonly isOverdue: boolean
+  error: stringOrNull,
+  errorI18n: translation,
+  isOverdue: boolean,
   /** New backups are encrypted. */
-  readonly isEncrypted: boolean
+  isEncrypted: boolean,
   /** Says so if older ones are not. */
-  readonly warning: string | null
-}
+  warning: stringOrNull,
+  warningI18n: translation,
+}))
 
-export interface MirrorStatus extends Translatable<'error'> {
-  readonly folder: string
-  readonly isUpToDate: boolean
+export type MirrorStatus = Public<typeof mirrorStatus>
+export const mirrorStatus = named('MirrorStatus', () => ({
+  folder: string,
+  isUpToDate: boolean,
   /** Why the folder cannot be updated now. Quire keeps trying. */
-  readonly error: string | null
+  error: stringOrNull,
+  errorI18n: translation,
   /** The first files that could not be read or written. */
-  readonly skipped: readonly ReportLine[]
+  skipped: reportLines,
   /** The number of notes that the folder's changes would create or rewrite, while the mirror waits for that to be confirmed. */
-  readonly unconfirmed?: number
-}
+  unconfirmed: int.optional(),
+}))
 
-export interface BackedUpNote {
-  readonly id: NoteId
-  readonly title: string
-  readonly updatedAt: string
-  readonly trashed: boolean
-}
-
-/** `id` is new if the note had been deleted permanently. */
-export interface RestoredNote {
-  readonly from: NoteId
-  readonly id: NoteId
-}
+export type BackedUpNote = Public<typeof backedUpNote>
+export const backedUpNote = object(() => ({
+  id: string,
+  title: string,
+  updatedAt: string,
+  trashed: boolean,
+}))
 
 /** What damage has cost. edits: those not yet synced. details: all but the text of a note. `name` is a title or an attachment's path. */
-export interface MissingPart {
-  readonly kind: 'note' | 'edits' | 'details' | 'history' | 'attachment'
-  readonly name: string
-  readonly id?: NoteId
-}
+export type MissingPart = Public<typeof missingPart>
+const missingPart = object(() => ({
+  kind: z.enum(['note', 'edits', 'details', 'history', 'attachment']),
+  name: string,
+  id: string.optional(),
+}))
 
-export interface BackupContents {
+export type BackupContents = Public<typeof backupContents>
+export const backupContents = object(() => ({
   /** Newest first. */
-  readonly notes: readonly BackedUpNote[]
-  readonly isDamaged: boolean
-  readonly missing: readonly MissingPart[]
+  notes: z.array(backedUpNote),
+  isDamaged: boolean,
+  missing: z.array(missingPart),
   /** The backup to try instead of a damaged one. */
-  readonly older: BackupInfo | null
-}
+  older: backupInfo.nullable(),
+}))
 
-export interface Restored {
-  readonly restored: readonly RestoredNote[]
-  readonly missing: readonly MissingPart[]
-}
+export type Restored = Public<typeof restoredNotes>
+export const restoredNotes = object(() => ({
+  /** `id` is new if the note had been deleted permanently. */
+  restored: z.array(z.object({ from: string, id: string })),
+  missing: z.array(missingPart),
+}))
 
 export interface RestoreError extends CallError {
   /** What a partial restore would leave out. Null: it would fail too. */

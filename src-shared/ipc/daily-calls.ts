@@ -1,36 +1,38 @@
-/** The types of the window's calls for daily notes and tasks. */
-import type { NoteId } from '../base/ids.ts'
+/** Daily notes and tasks. */
+import { z } from 'zod'
+import { int, object, type Public, string, stringOrNull } from './public-schema.ts'
 
-export interface DailyNote {
-  readonly id: NoteId
-  readonly date: string
+export type DailyNote = Public<typeof dailyNote>
+export const dailyNote = object(() => ({
+  id: string,
+  date: string,
   /** `restored`: it was in the trash. */
-  readonly state: 'found' | 'created' | 'restored'
-}
+  state: z.enum(['found', 'created', 'restored']),
+}))
 
-export interface ListedTask {
-  readonly noteId: NoteId
-  readonly noteTitle: string
+export type ListedTask = Public<typeof task>
+const task = object(() => ({
+  noteId: string,
+  noteTitle: string,
   /** Names the task within its note, also after edits elsewhere in the text. */
-  readonly key: string
+  key: string,
   /** Plain words, without the due date. */
-  readonly text: string
+  text: string,
   /** YYYY-MM-DD. */
-  readonly due: string | null
+  due: stringOrNull,
   /** The end of the task's line in the note's text. */
-  readonly offset: number
-}
-
-export interface TasksRequest {
-  /** `note`: newest note first. `due`: earliest date first, undated tasks last. */
-  readonly by: 'note' | 'due'
-  readonly limit: number
-}
-
-export interface TaskPage {
-  readonly tasks: readonly ListedTask[]
-  /** Includes the tasks beyond the limit. */
-  readonly total: number
-}
+  offset: int,
+}))
 
 export const tasksLimitMax = 100_000
+
+export type TasksRequest = Public<typeof tasksRequest>
+export const tasksRequest = z.strictObject({
+  /** `note`: newest note first. `due`: earliest date first, undated tasks last. */
+  by: z.enum(['note', 'due']),
+  limit: int.min(1).max(tasksLimitMax),
+})
+
+/** `total` includes the tasks beyond the limit. */
+export type TaskPage = Public<typeof taskPage>
+export const taskPage = object(() => ({ tasks: z.array(task), total: int }))

@@ -1,80 +1,83 @@
 /** Finding, adding, diagnosing and removing devices. */
-import type { NoteId } from '../base/ids.ts'
-import type { Text, Translatable } from '../i18n/fields.ts'
+
+import { z } from 'zod'
+import {
+  boolean,
+  int,
+  named,
+  object,
+  type Public,
+  string,
+  stringOrNull,
+  strings,
+  translation,
+} from './public-schema.ts'
 
 /** The result of one diagnostic check, worded for the user. */
-export interface Finding extends Translatable<'what' | 'detail'> {
-  readonly what: string
-  readonly state: 'good' | 'warn' | 'bad'
-  readonly detail: string
-}
+export type Finding = Public<typeof finding>
+const finding = object(() => ({
+  what: string,
+  whatI18n: translation,
+  state: z.enum(['good', 'warn', 'bad']),
+  detail: string,
+  detailI18n: translation,
+}))
 
-export interface DoctorReport {
-  /** ISO 8601 UTC. */
-  readonly at: string
-  readonly findings: readonly Finding[]
-}
+/** `at` is ISO 8601 UTC. */
+export type DoctorReport = Public<typeof doctorReport>
+export const doctorReport = object(() => ({ at: string, findings: z.array(finding) }))
 
 /** The result of trying a member at an address that the user typed. */
-export interface Reached extends Translatable<'detail'> {
-  readonly detail: string
-}
+export type Reached = Public<typeof reached>
+export const reached = object(() => ({ detail: string, detailI18n: translation }))
 
-export interface Nearby {
-  readonly ref: string
-  readonly name: string
-  readonly address: string
-  readonly state: 'waiting' | 'other'
-}
+export type Nearby = Public<typeof nearby>
+export const nearby = object(() => ({
+  ref: string,
+  name: string,
+  state: z.enum(['waiting', 'other']),
+  address: string,
+}))
 
-export interface PairingState extends Translatable<'detail'> {
-  readonly state:
-    | 'closed'
-    | 'waiting'
-    | 'asking'
-    | 'joining'
-    | 'joined'
-    | 'burnt'
-    | 'expired'
-    | 'failed'
-  /** This device is a member and shows the code for a new device. In state `asking` the user must accept or reject. */
-  readonly isHost?: true
-  readonly code: string | null
-  readonly expiresAt: string | null
-  readonly address: string | null
+export const codeFields = () => ({
+  code: stringOrNull,
+  expiresAt: stringOrNull,
+  address: stringOrNull,
   /** Other addresses of this device, best first. */
-  readonly otherAddresses?: readonly string[]
+  otherAddresses: strings.optional(),
   /** The shell command that opens the firewall, if one is known to be active on this machine. */
-  readonly opening?: string
-  /** What happened last, in plain words. */
-  readonly detail: string | null
-  /** Null if no transfer is running or nothing has arrived yet. */
-  readonly progress: JoiningProgress | null
-}
+  opening: string.optional(),
+})
 
 /** The snapshot comes first and is counted in bytes. The log entries after it are counted in changes. */
-export interface JoiningProgress {
-  readonly unit: 'bytes' | 'changes'
-  readonly done: number
-  readonly total: number
-}
+export type JoiningProgress = Public<typeof progress>
+const progress = object(() => ({ unit: z.enum(['bytes', 'changes']), done: int, total: int }))
 
-export interface Consequences {
-  readonly allowed: boolean
-  /** Sentences for the user, in order: the effect, the data that no other device holds, the reason for a refusal. */
-  readonly lines: readonly string[]
-  readonly linesI18n?: readonly Text[]
-}
+export type PairingState = Public<typeof pairingState>
+export const pairingState = named('Pairing', () => ({
+  state: z.enum(['closed', 'waiting', 'asking', 'joining', 'joined', 'burnt', 'expired', 'failed']),
+  /** This device is a member and shows the code for a new device. In state `asking` the user must accept or reject. */
+  isHost: z.literal(true).optional(),
+  ...codeFields(),
+  /** What happened last, in plain words. */
+  detail: stringOrNull,
+  detailI18n: translation,
+  /** Null if no transfer is running or nothing has arrived yet. */
+  progress: progress.nullable(),
+}))
+
+export type Consequences = Omit<DestructiveAction, 'confirm'>
 
 /** An irreversible action. The user must type `confirm` first. */
-export interface DestructiveAction extends Consequences {
-  readonly confirm: string
-}
+export type DestructiveAction = Public<typeof destructiveAction>
+export const destructiveAction = named('Consequences', () => ({
+  allowed: boolean,
+  /** Sentences for the user, in order: the effect, the data that no other device holds, the reason for a refusal. */
+  lines: strings,
+  linesI18n: z.array(z.union([string, translation.unwrap()])).optional(),
+  confirm: string,
+}))
 
-export interface Unsent {
-  readonly id: NoteId
-  readonly title: string
-  /** Number of edits that only this device holds. */
-  readonly pending: number
-  readonly updatedAt: string
-}
+/** A note with `pending` edits that only this device holds. */
+export type Unsent = Public<typeof unsent>
+export const unsent = object(() => ({ id: string, title: string, pending: int, updatedAt: string }))

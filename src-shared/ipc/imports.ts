@@ -1,29 +1,34 @@
 /** What a device tells about an import before, while and after it runs. */
-import type { Translatable } from '../i18n/fields.ts'
 
-export interface ImportFormat {
-  /** The name in the API, such as `enex`. */
-  readonly format: string
-  /** The name for users, such as `Evernote`. */
-  readonly label: string
-}
+import { z } from 'zod'
+import {
+  boolean,
+  int,
+  named,
+  object,
+  type Public,
+  string,
+  strings,
+  translation,
+} from './public-schema.ts'
 
-export interface ReportLine extends Translatable<'reason'> {
-  readonly path: string
-  readonly reason: string
-}
+/** `format` is the name in the API, such as `enex`; `label` is for users, such as `Evernote`. */
+export type ImportFormat = Public<typeof format>
+const format = object(() => ({ format: string, label: string }))
+
+export type ReportLine = Public<typeof reportLines>[number]
+export const reportLines = z.array(
+  named('ReportLine', () => ({ path: string, reason: string, reasonI18n: translation })),
+)
 
 /** How the names in a zip were read that are not Unicode. */
-export interface CodePageGuess {
-  readonly used: string
-  readonly isSure: boolean
+export type CodePageGuess = Public<typeof codePageGuess>
+const codePageGuess = object(() => ({
+  used: string,
+  isSure: boolean,
   /** The most likely first. `sample` is one of the names in that code page. */
-  readonly choices: readonly {
-    readonly name: string
-    readonly label: string
-    readonly sample: string
-  }[]
-}
+  choices: z.array(z.object({ name: string, label: string, sample: string })),
+}))
 
 /** What an import would bring. Nothing has changed yet. */
 export interface ImportPreview {
@@ -46,36 +51,34 @@ export interface ImportProgress {
   readonly total: number
 }
 
-export interface ImportUndone {
-  readonly trashed: number
-  readonly reverted: number
-  /** The paths of notes that were left as they are, with the reason. */
-  readonly kept: readonly ReportLine[]
-}
+/** `kept`: the paths of notes that were left as they are, with the reason. */
+export type ImportUndone = Public<typeof importUndone>
+export const importUndone = object(() => ({ trashed: int, reverted: int, kept: reportLines }))
 
-export interface ImportReport {
+export type ImportReport = Public<typeof importReport>
+export const importReport = object(() => ({
   /** Number of created or changed notes. */
-  readonly imported: number
-  readonly unchanged: number
-  readonly refused: readonly ReportLine[]
+  imported: int,
+  unchanged: int,
+  refused: reportLines,
   /** What was imported, but not quite as it was. */
-  readonly warnings?: readonly ReportLine[]
-  /** These four are absent from the reports on single batches of files. `id` is for undo. */
-  readonly id?: string
-  readonly formats?: readonly ImportFormat[]
-  readonly codePage?: CodePageGuess | null
-  readonly isCancelled?: boolean
+  warnings: reportLines.optional(),
   /** File paths, by result. */
-  readonly files: {
-    readonly created: readonly string[]
-    readonly changed: readonly string[]
-    readonly unchanged: readonly string[]
+  files: z.object({
+    created: strings,
+    changed: strings,
+    unchanged: strings,
     /** Pictures and attachments, new ones and those that were here already. */
-    readonly attached: readonly string[]
+    attached: strings,
     /** Notes from the other app's trash. They are not counted in `imported`. */
-    readonly trashed?: readonly string[]
-  }
-}
+    trashed: strings.optional(),
+  }),
+  /** These four are absent from the reports on single batches of files. `id` is for undo. */
+  formats: z.array(format).optional(),
+  codePage: codePageGuess.nullish(),
+  id: string.optional(),
+  isCancelled: boolean.optional(),
+}))
 
 /** Identifies an import, which may span several calls. */
 export interface ImportRun {

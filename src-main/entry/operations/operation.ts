@@ -1,9 +1,11 @@
 /** The rows of the tables: an operation is a handler with a window call, an HTTP route, or both. */
+
 import type { HttpBindings } from '@hono/node-server'
 import type { Context } from 'hono'
 import { z } from 'zod'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
+import type { Frozen, Public } from '../../../src-shared/ipc/public-schema.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
@@ -78,12 +80,6 @@ export interface Operation {
   readonly http?: Route
 }
 
-/** Deep readonly. */
-type Frozen<T> = T extends string | number | boolean | null | undefined
-  ? T
-  : { readonly [K in keyof T]: Frozen<T[K]> }
-
-export type Public<Schema extends z.ZodType> = Frozen<z.input<Schema>>
 type ValueOf<R> = R extends { ok: true; value: infer V } ? V : Exclude<R, { ok: false }>
 type Values<P> = {
   [K in Exclude<keyof P, 'wait'>]: P[K] extends Parameter<infer Value> ? Value : never
@@ -201,13 +197,6 @@ export function stream<P extends Params = None, Body extends z.ZodType = z.ZodTy
     Streamed & { readonly run: Handler<Values<P> & z.output<Body>, Response, HttpCaller> },
 ): { readonly http: Route } {
   return { http: { ...spec, name, summary } }
-}
-
-/** The schema of an object in a response. It is built on first use, which keeps the start fast. `id` names it in OpenAPI. */
-export function object<Shape extends z.ZodRawShape>(shape: () => Shape, id?: string) {
-  const schema = z.lazy(() => z.object(shape()))
-  if (id !== undefined) z.globalRegistry.add(schema, { id })
-  return schema
 }
 
 /** The input of a call that needs none. */

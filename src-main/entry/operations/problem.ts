@@ -1,13 +1,15 @@
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { int, named, type Public, string } from '../../../src-shared/ipc/public-schema.ts'
 import type { ApiError, ApiErrorKind } from '../../core/requests/errors.ts'
 
 /** RFC 9457. `type` is stable: scripts may switch on it. */
-export interface Problem {
-  readonly type: string
-  readonly title: string
-  readonly status: number
-  readonly detail: string
-}
+export type Problem = Public<typeof problemSchema>
+export const problemSchema = named('Problem', () => ({
+  type: string,
+  title: string,
+  status: int,
+  detail: string,
+}))
 
 /** The errors that only the HTTP layer has. */
 type HttpErrorKind =

@@ -1,10 +1,10 @@
 /** The parts of requests and public responses that several tables use. */
+
 import { z } from 'zod'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
-import type { MessageParams } from '../../../src-shared/i18n/message.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { boolean, int, named, type Public, string } from '../../../src-shared/ipc/public-schema.ts'
 import { authorLengthMax, noteIdSchema } from '../../../src-shared/ipc/schemas.ts'
-import { object, type Public } from './operation.ts'
 
 export const oneNote = z.strictObject({ id: noteIdSchema })
 
@@ -27,35 +27,16 @@ export function withBytes<T extends { readonly bytes: string }>({
   return { ...rest, bytes: Buffer.from(bytes, 'base64') }
 }
 
-export const string = z.string()
-export const stringOrNull = string.nullable()
-export const strings = z.array(string)
-export const int = z.int()
-export const boolean = z.boolean()
 /** The `state` of a change that is saved only on this device so far. */
 export const saved = z.literal('saved').optional()
-
-/** The field `xI18n` beside an English text `x`. */
-export const translation = object(
-  () => ({
-    code: string,
-    params: z.custom<MessageParams>().meta({ type: 'object' }),
-    text: string,
-  }),
-  'Translation',
-).optional()
-
-export const reportLines = z.array(
-  object(() => ({ path: string, reason: string, reasonI18n: translation }), 'ReportLine'),
-)
 
 export const isPending = (value: object): boolean => 'state' in value && value.state === 'saved'
 
 /** The response to a write of a note. */
 export const written = {
   output: z.union([
-    object(() => ({ id: string, rev: int, state: saved.unwrap() }), 'SavedWrite'),
-    object(() => ({ id: string, rev: int, index: int }), 'CommittedWrite'),
+    named('SavedWrite', () => ({ id: string, rev: int, state: saved.unwrap() })),
+    named('CommittedWrite', () => ({ id: string, rev: int, index: int })),
   ]),
   isPending,
 }
@@ -70,7 +51,7 @@ export const fileFields = {
   here: boolean,
   trashed: boolean,
 }
-export const file = object(() => fileFields, 'File')
+export const file = named('File', () => fileFields)
 
 export function publicFile(info: FileInfo): Public<typeof file> {
   return { ...info, here: info.isHere, trashed: info.isTrashed }

@@ -1,5 +1,6 @@
+import { deviceStatus, memberStatus } from '../../../src-shared/ipc/status.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { member, publicMember, publicStatus, status } from '../operations/tables/status.ts'
+import { publicMember, publicStatus } from '../operations/tables/status.ts'
 import { publicFields } from './responses.ts'
 
 /** Interval of the comment lines that keep an idle stream from being closed, in ms. */
@@ -26,8 +27,8 @@ export function eventStream(device: Device): ReadableStream<Uint8Array> {
       send(`event: ${name}\ndata: ${JSON.stringify(data)}\n\n`)
     const unsubscribe = device.subscribe(({ name, event }) => {
       if (name === 'applied') emit('note', { id: event.id, rev: event.rev })
-      else if (name === 'status') emit(name, publicFields(status, publicStatus(event), log))
-      else if (name === 'member') emit(name, publicFields(member, publicMember(event), log))
+      else if (name === 'status') emit(name, publicFields(deviceStatus, publicStatus(event), log))
+      else if (name === 'member') emit(name, publicFields(memberStatus, publicMember(event), log))
     }, streamedEvents)
     stop = () => {
       clearInterval(timer)

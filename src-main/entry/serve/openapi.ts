@@ -1,14 +1,9 @@
 import { STATUS_CODES } from 'node:http'
 import { z } from 'zod'
 import { appVersion } from '../../app/version.ts'
-import { object, type Route, stream } from '../operations/operation.ts'
-import { int, string } from '../operations/shared-schemas.ts'
+import { type Route, stream } from '../operations/operation.ts'
+import { problemSchema } from '../operations/problem.ts'
 import { json } from './responses.ts'
-
-const problem = object(
-  () => ({ type: string, title: string, status: int, detail: string }),
-  'Problem',
-)
 
 /** Describes `routes` and itself. The document is built at the first request. */
 export function openApiRoute(routes: readonly Route[]): Route {
@@ -34,7 +29,10 @@ export function openApiDocument(routes: readonly Route[]): object {
     Object.assign(schemas, $defs)
     return { [type]: properties }
   }
-  const failure = { description: 'An error', content: content('application/problem+json', problem) }
+  const failure = {
+    description: 'An error',
+    content: content('application/problem+json', problemSchema),
+  }
   const paths: Record<string, object> = {}
   for (const route of routes) {
     const { summary, params = {}, consumes, produces = 'application/json' } = route

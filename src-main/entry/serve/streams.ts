@@ -1,12 +1,13 @@
 /** The routes whose responses are streams or no JSON, and are written by hand. */
+
 import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { object, string } from '../../../src-shared/ipc/public-schema.ts'
 import { chosenNotesSchema } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { type Operation, object, route, stream } from '../operations/operation.ts'
+import { type Operation, route, stream } from '../operations/operation.ts'
 import { filePath, segment, text } from '../operations/parameters.ts'
 import { ProblemError, unwrap } from '../operations/problem.ts'
-import { string } from '../operations/shared-schemas.ts'
 import type { Connections } from './connections.ts'
 import { eventStream } from './event-stream.ts'
 import { fileResponse, serveInlineFile } from './file-response.ts'

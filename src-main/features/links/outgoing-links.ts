@@ -1,6 +1,15 @@
 /** A note's links and backlinks for the local API, which names their targets as an export would. */
+
+import { z } from 'zod'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { offloadFor } from '../../../src-shared/base/offload.ts'
+import {
+  boolean,
+  object,
+  type Public,
+  string,
+  stringOrNull,
+} from '../../../src-shared/ipc/public-schema.ts'
 import { anchorOf, detached, linkNameOf } from '../../../src-shared/links/note-links.ts'
 import { sentenceAround } from '../../../src-shared/links/sentences.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
@@ -8,27 +17,25 @@ import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { type BacklinkPorts, findBacklinks } from './backlinks.ts'
 import { baseOf } from './link-queries.ts'
 
-export interface ListedLink {
+type ListedLink = Public<typeof listedLink>
+const listedLink = object(() => ({
   /** The link's whole source. */
-  readonly text: string
+  text: string,
   /** Null: a link to nothing. */
-  readonly target: string | null
+  target: stringOrNull,
   /** Null also for an attachment. */
-  readonly noteId: NoteId | null
-  readonly heading: string | null
-  readonly block: string | null
-  readonly embed: boolean
-}
+  noteId: stringOrNull,
+  heading: stringOrNull,
+  block: stringOrNull,
+  embed: boolean,
+}))
 
-export interface NoteLinks {
-  readonly path: string
-  readonly links: readonly ListedLink[]
-  readonly backlinks: readonly {
-    readonly id: NoteId
-    readonly title: string
-    readonly context: string
-  }[]
-}
+export type NoteLinks = Public<typeof noteLinks>
+export const noteLinks = object(() => ({
+  path: string,
+  links: z.array(listedLink),
+  backlinks: z.array(z.object({ id: string, title: string, context: string })),
+}))
 
 /** Where an export puts things. */
 export interface ExportLocations {

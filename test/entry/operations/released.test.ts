@@ -1,11 +1,15 @@
-/** released.json only grows: scripts and older windows rely on every route and call in it. */
+/** released.json only grows: scripts and older windows rely on every route, call and field in it. */
 import { readFileSync } from 'node:fs'
 import { afterAll, expect, test } from 'vitest'
 import { type Handlers, handlers } from '../../../src-main/entry/operations/window-handlers.ts'
 import { startServer } from '../../../src-main/entry/serve/server.ts'
 import { Household } from '../../app/support/devices.ts'
+import { responseFields } from './released-fields.ts'
 
-type Released = Record<'calls' | 'fallibleCalls', (keyof Handlers)[]> & { routes: string[] }
+type Released = Record<'calls' | 'fallibleCalls', (keyof Handlers)[]> & {
+  routes: string[]
+  fields: Record<string, string>
+}
 
 const released: Released = JSON.parse(
   readFileSync(new URL('released.json', import.meta.url), 'utf8'),
@@ -38,4 +42,10 @@ test('every released call is still served, and reports an invalid request in the
     await expect(calls[name](42, 'w'), name).rejects.toMatchObject({ name: 'MalformedRequest' })
   for (const name of released.fallibleCalls)
     expect(await calls[name](42, 'w'), name).toMatchObject({ error: { kind: 'malformed' } })
+})
+
+test('every released field of a response is still sent, with its type', () => {
+  const now = responseFields()
+  for (const [name, fields] of Object.entries(released.fields))
+    expect(now[name], name).toEqual(expect.arrayContaining(fields.split('; ')))
 })

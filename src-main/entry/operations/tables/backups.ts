@@ -1,15 +1,25 @@
 /** Backups and the mirror. */
+
 import { isAbsolute } from 'node:path'
 import { z } from 'zod'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import {
+  backedUpNote,
+  backupContents,
+  backupFields,
+  backupInfo,
+  backupStatus,
+  mirrorStatus,
+  restoredNotes,
+} from '../../../../src-shared/ipc/backup-calls.ts'
+import {
   passphraseLengthMax,
   validatePassphrase,
 } from '../../../../src-shared/ipc/backup-passphrase.ts'
+import { boolean, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
-import { call, fallible, object, route } from '../operation.ts'
+import { call, fallible, route } from '../operation.ts'
 import { fileName, invalid, required, wait } from '../parameters.ts'
-import { boolean, int, reportLines, string, stringOrNull, translation } from '../shared-schemas.ts'
 
 const folderPathLengthMax = 4096
 const restoredNotesMax = 100_000
@@ -33,57 +43,6 @@ const fullPathOrNone = z.strictObject({ folder: fullPath.nullable() })
 const opening = z.strictObject({ path: fullPath, passphrase, partial: boolean.optional() })
 const absolute = (text: string | null, name: string) =>
   text !== null && isAbsolute(text) ? text : invalid(name, 'the full path')
-
-const backupFields = {
-  path: string,
-  createdAt: string,
-  device: string,
-  clusterId: string,
-  notes: int,
-  trashed: int,
-  files: int,
-  missingFiles: int,
-  missingNotes: int,
-  verified: boolean,
-  isEncrypted: boolean,
-  isLocked: boolean,
-}
-const backupInfo = object(() => backupFields, 'Backup')
-const error = { error: stringOrNull, errorI18n: translation }
-export const backupStatus = object(
-  () => ({
-    folder: stringOrNull,
-    lastFolder: stringOrNull,
-    isRunning: boolean,
-    verifiedAt: stringOrNull,
-    ...error,
-    isOverdue: boolean,
-    isEncrypted: boolean,
-    warning: stringOrNull,
-    warningI18n: translation,
-  }),
-  'BackupStatus',
-)
-export const mirrorStatus = object(
-  () => ({
-    folder: string,
-    isUpToDate: boolean,
-    ...error,
-    skipped: reportLines,
-    unconfirmed: int.optional(),
-  }),
-  'MirrorStatus',
-)
-const notes = z.array(
-  object(() => ({ id: string, title: string, updatedAt: string, trashed: boolean })),
-)
-const missing = z.array(
-  object(() => ({
-    kind: z.enum(['note', 'edits', 'details', 'history', 'attachment']),
-    name: string,
-    id: string.optional(),
-  })),
-)
 
 export const backupOperations = [
   // `folder` null: all folders that this device has used.
@@ -136,13 +95,13 @@ export const backupOperations = [
   ),
   route('GET /v1/backups/notes', 'List the notes in a backup', {
     params: { path: required(fileName(absolute)) },
-    output: object(() => ({ notes })),
+    output: object(() => ({ notes: z.array(backedUpNote) })),
     run: async ({ path }, { backup }) => backup.withAdvice(await backup.contents(path)),
   }),
   // A passphrase does not belong in an address.
   route('POST /v1/backups/notes', 'List the notes in an encrypted or damaged backup', {
     body: opening,
-    output: object(() => ({ notes, isDamaged: boolean, missing, older: backupInfo.nullable() })),
+    output: backupContents,
     run: async ({ path, ...how }, { backup }) =>
       backup.withAdvice(await backup.contents(path, how)),
   }),
@@ -157,7 +116,7 @@ export const backupOperations = [
   route('POST /v1/backups/restore', 'Restore notes from a backup as new versions', {
     params: { wait },
     body: opening.extend({ ids }),
-    output: object(() => ({ restored: z.array(z.object({ from: string, id: string })), missing })),
+    output: restoredNotes,
     run: async ({ path, ids, ...how }, { backup }, { wait }) =>
       backup.withAdvice(await backup.restore(path, ids, { ...how, wait })),
   }),

@@ -1,30 +1,24 @@
 /** Daily notes and tasks. */
+
 import { z } from 'zod'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { isDate, isTimeOfDay } from '../../../../src-shared/daily/local-time.ts'
-import { tasksLimitMax } from '../../../../src-shared/ipc/daily-calls.ts'
-import { call, fallible, object, route, write } from '../operation.ts'
+import {
+  dailyNote,
+  taskPage,
+  tasksLimitMax,
+  tasksRequest,
+} from '../../../../src-shared/ipc/daily-calls.ts'
+import { boolean, string } from '../../../../src-shared/ipc/public-schema.ts'
+import { call, fallible, route, write } from '../operation.ts'
 import { integer, noteWrite, oneOf, segment, wait } from '../parameters.ts'
-import { boolean, int, oneNote, string, stringOrNull, written } from '../shared-schemas.ts'
+import { oneNote, written } from '../shared-schemas.ts'
 
 const day = z.strictObject({
   date: string.refine(isDate, 'expected a date as YYYY-MM-DD').optional(),
   time: string.refine(isTimeOfDay, 'expected a time as HH:mm').optional(),
 })
-const taskList = z.strictObject({
-  by: z.enum(['note', 'due']),
-  limit: int.min(1).max(tasksLimitMax),
-})
 const tick = oneNote.extend({ key: string.max(64), done: boolean })
-
-const task = object(() => ({
-  noteId: string,
-  noteTitle: string,
-  key: string,
-  text: string,
-  due: stringOrNull,
-  offset: int,
-}))
 
 export const dailyOperations = [
   fallible('daily/open', day, async (request, { daily }, { wait }) => {
@@ -36,21 +30,17 @@ export const dailyOperations = [
   route('POST /v1/daily', 'Find or create the note of a day', {
     params: { wait },
     body: day,
-    output: object(() => ({
-      id: string,
-      date: string,
-      state: z.enum(['found', 'created', 'restored']),
-    })),
+    output: dailyNote,
     run: (request, { daily }, { wait }) => daily.open(request, wait),
     isCreated: ({ state }) => state === 'created',
     isPending: ({ written }) => written?.state === 'saved',
   }),
-  call('tasks/list', taskList, (request, { daily }) => daily.tasks(request)).route(
+  call('tasks/list', tasksRequest, (request, { daily }) => daily.tasks(request)).route(
     'GET /v1/tasks',
     'List the open tasks outside templates and the trash',
     {
       params: { by: oneOf('note', 'due'), limit: integer(1, tasksLimitMax, 1_000) },
-      output: object(() => ({ tasks: z.array(task), total: int })),
+      output: taskPage,
     },
   ),
   // Fails if the task was reworded or removed since it was listed.

@@ -1,11 +1,19 @@
 /** Managing the members of the group, and leaving it. */
+
 import { z } from 'zod'
 import { isDeviceId } from '../../../../src-shared/base/ids.ts'
+import {
+  destructiveAction,
+  doctorReport,
+  reached,
+  unsent,
+} from '../../../../src-shared/ipc/devices.ts'
+import { object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { addressSchema, deviceNameSchema } from '../../../../src-shared/ipc/schemas.ts'
-import { call, fallible, nothing, object, route, write } from '../operation.ts'
+import { voterLimit } from '../../../../src-shared/ipc/status.ts'
+import { call, fallible, nothing, route, write } from '../operation.ts'
 import { parameter } from '../parameters.ts'
 import { ProblemError, unwrap } from '../problem.ts'
-import { boolean, int, string, strings, translation } from '../shared-schemas.ts'
 
 const confirmLengthMax = 256
 
@@ -16,7 +24,6 @@ const newName = oneDevice.extend({ name: deviceNameSchema })
 const removal = oneDevice.extend({ successor: deviceId.nullable() })
 /** Must be the device's name. The handler checks that, so that its error can state the expected text. */
 const confirmation = z.strictObject({ confirm: string.max(confirmLengthMax) })
-export const voterLimit = z.literal([3, 5, 'all'])
 const voters = z.strictObject({ most: voterLimit })
 
 const params = {
@@ -33,30 +40,12 @@ const byDeviceId = {
   present: (_: unknown, { id }: { readonly id: string }) => ({ deviceId: id }),
 }
 
-const detail = { detail: string, detailI18n: translation }
-const finding = object(() => ({
-  what: string,
-  whatI18n: translation,
-  state: z.enum(['good', 'warn', 'bad']),
-  ...detail,
-}))
-const unsent = object(() => ({ id: string, title: string, pending: int, updatedAt: string }))
-const consequences = object(
-  () => ({
-    allowed: boolean,
-    lines: strings,
-    linesI18n: z.array(z.union([string, translation.unwrap()])).optional(),
-    confirm: string,
-  }),
-  'Consequences',
-)
-
 export const deviceOperations = [
   fallible('devices/reach', newAddress, ({ id, address }, { group }) =>
     group.reach(id, address),
   ).route('POST /v1/devices/{id}/address', 'Set the address of a member, and try to reach it', {
     params,
-    output: object(() => detail),
+    output: reached,
   }),
   write('devices/rename', newName, ({ id, name }, { group }) => group.rename(id, name)).route(
     'PATCH /v1/devices/{id}',
@@ -96,7 +85,7 @@ export const deviceOperations = [
   call('devices/doctor', nothing, (_, { group }) => group.doctor()).route(
     'GET /v1/doctor',
     'Diagnose the connections to the other devices',
-    { output: object(() => ({ at: string, findings: z.array(finding) })) },
+    { output: doctorReport },
   ),
   call('devices/unsent', nothing, (_, { group }) => group.unsent()).route(
     'GET /v1/outbox',
@@ -107,7 +96,7 @@ export const deviceOperations = [
   call('devices/recovering', nothing, (_, { group }) => group.recovering()).route(
     'GET /v1/recover',
     'Read the consequences of recovering',
-    { output: consequences },
+    { output: destructiveAction },
   ),
   fallible('devices/recover', confirmation, ({ confirm }, { group }) => group.recover(confirm)),
   route('POST /v1/recover', 'Start a group of one with the data of this device', {
@@ -122,7 +111,7 @@ export const deviceOperations = [
   call('devices/erasing', nothing, (_, { group }) => group.erasing()).route(
     'GET /v1/erase',
     'Read the consequences of erasing',
-    { output: consequences },
+    { output: destructiveAction },
   ),
   write('devices/erase', confirmation, ({ confirm }, { group }) => group.erase(confirm)),
   route('POST /v1/erase', 'Delete all data of a removed device', {

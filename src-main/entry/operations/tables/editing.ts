@@ -1,5 +1,7 @@
 /** A window's open notes: their steps, and who else has them open. */
+
 import { z } from 'zod'
+import { boolean, int, string } from '../../../../src-shared/ipc/public-schema.ts'
 import {
   authorLengthMax,
   changesSchema,
@@ -7,7 +9,7 @@ import {
 } from '../../../../src-shared/ipc/schemas.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { call, fallible, nothing, write } from '../operation.ts'
-import { boolean, int, oneNote, string } from '../shared-schemas.ts'
+import { oneNote } from '../shared-schemas.ts'
 
 const cursorsPerReportMax = 100
 

@@ -1,16 +1,18 @@
 /** Attachments. */
+
 import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
 import { stateFrom } from '../../../../src-shared/files/codec.ts'
 import { fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
+import { object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
 import {
   chosenNotesSchema,
   linksPerRequestMax,
   noteIdSchema as note,
 } from '../../../../src-shared/ipc/schemas.ts'
 import type { Result } from '../../../core/requests/errors.ts'
-import { call, fallible, nothing, object, route, write } from '../operation.ts'
+import { call, fallible, nothing, route, write } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
 import { noSuchRoute, ProblemError, unwrap } from '../problem.ts'
 import {
@@ -20,8 +22,6 @@ import {
   publicFile,
   runSchema as run,
   saved,
-  string,
-  strings,
   withBytes,
 } from '../shared-schemas.ts'
 

@@ -1,11 +1,25 @@
 /** The versions of a note, and merges that wait for a review. */
+
 import { z } from 'zod'
+import {
+  mergeReview,
+  noteVersion,
+  retainedHistory,
+  versionFields,
+} from '../../../../src-shared/ipc/history.ts'
+import {
+  boolean,
+  int,
+  object,
+  string,
+  stringOrNull,
+} from '../../../../src-shared/ipc/public-schema.ts'
 import { bodyBytesMax, sectionsMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
 import { historyPageVersions } from '../../../features/history/history-view.ts'
-import { fallible, object, route, write } from '../operation.ts'
+import { fallible, route, write } from '../operation.ts'
 import { integer, invalid, note, parameter, required, wait, wholeNumber } from '../parameters.ts'
-import { boolean, int, oneNote, string, stringOrNull, strings, written } from '../shared-schemas.ts'
+import { oneNote, written } from '../shared-schemas.ts'
 
 /** A revision, or "title". */
 const reviewId = string.regex(/^([0-9]{1,15}|title)$/)
@@ -33,38 +47,6 @@ const review = parameter(
   (text, name) => reviewId.safeParse(text).data ?? invalid(name, 'a revision number or "title"'),
 )
 
-const version = () => ({
-  rev: int,
-  index: int,
-  term: int,
-  deviceId: string,
-  deviceName: string.optional(),
-  at: string,
-})
-const merge = { id: string, rev: int, deviceId: string, at: string }
-const place = object(() => ({
-  mine: string,
-  theirs: string,
-  now: string,
-  before: string,
-  after: string,
-}))
-const textReceipt = object(() => ({
-  ...merge,
-  kind: z.literal('text'),
-  base: int,
-  over: z.tuple([int, int]),
-  others: strings,
-  places: z.array(place).nullable(),
-  isRemoval: boolean.optional(),
-}))
-const titleReceipt = object(() => ({
-  ...merge,
-  kind: z.literal('title'),
-  lost: string,
-  title: stringOrNull,
-}))
-
 export const historyOperations = [
   fallible('notes/history', page, ({ id, cursor }, { versions }) =>
     versions.list(id, { limit: historyPageVersions, cursor }),
@@ -72,11 +54,11 @@ export const historyOperations = [
   route('GET /v1/notes/{id}/history', 'List the versions of a note, newest first', {
     params: { id: note, limit: integer(1, listLimitMax, listLimitDefault), cursor },
     output: object(() => ({
-      versions: z.array(z.object(version())),
+      versions: z.array(noteVersion),
       cursor: stringOrNull,
       complete: boolean,
       retention: string,
-      kept: z.object({ from: int, at: stringOrNull, policy: z.enum(['everything', 'since']) }),
+      kept: retainedHistory,
     })),
     run: async ({ id, ...request }, { versions }) => {
       const listed = await versions.list(id, request)
@@ -91,7 +73,7 @@ export const historyOperations = [
   ).route('GET /v1/notes/{id}/history/{rev}', 'Read a version', {
     // A read does not wait, but rejects an invalid value.
     params: { id: note, rev: revision, wait },
-    output: object(() => ({ id: string, ...version(), body: string })),
+    output: object(() => ({ id: string, ...versionFields(), body: string })),
     present: (found, { id }) => ({ ...found, id, body: found.text }),
   }),
   route('POST /v1/notes/{id}/history/{rev}/restore', 'Restore a text as a new version', {
@@ -112,7 +94,7 @@ export const historyOperations = [
     'List the unresolved conflicts of a note',
     {
       params: { id: note },
-      output: object(() => ({ receipts: z.array(z.union([textReceipt, titleReceipt])) })),
+      output: object(() => ({ receipts: z.array(mergeReview) })),
       present: (receipts) => ({ receipts }),
     },
   ),

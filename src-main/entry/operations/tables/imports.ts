@@ -1,23 +1,17 @@
 /** Importing. Exports are streams. */
+
 import { z } from 'zod'
+import { importReport, importUndone } from '../../../../src-shared/ipc/imports.ts'
+import { boolean, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { timeSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import { pathLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Device } from '../../../app/device/open-device.ts'
 import { uploadBytesMax, uploadTooLarge } from '../../../features/import/limits.ts'
-import { call, fallible, nothing, object, route } from '../operation.ts'
+import { call, fallible, nothing, route } from '../operation.ts'
 import { fileName, flag, invalid, type Parameter, segment } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
-import {
-  boolean,
-  chunk,
-  int,
-  reportLines,
-  runSchema as run,
-  string,
-  strings,
-  withBytes,
-} from '../shared-schemas.ts'
+import { chunk, runSchema as run, withBytes } from '../shared-schemas.ts'
 
 const filesPerRequestMax = 50_000
 const archiveTypes = /^application\/(zip|x-zip-compressed|octet-stream|x-tar|gzip)\s*(;|$)/i
@@ -54,25 +48,6 @@ const destination = fileName((text, name) =>
   text ? (notebook.safeParse(text).data ?? invalid(name, 'a notebook, such as Work/2020')) : null,
 )
 
-const codePageChoice = object(() => ({ name: string, label: string, sample: string }))
-const report = object(() => ({
-  imported: int,
-  unchanged: int,
-  refused: reportLines,
-  warnings: reportLines.optional(),
-  files: z.object({
-    created: strings,
-    changed: strings,
-    unchanged: strings,
-    attached: strings,
-    trashed: strings.optional(),
-  }),
-  formats: z.array(z.object({ format: string, label: string })).optional(),
-  codePage: z.object({ used: string, isSure: boolean, choices: z.array(codePageChoice) }).nullish(),
-  id: string.optional(),
-  isCancelled: boolean.optional(),
-}))
-
 const staged = async ({ transfer }: Device) => (await transfer.importing()).staged
 
 export const importOperations = [
@@ -107,7 +82,7 @@ export const importOperations = [
       codePage: fileName((text) => text?.toLowerCase() || null),
     },
     consumes: '*/*',
-    output: report,
+    output: importReport,
     run: ({ confirmed, ...from }, { transfer }, { http: { req, env } }) => {
       if (Number(req.header('content-length')) > uploadBytesMax)
         throw new ProblemError('too-large', uploadTooLarge.text)
@@ -120,7 +95,7 @@ export const importOperations = [
     (await transfer.importing()).undo(id),
   ).route('POST /v1/imports/{id}/undo', 'Undo an import', {
     params: { id: segment },
-    output: object(() => ({ trashed: int, reverted: int, kept: reportLines })),
+    output: importUndone,
   }),
   fallible('files/import', batch, ({ files, ...run }, { transfer }, { window }) =>
     transfer.importFiles(run, files.map(withBytes), window),

@@ -1,10 +1,12 @@
 /** Links and renames. All wait until the link index is current, and leave out the trash. */
+
 import { z } from 'zod'
 import {
   linkNameLengthMax,
   nameMatchesMax,
   paragraphLengthMax,
 } from '../../../../src-shared/ipc/link-calls.ts'
+import { int, object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
 import {
   noteIdSchema as id,
   linksPerRequestMax,
@@ -21,18 +23,10 @@ import {
   resolveLinks,
   tagCounts,
 } from '../../../features/links/link-queries.ts'
-import { call, fallible, nothing, object, route, write } from '../operation.ts'
+import { noteLinks } from '../../../features/links/outgoing-links.ts'
+import { call, fallible, nothing, route, write } from '../operation.ts'
 import { note, noteWrite } from '../parameters.ts'
-import {
-  boolean,
-  int,
-  isPending,
-  oneNote,
-  saved,
-  string,
-  stringOrNull,
-  strings,
-} from '../shared-schemas.ts'
+import { isPending, oneNote, saved } from '../shared-schemas.ts'
 
 const graphDepthMax = 3
 
@@ -58,16 +52,6 @@ const nameQuery = z.strictObject({
 const newName = oneNote.extend({ name: titleSchema.nullable() })
 const undoToken = z.strictObject({ undo: string.max(64) })
 
-const outgoingLink = object(() => ({
-  text: string,
-  target: stringOrNull,
-  noteId: stringOrNull,
-  heading: stringOrNull,
-  block: stringOrNull,
-  embed: boolean,
-}))
-const backlink = object(() => ({ id: string, title: string, context: string }))
-
 const indexOf = async (device: Device) => (await device.member()).links.index
 
 export const linkOperations = [
@@ -80,11 +64,7 @@ export const linkOperations = [
   ),
   route('GET /v1/notes/{id}/links', 'List the links and backlinks of a note', {
     params: { id: note },
-    output: object(() => ({
-      path: string,
-      links: z.array(outgoingLink),
-      backlinks: z.array(backlink),
-    })),
+    output: noteLinks,
     run: ({ id }, { links }) => links.of(id),
   }),
   // Where the note's title, name or aliases stand without a link.

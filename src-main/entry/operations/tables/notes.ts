@@ -1,10 +1,19 @@
 /** Listing, reading and writing notes, and renaming notebooks and tags. */
+
 import { z } from 'zod'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { bulkConfirmMin, type NoteSummary } from '../../../../src-shared/ipc/contract.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
+import {
+  boolean,
+  int,
+  named,
+  object,
+  string,
+  strings,
+} from '../../../../src-shared/ipc/public-schema.ts'
 import {
   changesSchema,
   noteIdSchema,
@@ -21,20 +30,9 @@ import {
 } from '../../../../src-shared/notes/replicated/limits.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
-import { call, fallible, nothing, object, route, write } from '../operation.ts'
+import { call, fallible, nothing, route, write } from '../operation.ts'
 import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
-import {
-  boolean,
-  file,
-  int,
-  isPending,
-  oneNote,
-  publicFile,
-  saved,
-  string,
-  strings,
-  written,
-} from '../shared-schemas.ts'
+import { file, isPending, oneNote, publicFile, saved, written } from '../shared-schemas.ts'
 
 const metadata = {
   tags: tagsSchema.optional(),
@@ -101,11 +99,13 @@ const noteFields = () => ({
   }),
   files: z.array(file),
 })
-const listedNote = object(noteFields, 'ListedNote')
-const wholeNote = object(
-  () => ({ ...noteFields(), body: string, draft: string.optional(), pending: int.optional() }),
-  'Note',
-)
+const listedNote = named('ListedNote', noteFields)
+const wholeNote = named('Note', () => ({
+  ...noteFields(),
+  body: string,
+  draft: string.optional(),
+  pending: int.optional(),
+}))
 
 export const noteOperations = [
   // The top rows of the list, answered at once: while the device replays its log, the rows that it saved last.

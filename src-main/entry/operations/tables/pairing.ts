@@ -1,46 +1,14 @@
 /** Both sides of adding a device. */
+
 import { z } from 'zod'
 import { ok } from '../../../../src-shared/base/outcome.ts'
+import { codeFields, nearby, pairingState } from '../../../../src-shared/ipc/devices.ts'
+import { boolean, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { addressSchema, codeLengthMax } from '../../../../src-shared/ipc/schemas.ts'
-import { call, fallible, nothing, object, route } from '../operation.ts'
-import { boolean, int, string, stringOrNull, strings, translation } from '../shared-schemas.ts'
+import { call, fallible, nothing, route } from '../operation.ts'
 
 const code = string.trim().min(1).max(codeLengthMax)
 const addition = z.strictObject({ address: addressSchema, code, bring: boolean })
-
-const codeFields = () => ({
-  code: stringOrNull,
-  expiresAt: stringOrNull,
-  address: stringOrNull,
-  otherAddresses: strings.optional(),
-  opening: string.optional(),
-})
-const pairingState = object(
-  () => ({
-    state: z.enum([
-      'closed',
-      'waiting',
-      'asking',
-      'joining',
-      'joined',
-      'burnt',
-      'expired',
-      'failed',
-    ]),
-    isHost: boolean.optional(),
-    ...codeFields(),
-    detail: stringOrNull,
-    detailI18n: translation,
-    progress: z.object({ unit: z.enum(['bytes', 'changes']), done: int, total: int }).nullable(),
-  }),
-  'Pairing',
-)
-const nearby = object(() => ({
-  ref: string,
-  name: string,
-  state: z.enum(['waiting', 'other']),
-  address: string,
-}))
 
 export const pairingOperations = [
   call('devices/nearby', nothing, (_, { pairing }) => pairing.nearby()).route(

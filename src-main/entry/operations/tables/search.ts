@@ -1,14 +1,23 @@
 /** Searching, and finding a note by name. */
+
 import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/base/ids.ts'
 import { searchLimitMax } from '../../../../src-shared/ipc/contract.ts'
+import {
+  boolean,
+  int,
+  named,
+  object,
+  string,
+  stringOrNull,
+  strings,
+} from '../../../../src-shared/ipc/public-schema.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import { notebookLengthMax, tagLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { matchNotes, similarNotes } from '../note-lookup.ts'
-import { call, object, route } from '../operation.ts'
+import { call, route } from '../operation.ts'
 import { integer, invalid, parameter, required } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
-import { boolean, int, string, stringOrNull, strings } from '../shared-schemas.ts'
 
 const search = z.strictObject({
   query: string.max(queryLengthMax),
@@ -37,7 +46,7 @@ const brief = {
   trashed: boolean,
   updatedAt: string,
 }
-const briefNotes = z.array(object(() => brief, 'BriefNote'))
+const briefNotes = z.array(named('BriefNote', () => brief))
 
 export const searchOperations = [
   call('notes/search', search, (request, { notes }) => notes.search(request)),
