@@ -142,7 +142,8 @@ async function onTmpfs(options: TortureOptions, random: Random, tally: Tally): P
       await tmpfsRound(join(mount, String(round)), join(mount, 'ballast'), { random, tally })
     }
   } finally {
-    spawnSync('umount', [mount])
+    // Lazily: a round that failed leaves files open, and an error here would hide its cause.
+    spawnSync('umount', ['--lazy', mount])
     rmSync(mount, { recursive: true, force: true })
   }
 }

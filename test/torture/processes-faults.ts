@@ -39,7 +39,10 @@ export class FaultInjector {
     this.#options = options
   }
 
+  /** Both series begin with one fault of each kind that a short run must not leave to chance, even if its time is up. */
   async processes(until: AbortSignal): Promise<void> {
+    await this.#stop(this.#pick(this.#options.scene.boxes))
+    await this.#kill([this.#pick(this.#options.scene.boxes)])
     while (!until.aborted) {
       const box = this.#pick(this.#options.scene.boxes)
       const die = this.#below(100)
@@ -53,6 +56,8 @@ export class FaultInjector {
 
   async surroundings(until: AbortSignal): Promise<void> {
     const { scene } = this.#options
+    await this.#partition()
+    if (scene.hasDisks) await this.#fillDisk(this.#pick(scene.boxes))
     while (!until.aborted) {
       const die = this.#below(100)
       if (die < 40) await this.#partition()

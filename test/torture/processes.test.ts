@@ -15,5 +15,7 @@ test('[scenario 50] real devices that are killed, stopped, cut off and filled lo
   expect(counts).toMatchObject({ lost: 0, linearizable: true })
   expect(counts['acknowledged writes']).toBeGreaterThan(10)
   expect(counts['linearizable reads']).toBeGreaterThan(10)
+  for (const fault of ['kills', 'stops', 'partitions']) expect(counts[fault]).toBeGreaterThan(0)
   skip(!canMount(), `no disk was filled: ${cannotMount}`)
+  expect(counts['full disks']).toBeGreaterThan(0)
 })
