@@ -16,6 +16,10 @@ export default defineConfig({
     viewport: { width: 1280, height: 800 },
     locale: 'en-GB',
     timezoneId: 'Europe/Berlin',
-    launchOptions: { executablePath: findTestBrowser(), args: ['--no-sandbox'] },
+    launchOptions: {
+      executablePath: findTestBrowser(),
+      // The headless shell otherwise rounds each letter to whole pixels, unlike the full browser.
+      args: ['--no-sandbox', '--font-render-hinting=none'],
+    },
   },
 })
