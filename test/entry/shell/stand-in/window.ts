@@ -6,7 +6,7 @@ import { EventEmitter } from 'node:events'
 import { readFileSync } from 'node:fs'
 import type { BrowserWindowConstructorOptions, Rectangle } from 'electron'
 import { type BrowserContext, chromium, type Page } from 'playwright-core'
-import { findTestBrowser } from '../../../e2e/support/chromium.ts'
+import { findChromium } from '../../../e2e/support/chromium.ts'
 import { app, isPrevented, needsReady, windows } from './lifecycle.ts'
 import { stand } from './stand.ts'
 
@@ -32,7 +32,8 @@ let browser: BrowserContext | null = null
 
 export async function startBrowser(): Promise<void> {
   browser = await chromium.launchPersistentContext(app.getPath('userData'), {
-    executablePath: findTestBrowser(),
+    // Not the headless shell, which denies the clipboard whatever the app's handlers say.
+    executablePath: findChromium(),
     args: [
       '--no-sandbox',
       ...process.argv.filter((arg) => arg.startsWith('--remote-debugging-port')),
