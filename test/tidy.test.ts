@@ -43,7 +43,7 @@ const layers = [
   ['features/export'],
   ['features/links', 'features/import', 'features/data-dir'],
   ['features/pairing', 'features/mirror', 'features/daily', 'features/threads'],
-  ['features/backup'],
+  ['features/backup', 'features/editing', 'features/transfer', 'features/status'],
   ['app'],
   ['entry/operations'],
   ['entry/serve'],
@@ -273,15 +273,14 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/features/backup': deviceModule('backup', 'age-encryption', '@noble/ciphers'),
   'src-main/features/mirror': deviceModule('mirror'),
   'src-main/features/daily': deviceModule('daily'),
+  'src-main/features/editing': deviceModule('editing'),
+  'src-main/features/transfer': deviceModule('transfer'),
+  'src-main/features/status': deviceModule('status'),
   'src-main/features/threads': deviceModule('threads'),
   'src-main/app': deviceModule('app'),
   'src-main/app/membership': {
     ...deviceModule('app'),
     modules: [...below('app'), 'src-main/app/version.ts'],
-  },
-  'src-main/app/api': {
-    ...deviceModule('app'),
-    modules: [...below('app'), 'src-main/app/membership'],
   },
   'src-main/entry/operations': deviceModule('operations', 'hono', '@hono/node-server'),
   'src-main/entry/serve': {
@@ -484,9 +483,9 @@ test('the layers of src-main lie group upon group, so no group imports from a hi
   expect(order.filter((group, index) => group !== order[index - 1])).toEqual(groups)
 })
 
-test('app holds only composition, lifetimes and the API, in under 5,000 lines', () => {
+test('app holds only composition and lifetimes, in under 3,500 lines', () => {
   const files = sources.filter((file) => lies(file, 'src-main/app'))
-  expect(files.map(read).join('').split('\n').length).toBeLessThan(5_000)
+  expect(files.map(read).join('').split('\n').length).toBeLessThan(3_500)
 })
 
 test('every import of a file of ours names its ending and exists', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { DeviceEvent } from '../../src-main/app/api/device-events.ts'
-import { DeviceEvents, listGapMs } from '../../src-main/app/api/device-events.ts'
+import type { DeviceEvent } from '../../src-main/app/device/device-events.ts'
+import { DeviceEvents, listGapMs } from '../../src-main/app/device/device-events.ts'
 import { ManualClock } from '../network/net/manual-clock.ts'
 
 function events() {

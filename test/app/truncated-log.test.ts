@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { openDevice } from '../../src-main/app/device/open-device.ts'
 import { applied, Household, textOf, until, value, wait } from './support/devices.ts'
+import { membersOn } from './support/operations.ts'
 
 let household = new Household()
 
@@ -60,7 +61,7 @@ test('[22] a member with a truncated log halts, stays readable, and rejoins unde
   expect(newId).not.toBe(oldId)
   await until('B has all of it', async () => (await textOf(b, id)) === 'early and late')
   expect((await b.status()).trouble).toBe(null)
-  value(await a.group.remove(oldId))
+  value(await membersOn(a).remove(oldId))
 })
 
 test('a member with a truncated log can recover alone when the others are lost', async () => {

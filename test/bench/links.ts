@@ -1,4 +1,5 @@
 /** The link index with ten links in each note, asked as a window asks; and what it costs to build, in time and memory. */
+
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,7 +9,8 @@ import { handlers } from '../../src-main/entry/operations/window-handlers.ts'
 import { LinkIndex } from '../../src-main/features/links/link-index.ts'
 import { systemClock } from '../../src-main/storage/host/system-clock.ts'
 import { noOffload } from '../../src-shared/base/offload.ts'
-import { Household, value } from '../app/support/devices.ts'
+import { Household } from '../app/support/devices.ts'
+import { run } from '../app/support/operations.ts'
 import { noteIdAt } from '../support/filled-directory.ts'
 import { rounded } from './editing/stats.ts'
 
@@ -109,8 +111,8 @@ async function measureRequests(count: number) {
     let renamedNotes = 0
     const before = process.cpuUsage()
     const renameMs = await ms(async () => {
-      const { updated } = value(await device.links.rename(noteIdAt(0), 'Another name'))
-      await device.links.areApplied(updated, { ms: 60_000 })
+      const request = { id: noteIdAt(0), name: 'Another name' }
+      const { updated } = await run(device, 'POST /v1/notes/{id}/rename', request, { ms: 60_000 })
       renamedNotes = updated.length
     })
     const { user, system } = process.cpuUsage(before)

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import type { Status } from '../../src-shared/ipc/status.ts'
 import { until, value } from '../app/support/devices.ts'
+import { membersOn } from '../app/support/operations.ts'
 import { someNotes } from './support/sample-library.ts'
 import type { TestDevice } from './support/test-device.ts'
 
@@ -51,7 +52,7 @@ export async function getRemoved(device: TestDevice): Promise<void> {
   for (const name of ['Desktop', 'ThinkPad']) await device.member(name).restart()
   await until(
     'the removal',
-    async () => (await device.member('Desktop').api.group.remove(id, null)).ok,
+    async () => (await membersOn(device.member('Desktop').api).remove(id, null)).ok,
   )
   await device.restart()
   await until('the news of it', async () => (await device.api.status()).device.role === 'removed')

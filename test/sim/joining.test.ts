@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { logTruncated } from '../../src-main/core/cluster/failure.ts'
+import { membersOn } from '../app/support/operations.ts'
 import type { Machine } from './joining/machine.ts'
 import { rejoin, stepsNamed } from './joining/rejoin.ts'
 import { reunite } from './joining/reunion.ts'
@@ -298,7 +299,7 @@ test('a device that left while it waited for a joiner can be added again (seed 8
   void world.pair(host, silent)
   while (!invitationAt(silent).includes('"isHeard":false')) await world.step()
   world.end(silent, true)
-  await world.ask(host.device?.group.remove(host.device.id), 60_000)
+  await world.ask(host.device && membersOn(host.device).remove(host.device.id), 60_000)
   await world.run(15_000)
   expect(await world.ask(world.pair(other, host), 60_000)).toBe(true)
 })

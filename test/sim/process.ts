@@ -1,6 +1,6 @@
 /** One life of a member: the app's own member on the simulator's disk, clock and network. */
 
-import type { Membership } from '../../src-main/app/membership/membership.ts'
+import type { WholeMembership } from '../../src-main/app/membership/membership.ts'
 import { type MemberParts, openMembership } from '../../src-main/app/membership/membership.ts'
 import type { MemberLimits } from '../../src-main/app/membership/membership-options.ts'
 import type { MemoryStorage } from '../../src-main/consensus/raft/log/memory-storage.ts'
@@ -58,7 +58,7 @@ export interface ProcessOptions {
 
 export interface Process
   extends Pick<
-    Membership,
+    WholeMembership,
     | 'machine'
     | 'replica'
     | 'proposer'
@@ -220,7 +220,7 @@ function recoveredFrom({ storage }: Recovery): Recovered {
 
 /** Members that hold something else are no better than those that throw. */
 function reportFailure(
-  { self: { failure } }: Membership,
+  { self: { failure } }: WholeMembership,
   { halted, silenced }: ProcessOptions,
 ): void {
   if (failure === null || failure.kind === 'full' || failure.kind === 'read-only') return

@@ -11,28 +11,24 @@ import { FirstTexts } from '../../core/notes/reading/first-text.ts'
 import { FileApi } from '../../features/attachments/file-api.ts'
 import { Contents } from '../../features/attachments/storage/contents.ts'
 import { BackupApi } from '../../features/backup/backup-api.ts'
-import { DailyApi } from '../../features/daily/daily-api.ts'
 import type { DeviceSettings } from '../../features/data-dir/device-settings.ts'
 import type { RecoverError } from '../../features/data-dir/recover.ts'
-import { VersionsApi } from '../../features/history/versions-api.ts'
-import { LinksApi } from '../../features/links/links-api.ts'
+import { NotesApi } from '../../features/editing/notes-api.ts'
+import { WindowsApi } from '../../features/editing/windows-api.ts'
 import { MirrorApi } from '../../features/mirror/mirror-api.ts'
 import { mayJoin } from '../../features/pairing/inviting.ts'
+import { PairingApi } from '../../features/pairing/pairing-api.ts'
+import { TransferApi } from '../../features/transfer/transfer-api.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { PeerListener } from '../../network/net/listener.ts'
 import type { HostDisk } from '../../storage/disk/disk.ts'
-import type { Access } from '../api/access.ts'
-import { type DeviceEvent, DeviceEvents } from '../api/device-events.ts'
-import { GroupApi } from '../api/group-api.ts'
-import { NotesApi } from '../api/notes-api.ts'
-import { PairingApi } from '../api/pairing-api.ts'
-import { statusOf } from '../api/status.ts'
-import { TransferApi } from '../api/transfer-api.ts'
-import { WindowsApi } from '../api/windows-api.ts'
 import { CurrentMembership, type MembershipsPorts } from '../membership/current-membership.ts'
+import { joinGroup } from '../membership/join.ts'
 import type { Membership } from '../membership/membership.ts'
 import { openStored, openWithoutKey } from '../membership/open-current.ts'
 import { appVersion } from '../version.ts'
+import { type DeviceEvent, DeviceEvents } from './device-events.ts'
+import { GroupApi } from './group-api.ts'
 import { type NoticeName, Notices } from './notices.ts'
 import { StoredSettings } from './stored-settings.ts'
 
@@ -68,8 +64,8 @@ const nameWaitMs = 60_000
 const startDelayMsMax = 1_000
 
 /**
- * The device as every shell sees it, on top of its current membership. Its API is the classes of `api/`. The operations
- * validate the shape of a request; the API checks its meaning and returns errors as values.
+ * The device as every shell sees it, on top of its current membership. Its members are the features that outlive a membership;
+ * the operations reach the others through `member()`.
  */
 export class Device {
   readonly #ports: DevicePorts
@@ -78,9 +74,6 @@ export class Device {
   readonly #discovery: DiscoveryState
   readonly #contents: Contents
   readonly notes: NotesApi
-  readonly links: LinksApi
-  readonly daily: DailyApi
-  readonly versions: VersionsApi
   readonly backup: BackupApi
   readonly mirror: MirrorApi
   readonly transfer: TransferApi
@@ -111,23 +104,22 @@ export class Device {
     const memberships = this.#memberships
     this.#notices = new Notices({ memberships, settings, caution })
     const current = () => memberships.current
-    const access: Access = { clock, member: () => memberships.settled() }
+    const member = () => memberships.settled()
     const name = () => settings.current.name
-    this.files = new FileApi(access.member)
+    this.files = new FileApi(member)
     this.notes = new NotesApi({
-      ...access,
+      clock,
+      member,
       files: this.files,
       firstRows: () => (this.whenOpen() === null ? null : ports.firstRows),
       firstText: async (id) => (this.whenOpen() === null ? null : firstTexts.read(id)),
     })
-    this.links = new LinksApi(access.member)
-    this.daily = new DailyApi(access.member)
     const { install } = ports.settings
     const changed = () => this.#events.status()
-    this.backup = new BackupApi(access.member, { ...ports, install, name, changed })
+    this.backup = new BackupApi(member, { ...ports, install, name, changed })
     this.mirror = new MirrorApi({
       ...{ clock, dataDir, disk, install, changed },
-      parts: access.member,
+      parts: member,
       subscribe: (mirror) =>
         this.subscribe(
           ({ name, event }) => {
@@ -139,10 +131,9 @@ export class Device {
           ['notes', 'files', 'device'],
         ),
     })
-    this.versions = new VersionsApi(access.member)
-    this.transfer = new TransferApi(access, disk, (id) => this.mirror.hasFoundFile(id))
+    this.transfer = new TransferApi(member, disk, (id) => this.mirror.hasFoundFile(id))
     this.windows = new WindowsApi({
-      ...access,
+      member,
       current,
       epoch: newEpoch(random),
       isPresenceOn: () => settings.current.presence,
@@ -161,6 +152,7 @@ export class Device {
     this.pairing = new PairingApi({
       ...ports,
       memberships,
+      join: (joining) => joinGroup(memberships, joining),
       discovery,
       name,
       portChanged: () => {
@@ -174,7 +166,7 @@ export class Device {
       emit: (event) => this.#events.emit({ name: 'pairing', event }),
     })
     const port = () => this.pairing.port
-    this.group = new GroupApi({ ...access, dataDir, memberships, discovery, name, port })
+    this.group = new GroupApi({ clock, dataDir, memberships, discovery, name, port })
   }
 
   /** Lets the window open before the log is read. Resolves at the first request for data, or after `startDelayMsMax`. */
@@ -332,8 +324,7 @@ export class Device {
   }
 
   #status(): Status {
-    const status = statusOf({
-      member: this.#memberships.current,
+    const status = this.#memberships.current.reports.status({
       name: this.#settings.current.name,
       version: appVersion,
       peerAddress: this.peerAddress,

@@ -9,10 +9,11 @@ import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import { type MachineEvents, StateMachine } from '../../core/state/machine.ts'
 import { type RecoverError, type Recovery, recover } from '../../features/data-dir/recover.ts'
 import { withFormerName } from '../../features/links/text-edits.ts'
+import { createReports, type Reports } from '../../features/status/status.ts'
 import type { NetworkEvents } from '../../network/net/network.ts'
-import { createCore } from './core.ts'
+import { type Core, createCore } from './core.ts'
 import { derivedViews, loadedNotes } from './derived-views.ts'
-import { createEditingParts } from './editing-parts.ts'
+import { createEditingParts, type EditingParts } from './editing-parts.ts'
 import { createFeatureParts, type FeatureParts } from './feature-parts.ts'
 import { createGroupParts, type GroupParts } from './group-parts.ts'
 import { Leadership } from './leadership.ts'
@@ -20,13 +21,25 @@ import { Lifecycle } from './lifecycle.ts'
 import { machineEvents } from './machine-events.ts'
 import type { MemberOptions } from './membership-options.ts'
 import { networkEvents } from './network-events.ts'
-import { createReplicationParts, type Ticks } from './replication-parts.ts'
+import { createReplicationParts, type ReplicationParts, type Ticks } from './replication-parts.ts'
 import { createTicks } from './ticks.ts'
 
-export interface Membership extends FeatureParts, GroupParts {
+/** The parts that the device and its features use. The others only serve these. */
+export interface Membership
+  extends Pick<Core, 'selfId' | 'identity' | 'self' | 'machine' | 'files' | 'history' | 'notices'>,
+    Pick<Core, 'clock' | 'offload' | 'conditions'>,
+    Pick<ReplicationParts, 'replica' | 'roster' | 'network' | 'replication' | 'isAlone'>,
+    Omit<EditingParts, keyof ReplicationParts>,
+    Pick<FeatureParts, 'view' | 'links' | 'attachments' | 'historyView' | 'fetcher'>,
+    Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers'> {
   readonly lifecycle: Lifecycle
-  readonly machineEvents: MachineEvents
+  readonly reports: Reports
 }
+
+/** With the inner parts, for the simulator. */
+export type WholeMembership = Membership &
+  FeatureParts &
+  GroupParts & { readonly machineEvents: MachineEvents }
 
 /** What a membership is put together from: its state, its files, and raft on top of them. */
 export interface MemberParts {
@@ -39,8 +52,8 @@ export interface MemberParts {
 export async function openMembership(
   options: MemberOptions,
   watched: (parts: MemberParts) => MemberParts = (parts) => parts,
-): Promise<Outcome<Membership, RecoverError>> {
-  let member: Membership | null = null
+): Promise<Outcome<WholeMembership, RecoverError>> {
+  let member: WholeMembership | null = null
   const events: MachineEvents = {
     applied: (applied, at) => member?.machineEvents.applied(applied, at),
     settled: () => member?.machineEvents.settled(),
@@ -62,7 +75,7 @@ export async function openMembership(
   return ok(member)
 }
 
-function assemble(options: MemberOptions, { machine, files, raw }: MemberParts): Membership {
+function assemble(options: MemberOptions, { machine, files, raw }: MemberParts): WholeMembership {
   const halt = (error: unknown): void => lifecycle.halt(error)
   const replication = createReplicationParts(createCore(options, machine, files), raw, {
     halt,
@@ -94,7 +107,12 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
   parts.byIndex.reset(machine.state.notes.values())
   parts.history.begin(loadedNotes(machine))
   parts.attachments.links.reset()
-  return { ...parts, lifecycle, machineEvents: machineEvents(parts, lifecycle, views) }
+  return {
+    ...parts,
+    lifecycle,
+    reports: createReports(parts),
+    machineEvents: machineEvents(parts, lifecycle, views),
+  }
 }
 
 /** The founder's member record, for the first configuration entry. */

@@ -1,7 +1,8 @@
 /** Finds or creates the note of a day. */
+import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { LocalTime } from '../../../src-shared/daily/local-time.ts'
+import { type LocalTime, localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { fillTemplate, isDailyTemplate, isTemplate } from '../../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { DailyNote } from '../../../src-shared/ipc/daily-calls.ts'
@@ -17,7 +18,9 @@ import type { ApiError } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { Links } from '../links/links.ts'
 
+/** What daily notes and tasks need of the current membership. */
 export interface DailyPorts {
+  readonly clock: Clock
   readonly view: Pick<NotesView, 'all' | 'summary'>
   readonly documents: Pick<Documents, 'isGiven'>
   readonly links: Pick<Links, 'index' | 'notes' | 'slices'>
@@ -36,13 +39,15 @@ export function dailyNoteId(date: string, attempt: number): NoteId {
   return sha256Hex(`quire daily note ${date} ${attempt}`).slice(0, 32)
 }
 
+/** What `day` lacks is taken from the device's clock and time zone. */
 export async function openDailyNote(
   ports: DailyPorts,
-  now: LocalTime,
+  day: Partial<LocalTime>,
   wait: Wait,
 ): Promise<Outcome<OpenedDay, ApiError>> {
   const { view, documents, links } = ports
-  const { date } = now
+  const now = localTimeOf(new Date(ports.clock.wall()))
+  const { date = now.date, time = now.time } = day
   let attempt = 0
   const isPurged = (id: NoteId): boolean => documents.isGiven(id) && view.summary(id) === null
   while (isPurged(dailyNoteId(date, attempt))) attempt++
@@ -57,7 +62,7 @@ export async function openDailyNote(
   const template = first(notes.filter(isDailyTemplate))
   const text =
     existing !== null || template === undefined ? null : await links.notes.text(template.id)
-  const body = fillTemplate(text ?? '', { ...now, title: date })
+  const body = fillTemplate(text ?? '', { date, time, title: date })
   const state = existing !== null ? 'restored' : documents.isGiven(id) ? 'found' : 'created'
   const tags = template?.tags.slice(0, tagsMax) ?? []
   const fields = { notebook: dailyNotebook, ...templateMark(body) }

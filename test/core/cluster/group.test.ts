@@ -8,6 +8,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
+import { membersOn } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -161,7 +162,7 @@ test('a removed device is cut off, falls silent and stays readable', async () =>
   const { id } = applied(await a.notes.create({ body: 'shared' }, wait))
   await until('it is everywhere', async () => (await textOf(c, id)) === 'shared')
   const removed = c.id
-  value(await b.group.remove(removed))
+  value(await membersOn(b).remove(removed))
   const { members } = await b.status()
   expect(members.find((member) => member.id === removed)?.removed).toBe(true)
   await until('it knows', async () => (await c.status()).device.role === 'removed')
@@ -185,7 +186,7 @@ test('a device removed while offline learns of it on connecting, and remembers a
   await house.settled([a, b, c])
   const removed = c.id
   await house.stop(c)
-  value(await a.group.remove(removed))
+  value(await membersOn(a).remove(removed))
   const back = await house.start('C', dir)
   await until('it is told', async () => (await back.status()).device.role === 'removed')
   await house.stop(back)
@@ -202,7 +203,7 @@ test('the leader removes itself: it hands over first', async () => {
   const leader = devices.find(({ id }) => id === status?.cluster.leaderId)
   if (leader === undefined) throw new Error('a leader')
   const left = devices.filter((device) => device !== leader)
-  value(await leader.group.remove(leader.id))
+  value(await membersOn(leader).remove(leader.id))
   expect((await leader.status()).device.role).toBe('removed')
   await house.settled(left)
 })
@@ -213,9 +214,11 @@ test('leadership is transferred to the requested device', async () => {
   const next = devices.find(({ id }) => id !== status?.cluster.leaderId)
   const requester = devices.find((device) => device !== next)
   if (next === undefined || requester === undefined) throw new Error('two')
-  value(await requester.group.lead(next.id))
+  value(await membersOn(requester).lead(next.id))
   expect((await requester.status()).cluster.leaderId).toBe(next.id)
-  expect(errorOf(await requester.group.lead('12345'))).toMatchObject({ kind: 'unknown-device' })
+  expect(errorOf(await membersOn(requester).lead('12345'))).toMatchObject({
+    kind: 'unknown-device',
+  })
 })
 
 test('a device name is replicated and persisted', async () => {
@@ -233,6 +236,6 @@ test('a fourth device stays a learner, and is promoted when a voter leaves', asy
   if (a === undefined || b === undefined) throw new Error('four')
   const roles = (await a.status()).members.map(({ role }) => role)
   expect(roles.filter((role) => role === 'learner')).toHaveLength(1)
-  value(await a.group.remove(b.id))
+  value(await membersOn(a).remove(b.id))
   await house.settled(devices.filter((device) => device !== b))
 })

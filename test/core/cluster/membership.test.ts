@@ -10,6 +10,7 @@ import {
   wait,
 } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
+import { membersOn } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -58,10 +59,10 @@ test('the frozen group: C sleeps while D joins; C wakes and learns of D, D comes
     const seen = (await a.status()).members.find(({ id }) => id === c.id)
     return seen?.online === true && seen.matchIndex === (await a.status()).cluster.commitIndex
   })
-  value(await a.group.remove(b.id, d.id))
+  value(await membersOn(a).remove(b.id, d.id))
   expect(await roleOf(a, d.id)).toBe('voter')
   // On a busy machine a transfer may time out; the user is then told to try again.
-  await until('D takes over', async () => (await a.group.lead(d.id)).ok)
+  await until('D takes over', async () => (await membersOn(a).lead(d.id)).ok)
   await leads(d, [a, c, d])
   await house.stop(a)
   applied(await c.notes.putText(note, { body: 'C and D go on', baseRev: null }, wait))
@@ -75,7 +76,7 @@ test('the frozen group: C never returns, is removed, and D votes in its place at
     const member = members.find(({ id }) => id === d.id)
     return member?.online === true && member.matchIndex === cluster.commitIndex
   })
-  value(await b.group.remove(idOfC))
+  value(await membersOn(b).remove(idOfC))
   expect(await roleOf(b, d.id)).toBe('voter')
   await house.settled([a, b, d])
   await house.stop(a)
@@ -90,7 +91,7 @@ test('an offline learner cannot replace a voter, and the rejected request change
     return member?.online === false
   })
   // C sleeps too, so B is needed; and with C removed D still is no help.
-  expect(errorOf(await a.group.remove(b.id, d.id))).toMatchObject({ kind: 'not-now' })
+  expect(errorOf(await membersOn(a).remove(b.id, d.id))).toMatchObject({ kind: 'not-now' })
   const members = (await a.status()).members.filter(({ removed }) => !removed)
   expect(members).toHaveLength(4)
 })
@@ -104,7 +105,7 @@ test('18 (etcd#15096, #19563): a learner that never connected is not promoted, a
   const c = await house.start('C', dirs[2])
   const idOfC = await house.pair(a, c)
   await house.settled([a, b, c])
-  value(await a.group.remove(idOfC))
+  value(await membersOn(a).remove(idOfC))
   for (const device of [a, b, c]) await house.stop(device)
   const clock = new FastClock()
   const a2 = await house.start('A', dirs[0], { clock })
@@ -147,11 +148,11 @@ test('23 (etcd FAQ, #21669): a device can be added with one of three offline, bu
 test('25: the last device cannot be removed, and removing one of two leaves a working group', async () => {
   const [a, b] = await house.group('A', 'B')
   if (a === undefined || b === undefined) throw new Error('two')
-  value(await b.group.remove(b.id))
+  value(await membersOn(b).remove(b.id))
   await until('A is alone', async () => (await a.status()).cluster.leaderId === a.id)
   applied(await a.notes.create({ body: 'alone' }, wait))
-  expect(errorOf(await a.group.remove(a.id))).toMatchObject({ kind: 'not-now' })
-  expect((await a.group.consequences(a.id)).allowed).toBe(false)
+  expect(errorOf(await membersOn(a).remove(a.id))).toMatchObject({ kind: 'not-now' })
+  expect((await membersOn(a).consequences(a.id)).allowed).toBe(false)
   applied(await a.notes.create({ body: 'still here' }, wait))
 })
 
@@ -175,10 +176,10 @@ test('a removed device lists the edits that never reached the others', async () 
   const a2 = await house.start('A', dirs[0])
   await house.start('B', dirs[1])
   await until('the two lead', async () => (await a2.status()).cluster.leaderId !== null)
-  value(await a2.group.remove(removed))
+  value(await membersOn(a2).remove(removed))
   const back = await house.start('C', dirs[2])
   await until('it knows', async () => (await back.status()).device.role === 'removed')
-  const unsent = await back.group.unsent()
+  const unsent = await membersOn(back).unsent()
   expect(unsent.map(({ title }) => title).sort()).toEqual(['Known', 'Unknown'])
   expect((await back.status()).sentence).toContain(
     '2 edits were never synced to your other devices.',

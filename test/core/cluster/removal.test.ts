@@ -6,6 +6,7 @@ import { tickMs } from '../../../src-main/core/cluster/timing/raft-settings.ts'
 import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
+import { membersOn } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -55,13 +56,13 @@ test('the last voter crashes before learning of the other’s removal, and learn
   const b = await house.start('B', dirOfB)
   await house.pair(a, b)
   await house.settled([a, b])
-  value(await b.group.lead(a.id))
+  value(await membersOn(b).lead(a.id))
   const { id } = applied(await a.notes.create({ body: 'shared' }, wait))
   await until('B has it', async () => (await textOf(b, id)) === 'shared')
   await until('nothing is owed to the disk', () => performance.now() - disk.wroteAt > owedMs)
 
   disk.acceptOnly(1)
-  const removing = a.group.remove(b.id)
+  const removing = membersOn(a).remove(b.id)
   await until('the disk is stuck behind the entry', () => disk.isStuck)
   await a.notes.putText(id, { body: 'shared, and only on B', baseRev: null }, { ms: 0 })
   await until('B knows that it was removed', () => isRemoved(b))

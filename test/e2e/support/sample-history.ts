@@ -1,6 +1,8 @@
 /** Notes with versions and conflicts, written on the devices of a group. */
+
 import { liveMs } from '../../../src-main/core/notes/editing/group-contact.ts'
 import { applied, value, wait } from '../../app/support/devices.ts'
+import { versionsOf } from '../../app/support/operations.ts'
 import type { SampleNote, TestDevice } from './test-device.ts'
 
 export interface SampleVersion {
@@ -79,7 +81,7 @@ export async function addTitleConflict(device: TestDevice): Promise<{ id: string
     rename(device.member('Desktop'), 'Sourdough, the version that works'),
   ])
   await device.synced()
-  const [review] = value(await device.api.versions.reviews(id))
+  const [review] = value(await versionsOf(device.api).reviews(id))
   if (review?.kind !== 'title') throw new Error('the renames made no conflict')
   return { id, lost: review.lost }
 }

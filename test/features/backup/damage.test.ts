@@ -1,4 +1,5 @@
 /** [K7] Random damage to a backup. `QUIRE_BACKUP_RUNS=500` tries that many new cases. */
+
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import fc from 'fast-check'
@@ -9,6 +10,7 @@ import { unlock } from '../../../src-main/features/backup/identity-file.ts'
 import { type RecordIndex, readIndex } from '../../../src-main/features/backup/record-index.ts'
 import type { MissingPart } from '../../../src-shared/ipc/backup-calls.ts'
 import { applied, errorOf, Household, value, wait } from '../../app/support/devices.ts'
+import { versionsOf } from '../../app/support/operations.ts'
 import { bytesOf, cheap, filesIn, passphrase, putFile, settled } from './support.ts'
 
 const runs = Number(process.env.QUIRE_BACKUP_RUNS ?? 0)
@@ -204,7 +206,7 @@ async function expectRestore(scratch: Household, path: string, expected): Promis
   }
   for (const id of Object.keys(committed)) {
     if (missing.some((part) => part.id === id)) continue
-    expect(`${value(await device.versions.read(id, 1)).text}`).toContain('water the plants')
+    expect(`${value(await versionsOf(device).read(id, 1)).text}`).toContain('water the plants')
   }
 
   const running = await scratch.start('Running')

@@ -1,4 +1,5 @@
 /** Damage on the device costs what it hits, and never the backup. */
+
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
@@ -11,6 +12,7 @@ import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
 import { freeze } from '../../../src-shared/notes/replicated/state.ts'
 import { applied, Household, textOf, value, wait } from '../../app/support/devices.ts'
 import { at, EvictionBench } from '../../app/support/eviction.ts'
+import { versionsOf } from '../../app/support/operations.ts'
 import { noteId } from '../../storage/store/examples.ts'
 import { filesIn, fill, soup } from './support.ts'
 
@@ -38,7 +40,7 @@ test('damaged note and history files do not stop a backup', async () => {
   expect(made).toMatchObject({ verified: true, notes: 2, missingNotes: 0 })
   const restored = await house.start('New', undefined, { restoreFrom: made.path })
   expect(await textOf(restored, id)).toBe(soup)
-  expect(value(await restored.versions.read(sound, 1)).text).toBe('Beans')
+  expect(value(await versionsOf(restored).read(sound, 1)).text).toBe('Beans')
 })
 
 test('a text that no file has any more, and an attachment on a bad sector, are left out and counted', async () => {

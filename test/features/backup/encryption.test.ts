@@ -13,6 +13,7 @@ import {
   validatePassphrase,
 } from '../../../src-shared/ipc/backup-passphrase.ts'
 import { errorOf, Household, textOf, until, value } from '../../app/support/devices.ts'
+import { membersOn, versionsOf } from '../../app/support/operations.ts'
 import { isInstalled, testIf } from '../../support/skipping.ts'
 import {
   bytesOf,
@@ -79,7 +80,7 @@ test('the passphrase alone restores a new device, which goes on encrypting', asy
   value(await device.backup.create(disk, passphrase))
   const restored = await restoredFrom(disk, passphrase.normalize('NFD'))
   expect(await textOf(restored, id)).toBe(soup)
-  expect(value(await restored.versions.read(id, 1)).text).toContain('Parsley')
+  expect(value(await versionsOf(restored).read(id, 1)).text).toContain('Parsley')
   expect(await bytesOf(restored, 'pond.png')).toEqual(picture)
   const { path, isEncrypted } = value(await restored.backup.create(disk))
   expect(isEncrypted).toBe(true)
@@ -176,7 +177,7 @@ test('erasing a device removes the keys of its backups', async () => {
   const desktop = await house.start('Desktop')
   await house.pair(device, desktop)
   await house.settled([device, desktop])
-  value(await desktop.group.remove(device.id))
+  value(await membersOn(desktop).remove(device.id))
   await until('it knows', async () => (await device.status()).device.role === 'removed')
   expect(existsSync(join(dir, 'backup-keys/keys.json'))).toBe(true)
   value(await device.group.erase('Kitchen laptop'))

@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest'
 import { applied, Household, value, wait } from '../../app/support/devices.ts'
+import { linksOn } from '../../app/support/operations.ts'
 
 const house = new Household()
 afterAll(() => house.close())
@@ -23,7 +24,7 @@ test.each([
     const notes = await device.notes.all()
     const idOf = (name) => notes.find(({ title }) => title === name).id
     expect(notes).toHaveLength(2)
-    const { links } = value(await device.links.of(idOf('Garden')))
+    const { links } = value(await linksOn(device).of(idOf('Garden')))
     expect(links.map(({ noteId }) => noteId)).toEqual(Array(3).fill(idOf('Roof')))
   }
 })
@@ -39,5 +40,5 @@ test('a restored note has the backlinks of its former id', async () => {
   value(await device.backup.restore(path, [roof], { wait }))
   const { id } = (await device.notes.all()).find(({ title }) => title === 'Roof')
   expect(id).not.toBe(roof)
-  expect(value(await device.links.of(id)).backlinks).toMatchObject([{ id: garden }])
+  expect(value(await linksOn(device).of(id)).backlinks).toMatchObject([{ id: garden }])
 })

@@ -10,6 +10,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
+import { membersOn, versionsOf } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -81,7 +82,7 @@ test('with two of three lost, the third founds a new group with all notes and it
   expect(note.summary).toMatchObject({ title: 'Given', tags: ['x', 'y'], rev: rev + 1 })
   const thrown = value(await a.notes.read(trashed, { linearizable: false }))
   expect(thrown.summary.trashed).toBe(true)
-  const { versions, isComplete } = value(await a.versions.list(id, { limit: 10, cursor: null }))
+  const { versions, isComplete } = value(await versionsOf(a).list(id, { limit: 10, cursor: null }))
   expect(versions.map((version) => version.rev)).toEqual([3, 2, 1])
   expect(isComplete).toBe(true)
   expect(a.windows.pull(id, opened.version)?.steps).toEqual([])
@@ -137,7 +138,7 @@ test('a removed device is erased when its name is typed: nothing of it stays, an
   const { id } = applied(await a.notes.create({ body: 'to be wiped from B' }, wait))
   await until('B has it', async () => (await textOf(b, id)) === 'to be wiped from B')
   expect(errorOf(await b.group.erase('B'))).toMatchObject({ kind: 'not-now' })
-  value(await a.group.remove(b.id))
+  value(await membersOn(a).remove(b.id))
   await until('it knows', async () => (await b.status()).device.role === 'removed')
   const removed = b.id
   expect(errorOf(await b.group.erase('yes'))).toMatchObject({ kind: 'malformed' })

@@ -1,4 +1,5 @@
 /** The past of notes on real devices: kept where it was made, fetched where a snapshot left it out. */
+
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
@@ -13,6 +14,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
+import { versionsOf } from '../../app/support/operations.ts'
 
 let household = new Household()
 
@@ -28,22 +30,22 @@ test('versions are listed, read and restored, and an unknown version is rejected
   const { id } = applied(await device.notes.create({ body: 'one' }, wait))
   await device.notes.putText(id, { body: 'one two', baseRev: null }, wait)
   await device.notes.edit(id, { title: 'Numbers' }, wait)
-  const { versions, isComplete } = value(await device.versions.list(id, page))
+  const { versions, isComplete } = value(await versionsOf(device).list(id, page))
   expect(versions.map(({ rev, deviceId }) => [rev, deviceId])).toEqual([
     [2, device.id],
     [1, device.id],
   ])
   expect(isComplete).toBe(true)
-  expect(value(await device.versions.read(id, 1))).toMatchObject({ rev: 1, text: 'one' })
-  expect(applied(await device.versions.revert(id, 1, wait)).rev).toBe(3)
+  expect(value(await versionsOf(device).read(id, 1))).toMatchObject({ rev: 1, text: 'one' })
+  expect(applied(await versionsOf(device).revert(id, 1, wait)).rev).toBe(3)
   expect(await textOf(device, id)).toBe('one')
-  expect(errorOf(await device.versions.read(id, 4)).kind).toBe('not-found')
-  expect(errorOf(await device.versions.revert(id, 0, wait)).kind).toBe('not-found')
-  expect(errorOf(await device.versions.list('a'.repeat(32), page)).kind).toBe('not-found')
-  expect(errorOf(await device.versions.resolve(id, { review: '2', as: 'both' }, wait)).kind).toBe(
-    'not-now',
-  )
-  expect(value(await device.versions.reviews(id))).toEqual([])
+  expect(errorOf(await versionsOf(device).read(id, 4)).kind).toBe('not-found')
+  expect(errorOf(await versionsOf(device).revert(id, 0, wait)).kind).toBe('not-found')
+  expect(errorOf(await versionsOf(device).list('a'.repeat(32), page)).kind).toBe('not-found')
+  expect(
+    errorOf(await versionsOf(device).resolve(id, { review: '2', as: 'both' }, wait)).kind,
+  ).toBe('not-now')
+  expect(value(await versionsOf(device).reviews(id))).toEqual([])
 })
 
 test('an uncommitted note has an empty history and is not reported as unknown', async () => {
@@ -53,7 +55,7 @@ test('an uncommitted note has an empty history and is not reported as unknown', 
   await household.settled([laptop, desktop])
   await household.stop(desktop)
   const { id } = value(await laptop.notes.create({ body: 'alone' }, { ms: 0 }))
-  expect(value(await laptop.versions.list(id, page))).toMatchObject({
+  expect(value(await versionsOf(laptop).list(id, page))).toMatchObject({
     versions: [],
     isComplete: true,
   })
@@ -67,8 +69,8 @@ test('history survives a restart and is deleted when its note is purged', async 
     await device.notes.putText(id, { body: `one ${n}`, baseRev: null }, wait)
   await household.stop(device)
   const again = await household.start('Laptop', dir)
-  expect(value(await again.versions.list(id, page)).versions).toHaveLength(71)
-  expect(value(await again.versions.read(id, 2)).text).toBe('one 0')
+  expect(value(await versionsOf(again).list(id, page)).versions).toHaveLength(71)
+  expect(value(await versionsOf(again).read(id, 2)).text).toBe('one 0')
   const file = join(dir, 'history', `${id}.hist`)
   expect(existsSync(file)).toBe(true)
   await again.notes.purge(id, wait)
@@ -87,10 +89,10 @@ test('a device that receives a snapshot fetches the notes’ history automatical
   await household.pair(laptop, joiner)
   await until('the note is there', async () => (await textOf(joiner, id)) === 'one 69')
   await until('its past is on the disk', () => existsSync(join(dir, 'history', `${id}.hist`)))
-  const here = value(await joiner.versions.list(id, page))
-  const there = value(await laptop.versions.list(id, page))
+  const here = value(await versionsOf(joiner).list(id, page))
+  const there = value(await versionsOf(laptop).list(id, page))
   expect(here).toEqual<HistoryPage>(there)
-  expect(value(await joiner.versions.read(id, 3)).text).toBe('one 1')
+  expect(value(await versionsOf(joiner).read(id, 3)).text).toBe('one 1')
 })
 
 test('an import keeps its first versions when the app is closed right after it', async () => {
@@ -99,11 +101,11 @@ test('an import keeps its first versions when the app is closed right after it',
   const count = 3_000
   const bytes = Buffer.from('x'.repeat((1.2 * snapshotBytes) / count))
   const files = Array.from({ length: count }, (_, n) => ({ path: `${n}.md`, bytes }))
-  value(await device.transfer.importFiles({ run: '1', source: '' }, files))
+  value(await (await device.transfer.importing()).files({ run: '1', source: '' }, files))
   await household.stop(device)
   const again = await household.start('Laptop', dir)
   const [note] = await again.notes.all()
-  value(await again.versions.list(note?.id ?? '', page)) // waits for what is being written
+  value(await versionsOf(again).list(note?.id ?? '', page)) // waits for what is being written
   const written = readdirSync(join(dir, 'history')).filter((name) => name.endsWith('.hist'))
   expect(written.length).toBe(count)
 })

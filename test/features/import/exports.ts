@@ -54,14 +54,14 @@ export function joplinItem(id: string, type: number, text: string, properties: o
   return { [`${id.repeat(32)}.md`]: `${text}\n\n${lines.join('\n')}` }
 }
 
-export function upload(
+export async function upload(
   device: Device,
   name: string,
   data: string | Uint8Array,
   from: Partial<UploadFrom> = {},
 ) {
   const options = { source: '', isConfirmed: false, language: 'en-US', name, ...from }
-  return device.transfer.importZip(Readable.from([Buffer.from(data)]), options)
+  return (await device.transfer.importing()).upload(Readable.from([Buffer.from(data)]), options)
 }
 
 /** With the trash, sorted by title. */

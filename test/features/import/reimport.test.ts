@@ -1,6 +1,8 @@
 /** Importing again, undoing, previewing and cancelling, on a device. */
+
 import { afterEach, expect, test } from 'vitest'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
+import { versionsOf } from '../../app/support/operations.ts'
 import {
   enexNote,
   enexOf,
@@ -170,7 +172,7 @@ test('importing a file again lists a conflict with an edit of its note', async (
   applied(await device.notes.putText(id, { body, baseRev: null }, wait))
   value(await upload(device, 'a.zip', zipOf({ 'trip.md': 'Trip\n\nWe leave on Sunday.\n' })))
   await until('the import to commit', async () => (await device.status()).outbox.pending === 0)
-  expect(value(await device.versions.reviews(id))).toMatchObject([
+  expect(value(await versionsOf(device).reviews(id))).toMatchObject([
     { places: [{ mine: 'We leave on Sunday.', theirs: 'We leave on Tuesday.' }] },
   ])
 })

@@ -1,10 +1,12 @@
 /** Links that a rename did not rewrite, because an offline device wrote them under the old name. */
+
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { importInbox } from '../../../src-main/entry/serve/inbox.ts'
 import { inboxDir } from '../../../src-main/features/data-dir/layout.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
+import { linksOn, run } from '../../app/support/operations.ts'
 import { upload, zipOf } from '../import/exports.ts'
 
 let house = new Household()
@@ -15,7 +17,7 @@ afterEach(async () => {
 
 const create = async (device, note) => applied(await device.notes.create(note, wait)).id
 const reached = async (device, id) =>
-  value(await device.links.of(id)).links.map(({ noteId }) => noteId)
+  value(await linksOn(device).of(id)).links.map(({ noteId }) => noteId)
 
 test.each([
   ['a new note', (device) => create(device, { title: 'Garden' })],
@@ -27,7 +29,7 @@ test.each([
       const idOf = async (title) =>
         (await device.notes.all()).find((note) => note.title === title).id
       await reached(device, await idOf('Own'))
-      expect(await device.links.text(await idOf('Own'))).toBe('[[Garden]]')
+      expect(await linksOn(device).text(await idOf('Own'))).toBe('[[Garden]]')
       return idOf('Garden')
     },
   ],
@@ -40,12 +42,12 @@ test.each([
         ['Garden.md', 'new'],
       ]) {
         const file = { path, bytes: Buffer.from(text), modifiedAt: null }
-        value(await device.transfer.importFiles(run, [file]))
+        value(await (await device.transfer.importing()).files(run, [file]))
       }
       const idOf = async (title) =>
         (await device.notes.all()).find((note) => note.title === title).id
       await reached(device, await idOf('Own'))
-      expect(await device.links.text(await idOf('Own'))).toBe('[[Garden]]')
+      expect(await linksOn(device).text(await idOf('Own'))).toBe('[[Garden]]')
       return idOf('Garden')
     },
   ],
@@ -88,14 +90,14 @@ test.each([
     'a rename',
     async (device) => {
       const id = await create(device, { title: 'Draft' })
-      value(await device.links.rename(id, 'Garden'))
+      value(await linksOn(device).rename(id, 'Garden'))
       return id
     },
   ],
 ])('a link by a former name keeps its note when %s takes that name', async (_how, reuse) => {
   const device = await house.start('Laptop')
   const yard = await create(device, { title: 'Garden' })
-  value(await device.links.rename(yard, 'Back yard'))
+  value(await linksOn(device).rename(yard, 'Back yard'))
   const late = await create(device, { title: 'Late', body: '[[Garden#Beds]] [it](Garden.md)' })
   const garden = await reuse(device)
   const later = await create(device, { title: 'Later', body: '[[Garden]]' })
@@ -103,17 +105,17 @@ test.each([
     [yard, yard],
     [garden],
   ])
-  expect(await device.links.text(late)).toBe('[[Back yard#Beds]] [it](Back%20yard.md)')
+  expect(await linksOn(device).text(late)).toBe('[[Back yard#Beds]] [it](Back%20yard.md)')
 })
 
 test('a link by a former name keeps its note when a daily note takes that name', async () => {
   const device = await house.start('Laptop')
   const trip = await create(device, { title: '2026-03-14' })
-  value(await device.links.rename(trip, 'Trip to Ghent'))
+  value(await linksOn(device).rename(trip, 'Trip to Ghent'))
   const late = await create(device, { title: 'Late', body: 'See [[2026-03-14]]' })
-  const day = value(await device.daily.open({ date: '2026-03-14' }, wait))
+  const day = value(await run(device, 'POST /v1/daily', { date: '2026-03-14' }, wait))
   expect(day.state).toBe('created')
   const later = await create(device, { title: 'Later', body: '[[2026-03-14]]' })
   expect([await reached(device, late), await reached(device, later)]).toEqual([[trip], [day.id]])
-  expect(await device.links.text(late)).toBe('See [[Trip to Ghent]]')
+  expect(await linksOn(device).text(late)).toBe('See [[Trip to Ghent]]')
 })

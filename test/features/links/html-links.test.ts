@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest'
 import { applied, Household, value, wait } from '../../app/support/devices.ts'
+import { linksOn } from '../../app/support/operations.ts'
 
 const house = new Household()
 afterAll(() => house.close())
@@ -12,9 +13,9 @@ test('an HTML link to a note follows a rename and a move, and others stay', asyn
     `<a href="${path}#Goals">a</a> <a href='${path}'>b</a>\n\n<p><a href=${path}>c</a></p>\n\n` +
     '<a href="https://example.org/Plan.md">d</a> <a href="Plan.html">e</a> `<a href="Plan.md">`\n'
   const id = await create({ title: 'Index', notebook: 'Work', body: text('Plan.md') })
-  value(await device.links.rename(plan, "Ann's R&D"))
-  expect(await device.links.text(id)).toBe(text('Ann%27s%20R%26D.md'))
+  value(await linksOn(device).rename(plan, "Ann's R&D"))
+  expect(await linksOn(device).text(id)).toBe(text('Ann%27s%20R%26D.md'))
   value(await device.notes.edit(id, { notebook: 'Home' }, wait))
-  await expect.poll(() => device.links.text(id)).toBe(text('../Work/Ann%27s%20R%26D.md'))
-  expect(value(await device.links.of(plan)).backlinks).toMatchObject([{ id }])
+  await expect.poll(() => linksOn(device).text(id)).toBe(text('../Work/Ann%27s%20R%26D.md'))
+  expect(value(await linksOn(device).of(plan)).backlinks).toMatchObject([{ id }])
 })

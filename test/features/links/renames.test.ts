@@ -1,4 +1,5 @@
 /** Renames as a window makes them: undo, first lines, crashes, and devices that are apart. */
+
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
@@ -8,6 +9,7 @@ import { inlineTagsUndo } from '../../../src-shared/ipc/links.ts'
 import { formerNamesMax } from '../../../src-shared/links/note-names.ts'
 import { DeskWindow } from '../../app/support/desk-window.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
+import { linksOn } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -16,15 +18,15 @@ afterEach(async () => {
 })
 
 const create = async (device, note) => applied(await device.notes.create(note, wait)).id
-const text = (device, id) => device.links.text(id)
+const text = (device, id) => linksOn(device).text(id)
 const reached = async (device, id) =>
-  value(await device.links.of(id)).links.map(({ noteId }) => noteId)
+  value(await linksOn(device).of(id)).links.map(({ noteId }) => noteId)
 const isCommitted = async (device) => (await device.status()).outbox.pending === 0
 
 /** Only the mirror sends whole batches of requests. */
 async function renamesOf(device): Promise<Renames> {
   const spy = vi.spyOn(Renames.prototype, 'undo')
-  await device.links.undo('unknown')
+  await linksOn(device).undo('unknown')
   const [renames] = spy.mock.contexts
   spy.mockRestore()
   return renames as Renames
@@ -36,21 +38,21 @@ test('one undo restores the name and every link as it was written, and keeps lat
   const other = await create(device, { title: 'Yard', notebook: 'Archive/Old' })
   const body = 'Home\n[[garden]] [[Yard]] [[Out/GARDEN|Garden]] [[Garden]]'
   const home = await create(device, { body })
-  const { updated, undo } = value(await device.links.rename(garden, 'Yard'))
+  const { updated, undo } = value(await linksOn(device).rename(garden, 'Yard'))
   expect(updated).toEqual([home])
   expect(await text(device, home)).toBe(
     'Home\n[[Yard]] [[Archive/Old/Yard]] [[Out/Yard|Yard]] [[Yard]]',
   )
   const typed = `${await text(device, home)} and [[Out/Yard]]`
   await device.notes.putText(home, { body: typed, baseRev: null }, wait)
-  value(await device.links.undo(undo))
+  value(await linksOn(device).undo(undo))
   expect(await text(device, home)).toBe(`${body} and [[Out/Garden]]`)
   expect(await reached(device, home)).toEqual([garden, other, garden, garden, garden])
   expect(value(await device.notes.read(garden, { linearizable: false })).summary).toMatchObject({
     title: 'Garden',
     titleDerived: true,
   })
-  expect(errorOf(await device.links.undo(undo)).kind).toBe('not-now')
+  expect(errorOf(await linksOn(device).undo(undo)).kind).toBe('not-now')
 })
 
 test('a move of a whole notebook keeps relative links inside it, and moving back undoes it exactly', async () => {
@@ -110,7 +112,7 @@ test.each([
       await renames.change([{ id, notebook, naming: name && { title: name, isRenamed: true } }]),
     )
   }
-  expect(value(await device.links.of(id)).path).toBe(path)
+  expect(value(await linksOn(device).of(id)).path).toBe(path)
 })
 
 test('a changed first line renames the note only when the cursor leaves it', async () => {
@@ -128,9 +130,9 @@ test('a changed first line renames the note only when the cursor leaves it', asy
   expect(await reached(device, home)).toEqual([note, plane])
   await type('ts', '# Planets')
   expect(await text(device, home)).toBe('[[Plan]] [[Plane]]')
-  const { undo } = value(await device.links.titleLeft(note))
+  const { undo } = value(await linksOn(device).titleLeft(note))
   expect(await text(device, home)).toBe('[[Planets]] [[Plane]]')
-  value(await device.links.undo(undo))
+  value(await linksOn(device).undo(undo))
   expect([await text(device, note), await text(device, home)]).toEqual([
     '# Plan\n\ntext',
     '[[Plan]] [[Plane]]',
@@ -181,12 +183,12 @@ test('the oldest former names and undos are dropped at their limits', async () =
   const note = await create(device, { title: 'Name 0' })
   const undos: string[] = []
   for (let n = 1; n <= formerNamesMax; n++) {
-    undos.push(value(await device.links.rename(note, `Name ${n}`)).undo)
+    undos.push(value(await linksOn(device).rename(note, `Name ${n}`)).undo)
   }
   const home = await create(device, { title: 'Home', body: '[[Name 0]] [[Name 1]]' })
   expect(await reached(device, home)).toEqual([null, note])
-  expect((await device.links.undo(undos.at(-undosMax - 1))).ok).toBe(false)
-  expect((await device.links.undo(undos.at(-undosMax))).ok).toBe(true)
+  expect((await linksOn(device).undo(undos.at(-undosMax - 1))).ok).toBe(false)
+  expect((await linksOn(device).undo(undos.at(-undosMax))).ok).toBe(true)
 })
 
 test('concurrent offline renames keep both names, and every link keeps its target', async () => {
@@ -207,12 +209,12 @@ test('concurrent offline renames keep both names, and every link keeps its targe
   const restart = (at) =>
     house.start('Again', dirs[at], { listen: { host: '127.0.0.1', port: ports[at] } })
   await house.stop(two)
-  value(await one.links.rename(garden, 'Back yard'))
-  value(await one.links.rename(a, 'Same'))
+  value(await linksOn(one).rename(garden, 'Back yard'))
+  value(await linksOn(one).rename(a, 'Same'))
   await house.stop(one)
   two = await restart(1)
-  value(await two.links.rename(garden, 'Allotment'))
-  value(await two.links.rename(b, 'Same'))
+  value(await linksOn(two).rename(garden, 'Allotment'))
+  value(await linksOn(two).rename(b, 'Same'))
   one = await restart(0)
   for (const dir of dirs) {
     await until('the renames to end', () => readdirSync(join(dir, 'renames')).length === 0)
@@ -307,7 +309,7 @@ test('renaming a tag rewrites inline and nested ones, and its undo only those', 
     '#trips, #trips/japan #trips #travelling `#travel` [[Note#travel]]',
   )
   expect(await device.notes.all()).toMatchObject([{ tags: ['trips'] }])
-  value(await device.links.undo(inlineTagsUndo))
+  value(await linksOn(device).undo(inlineTagsUndo))
   expect(await text(device, note)).toBe(body)
 })
 

@@ -5,6 +5,7 @@ import { RenameJournal } from '../../../src-main/features/links/rename-journal.t
 import { RenameRunner } from '../../../src-main/features/links/rename-runner.ts'
 import { inlineTagsUndo } from '../../../src-shared/ipc/links.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
+import { linksOn } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -45,7 +46,7 @@ test('a start finishes the tag renames that a crash interrupted, and renames no 
   }
   device = await house.start('Laptop', dir)
   await until('the renames to end', () => readdirSync(join(dir, 'renames')).length === 0)
-  const texts = await Promise.all([waiting, done, unbegun].map((id) => device.links.text(id)))
+  const texts = await Promise.all([waiting, done, unbegun].map((id) => linksOn(device).text(id)))
   expect(texts).toEqual(['#p/x and #p/x/x', '#p/x and #p/x/x', 'Go #trips'])
   const tags = Object.fromEntries((await device.notes.all()).map(({ id, tags }) => [id, tags]))
   expect([tags[done], tags[unbegun]]).toEqual([['p/x'], ['trips']])
@@ -78,7 +79,7 @@ test('a start finishes a tag rename in `tags` properties, each once', async () =
   }
   device = await house.start('Laptop', dir)
   await until('the renames to end', () => readdirSync(join(dir, 'renames')).length === 0)
-  const texts = await Promise.all(ids.map((id) => device.links.text(id)))
+  const texts = await Promise.all(ids.map((id) => linksOn(device).text(id)))
   expect(texts).toEqual(cases.map(([, renamed]) => renamed))
 })
 
@@ -87,7 +88,7 @@ test('a tag rename stores its plan before it edits a text', async () => {
   const device = await house.start('Laptop', dir)
   const id = await create(device, { title: 'Note', body: '#p #P/x' })
   value(await device.notes.renameAll({ what: 'tag', from: 'p', to: 'p/x' }, wait))
-  expect(await device.links.text(id)).toBe('#p/x #p/x/x')
+  expect(await linksOn(device).text(id)).toBe('#p/x #p/x/x')
   // The folder is made for the first plan.
   expect(readdirSync(dir)).toContain('renames')
 })
@@ -133,7 +134,7 @@ test('a rename that was rejected, or not saved before a crash, changes nothing a
   rmSync(obstacle, { recursive: true })
   device = await house.start('Laptop', dir)
   await until('the plans to go', () => readdirSync(journal).length === 0)
-  expect(await device.links.text(id)).toBe('#a')
+  expect(await linksOn(device).text(id)).toBe('#a')
   expect(await device.notes.summaries([id])).toMatchObject([{ tags: ['a'], notebook: 'Work' }])
 })
 
@@ -153,7 +154,7 @@ test('a start rewrites the texts of a nested rename whose properties were rename
   writeFileSync(join(dir, 'renames/1.json'), JSON.stringify(plan))
   device = await house.start('Laptop', dir)
   await until('the rename to end', () => readdirSync(join(dir, 'renames')).length === 0)
-  expect(await device.links.text(id)).toBe('#a/b')
+  expect(await linksOn(device).text(id)).toBe('#a/b')
   expect(await device.notes.summaries([id])).toMatchObject([{ tags: ['a/b'] }])
 })
 
@@ -169,7 +170,7 @@ test('undo of a tag merge restores the renamed tags in edited texts, and keeps n
   for (const [at, [, body]] of cases.entries()) {
     value(await device.notes.putText(ids[at], { body, baseRev: null }, wait))
   }
-  value(await device.links.undo(inlineTagsUndo))
-  const texts = await Promise.all(ids.map((id) => device.links.text(id)))
+  value(await linksOn(device).undo(inlineTagsUndo))
+  const texts = await Promise.all(ids.map((id) => linksOn(device).text(id)))
   expect(texts).toEqual(cases.map(([, , undone]) => undone))
 })

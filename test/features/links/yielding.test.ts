@@ -1,10 +1,12 @@
 /** Real renames against people's edits: on devices that were apart, and in saves from an older text. */
+
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { DeskWindow } from '../../app/support/desk-window.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
+import { linksOn } from '../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -36,12 +38,12 @@ async function prepare(device) {
     ids.push(await create(device, { title: `Case ${at}`, body }))
   }
   const rename = async (renamer) => {
-    value(await renamer.links.rename(garden, 'Yard'))
-    value(await renamer.links.rename(garden, 'Back yard'))
+    value(await linksOn(renamer).rename(garden, 'Yard'))
+    value(await linksOn(renamer).rename(garden, 'Back yard'))
     value(await renamer.notes.renameAll({ what: 'notebook', from: 'Work', to: 'Job' }, saved))
     value(await renamer.notes.renameAll({ what: 'tag', from: 'home', to: 'house' }, saved))
   }
-  return { ids, rename, texts: (reader) => Promise.all(ids.map((id) => reader.links.text(id))) }
+  return { ids, rename, texts: (reader) => Promise.all(ids.map((id) => linksOn(reader).text(id))) }
 }
 
 test.each(['renames', 'edits'])('rewrites yield when the offline device %s', async (offline) => {
@@ -104,7 +106,7 @@ test('rewrites yield to an editor that saves a mirrored file from before the ren
   value(await device.mirror.choose(folder))
   await until('the mirror', () => device.mirror.status.isUpToDate)
   const buffer = readFileSync(file, 'utf8')
-  value(await device.links.rename(garden, 'Yard'))
+  value(await linksOn(device).rename(garden, 'Yard'))
   await until('the new name', () => readFileSync(file, 'utf8').includes('Yard'))
   writeFileSync(file, buffer.replace('\nSee [[Garden]] today.\n', ''))
   await expect

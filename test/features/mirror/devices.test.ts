@@ -1,9 +1,11 @@
 /** The mirror together with conflicts, attachments, backups and a second mirror, on real devices and folders. */
+
 import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
+import { versionsOf } from '../../app/support/operations.ts'
 
 let house: Household
 beforeEach(() => {
@@ -48,10 +50,10 @@ test('the conflict of an untouched stale buffer shows the removed line, and brin
   write(dir, 'List.md', 'List\n\nMilk\n')
   const review = await until(
     'the conflict',
-    async () => value(await device.versions.reviews(id))[0],
+    async () => value(await versionsOf(device).reviews(id))[0],
   )
   expect(review.places).toMatchObject([{ mine: '', theirs: 'Tea\n' }])
-  value(await device.versions.resolve(id, { review: review.id, as: 'theirs' }, wait))
+  value(await versionsOf(device).resolve(id, { review: review.id, as: 'theirs' }, wait))
   await soon(() => read(dir, 'List.md')).toBe('List\n\nMilk\nTea\n')
 })
 

@@ -5,6 +5,7 @@ import { Readable } from 'node:stream'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
+import { membersOn } from '../../app/support/operations.ts'
 
 let house: Household
 let device: Awaited<ReturnType<Household['start']>>
@@ -211,7 +212,7 @@ test.for([true, false])(
       fs.readdirSync(folder, { recursive: true }).filter((path) => path.endsWith('.kept'))
     await soon(() => [read('Secret.md'), kept().length]).toEqual(['Secret\n\nMore\n', 1])
     if (!isOn) value(await device.mirror.choose(null))
-    value(await other.group.remove(removed.id))
+    value(await membersOn(other).remove(removed.id))
     await until('it knows', async () => (await removed.status()).device.role === 'removed')
     value(await removed.group.erase('Old'))
     await soon(() => [removed.mirror.status, kept()]).toEqual([null, []])

@@ -13,6 +13,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
+import { membersOn } from '../../app/support/operations.ts'
 import { testWithLoopbackAddresses } from '../../support/skipping.ts'
 
 let house = new Household()
@@ -124,7 +125,7 @@ test('a device without a leader admits no joiner', async () => {
 
 test('an unreachable removed device rejoins with a member’s code, and cannot add devices itself', async () => {
   const [a, b] = (await house.group('A', 'B')) as [Device, Device]
-  value(await a.group.remove(b.id, null))
+  value(await membersOn(a).remove(b.id, null))
   await until('B knows', async () => (await b.status()).device.role === 'removed')
   const n = await house.start('N')
   const { code, address } = value(await n.pairing.open())

@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from 'vitest'
 import { longQueueMin } from '../../../src-shared/notes/editing/sending.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
+import { versionsOf } from '../../app/support/operations.ts'
 
 const house = new Household()
 afterAll(() => house.close())
@@ -14,7 +15,9 @@ test('more than `longQueueMin` versions all arrive, across a restart and with an
     applied(await lone.notes.putText(id, { body: String(count), baseRev: null }, wait))
   }
   const timesOn = async (device) =>
-    value(await device.versions.list(id, { limit: 500, cursor: null })).versions.map(({ at }) => at)
+    value(await versionsOf(device).list(id, { limit: 500, cursor: null })).versions.map(
+      ({ at }) => at,
+    )
   const times = await timesOn(lone)
   await house.pair(host, lone, true)
   value(await lone.notes.putText(id, { body: `${last} and more`, baseRev: null }, { ms: 0 }))
@@ -22,5 +25,5 @@ test('more than `longQueueMin` versions all arrive, across a restart and with an
   await house.start('Lone', dir)
   await until('the last version', async () => (await textOf(host, id)) === `${last} and more`)
   expect((await timesOn(host)).slice(1)).toEqual(times)
-  expect(value(await host.versions.read(id, 101)).text).toBe('100')
+  expect(value(await versionsOf(host).read(id, 101)).text).toBe('100')
 })

@@ -18,6 +18,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
+import { membersOn, versionsOf } from '../../app/support/operations.ts'
 import { member } from '../../network/net/examples.ts'
 
 let house = new Household()
@@ -109,7 +110,7 @@ test('a device that lost its key brings back neither an old text nor a deleted n
   const { id } = applied(await a.notes.create({ body: 'Monday in Paris\n' }, wait))
   const secret = applied(await a.notes.create({ body: 'secret' }, wait))
   await until('B has both', () => textOf(b, secret.id))
-  value(await a.group.remove(b.id))
+  value(await membersOn(a).remove(b.id))
   await house.stop(b)
   for (let rev = 0; rev <= recentChangesMax; rev++) {
     applied(await a.notes.putText(id, { baseRev: null, body: `Cancelled ${rev}\n` }, wait))
@@ -126,10 +127,10 @@ test('a device that lost its key brings back neither an old text nor a deleted n
 test('a device that lost its key does not bring back a text that the group has forgotten', async () => {
   const { a, b, dirOfB } = await two()
   const { id } = applied(await b.notes.create({ body: 'secret\n' }, wait))
-  value(await a.group.remove(b.id))
+  value(await membersOn(a).remove(b.id))
   await house.stop(b)
   applied(await a.notes.putText(id, { baseRev: null, body: 'public\n' }, wait))
-  applied(await a.versions.forget(id, 2, wait))
+  applied(await versionsOf(a).forget(id, 2, wait))
   const back = await house.start('B', dirOfB, { isKeyLost: true })
   await house.pair(a, back, true)
   await allSent(back)
@@ -159,7 +160,7 @@ test.each([1, recentChangesMax + 1])(
     for (let n = 1; n <= edits; n++) {
       applied(await b.notes.putText(id, { baseRev: null, body: `list ${n}\n` }, wait))
     }
-    value(await a.group.remove(b.id))
+    value(await membersOn(a).remove(b.id))
     await house.stop(b)
     b = await restore()
     expect((await b.status()).outbox.pending).toBe(2)
@@ -185,7 +186,7 @@ test('a backup from before the pairing contributes its new edits and no older te
   await house.pair(a, b, true)
   await allSent(b)
   applied(await b.notes.putText(id, { baseRev: null, body: 'Friday\n' }, wait))
-  value(await a.group.remove(b.id))
+  value(await membersOn(a).remove(b.id))
   await house.stop(b)
   b = await restore()
   applied(await b.notes.putText(other.id, { baseRev: null, body: 'one\ntwo\n' }, wait))
@@ -211,11 +212,13 @@ test.each(['goes on', 'is recovered'])(
       }
     }
     await until('A has the history', async () => {
-      const pages = [id, idle.id].map((note) => a.versions.list(note, { limit: 1, cursor: null }))
+      const pages = [id, idle.id].map((note) =>
+        versionsOf(a).list(note, { limit: 1, cursor: null }),
+      )
       const isAll = (await Promise.all(pages)).every((page) => value(page).isComplete)
       return isAll && (await textOf(a, idle.id)) === `${recentChangesMax + 1}\n`
     })
-    if (fate === 'goes on') value(await a.group.remove(b.id))
+    if (fate === 'goes on') value(await membersOn(a).remove(b.id))
     await house.stop(b)
     if (fate === 'is recovered') {
       await until('A may', async () => (await a.group.recovering()).allowed)
@@ -328,7 +331,7 @@ test('a note that merging gave more than `tagsMax` tags keeps no device from joi
     return device.notes.edit(id, { tags }, wait)
   }
   await Promise.all([tag(a), tag(b)])
-  value(await a.group.remove(b.id))
+  value(await membersOn(a).remove(b.id))
   expect((await a.notes.all())[0]?.tags).toHaveLength(2 * tagsMax)
   const host = await house.start('Z')
   await house.pair(host, a, true)
@@ -343,7 +346,7 @@ test('a title and a file added offline are carried over, though the group delete
     'B has both',
     async () => (await textOf(b, id)) !== null && (await filesOf(b)).join() === 'scan.txt',
   )
-  value(await a.group.remove(b.id))
+  value(await membersOn(a).remove(b.id))
   await house.stop(b)
   value(await a.files.mark('scan.txt', 'trashed'))
   value(await a.files.mark('scan.txt', 'purged'))

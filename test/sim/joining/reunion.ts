@@ -1,5 +1,7 @@
 /** In the end all devices come together in one group, as a person would have them, and every word is there. */
+
 import type { Status } from '../../../src-shared/ipc/status.ts'
+import { membersOn } from '../../app/support/operations.ts'
 import type { Machine } from './machine.ts'
 import { statusOf } from './rejoin.ts'
 import type { JoiningWorld } from './world.ts'
@@ -47,8 +49,8 @@ async function leave(world: JoiningWorld, { device, name }: Machine): Promise<vo
   const ghosts = members.filter(
     ({ isSelf, online, role }) => (world.isMaimed || role === 'learner') && !isSelf && !online,
   )
-  for (const { id } of ghosts) await world.ask(device?.group.remove(id), 60_000)
-  const left = await world.ask(device?.group.remove(status.device.id), 60_000)
+  for (const { id } of ghosts) await world.ask(device && membersOn(device).remove(id), 60_000)
+  const left = await world.ask(device && membersOn(device).remove(status.device.id), 60_000)
   world.log(`${name} leaves: ${left?.ok ? 'done' : left?.error.message}`)
 }
 

@@ -1,4 +1,5 @@
 /** One seed: devices are added by code while everything goes wrong that a household knows. */
+import { membersOn } from '../../app/support/operations.ts'
 import type { Report } from '../run.ts'
 import type { Machine } from './machine.ts'
 import { rejoin } from './rejoin.ts'
@@ -95,7 +96,10 @@ async function introduceMoved(world: JoiningWorld): Promise<void> {
   for (const { device } of moved) {
     for (const other of moved) {
       if (other.device === null || other.device === device) continue
-      await world.ask(device?.group.reach(other.device.id, `${other.host}:${port}`), 30_000)
+      await world.ask(
+        device && membersOn(device).reach(other.device.id, `${other.host}:${port}`),
+        30_000,
+      )
     }
   }
 }

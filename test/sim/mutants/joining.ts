@@ -97,7 +97,7 @@ export const joiningMutants: readonly Mutant[] = [
     to: "if (name() !== '') return this.#pairingBlocker()",
     also: [
       {
-        file: 'src-main/app/api/pairing-api.ts',
+        file: 'src-main/features/pairing/pairing-api.ts',
         from: "if (this.#joiner.state.state === 'joining' || hasResponded)",
         to: 'if (false)',
       },

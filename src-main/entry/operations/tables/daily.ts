@@ -10,6 +10,8 @@ import {
   tasksRequest,
 } from '../../../../src-shared/ipc/daily-calls.ts'
 import { boolean, string } from '../../../../src-shared/ipc/public-schema.ts'
+import { openDailyNote } from '../../../features/daily/daily-note.ts'
+import { listTasks, tickEdit } from '../../../features/daily/tasks.ts'
 import { call, fallible, route, write } from '../operation.ts'
 import { integer, noteWrite, oneOf, segment, wait } from '../parameters.ts'
 import { oneNote, written } from '../shared-schemas.ts'
@@ -21,8 +23,8 @@ const day = z.strictObject({
 const tick = oneNote.extend({ key: string.max(64), done: boolean })
 
 export const dailyOperations = [
-  fallible('daily/open', day, async (request, { daily }, { wait }) => {
-    const opened = await daily.open(request, wait)
+  fallible('daily/open', day, async (request, device, { wait }) => {
+    const opened = await openDailyNote(await device.member(), request, wait)
     if (!opened.ok) return opened
     const { written: _written, ...note } = opened.value
     return ok(note)
@@ -31,21 +33,18 @@ export const dailyOperations = [
     params: { wait },
     body: day,
     output: dailyNote,
-    run: (request, { daily }, { wait }) => daily.open(request, wait),
+    run: async (request, device, { wait }) => openDailyNote(await device.member(), request, wait),
     isCreated: ({ state }) => state === 'created',
     isPending: ({ written }) => written?.state === 'saved',
   }),
-  call('tasks/list', tasksRequest, (request, { daily }) => daily.tasks(request)).route(
-    'GET /v1/tasks',
-    'List the open tasks outside templates and the trash',
-    {
-      params: { by: oneOf('note', 'due'), limit: integer(1, tasksLimitMax, 1_000) },
-      output: taskPage,
-    },
-  ),
-  // Fails if the task was reworded or removed since it was listed.
-  write('tasks/tick', tick, ({ id, key, done }, { daily }, { wait }) =>
-    daily.tick(id, key, done, wait),
+  call('tasks/list', tasksRequest, async (request, device) =>
+    listTasks(await device.member(), request),
+  ).route('GET /v1/tasks', 'List the open tasks outside templates and the trash', {
+    params: { by: oneOf('note', 'due'), limit: integer(1, tasksLimitMax, 1_000) },
+    output: taskPage,
+  }),
+  write('tasks/tick', tick, async ({ id, key, done }, device, { wait }) =>
+    (await device.member()).writes().change(id, tickEdit(key, done), wait),
   ).route('PATCH /v1/notes/{id}/tasks/{key}', 'Check or uncheck a task', {
     params: { ...noteWrite, key: segment },
     ...written,

@@ -1,7 +1,7 @@
 /** Managing the members of the group, and leaving it. */
 
 import { z } from 'zod'
-import { isDeviceId } from '../../../../src-shared/base/ids.ts'
+import { type DeviceId, isDeviceId } from '../../../../src-shared/base/ids.ts'
 import {
   destructiveAction,
   doctorReport,
@@ -11,6 +11,8 @@ import {
 import { object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { addressSchema, deviceNameSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { voterLimit } from '../../../../src-shared/ipc/status.ts'
+import type { Device } from '../../../app/device/open-device.ts'
+import { unsentOf } from '../../../features/pairing/recovery.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { parameter } from '../parameters.ts'
 import { ProblemError, unwrap } from '../problem.ts'
@@ -40,9 +42,12 @@ const byDeviceId = {
   present: (_: unknown, { id }: { readonly id: string }) => ({ deviceId: id }),
 }
 
+const remove = (device: Device, id: DeviceId, successor: DeviceId | null) =>
+  device.group.change(({ group }) => group.remove(id, successor))
+
 export const deviceOperations = [
   fallible('devices/reach', newAddress, ({ id, address }, { group }) =>
-    group.reach(id, address),
+    group.change((member) => member.memberAddresses.at(id, address)),
   ).route('POST /v1/devices/{id}/address', 'Set the address of a member, and try to reach it', {
     params,
     output: reached,
@@ -53,45 +58,46 @@ export const deviceOperations = [
     { params, output: object(() => ({ id: string, name: string })), present: (_, named) => named },
   ),
   // The consequences of removing a device, shown before the user confirms.
-  call('devices/consequences', oneDevice, ({ id }, { group }) => group.consequences(id)),
+  call('devices/consequences', oneDevice, async ({ id }, device) =>
+    (await device.member()).reports.removal(id),
+  ),
   // `successor`: the learner that replaces the removed voter; null: any suitable one.
-  write('devices/remove', removal, ({ id, successor }, { group }) => group.remove(id, successor)),
+  write('devices/remove', removal, ({ id, successor }, device) => remove(device, id, successor)),
   route('DELETE /v1/devices/{id}', 'Remove a device permanently', {
     params,
     output: object(() => ({ id: string })),
-    run: async ({ id }, { group }) => unwrap(await group.remove(id)) ?? { id },
+    run: async ({ id }, device) => unwrap(await remove(device, id, null)) ?? { id },
   }),
   route('POST /v1/devices/{id}/replace', 'Remove a voter, and promote a learner in its place', {
     params,
     body: z.strictObject({ by: deviceId }),
     output: object(() => ({ id: string, by: string })),
-    run: async ({ id, by }, { group }) => unwrap(await group.remove(id, by)) ?? { id, by },
+    run: async ({ id, by }, device) => unwrap(await remove(device, id, by)) ?? { id, by },
   }),
-  write('devices/lead', oneDevice, ({ id }, { group }) => group.lead(id)).route(
-    'POST /v1/leader',
-    'Transfer leadership',
-    byDeviceId,
-  ),
-  write('devices/vote', oneDevice, ({ id }, { group }) => group.letVote(id)).route(
-    'POST /v1/voters',
-    'Promote a learner',
-    byDeviceId,
-  ),
-  write('devices/voters', voters, ({ most }, { group }) => group.setVoterLimit(most)).route(
-    'PUT /v1/voters',
-    'Set the maximum number of voters',
-    { output: voters, present: (_, limit) => limit },
-  ),
+  write('devices/lead', oneDevice, ({ id }, device) =>
+    device.group.change(({ group }) => group.lead(id)),
+  ).route('POST /v1/leader', 'Transfer leadership', byDeviceId),
+  // At the limit of voters, the learner replaces the voter with the least uptime.
+  write('devices/vote', oneDevice, ({ id }, device) =>
+    device.group.change(({ group }) => group.letVote(id)),
+  ).route('POST /v1/voters', 'Promote a learner', byDeviceId),
+  write('devices/voters', voters, ({ most }, device) =>
+    device.group.change(({ group }) => group.setVoterLimit(most)),
+  ).route('PUT /v1/voters', 'Set the maximum number of voters', {
+    output: voters,
+    present: (_, limit) => limit,
+  }),
   call('devices/doctor', nothing, (_, { group }) => group.doctor()).route(
     'GET /v1/doctor',
     'Diagnose the connections to the other devices',
     { output: doctorReport },
   ),
-  call('devices/unsent', nothing, (_, { group }) => group.unsent()).route(
-    'GET /v1/outbox',
-    'List the notes with edits that have not reached the other devices',
-    { output: object(() => ({ notes: z.array(unsent) })), present: (notes) => ({ notes }) },
-  ),
+  call('devices/unsent', nothing, async (_, device) =>
+    unsentOf((await device.member()).view),
+  ).route('GET /v1/outbox', 'List the notes with edits that have not reached the other devices', {
+    output: object(() => ({ notes: z.array(unsent) })),
+    present: (notes) => ({ notes }),
+  }),
 
   call('devices/recovering', nothing, (_, { group }) => group.recovering()).route(
     'GET /v1/recover',

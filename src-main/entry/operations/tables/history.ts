@@ -1,6 +1,9 @@
 /** The versions of a note, and merges that wait for a review. */
 
 import { z } from 'zod'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import {
   mergeReview,
   noteVersion,
@@ -15,8 +18,12 @@ import {
   stringOrNull,
 } from '../../../../src-shared/ipc/public-schema.ts'
 import { bodyBytesMax, sectionsMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import type { Device } from '../../../app/device/open-device.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
+import { noSuchNote } from '../../../core/requests/errors.ts'
+import type { Wait } from '../../../core/requests/wait.ts'
 import { historyPageVersions } from '../../../features/history/history-view.ts'
+import { type ResolveReview, resolveReview } from '../../../features/history/reviews.ts'
 import { fallible, route, write } from '../operation.ts'
 import { integer, invalid, note, parameter, required, wait, wholeNumber } from '../parameters.ts'
 import { oneNote, written } from '../shared-schemas.ts'
@@ -31,6 +38,7 @@ const places = z
   .max(sectionsMax)
   .optional()
 const resolution = oneNote.extend({ review: reviewId, as: choice, places })
+const olderVersions = oneNote.extend({ before: int.min(0) })
 const page = oneNote.extend({ cursor: string.max(20).nullable() })
 
 const revision = parameter(
@@ -47,9 +55,11 @@ const review = parameter(
   (text, name) => reviewId.safeParse(text).data ?? invalid(name, 'a revision number or "title"'),
 )
 
+const viewOf = async (device: Device) => (await device.member()).historyView
+
 export const historyOperations = [
-  fallible('notes/history', page, ({ id, cursor }, { versions }) =>
-    versions.list(id, { limit: historyPageVersions, cursor }),
+  fallible('notes/history', page, async ({ id, cursor }, device) =>
+    (await viewOf(device)).versions(id, { limit: historyPageVersions, cursor }),
   ),
   route('GET /v1/notes/{id}/history', 'List the versions of a note, newest first', {
     params: { id: note, limit: integer(1, listLimitMax, listLimitDefault), cursor },
@@ -60,16 +70,17 @@ export const historyOperations = [
       retention: string,
       kept: retainedHistory,
     })),
-    run: async ({ id, ...request }, { versions }) => {
-      const listed = await versions.list(id, request)
+    run: async ({ id, ...request }, device) => {
+      const listed = await (await viewOf(device)).versions(id, request)
       if (!listed.ok) return listed
       const { kept, isComplete } = listed.value
       const since = kept.policy === 'everything' ? '' : ` since revision ${kept.from}`
-      return { ...listed.value, complete: isComplete, retention: `every version${since} is kept` }
+      const retention = `every version${since} is kept`
+      return ok({ ...listed.value, complete: isComplete, retention })
     },
   }),
-  fallible('notes/version', oneNote.extend({ rev: int.min(0) }), ({ id, rev }, { versions }) =>
-    versions.read(id, rev),
+  fallible('notes/version', oneNote.extend({ rev: int.min(0) }), async ({ id, rev }, device) =>
+    (await viewOf(device)).version(id, rev),
   ).route('GET /v1/notes/{id}/history/{rev}', 'Read a version', {
     // A read does not wait, but rejects an invalid value.
     params: { id: note, rev: revision, wait },
@@ -79,33 +90,51 @@ export const historyOperations = [
   route('POST /v1/notes/{id}/history/{rev}/restore', 'Restore a text as a new version', {
     params: { id: note, rev: revision, wait },
     ...written,
-    run: ({ id, rev }, { versions }, { wait }) => versions.revert(id, rev, wait),
+    run: async ({ id, rev }, device, { wait }) => {
+      const { historyView, writes } = await device.member()
+      const found = await historyView.version(id, rev)
+      return found.ok
+        ? writes().putText(id, { body: found.value.text, baseRev: null }, wait)
+        : found
+    },
   }),
-  write(
-    'notes/forget',
-    oneNote.extend({ before: int.min(0) }),
-    ({ id, before }, device, { wait }) => device.versions.forget(id, before, wait),
-  ).route('DELETE /v1/notes/{id}/history', 'Delete older versions permanently, on every device', {
+  write('notes/forget', olderVersions, async ({ id, before }, device, { wait }) => {
+    const { historyView, writes } = await device.member()
+    const edit = await historyView.toForget(id, before)
+    return edit.ok ? writes().editMetadata(id, edit.value, wait) : edit
+  }).route('DELETE /v1/notes/{id}/history', 'Delete older versions permanently, on every device', {
     params: { id: note, before: required(revision), wait },
     ...written,
   }),
-  fallible('notes/reviews', oneNote, ({ id }, { versions }) => versions.reviews(id)).route(
-    'GET /v1/notes/{id}/receipts',
-    'List the unresolved conflicts of a note',
-    {
-      params: { id: note },
-      output: object(() => ({ receipts: z.array(mergeReview) })),
-      present: (receipts) => ({ receipts }),
-    },
-  ),
-  write('notes/resolve', resolution, ({ id, ...request }, { versions }, { wait, window }) =>
-    versions.resolve(id, request, wait, window),
+  fallible('notes/reviews', oneNote, async ({ id }, device) =>
+    (await viewOf(device)).reviews(id),
+  ).route('GET /v1/notes/{id}/receipts', 'List the unresolved conflicts of a note', {
+    params: { id: note },
+    output: object(() => ({ receipts: z.array(mergeReview) })),
+    present: (receipts) => ({ receipts }),
+  }),
+  write('notes/resolve', resolution, ({ id, ...request }, device, { wait, window }) =>
+    resolveIn(device, id, request, wait, window),
   ),
   route('POST /v1/notes/{id}/receipts/{review}', 'Resolve a conflict', {
     params: { id: note, review, wait },
     body: z.strictObject({ resolve: choice, places }),
     ...written,
-    run: ({ id, review, resolve, places }, { versions }, { wait }) =>
-      versions.resolve(id, { review, as: resolve, places }, wait),
+    run: ({ id, review, resolve, places }, device, { wait }) =>
+      resolveIn(device, id, { review, as: resolve, places }, wait),
   }),
 ] as const
+
+/** `by`: the requesting window, which may undo the change. */
+async function resolveIn(
+  device: Device,
+  id: NoteId,
+  request: ResolveReview,
+  wait: Wait,
+  by?: WindowId,
+) {
+  const { texts, historyView, writes } = await device.member()
+  const note = await texts.note(id)
+  if (note === undefined) return fail(noSuchNote)
+  return resolveReview(writes(by), await historyView.forReview(note), request, wait)
+}

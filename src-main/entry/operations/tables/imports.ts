@@ -83,12 +83,16 @@ export const importOperations = [
     },
     consumes: '*/*',
     output: importReport,
-    run: ({ confirmed, ...from }, { transfer }, { http: { req, env } }) => {
+    run: async ({ confirmed, ...from }, { transfer }, { http: { req, env } }) => {
       if (Number(req.header('content-length')) > uploadBytesMax)
         throw new ProblemError('too-large', uploadTooLarge.text)
       const language = /^[a-z]{2,3}(-\w{2,8}){0,3}/i.exec(req.header('accept-language') ?? '')?.[0]
       const bytes = env.incoming.iterator({ destroyOnReturn: false })
-      return transfer.importZip(bytes, { ...from, language, isConfirmed: confirmed ?? false })
+      return (await transfer.importing()).upload(bytes, {
+        ...from,
+        language,
+        isConfirmed: confirmed ?? false,
+      })
     },
   }),
   fallible('imports/undo', z.strictObject({ id: word }), async ({ id }, { transfer }) =>
@@ -97,8 +101,8 @@ export const importOperations = [
     params: { id: segment },
     output: importUndone,
   }),
-  fallible('files/import', batch, ({ files, ...run }, { transfer }, { window }) =>
-    transfer.importFiles(run, files.map(withBytes), window),
+  fallible('files/import', batch, async ({ files, ...run }, { transfer }, { window }) =>
+    (await transfer.importing()).files(run, files.map(withBytes), window),
   ),
   // A zip in chunks. Null: send the next chunk. A zip that expands to far more than its size is rejected as `to-confirm`, and
   // accepted when it is sent again with `confirmed`.

@@ -1,11 +1,14 @@
 /** Links and renames. All wait until the link index is current, and leave out the trash. */
 
 import { z } from 'zod'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import {
   linkNameLengthMax,
   nameMatchesMax,
   paragraphLengthMax,
 } from '../../../../src-shared/ipc/link-calls.ts'
+import { inlineTagsUndo, type Renamed } from '../../../../src-shared/ipc/links.ts'
 import { int, object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
 import {
   noteIdSchema as id,
@@ -14,7 +17,10 @@ import {
 } from '../../../../src-shared/ipc/schemas.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import type { Device } from '../../../app/device/open-device.ts'
+import { noSuchNote, type Result } from '../../../core/requests/errors.ts'
 import { findBacklinks, findMentions, withSentences } from '../../../features/links/backlinks.ts'
+import { exportLocations } from '../../../features/links/export-locations.ts'
+import { linkMention, nameBlock } from '../../../features/links/link-edits.ts'
 import {
   linkGraph,
   matchNames,
@@ -23,7 +29,7 @@ import {
   resolveLinks,
   tagCounts,
 } from '../../../features/links/link-queries.ts'
-import { noteLinks } from '../../../features/links/outgoing-links.ts'
+import { listLinks, noteLinks } from '../../../features/links/outgoing-links.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { note, noteWrite } from '../parameters.ts'
 import { isPending, oneNote, saved } from '../shared-schemas.ts'
@@ -52,7 +58,8 @@ const nameQuery = z.strictObject({
 const newName = oneNote.extend({ name: titleSchema.nullable() })
 const undoToken = z.strictObject({ undo: string.max(64) })
 
-const indexOf = async (device: Device) => (await device.member()).links.index
+const linksOf = async (device: Device) => (await device.member()).links
+const indexOf = async (device: Device) => (await linksOf(device)).index
 
 export const linkOperations = [
   // The note that each link leads to, in order. `from` null: a note that does not exist yet.
@@ -60,12 +67,18 @@ export const linkOperations = [
     resolveLinks(await indexOf(device), from, links),
   ),
   call('links/backlinks', someNotes, async (request, device) =>
-    findBacklinks((await device.member()).links, request, withSentences),
+    findBacklinks(await linksOf(device), request, withSentences),
   ),
   route('GET /v1/notes/{id}/links', 'List the links and backlinks of a note', {
     params: { id: note },
     output: noteLinks,
-    run: ({ id }, { links }) => links.of(id),
+    run: async ({ id }, device) => {
+      const { links, attachments } = await device.member()
+      await links.settled()
+      const locations = (text: string) => exportLocations({ ...links, attachments }, id, text)
+      const listed = await listLinks(links, id, locations)
+      return listed === null ? fail(noSuchNote) : ok(listed)
+    },
   }),
   // Where the note's title, name or aliases stand without a link.
   call('links/mentions', someNotes, async (request, device) => {
@@ -74,14 +87,15 @@ export const linkOperations = [
     return findMentions(links, request)
   }),
   // Makes the mention in `note` a link to `id`.
-  write('links/link-mention', mention, (request, { links }) => links.linkMention(request)),
-  // Gives the paragraph with this source text a block id, so that a link can lead to it.
-  write('links/name-block', block, ({ id, paragraph, block }, { links }) =>
-    links.nameBlock(id, paragraph, block),
+  write('links/link-mention', mention, async (request, device) =>
+    linkMention(await linksOf(device), request),
+  ),
+  write('links/name-block', block, async ({ id, paragraph, block }, device) =>
+    nameBlock(await linksOf(device), id, paragraph, block),
   ),
   // `id` null: all notes.
   call('links/graph', graph, async (request, device) => {
-    const { index, slices } = (await device.member()).links
+    const { index, slices } = await linksOf(device)
     return linkGraph(index, slices, request)
   }),
   // Notes by title, name, alias or path, best first; the newest for an empty query.
@@ -92,23 +106,41 @@ export const linkOperations = [
   // Tags of both kinds, with the parents of nested ones.
   call('links/tags', nothing, async (_, device) => tagCounts(await indexOf(device))),
   // A note's text with its pending edits, without opening it.
-  call('links/text', oneNote, ({ id }, { links }) => links.text(id)),
+  call('links/text', oneNote, async ({ id }, device) => (await linksOf(device)).notes.text(id)),
   // `name` null: back to the name that the note's file or first line gives it.
-  fallible('links/rename', newName, ({ id, name }, { links }) => links.rename(id, name)),
+  fallible('links/rename', newName, ({ id, name }, device) => rename(device, id, name)),
   route('POST /v1/notes/{id}/rename', 'Rename a note, and repair the links to it', {
     params: noteWrite,
     body: z.strictObject({ name: string.trim().min(1).pipe(titleSchema) }),
     output: object(() => ({ id: string, updated: strings, state: saved })),
     isPending,
-    run: async ({ id, name }, { links }, { wait }) => {
-      const renamed = await links.rename(id, name)
+    run: async ({ id, name }, device, { wait }) => {
+      const renamed = await rename(device, id, name)
       if (!renamed.ok) return renamed
       const { updated } = renamed.value
-      const isApplied = await links.areApplied([id, ...updated], wait)
+      const { documents, writes } = await device.member()
+      const pending = [id, ...updated].filter((each) => documents.get(each) !== undefined)
+      // An empty edit waits for the note's pending ones.
+      const results = await Promise.all(pending.map((each) => writes().change(each, ok, wait)))
+      const isApplied = results.every((result) => !result.ok || result.value.state === 'applied')
       return { id, updated, state: isApplied ? undefined : ('saved' as const) }
     },
   }),
   // The cursor has left the line that the note takes its title from. If that was changed, this is a rename.
-  fallible('links/title-left', oneNote, ({ id }, { links }) => links.titleLeft(id)),
-  fallible('links/undo', undoToken, ({ undo }, { links }) => links.undo(undo)),
+  fallible('links/title-left', oneNote, async ({ id }, device) =>
+    (await linksOf(device)).titles.left(id),
+  ),
+  fallible('links/undo', undoToken, async ({ undo }, device): Result<Renamed> => {
+    const { renames, tags } = await linksOf(device)
+    if (undo !== inlineTagsUndo) return renames.undo(undo)
+    const undone = await tags.undo()
+    return undone.ok ? ok({ updated: [], undo: null }) : undone
+  }),
 ] as const
+
+/** Resolves when all is saved here. */
+async function rename(device: Device, id: NoteId, name: string | null): Result<Renamed> {
+  const { renames, titles } = await linksOf(device)
+  await titles.left(id)
+  return renames.rename(id, name)
+}

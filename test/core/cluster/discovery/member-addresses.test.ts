@@ -9,6 +9,7 @@ import {
   value,
   wait,
 } from '../../../app/support/devices.ts'
+import { membersOn } from '../../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -40,7 +41,7 @@ test('disconnected members given two addresses reconnect and pass them on to the
   const [a, b, c] = (await moved(['A', 'B', 'C'])) as [Device, Device, Device]
   expect((await a.status()).cluster.leaderId).toBe(null)
   for (const { id, peerAddress } of [b, c]) {
-    const { detail } = value(await a.group.reach(id, peerAddress))
+    const { detail } = value(await membersOn(a).reach(id, peerAddress))
     expect(detail).toMatch(/^[BC] is (already )?connected/)
   }
   await house.settled([a, b, c])
@@ -50,18 +51,18 @@ test('disconnected members given two addresses reconnect and pass them on to the
 
 test('a typed address gives a distinct error for another device, no response, a bad address and an unknown member', async () => {
   const [a, b, c] = (await moved(['A', 'B', 'C'])) as [Device, Device, Device]
-  expect(errorOf(await a.group.reach(b.id, c.peerAddress))).toMatchObject({
+  expect(errorOf(await membersOn(a).reach(b.id, c.peerAddress))).toMatchObject({
     kind: 'unreachable',
     message: `Another device is at ${c.peerAddress}, not B.`,
   })
-  expect(value(await a.group.reach(b.id, '127.0.0.9:9')).detail).toContain(
+  expect(value(await membersOn(a).reach(b.id, '127.0.0.9:9')).detail).toContain(
     'keep trying this address',
   )
-  expect(errorOf(await a.group.reach(b.id, 'somewhere'))).toMatchObject({ kind: 'malformed' })
-  expect(errorOf(await a.group.reach(a.id, b.peerAddress))).toMatchObject({
+  expect(errorOf(await membersOn(a).reach(b.id, 'somewhere'))).toMatchObject({ kind: 'malformed' })
+  expect(errorOf(await membersOn(a).reach(a.id, b.peerAddress))).toMatchObject({
     kind: 'unknown-device',
   })
-  expect(errorOf(await a.group.reach('99', b.peerAddress))).toMatchObject({
+  expect(errorOf(await membersOn(a).reach('99', b.peerAddress))).toMatchObject({
     kind: 'unknown-device',
   })
 })

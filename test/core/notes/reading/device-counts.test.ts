@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import { applied, Household, until, value, wait } from '../../../app/support/devices.ts'
+import { membersOn } from '../../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -16,7 +17,7 @@ test('an open window’s device count follows removals and additions at once', a
     if (event.name !== 'notes') return
     counts.push(event.event.changed.find((note) => note.id === id)?.durability.members)
   })
-  value(await a.group.remove(b.id))
+  value(await membersOn(a).remove(b.id))
   await until('one device is counted', () => counts.at(-1) === 1)
   await house.pair(a, await house.start('C'))
   await until('two are', () => counts.at(-1) === 2)

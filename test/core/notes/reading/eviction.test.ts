@@ -7,6 +7,7 @@ import { pollMs } from '../../../../src-main/core/state/text-eviction.ts'
 import { systemClock } from '../../../../src-main/storage/host/system-clock.ts'
 import type { Clock } from '../../../../src-shared/base/clock.ts'
 import { applied, Household, until, value, wait } from '../../../app/support/devices.ts'
+import { versionsOf } from '../../../app/support/operations.ts'
 import { fillDirectory, noteIdAt } from '../../../support/filled-directory.ts'
 
 const house = new Household()
@@ -35,7 +36,7 @@ async function seen(device: Device) {
   const chunks: Uint8Array[] = []
   const { body } = value(await device.notes.read(first, { linearizable: false }))
   const opened = value(await device.windows.open(first, 'window'))
-  const versions = value(await device.versions.list(first, { limit: 5, cursor: null }))
+  const versions = value(await versionsOf(device).list(first, { limit: 5, cursor: null }))
   const found = await device.notes.search({
     query: 'garden letter',
     within: { kind: 'all' },
@@ -45,7 +46,10 @@ async function seen(device: Device) {
   for await (const chunk of device.transfer.exportZip()) chunks.push(chunk)
   const zip = Buffer.concat(chunks)
   const again = value(
-    await device.transfer.importZip(Readable.from([zip]), { source: '', isConfirmed: false }),
+    await (await device.transfer.importing()).upload(Readable.from([zip]), {
+      source: '',
+      isConfirmed: false,
+    }),
   )
   return {
     body,
@@ -75,7 +79,7 @@ test(
       return (await readFile(join(dataDir, 'logs', log), 'utf8')).includes('idle note texts')
     })
     const oldest = (await device.notes.all()).at(-1)
-    const version = value(await device.versions.read(oldest?.id ?? '', oldest?.rev ?? 0))
+    const version = value(await versionsOf(device).read(oldest?.id ?? '', oldest?.rev ?? 0))
     expect(version.text.split('\n')[0]).toBe(`# ${oldest?.title}`)
     for (const pinned of [true, false]) {
       applied(await device.notes.edit(noteIdAt(1), { pinned }, wait))

@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest'
 import { applied, Household, until, value, wait } from '../../../app/support/devices.ts'
+import { linksOn } from '../../../app/support/operations.ts'
 
 const house = new Household()
 afterAll(() => house.close())
@@ -11,7 +12,7 @@ test('what an offline device filed in a removed notebook or tag stays there, and
   await house.settled([one, two])
   const filed = { notebook: 'Work', tags: ['roof'] }
   const { id } = applied(await one.notes.create({ title: 'Old', body: 'Tiles', ...filed }, wait))
-  await until('two to have it', () => two.links.text(id))
+  await until('two to have it', () => linksOn(two).text(id))
   const ports = [one, two].map(({ peerAddress }) => Number(peerAddress.split(':').at(-1)))
   const restart = (at) =>
     house.start('Again', dirs[at], { listen: { host: '127.0.0.1', port: ports[at] } })
@@ -27,7 +28,7 @@ test('what an offline device filed in a removed notebook or tag stays there, and
     Promise.all(
       (await device.notes.all())
         .toSorted((a, b) => a.title.localeCompare(b.title))
-        .map(async ({ id, notebook, tags }) => [notebook, tags, await device.links.text(id)]),
+        .map(async ({ id, notebook, tags }) => [notebook, tags, await linksOn(device).text(id)]),
     )
   for (const device of [one, two]) {
     await until('all edits', async () => (await device.status()).outbox.pending === 0)

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { renameJobsMax } from '../../../../src-main/core/notes/renaming/rename-job.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../../app/support/devices.ts'
+import { versionsOf } from '../../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -82,6 +83,6 @@ test('renames made offline apply in order, up to their limit, and history follow
   applied(await a.notes.putText(id, { body: 'One\nmore', baseRev: null }, wait))
   value(await b.notes.read(id, { linearizable: true }))
   expect([await visibleNotes(a), await visibleNotes(b)]).toEqual([expected, expected])
-  const history = value(await b.versions.list(id, { limit: 10, cursor: null }))
+  const history = value(await versionsOf(b).list(id, { limit: 10, cursor: null }))
   expect(history.versions).toHaveLength(2)
 })

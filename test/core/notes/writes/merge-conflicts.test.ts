@@ -1,6 +1,8 @@
 /** Texts that were edited outside Quire: by `quire edit`, in the mirror, or in a file that is imported again. */
+
 import { afterEach, expect, test } from 'vitest'
 import { applied, Household, until, value, wait } from '../../../app/support/devices.ts'
+import { linksOn, versionsOf } from '../../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -11,7 +13,7 @@ afterEach(async () => {
 const trip = (day) => `Trip\n\nWe leave on ${day}.\n\nPack light.\n`
 const create = async (device) =>
   applied(await device.notes.create({ body: trip('Monday') }, wait)).id
-const conflicts = async (device, id) => value(await device.versions.reviews(id))
+const conflicts = async (device, id) => value(await versionsOf(device).reviews(id))
 const sides = [{ mine: 'We leave on Sunday.', theirs: 'We leave on Tuesday.' }]
 const sunday = { base: trip('Monday'), body: trip('Sunday') }
 
@@ -28,8 +30,8 @@ test('a merge lists its conflict with both sides, also after many changes; a cle
   applied(await device.notes.mergeText(id, sunday, wait))
   const listed = await conflicts(device, id)
   expect(listed).toMatchObject([{ kind: 'text', places: sides }])
-  value(await device.versions.resolve(id, { review: listed[0].id, as: 'mine' }, wait))
-  expect(await device.links.text(id)).toBe(
+  value(await versionsOf(device).resolve(id, { review: listed[0].id, as: 'mine' }, wait))
+  expect(await linksOn(device).text(id)).toBe(
     trip('Sunday').replace('Trip', 'Holiday') + 'x\n'.repeat(70),
   )
 })
@@ -51,5 +53,5 @@ test('conflicts with unsynced edits are listed once they sync, also without a kn
   await until('all edits', async () => (await one.status()).outbox.pending === 0)
   expect(await conflicts(one, known)).toMatchObject([{ places: sides }])
   expect(await conflicts(one, unknown)).toMatchObject([{ places: null }])
-  expect(await one.links.text(unknown)).toMatch(/Tuesday.*Sunday/s)
+  expect(await linksOn(one).text(unknown)).toMatch(/Tuesday.*Sunday/s)
 })

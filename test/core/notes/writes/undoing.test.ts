@@ -2,6 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 import { handlers } from '../../../../src-main/entry/operations/window-handlers.ts'
 import { DeskWindow } from '../../../app/support/desk-window.ts'
 import { applied, Household, textOf, until, value, wait } from '../../../app/support/devices.ts'
+import { versionsOf } from '../../../app/support/operations.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -57,7 +58,7 @@ test('a choice in a review is one undo step in its window, and undoing it keeps 
   value(await desktop.notes.putText(id, { body: 'Total 142\nmilk\n', baseRev: null }, { ms: 0 }))
   laptop = await house.start('Laptop', dirs[0])
   const [review] = await until('the merge waits for a review', async () => {
-    const reviews = value(await laptop.versions.reviews(id))
+    const reviews = value(await versionsOf(laptop).reviews(id))
     return reviews.length > 0 ? reviews : null
   })
   const window = await DeskWindow.open(laptop, id)

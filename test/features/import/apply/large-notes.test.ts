@@ -15,7 +15,9 @@ const large = `${'grown by many merges\n'.repeat(Math.ceil((bodyBytesMax * 1.1) 
 test('a note above the size limit of one edit is imported, migrated into a group, edited, and exported again', async () => {
   const [host, joiner] = [await house.start('Laptop'), await house.start('NAS')]
   const file = { path: 'large.md', bytes: Buffer.from(large) }
-  const report = value(await joiner.transfer.importFiles({ run: '1', source: '' }, [file]))
+  const report = value(
+    await (await joiner.transfer.importing()).files({ run: '1', source: '' }, [file]),
+  )
   expect(report).toMatchObject({ imported: 1, refused: [] })
   await house.pair(host, joiner, true)
   const { id } = await until('it came along', async () => (await host.notes.all())[0])
@@ -26,7 +28,9 @@ test('a note above the size limit of one edit is imported, migrated into a group
   const zip = await buffer(host.transfer.exportZip())
   const other = await house.start('Other')
   const from = { source: '', isConfirmed: false }
-  expect(value(await other.transfer.importZip(Readable.from([zip]), from))).toMatchObject({
+  expect(
+    value(await (await other.transfer.importing()).upload(Readable.from([zip]), from)),
+  ).toMatchObject({
     imported: 1,
   })
   const there = value(await other.notes.read(id, { linearizable: false }))

@@ -6,10 +6,9 @@ import type { OpenedNote, Presence, StepBatch, WindowId } from '../../../src-sha
 import type { WindowPresence } from '../../core/notes/editing/presence.ts'
 import { tooLarge } from '../../core/notes/writes/based-edit.ts'
 import { droppedTags, withoutDroppedTags } from '../../core/notes/writes/tag-edits.ts'
-import { type ApiError, failWith, noSuchNote } from '../../core/requests/errors.ts'
+import { type ApiError, failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import { validationMessage } from '../../core/requests/validation-message.ts'
-import type { Membership } from '../membership/membership.ts'
-import { type Access, loadText } from './access.ts'
+import { type EditingMember, loadText } from './editing-member.ts'
 
 /** The window's steps are based on an older version: it must first apply the steps that it missed. */
 export interface Behind {
@@ -17,9 +16,10 @@ export interface Behind {
   readonly missed: StepBatch
 }
 
-export interface WindowsApiPorts extends Access {
+export interface WindowsApiPorts {
+  member(): Promise<EditingMember>
   /** The membership as it is, without waiting. */
-  current(): Membership
+  current(): EditingMember
   /** Identifies this run of the process: a window's document versions are valid for one run only. */
   readonly epoch: string
   isPresenceOn(): boolean
@@ -34,7 +34,7 @@ export class WindowsApi {
     this.#ports = ports
   }
 
-  async open(id: NoteId, window: WindowId): Promise<Outcome<OpenedNote, ApiError>> {
+  async open(id: NoteId, window: WindowId): Result<OpenedNote> {
     const member = await this.#ports.member()
     const unread = await loadText(member, id)
     if (unread !== null) return fail(unread)
@@ -95,7 +95,7 @@ export class WindowsApi {
   }
 
   /** Resolves when all that was typed into the note until now is durable. */
-  async whenDurable(id: NoteId): Promise<Outcome<null, ApiError>> {
+  async whenDurable(id: NoteId): Result<null> {
     return waitUntilDurable(await this.#ports.member(), id)
   }
 
@@ -131,7 +131,7 @@ export class WindowsApi {
   }
 }
 
-function waitUntilDurable(member: Membership, id: NoteId): Promise<Outcome<null, ApiError>> {
+function waitUntilDurable(member: EditingMember, id: NoteId): Result<null> {
   return member.documents.whenDurable(id).then(
     () => ok(null),
     () => fail(member.self.writeBlocker() ?? openAgain),

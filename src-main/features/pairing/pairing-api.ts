@@ -1,11 +1,12 @@
 /** The calls for both sides of pairing, which share the peer port and must exclude each other. */
 
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { userError } from '../../../src-shared/i18n/fields.ts'
+import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby, PairingState } from '../../../src-shared/ipc/devices.ts'
 import type { DiscoveryState } from '../../core/cluster/discovery/discovery-state.ts'
-import { type ApiError, failWith } from '../../core/requests/errors.ts'
+import type { LocalMember } from '../../core/cluster/local-member.ts'
+import { type ApiError, failWith, type Result } from '../../core/requests/errors.ts'
 import type { CodePorts } from '../../features/pairing/code-ports.ts'
 import { Hosting } from '../../features/pairing/hosting.ts'
 import { type Added, type InvitingPorts, invite } from '../../features/pairing/inviting.ts'
@@ -15,9 +16,8 @@ import { hasNotes } from '../../features/pairing/migration/migrate-notes.ts'
 import type { Credential } from '../../network/identity/credential.ts'
 import type { ChannelOf } from '../../network/net/channel.ts'
 import type { Announcement } from '../../network/net/discovery.ts'
-import type { CurrentMembership } from '../membership/current-membership.ts'
-import { joinGroup } from '../membership/join.ts'
-import type { Membership } from '../membership/membership.ts'
+import type { NewGroup } from './migration/new-group.ts'
+import type { Entering, Joining, PairingMember } from './pairing-member.ts'
 
 export interface AddDevice {
   /** Give either `ref` (from `nearby`) or `address` ("HOST:PORT"). */
@@ -27,12 +27,24 @@ export interface AddDevice {
   readonly bring: boolean
 }
 
+type Member = PairingMember &
+  Pick<NewGroup, 'machine' | 'documents'> & { readonly self: LocalMember; isAlone(): boolean }
+
+interface Memberships extends Pick<InvitingPorts, 'parent'> {
+  readonly current: Member
+  readonly entering: (Entering & { readonly member: Member }) | null
+  /** Waits while another membership takes over. */
+  settled(): Promise<Member>
+  abandonJoin(): Promise<void>
+}
+
 export interface PairingPorts extends Omit<CodePorts, 'addresses' | 'member' | 'changed'> {
   /** The user has named no peer port. */
   readonly isPortAutomatic: boolean
   portChanged(): void
   readonly channel: ChannelOf
-  readonly memberships: CurrentMembership
+  readonly memberships: Memberships
+  join(joining: Joining): Promise<Outcome<null, Text>>
   readonly discovery: DiscoveryState
 }
 
@@ -72,7 +84,7 @@ export class PairingApi {
       hasNotes: () => hasNotes(member()),
       isAdding: () => this.#adding > 0,
       addsAnother: () => this.#adding > 1,
-      join: (joining) => joinGroup(memberships, joining),
+      join: ports.join,
       entering: () => memberships.entering,
     })
     this.#hosting = new Hosting({
@@ -149,16 +161,14 @@ export class PairingApi {
   }
 
   /** Shows a code, with which a member adds this device. */
-  async open(): Promise<Outcome<PairingState, ApiError>> {
+  async open(): Result<PairingState> {
     await this.#ports.memberships.settled()
     this.#hosting.close()
     return this.#listenFor(() => this.#joiner.open())
   }
 
   /** Opens the port for a code that is shown, or withdraws the code. */
-  async #listenFor(
-    open: () => Outcome<PairingState, ApiError>,
-  ): Promise<Outcome<PairingState, ApiError>> {
+  async #listenFor(open: () => Outcome<PairingState, ApiError>): Result<PairingState> {
     const opened = open()
     if (!opened.ok) return opened
     const isListening = await this.#listening.hurry()
@@ -191,7 +201,7 @@ export class PairingApi {
   }
 
   /** Shows a code on a member, for a new device that cannot be reached; `respond` admits the device that entered it. */
-  async host(): Promise<Outcome<PairingState, ApiError>> {
+  async host(): Result<PairingState> {
     const error = (await this.#ports.memberships.settled()).self.writeBlocker()
     if (error !== null) return fail(error)
     if (this.#joiner.close().state === 'joining') return fail(beingAdded)
@@ -224,7 +234,7 @@ export class PairingApi {
   }
 
   /** While `work` runs, nobody else can add this device. */
-  async #asAdding<T>(work: () => Promise<Outcome<T, ApiError>>): Promise<Outcome<T, ApiError>> {
+  async #asAdding<T>(work: () => Result<T>): Result<T> {
     this.#adding += 1
     try {
       const busy = await this.#addBlocker()
@@ -244,7 +254,7 @@ export class PairingApi {
     return null
   }
 
-  #inviting(member: Membership): InvitingPorts {
+  #inviting(member: Member): InvitingPorts {
     const { listener, memberships, name } = this.#ports
     return {
       ...this.#ports,

@@ -1,5 +1,6 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
 import type {
   FirstRow,
@@ -25,14 +26,14 @@ import type {
   Written,
 } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
-import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
+import { type ApiError, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { SearchRequest } from '../../core/search/search.ts'
 import type { FileApi } from '../../features/attachments/file-api.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { movesAmong, withLinksRepaired } from '../../features/links/moving.ts'
 import { renameAll } from '../../features/links/rename-all.ts'
-import { type Access, loadText } from './access.ts'
+import { type EditingMember, loadText } from './editing-member.ts'
 
 export interface ReadNote {
   /** True confirms the read with a majority, so that it includes every write committed before. */
@@ -42,14 +43,16 @@ export interface ReadNote {
 /** How long a linearizable read waits for a majority, in ticks of 100 ms. */
 export const readTicks = 30
 
-export interface NotesPorts extends Access {
+export interface NotesPorts {
+  readonly clock: Clock
+  member(): Promise<EditingMember>
   readonly files: FileApi
   /** The cached first rows while the log is being read; null: the membership has them. */
   firstRows(): readonly FirstRow[] | null
   firstText(id: NoteId): Promise<string | null>
 }
 
-type Writing = Promise<Outcome<Written, ApiError>>
+type Writing = Result<Written>
 
 /** The API for reading and writing current notes. */
 export class NotesApi {
@@ -82,7 +85,7 @@ export class NotesApi {
     return ids.map((id) => view.summary(id))
   }
 
-  async list(request: ListNotes): Promise<Outcome<NotePage, ApiError>> {
+  async list(request: ListNotes): Result<NotePage> {
     const { texts, view, links } = await this.#ports.member()
     if (request.tag !== null || namesTag(request.query ?? '')) await links.index.read()
     if ((request.query ?? '') !== '') await texts.loadAll()
@@ -98,7 +101,7 @@ export class NotesApi {
     return view.search(request)
   }
 
-  async read(id: NoteId, request: ReadNote): Promise<Outcome<NoteDetail, ApiError>> {
+  async read(id: NoteId, request: ReadNote): Result<NoteDetail> {
     const member = await this.#ports.member()
     if (request.linearizable) {
       const read = await member.replica.read(readTicks)
@@ -160,7 +163,7 @@ export class NotesApi {
   }
 
   /** Tries every edit, and returns the first error. Resolves when all are saved here. */
-  async editAll(edits: readonly NoteEdit[]): Promise<Outcome<null, ApiError>> {
+  async editAll(edits: readonly NoteEdit[]): Result<null> {
     const member = await this.#ports.member()
     const writes = member.writes()
     let error: ApiError | undefined
@@ -189,7 +192,7 @@ export class NotesApi {
   }
 
   /** Renames a notebook or a tag, and those nested in it. */
-  async renameAll(change: NameChange, wait: Wait): Promise<Outcome<RenamedNames, ApiError>> {
+  async renameAll(change: NameChange, wait: Wait): Result<RenamedNames> {
     return renameAll(await this.#ports.member(), change, wait)
   }
 

@@ -2,6 +2,7 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { msg } from '../../../src-shared/i18n/translate.ts'
+import type { Consequences } from '../../../src-shared/ipc/devices.ts'
 import type {
   DeviceRole,
   Diagnostics,
@@ -11,16 +12,17 @@ import type {
 } from '../../../src-shared/ipc/status.ts'
 import { currentMembers, sortedMembers, voterLimitOf } from '../../../src-shared/members/table.ts'
 import { failureText } from '../../core/cluster/failure.ts'
+import { removalConsequences } from '../../core/cluster/removal.ts'
 import { type GroupView, sentence } from '../../core/cluster/status-sentence.ts'
 import { votingOf } from '../../core/cluster/voting.ts'
 import type { Parent } from '../../features/data-dir/parent-file.ts'
 import { type UpgradeNotice, upgradeMessage } from '../../features/upgrade/upgrade-notice.ts'
 import { cleanName } from '../../network/identity/name.ts'
-import type { Membership } from '../membership/membership.ts'
 import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
+import type { StatusParts } from './status-parts.ts'
 
 export interface StatusInput {
-  readonly member: Membership
+  readonly member: StatusParts
   readonly name: string
   readonly version: string
   /** "HOST:PORT" of our peer listener. */
@@ -34,8 +36,33 @@ export interface StatusInput {
   isUnreachable(id: DeviceId): boolean
 }
 
+/** What a membership tells about itself. */
+export interface Reports {
+  status(device: Omit<StatusInput, 'member'>): Status
+  groupView(isUnreachable: StatusInput['isUnreachable']): GroupView
+  /** The consequences of removing this member. */
+  removal(id: DeviceId): Consequences
+}
+
+export function createReports(member: StatusParts): Reports {
+  const pending = () => member.proposer.sizes.commands
+  return {
+    status: (device) => statusOf({ ...device, member }),
+    groupView: (isUnreachable) => groupView({ member, isUnreachable }, pending()),
+    removal: (id) =>
+      removalConsequences({
+        members: member.roster.members(),
+        targetId: id,
+        leaderId: member.self.leaderId,
+        heldNowhereElse: id === member.selfId ? member.progress.heldOnlyHere() : 0,
+        pending: id === member.selfId ? pending() : 0,
+        filesNowhereElse: member.attachments.onlyOn(id),
+      }),
+  }
+}
+
 /** The group's status for a window. Unknown numbers are null, never estimated. */
-export function statusOf(input: StatusInput): Status {
+function statusOf(input: StatusInput): Status {
   const { member, name, version, caution, loss } = input
   const { replacements } = member.attachments.naming
   const waiting = replacements.latest.map((file) => ({
@@ -76,7 +103,7 @@ export function statusOf(input: StatusInput): Status {
   }
 }
 
-function votingStatus({ roster, machine }: Membership): Status['voting'] {
+function votingStatus({ roster, machine }: StatusParts): Status['voting'] {
   const members = roster.members().map((each) => ({ ...each, hours: roster.hoursOf(each.id) }))
   return votingOf(members, voterLimitOf(machine.state.members)?.maxVoters ?? null)
 }
@@ -99,7 +126,7 @@ function displayStatusOf(input: GroupInput): DisplayStatus {
   }
 }
 
-export function groupView({ member, isUnreachable }: GroupInput, pending: number): GroupView {
+function groupView({ member, isUnreachable }: GroupInput, pending: number): GroupView {
   const by = member.self.removal?.by ?? null
   const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
   return {
@@ -119,7 +146,7 @@ export function groupView({ member, isUnreachable }: GroupInput, pending: number
   }
 }
 
-function roleOf(member: Membership): DeviceRole {
+function roleOf(member: StatusParts): DeviceRole {
   if (member.self.isRemoved) return 'removed'
   const self = BigInt(member.selfId)
   const { voters, votersOutgoing } = member.replica.confState
@@ -167,7 +194,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
 }
 
 function heldNotesOf(
-  member: Membership,
+  member: StatusParts,
   isSelf: boolean,
   matchIndex: number | null,
 ): number | null {
@@ -176,7 +203,7 @@ function heldNotesOf(
 }
 
 /** The command format that each member reads; shows which member holds back a newer one. */
-function formatsOf({ machine }: Membership): string {
+function formatsOf({ machine }: StatusParts): string {
   const members = currentMembers(machine.state.members)
   return members.map(({ name, reads }) => `${name} ${reads ?? 1}`).join(', ')
 }

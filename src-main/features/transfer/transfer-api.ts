@@ -1,18 +1,18 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { ImportReport, ImportRun } from '../../../src-shared/ipc/imports.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
+import type { TextEviction } from '../../core/state/text-eviction.ts'
 import { filesLinkedFrom } from '../../features/export/export-files.ts'
 import { exportedNotes, outlinesOf } from '../../features/export/note-outlines.ts'
 import { zipOfNotes } from '../../features/export/write-zip.ts'
-import type { Importing, UploadFrom } from '../../features/import/apply/import.ts'
-import type { SourceFile } from '../../features/import/importer.ts'
+import type { Importing } from '../../features/import/apply/import.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import type { Access } from './access.ts'
+import type { NoteSource } from '../export/note-outlines.ts'
+import type { ImportParts } from '../import/apply/existing-notes.ts'
 
 /** A chunk of a zip or of an attachment. */
 export interface ImportChunk extends ImportRun, UploadChunk {
@@ -21,9 +21,15 @@ export interface ImportChunk extends ImportRun, UploadChunk {
 
 type AttachedChunk = ImportChunk & { readonly path: string }
 
+/** What import and export need of the current membership. */
+export interface TransferParts extends ImportParts {
+  readonly source: NoteSource
+  readonly texts: Pick<TextEviction, 'note' | 'load'>
+}
+
 /** The API for import and export. */
 export class TransferApi {
-  readonly #access: Access
+  readonly #parts: () => Promise<TransferParts>
   readonly #disk: Disk
   readonly #hasMirroredFile: (id: NoteId) => boolean
   /** Zips that windows send in chunks. */
@@ -32,9 +38,13 @@ export class TransferApi {
   readonly attachmentUploads: Uploads<AttachedChunk, ImportReport>
   #importing: Promise<Importing> | null = null
 
-  constructor(access: Access, disk: Disk, hasMirroredFile: (id: NoteId) => boolean) {
+  constructor(
+    parts: () => Promise<TransferParts>,
+    disk: Disk,
+    hasMirroredFile: (id: NoteId) => boolean,
+  ) {
     this.#hasMirroredFile = hasMirroredFile
-    this.#access = access
+    this.#parts = parts
     this.#disk = disk
     this.zipUploads = new Uploads({
       consume: async (zip, { source, confirmed = false }, by) =>
@@ -52,18 +62,17 @@ export class TransferApi {
   /** Loaded on first use, because the importers and their libraries would slow every start. */
   importing(): Promise<Importing> {
     this.#importing ??= import('../../features/import/apply/import.ts').then(
-      ({ Importing }) => new Importing(this.#access.member, this.#disk, this.#hasMirroredFile),
+      ({ Importing }) => new Importing(this.#parts, this.#disk, this.#hasMirroredFile),
     )
     return this.#importing
   }
 
   /** Streams a zip of the named notes, or of all outside the trash. */
   async *exportZip(named: readonly NoteId[] | null = null): AsyncGenerator<Uint8Array> {
-    const member = await this.#access.member()
-    const { texts, source, attachments } = member
+    const { texts, source, attachments, clock } = await this.#parts()
     const { out } = attachments
     if (named === null) {
-      const { outlines, whole } = await outlinesOf(source, out.records, this.#access.clock)
+      const { outlines, whole } = await outlinesOf(source, out.records, clock)
       return yield* zipOfNotes(outlines, out, whole)
     }
     for (const id of named) await texts.load(id)
@@ -73,7 +82,7 @@ export class TransferApi {
 
   /** The names of the files that `exportZip` would leave out now, because their bytes are not on this device. */
   async missingFiles(named: readonly NoteId[] | null): Promise<readonly string[]> {
-    const { texts, source, attachments } = await this.#access.member()
+    const { texts, source, attachments } = await this.#parts()
     for (const id of named ?? []) await texts.load(id)
     const { out } = attachments
     const files =
@@ -85,22 +94,6 @@ export class TransferApi {
       if (file.state === 'active' && !(await out.isHere(file))) missing.push(file.path)
     }
     return missing.sort()
-  }
-
-  /** Imports a zip or any other export as it streams; stops reading, and refuses, above `uploadBytesMax`. */
-  async importZip(
-    bytes: AsyncIterable<Uint8Array>,
-    from: UploadFrom,
-  ): Promise<Outcome<ImportReport, ApiError>> {
-    return (await this.importing()).upload(bytes, from)
-  }
-
-  async importFiles(
-    run: ImportRun,
-    files: readonly SourceFile[],
-    by?: WindowId,
-  ): Promise<Outcome<ImportReport, ApiError>> {
-    return (await this.importing()).files(run, files, by)
   }
 
   windowClosed(window: WindowId): void {

@@ -1,17 +1,20 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { Coalesced } from '../../../src-shared/base/coalesce.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
-import type { Events, NoteSummary, Presence, WindowId } from '../../../src-shared/ipc/contract.ts'
+import type {
+  EventName,
+  Events,
+  NoteSummary,
+  Presence,
+  WindowId,
+} from '../../../src-shared/ipc/contract.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 
-/** What happens on the device. The first seven are the contract's, for windows; the rest are for scripts. */
+type Broadcast = Exclude<EventName, 'note'>
+
+/** What happens on the device. The contract's events are for windows; the rest are for scripts. */
 export type DeviceEvent =
-  | { readonly name: 'status'; readonly event: Events['status'] }
-  | { readonly name: 'notes'; readonly event: Events['notes'] }
-  | { readonly name: 'pairing'; readonly event: Events['pairing'] }
-  | { readonly name: 'presence'; readonly event: Events['presence'] }
-  | { readonly name: 'files'; readonly event: Events['files'] }
-  | { readonly name: 'links'; readonly event: Events['links'] }
+  | { [N in Broadcast]: { readonly name: N; readonly event: Events[N] } }[Broadcast]
   /** Only for `windows`, which have the note open. */
   | { readonly name: 'note'; readonly event: Events['note']; readonly windows: readonly WindowId[] }
   /** A committed change of a note was applied here. */

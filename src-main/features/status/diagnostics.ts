@@ -4,10 +4,10 @@ import type { Diagnostics } from '../../../src-shared/ipc/status.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { snapshotEntries } from '../../consensus/replica/snapshots.ts'
 import { storeFailureMessage } from '../../core/cluster/failure.ts'
-import type { Membership } from '../membership/membership.ts'
+import type { StatusParts } from './status-parts.ts'
 
 /** The first facts needed for troubleshooting. */
-export function diagnosticsOf(member: Membership): Diagnostics {
+export function diagnosticsOf(member: StatusParts): Diagnostics {
   const { machine, comparison, proposer, files } = member
   const { index } = machine
   const { storage, store } = files
@@ -34,7 +34,7 @@ export function diagnosticsOf(member: Membership): Diagnostics {
   }
 }
 
-function diskOf({ self, files }: Membership): Diagnostics['disk'] {
+function diskOf({ self, files }: StatusParts): Diagnostics['disk'] {
   const kind = self.failure?.kind ?? files.store.lastFailure()?.failure
   switch (kind) {
     case 'full':

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
-import { diagnosticLines } from '../../src-main/app/api/diagnostics.ts'
-import { snapshotEntries } from '../../src-main/consensus/replica/snapshots.ts'
-import { applied, Household, until, wait } from './support/devices.ts'
+import { snapshotEntries } from '../../../src-main/consensus/replica/snapshots.ts'
+import { diagnosticLines } from '../../../src-main/features/status/diagnostics.ts'
+import { applied, Household, until, wait } from '../../app/support/devices.ts'
 
 const household = new Household()
 

@@ -1,0 +1,36 @@
+/** The edits that make a link possible. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fail } from '../../../src-shared/base/outcome.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import { paragraphsOf } from '../../../src-shared/links/anchors.ts'
+import { withTextEdits } from '../../core/notes/writes/replacements.ts'
+import { notNow, type Result } from '../../core/requests/errors.ts'
+import { type Mention, mentionEdits } from './backlinks.ts'
+import type { Links } from './links.ts'
+
+/** Turns a mention into a link. */
+export async function linkMention({ index, write }: Links, mention: Mention): Result<unknown> {
+  await index.named()
+  return write(mention.note, (document, at) => {
+    const edits = mentionEdits(index, document.text, mention)
+    return edits.length === 0 ? fail(mentionChanged) : withTextEdits(document, edits, at)
+  })
+}
+
+/** Gives the paragraph with this source text a block id, so that a link can lead to it. */
+export function nameBlock(
+  { write }: Links,
+  id: NoteId,
+  paragraph: string,
+  block: string,
+): Result<unknown> {
+  return write(id, (document, at) => {
+    const found = paragraphsOf(document.text).find(({ source }) => source === paragraph)
+    if (found === undefined) return fail(mentionChanged)
+    return withTextEdits(document, [{ from: found.to, to: found.to, insert: ` ^${block}` }], at)
+  })
+}
+
+const mentionChanged = notNow(
+  message('link.text-gone', 'The note has changed, and this text is no longer in it.'),
+)

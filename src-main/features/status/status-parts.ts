@@ -1,0 +1,41 @@
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Replica } from '../../consensus/replica/replica.ts'
+import type { LocalMember } from '../../core/cluster/local-member.ts'
+import type { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
+import type { NotesByIndex } from '../../core/cluster/replication/notes-by-index.ts'
+import type { ProgressReports } from '../../core/cluster/replication/progress-reports.ts'
+import type { ReplicationStatus } from '../../core/cluster/replication/replication-status.ts'
+import type { Roster } from '../../core/cluster/roster.ts'
+import type { KeptNotes } from '../../core/notes/editing/kept-notes.ts'
+import type { Proposer } from '../../core/notes/editing/proposer.ts'
+import type { DebouncedStatus } from '../../core/notes/reading/debounced-status.ts'
+import type { NotesView } from '../../core/notes/reading/notes-view.ts'
+import type { StateMachine } from '../../core/state/machine.ts'
+import type { StateComparison } from '../../core/state/state-comparison.ts'
+import type { Identity } from '../../network/identity/identity.ts'
+import type { PeerNetwork } from '../../network/net/peer-network.ts'
+import type { Attachments } from '../attachments/attachments.ts'
+import type { Recovery } from '../data-dir/recover.ts'
+
+/** What the status reads of a membership. */
+export interface StatusParts {
+  readonly selfId: DeviceId
+  readonly identity: Identity
+  readonly self: LocalMember
+  readonly files: Pick<Recovery, 'storage' | 'store'>
+  readonly machine: Pick<StateMachine, 'state' | 'index'>
+  readonly replica: Pick<Replica, 'basicStatus' | 'confState'>
+  readonly network: Pick<PeerNetwork, 'addressesOf' | 'lastSeen'>
+  readonly roster: Roster
+  readonly replication: Pick<ReplicationStatus, 'held'>
+  readonly progress: Pick<ProgressReports, 'holdsAll' | 'heldOnlyHere'>
+  readonly byIndex: Pick<NotesByIndex, 'total' | 'heldAt'>
+  readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
+  readonly comparison: Pick<StateComparison, 'last'>
+  readonly proposer: Pick<Proposer, 'sizes'>
+  readonly debounced: Pick<DebouncedStatus, 'waiting' | 'index'>
+  readonly keptNotes: Pick<KeptNotes, 'all'>
+  readonly view: Pick<NotesView, 'total'>
+  readonly attachments: Attachments
+  notices(): readonly string[]
+}
