@@ -1,5 +1,6 @@
 /** How a link's path finds a note or a file. The README states the rule. */
 
+import { firstWhere } from '../base/collections.ts'
 import { compareCodeUnits } from '../base/compare.ts'
 import { folded } from '../base/fold.ts'
 
@@ -97,17 +98,13 @@ export class PathIndex<T> {
     const entry = { source, path, item, key: nameKey(path) }
     const name = fileNameOf(entry.key)
     const entries = this.#byName.get(name)
-    if (entries === undefined) {
-      this.#byName.set(name, [entry])
-      return
-    }
-    let [low, high] = [0, entries.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (this.#order(entries[middle] as Entry<T>, entry) <= 0) low = middle + 1
-      else high = middle
-    }
-    entries.splice(low, 0, entry)
+    if (entries === undefined) this.#byName.set(name, [entry])
+    else
+      entries.splice(
+        firstWhere(entries, (other) => this.#order(other, entry) > 0),
+        0,
+        entry,
+      )
   }
 
   /** Everything with this file name, shortest path first. */

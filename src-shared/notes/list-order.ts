@@ -1,3 +1,4 @@
+import { firstWhere } from '../base/collections.ts'
 import type { NoteId } from '../base/ids.ts'
 
 export interface Age {
@@ -41,12 +42,7 @@ export function keepBest<T>(
 ): void {
   const last = best[limit - 1]
   if (last !== undefined && compare(item, last) >= 0) return
-  let [low, high] = [0, best.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (compare(best[middle] as T, item) <= 0) low = middle + 1
-    else high = middle
-  }
-  best.splice(low, 0, item)
+  const at = firstWhere(best, (other) => compare(other, item) > 0)
+  best.splice(at, 0, item)
   if (best.length > limit) best.pop()
 }

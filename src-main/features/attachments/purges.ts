@@ -1,5 +1,7 @@
 /** What follows when files are deleted permanently: their bytes are removed, unless an unsent edit of this device links to them. */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { countsOf } from '../../../src-shared/base/collections.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { FileNames, fileLinkOf, linksByTarget } from '../../../src-shared/files/links.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
@@ -148,8 +150,5 @@ export class Purges {
 }
 
 function countLinks(text: string): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>()
-  for (const link of linksByTarget(text).map(fileLinkOf))
-    counts.set(link, (counts.get(link) ?? 0) + 1)
-  return counts
+  return countsOf(linksByTarget(text).map(fileLinkOf))
 }

@@ -1,4 +1,5 @@
 /** Says which note a file is, for the mirror and for imports. README.md has the order. */
+import { pushTo } from '../../../src-shared/base/collections.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
@@ -58,11 +59,7 @@ export async function matchFiles<F extends FileToMatch, N extends NoteToMatch>(
   ): Promise<void> {
     const byKey = new Map<string, N[]>()
     for (const note of notes.filter(mayTake))
-      for (const key of new Set(keys.ofNote(note))) {
-        const alike = byKey.get(key) ?? []
-        alike.push(note)
-        byKey.set(key, alike)
-      }
+      for (const key of new Set(keys.ofNote(note))) pushTo(byKey, key, note)
     const pairs: { file: F; note: N; apart: number }[] = []
     const take = (file: F, note: N) => {
       if (matches.has(file) || !mayTake(note)) return

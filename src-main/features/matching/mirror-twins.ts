@@ -1,3 +1,4 @@
+import { pushTo } from '../../../src-shared/base/collections.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { FileRecord, NamedFile } from '../../../src-shared/files/file.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
@@ -11,10 +12,7 @@ export class MirrorTwins {
 
   constructor(records: Iterable<FileRecord>) {
     for (const record of records) {
-      if (record.state !== 'active') continue
-      const alike = this.#byName.get(keyOf(nameOf(record.path))) ?? []
-      alike.push(record)
-      this.#byName.set(keyOf(nameOf(record.path)), alike)
+      if (record.state === 'active') pushTo(this.#byName, keyOf(nameOf(record.path)), record)
     }
   }
 

@@ -1,5 +1,7 @@
 /** Texts as counts of their words. Marks do not count: all checklists share them. */
 
+import { countsOf } from '../../../src-shared/base/collections.ts'
+
 /** Chinese and Japanese have no spaces, so each character counts as a word. */
 const wordPattern =
   /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]|(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])[\p{L}\p{M}\p{N}])+|\p{Extended_Pictographic}/gu
@@ -9,12 +11,6 @@ export type WordCounts = ReadonlyMap<string, number>
 
 export function wordsOf(text: string): readonly string[] {
   return text.match(wordPattern) ?? []
-}
-
-export function countsOf(words: Iterable<string>): WordCounts {
-  const counts = new Map<string, number>()
-  for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1)
-  return counts
 }
 
 export function countWords(text: string): WordCounts {

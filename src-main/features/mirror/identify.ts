@@ -1,5 +1,7 @@
 /** Says which note each new or changed file is: by its record, and otherwise by asking the matcher. */
+
 import { posix } from 'node:path'
+import { pushTo } from '../../../src-shared/base/collections.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
@@ -130,8 +132,7 @@ async function candidatesFor(
       recorded.set(noteId, path)
   const formerPaths = new Map<NoteId, string[]>()
   for (const { path } of files)
-    for (const id of formerOwners.get(path) ?? [])
-      formerPaths.set(id, [...(formerPaths.get(id) ?? []), path])
+    for (const id of formerOwners.get(path) ?? []) pushTo(formerPaths, id, path)
   const ids = new Set([
     ...[...gone].flatMap((path) => records.contents.get(path)?.noteId ?? []),
     ...formerPaths.keys(),

@@ -1,5 +1,7 @@
 /** The files that Quire has replaced or removed, in its hidden folder. A program that had one open may still write to it. */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { countsOf } from '../../../src-shared/base/collections.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { MirrorFolder } from './folder.ts'
 import { type Content, keyOf } from './record-codec.ts'
@@ -75,8 +77,7 @@ export class KeptFiles {
   async expire(): Promise<readonly KeptFile[]> {
     const now = Date.parse(this.#clock.wall())
     const files = await this.all()
-    const left = new Map<string, number>()
-    for (const { key } of files) left.set(key, (left.get(key) ?? 0) + 1)
+    const left = countsOf(files.map(({ key }) => key))
     const withOldest = new Set<string>()
     const rest: KeptFile[] = []
     for (const file of files) {

@@ -1,4 +1,5 @@
 /** [I6] Which path each note has in the mirror. */
+import { pushTo } from '../../../src-shared/base/collections.ts'
 import { folded } from '../../../src-shared/base/fold.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import {
@@ -41,8 +42,7 @@ export function mirrorPaths<N extends NamedNote>(
     // Two files may differ only in case, but a former path is not taken up again beside such a one.
     const owner = owners.get(folded(each.path)) ?? each.noteId
     owners.set(folded(each.path), owner)
-    if (!each.isFormer || owner === each.noteId)
-      byNote.set(each.noteId, [...(byNote.get(each.noteId) ?? []), each])
+    if (!each.isFormer || owner === each.noteId) pushTo(byNote, each.noteId, each)
   }
   const kept: ExportPath<N>[] = []
   const others: N[] = []

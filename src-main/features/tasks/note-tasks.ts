@@ -1,4 +1,5 @@
 /** The tasks of one text, with keys that find them again after the text has changed. */
+import { countsOf } from '../../../src-shared/base/collections.ts'
 import { isDate } from '../../../src-shared/daily/local-time.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily-calls.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
@@ -46,8 +47,7 @@ export function tickEdits(text: string, key: string, isDone: boolean): readonly 
 function keyedTasks(text: string): readonly (Task & { readonly key: string })[] {
   const parse = parseOnce()
   const tasks = tasksOf(text, parse)
-  const totals = new Map<string, number>()
-  for (const task of tasks) totals.set(task.text, (totals.get(task.text) ?? 0) + 1)
+  const totals = countsOf(tasks.map((task) => task.text))
   const seen = new Map<string, number>()
   const headings = totals.size < tasks.length ? headingsOf(text, parse) : []
   let above = 0

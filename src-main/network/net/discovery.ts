@@ -2,10 +2,12 @@
  * Finds other devices on the local network. Multicast responses can be forged, so they are only hints: a name to show and an
  * address to dial; the handshake identifies the peer. The table of found devices is bounded, and its entries expire.
  */
+
 import { z } from 'zod'
 import { assert } from '../../../src-shared/base/assert.ts'
 import { toHex } from '../../../src-shared/base/bytes.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { pushTo } from '../../../src-shared/base/collections.ts'
 import type { ClusterId } from '../../../src-shared/base/ids.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
@@ -131,10 +133,7 @@ export class Discovery {
   /** Recently seen devices in order of discovery. A device seen from several addresses is listed once. */
   list(): readonly FoundDevice[] {
     const byRef = new Map<string, Entry[]>()
-    for (const entry of this.#entries.values()) {
-      const { ref } = entry.found
-      byRef.set(ref, [...(byRef.get(ref) ?? []), entry])
-    }
+    for (const entry of this.#entries.values()) pushTo(byRef, entry.found.ref, entry)
     return [...byRef.values()].map((entries) => this.#merged(entries))
   }
 

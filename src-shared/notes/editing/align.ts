@@ -1,5 +1,7 @@
 /** Sequence alignment for diff.ts, over tokens encoded as numbers. */
 
+import { firstWhere } from '../../base/collections.ts'
+
 /** Items [from, to) of one list are replaced by [otherFrom, otherTo) of the other. Items between hunks are equal. */
 export interface Hunk {
   readonly from: number
@@ -146,12 +148,7 @@ function longestRising(pairs: readonly Pair[]): readonly Pair[] {
   const piles: number[] = [] // Index of each pile's top pair.
   const previous: number[] = []
   pairs.forEach(([, second], index) => {
-    let [low, high] = [0, piles.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((pairs[piles[middle] as number] as Pair)[1] < second) low = middle + 1
-      else high = middle
-    }
+    const low = firstWhere(piles, (top) => (pairs[top] as Pair)[1] >= second)
     previous[index] = low === 0 ? -1 : (piles[low - 1] as number)
     piles[low] = index
   })

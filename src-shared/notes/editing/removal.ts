@@ -1,4 +1,5 @@
 /** A conflict that holds what a change removed, for a writer that may not have seen those words. */
+import { countsOf } from '../../base/collections.ts'
 import type { MergedFrom } from '../replicated/command.ts'
 import { diffLines } from './diff.ts'
 import type { Span } from './merging/merged-text.ts'
@@ -23,8 +24,7 @@ export function removedPassages(before: string, after: string): readonly Removed
   const wordsOf = (text: string) => text.match(/[\p{L}\p{N}\p{Extended_Pictographic}]+/gu) ?? []
   return diffLines(before, after).flatMap(({ from, to, otherFrom, otherTo }) => {
     const [theirs, mine] = [before.slice(from, to), after.slice(otherFrom, otherTo)]
-    const left = new Map<string, number>()
-    for (const word of wordsOf(mine)) left.set(word, (left.get(word) ?? 0) + 1)
+    const left = countsOf(wordsOf(mine))
     const isLost = (word: string) => (left.set(word, (left.get(word) ?? 0) - 1).get(word) ?? 0) < 0
     return wordsOf(theirs).some(isLost) ? [{ from: otherFrom, to: otherTo, mine, theirs }] : []
   })

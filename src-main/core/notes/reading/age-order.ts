@@ -1,3 +1,4 @@
+import { firstWhere } from '../../../../src-shared/base/collections.ts'
 import { type Age, byAge } from '../../../../src-shared/notes/list-order.ts'
 import type { NotesState } from '../../../../src-shared/notes/replicated/state.ts'
 
@@ -34,15 +35,4 @@ export class AgeOrder {
     }
     return this.#sorted.ages
   }
-}
-
-/** Binary search; `holds` is false for a beginning of `ages` and true for the rest. */
-function firstWhere(ages: readonly Age[], holds: (age: Age) => boolean): number {
-  let [from, to] = [0, ages.length]
-  while (from < to) {
-    const middle = (from + to) >> 1
-    if (holds(ages[middle] as Age)) to = middle
-    else from = middle + 1
-  }
-  return from
 }

@@ -1,5 +1,6 @@
 /** Finds the notes of an import's files: by manifest or key, and otherwise by asking the matcher. */
 
+import { countsOf, pushTo } from '../../../../src-shared/base/collections.ts'
 import { nameOf } from '../../../../src-shared/notes/file-path.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { type FileToMatch, matchFiles, type NoteToMatch } from '../../matching/match-files.ts'
@@ -50,8 +51,7 @@ export class FileMatcher {
       const paths = [...own].map((path) => toFilePath(vault, path).normalize())
       this.#members.set(note, { vault, paths })
       this.#sizes.set(vault, (this.#sizes.get(vault) ?? 0) + 1)
-      for (const path of paths)
-        this.#membersByPath.set(path, [...(this.#membersByPath.get(path) ?? []), note])
+      for (const path of paths) pushTo(this.#membersByPath, path, note)
       this.mayHaveMoves ||= note.origin !== null
     }
   }
@@ -139,11 +139,8 @@ export class FileMatcher {
 
   /** Those with this import's name, and those that half of its files belong to, or that it has half of. */
   #recognized(matched: readonly Candidate[], fileCount: number): Vault[] {
-    const counts = new Map<Vault | undefined, number>()
-    for (const note of [...this.#found, ...matched.map(({ note }) => note)]) {
-      const vault = this.#members.get(note)?.vault
-      counts.set(vault, (counts.get(vault) ?? 0) + 1)
-    }
+    const notes = [...this.#found, ...matched.map(({ note }) => note)]
+    const counts = countsOf(notes.map((note) => this.#members.get(note)?.vault))
     const countOf = (vault: Vault) => counts.get(vault) ?? 0
     return [...this.#sizes]
       .filter(([vault, size]) => {

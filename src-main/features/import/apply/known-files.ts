@@ -1,3 +1,4 @@
+import { pushTo } from '../../../../src-shared/base/collections.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { linkKey } from '../../../../src-shared/links/name-table.ts'
 import type { FieldMap } from '../../../../src-shared/notes/replicated/field-map.ts'
@@ -48,8 +49,8 @@ export class KnownFiles {
       if (note.path !== note.origin?.path) this.#byCurrentPath.set(composed(note.path), note)
       if (note.origin === null) continue
       const { path, imported } = note.origin
-      add(this.#byName, named(imported.source, path), note)
-      add(this.#byPath, composed(path), note)
+      pushTo(this.#byName, named(imported.source, path), note)
+      pushTo(this.#byPath, composed(path), note)
     }
   }
 
@@ -100,10 +101,4 @@ function named(source: string, path: string): string {
 /** Some systems store names decomposed (NFD), so their zips spell the same name differently. */
 function composed(path: string): string {
   return path.normalize('NFC')
-}
-
-function add(map: Map<string, KnownNote[]>, key: string, note: KnownNote): void {
-  const notes = map.get(key)
-  if (notes === undefined) map.set(key, [note])
-  else notes.push(note)
 }

@@ -1,5 +1,6 @@
 /** Combines the insertions of both sides at one point. What both began alike is shared; everything else stays whole. */
 
+import { pushTo } from '../../../base/collections.ts'
 import type { Fragment, TextVersion } from './fragments.ts'
 import { isBreakBefore, sharesLineWith, textOfRange } from './fragments.ts'
 import { type Item, match, type Pair } from './matching.ts'
@@ -265,11 +266,7 @@ export function putInTwice(
       }
     }
   }
-  for (const { addition, name } of lines('committed')) {
-    const same = known.get(name)
-    if (same === undefined) known.set(name, [addition])
-    else same.push(addition)
-  }
+  for (const { addition, name } of lines('committed')) pushTo(known, name, addition)
   for (const { addition, name } of lines('ours')) {
     const same = known.get(name) ?? []
     // `together` removes duplicates at the same position.

@@ -1,4 +1,5 @@
 /** Groups the segments of the base text into blocks, and finds each block's counterpart on both sides. */
+import { pushTo } from '../../../base/collections.ts'
 import { linksBetween } from './correspondence.ts'
 import { linksByEntry, type SegmentLink } from './entries.ts'
 import type { Range } from './fragments.ts'
@@ -145,10 +146,7 @@ function withMoves(
   const words = side.map((segment, at) => (isUsed[at] === 1 ? '' : wordsIn(segment)))
   const newOnes = new Map<string, number[]>()
   words.forEach((key, at) => {
-    if (key === '') return
-    const positions = newOnes.get(key)
-    if (positions === undefined) newOnes.set(key, [at])
-    else positions.push(at)
+    if (key !== '') pushTo(newOnes, key, at)
   })
   const found = ranges.map(({ from, to }, at) => {
     const known = became[at] ?? null

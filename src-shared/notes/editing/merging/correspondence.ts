@@ -1,9 +1,11 @@
 /** Finds the counterpart of each segment in a later version of the text. */
+
+import { countsOf } from '../../../base/collections.ts'
 import { repeatedTexts, type SegmentLink } from './entries.ts'
 import { type Item, match } from './matching.ts'
 import { type Moved, movedAmong } from './moved-segments.ts'
 import { isListed, type Segment, untickedText } from './segments.ts'
-import { countsOf, type SharedWords, withoutStrays } from './stray-words.ts'
+import { type SharedWords, withoutStrays } from './stray-words.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
 
 /** In order. Segments without a link were deleted from the old text or added to the new one. `rival` is the other side's version. */

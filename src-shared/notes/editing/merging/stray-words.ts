@@ -3,6 +3,7 @@
  * today", and the other side's change of that word would land in the wrong line.
  */
 
+import { countsOf } from '../../../base/collections.ts'
 import type { Segment } from './segments.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
 
@@ -59,10 +60,4 @@ function heldBy(
     held.words.push(word)
   }
   return held
-}
-
-export function countsOf(words: readonly string[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>()
-  for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1)
-  return counts
 }

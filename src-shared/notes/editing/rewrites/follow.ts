@@ -1,4 +1,5 @@
 /** Makes each side's automatic rewrites in the base and in the other side too, so that a merge sees only what people wrote. */
+import { countsOf } from '../../../base/collections.ts'
 import { applyEdits } from '../../../markdown/edits.ts'
 import { propertyTagsOf } from '../../tags-property.ts'
 import { tagsPropertyEdits } from '../../tags-property-edits.ts'
@@ -96,8 +97,7 @@ function sideOf(base: Version, side: Version, graph: RewriteGraph): Side {
 
 /** Deleting or reordering lines can put one name in the place of another, but only a rewrite gives more of a name. */
 function grownFamilies(base: Version, side: Version): ReadonlySet<string> {
-  const left = new Map<string, number>()
-  for (const { source } of base.sites) left.set(source, (left.get(source) ?? 0) + 1)
+  const left = countsOf(base.sites.map(({ source }) => source))
   const grown = new Set<string>()
   for (const { source, family } of side.sites) {
     const count = left.get(source) ?? 0

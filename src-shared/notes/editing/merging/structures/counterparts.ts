@@ -1,7 +1,8 @@
 /** Finds the three versions of each table or list that a side changed. */
+
+import { countsOf } from '../../../../base/collections.ts'
 import { cellsMax } from '../matching.ts'
 import { lineStart, type Structure } from '../outline.ts'
-import { countsOf } from '../stray-words.ts'
 import { mapThree, type Three } from '../three.ts'
 import { sharedCount, uniquePairs, wordsOf } from './pairing.ts'
 

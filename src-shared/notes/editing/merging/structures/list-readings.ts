@@ -1,5 +1,5 @@
 /** Finds the base's items in a side's list. An item is known by its words, its parents and its sub-items. */
-import { countsOf } from '../stray-words.ts'
+import { countsOf } from '../../../../base/collections.ts'
 import type { Item, List } from './list-text.ts'
 import { ascending } from './order.ts'
 import {

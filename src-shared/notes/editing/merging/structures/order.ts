@@ -1,4 +1,5 @@
 /** The order of keys, items, rows and columns, once each has an id. */
+import { firstWhere } from '../../../../base/collections.ts'
 import type { Three } from '../three.ts'
 
 /** The longest ascending subsequence of distinct numbers. */
@@ -6,12 +7,7 @@ export function ascending(numbers: readonly number[]): ReadonlySet<number> {
   const ends: number[] = []
   const before = new Map<number, number | undefined>()
   for (const number of numbers) {
-    let [low, high] = [0, ends.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((ends[middle] as number) < number) low = middle + 1
-      else high = middle
-    }
+    const low = firstWhere(ends, (end) => end >= number)
     before.set(number, ends[low - 1])
     ends[low] = number
   }

@@ -1,7 +1,8 @@
 /** Finds which rows, columns or items of a side are those of the base. Their texts repeat, so there may be several readings. */
+
+import { countsOf } from '../../../../base/collections.ts'
 import { isCorrection } from '../correspondence.ts'
 import { cellsMax } from '../matching.ts'
-import { countsOf } from '../stray-words.ts'
 import { isWord, tokensOf } from '../tokens.ts'
 import { ascending } from './order.ts'
 
@@ -156,8 +157,7 @@ export function wordsOf(text: string): readonly string[] {
 /** The number of things that both lists have. */
 export function sharedCount(one: readonly string[], other: readonly string[]): number {
   if (one.length === 1) return Number(other.includes(one[0] as string))
-  const counts = new Map<string, number>()
-  for (const each of one) counts.set(each, (counts.get(each) ?? 0) + 1)
+  const counts = countsOf(one)
   let shared = 0
   for (const each of other) {
     const count = counts.get(each) ?? 0

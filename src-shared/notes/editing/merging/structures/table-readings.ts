@@ -1,5 +1,5 @@
 /** Reads a table's lines, and finds the base's columns and rows in a side's table. */
-import { countsOf } from '../stray-words.ts'
+import { countsOf } from '../../../../base/collections.ts'
 import { ascending } from './order.ts'
 import {
   likeness,
