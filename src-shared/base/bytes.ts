@@ -16,3 +16,7 @@ export function toHex(bytes: Uint8Array): string {
   for (const byte of bytes) hex += digits.charAt(byte >> 4) + digits.charAt(byte & 15)
   return hex
 }
+
+export function viewOf(bytes: Uint8Array): DataView {
+  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+}

@@ -5,7 +5,11 @@ export function readJson(bytes: Uint8Array): unknown {
   // Empty entries are common, and the parser's exception costs ten times as much as parsing a command.
   if (bytes.length === 0) return undefined
   const text = fromUtf8(bytes)
-  if (text === null) return undefined
+  return text === null ? undefined : jsonIn(text)
+}
+
+/** Returns undefined if the text is not JSON. */
+export function jsonIn(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {

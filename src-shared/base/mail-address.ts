@@ -1,3 +1,5 @@
+import { percentDecodedOrNull } from './utf8.ts'
+
 /**
  * Keeps only plain recipients, subject and body of a `mailto:` URL. Other fields make some mail programs attach local files, and
  * a note is untrusted input. Other URLs are returned unchanged.
@@ -16,18 +18,10 @@ export function withoutAttachments(address: string): string {
 
 /** The addresses of an encoded list, without display names. One with other punctuation than the usual is left out. */
 function plainRecipients(list: string): string {
-  return decoded(list)
+  return (percentDecodedOrNull(list) ?? '')
     .split(/[,;]/)
     .map((recipient) => (/<([^<>]*)>\s*$/.exec(recipient)?.[1] ?? recipient).trim())
     .filter((recipient) => /^[\w.+'@~/&\u00a1-\uffff-]+$/.test(recipient))
     .map((recipient) => encodeURI(recipient).replaceAll('&', '%26'))
     .join(',')
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    return '' // malformed escapes
-  }
 }

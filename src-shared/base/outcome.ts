@@ -10,3 +10,8 @@ export function ok<T>(value: T): { readonly ok: true; readonly value: T } {
 export function fail<E>(error: E): { readonly ok: false; readonly error: E } {
   return { ok: false, error }
 }
+
+/** The failure of a decoder. */
+export function malformed(reason: string) {
+  return fail({ kind: 'malformed' as const, reason })
+}

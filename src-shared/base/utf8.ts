@@ -54,3 +54,12 @@ export function withinBytes(text: string, bytesMax: number): string {
 export function isWellFormed(text: string): boolean {
   return (text as string & { isWellFormed(): boolean }).isWellFormed() // ES2024, and in Node 20
 }
+
+/** Null when the percent escapes are malformed or are not UTF-8. */
+export function percentDecodedOrNull(text: string): string | null {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return null
+  }
+}

@@ -1,7 +1,6 @@
 /** The texts of the interface in the language of this process. The English text at the call is the key of the catalogue. */
 import { IntlMessageFormat } from 'intl-messageformat'
-import type { Catalogue } from './languages.ts'
-import { type Language, pseudoLanguage, pseudoText } from './languages.ts'
+import { type Catalogue, type Language, pseudoLanguage, pseudoText } from './languages.ts'
 
 export type TextParams = Readonly<Record<string, string | number>>
 

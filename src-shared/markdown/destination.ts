@@ -1,4 +1,5 @@
 /** The destination of a Markdown link: what stands between its parentheses. */
+import { percentDecodedOrNull } from '../base/utf8.ts'
 import { decodeEntities, entityPattern } from './entities.ts'
 
 /** A single letter before the colon is a Windows drive. */
@@ -17,13 +18,7 @@ export function unescapeMarkdown(text: string): string {
 
 /** A stray percent sign, or bytes that are not UTF-8, stay as written. */
 export function decodePercents(text: string): string {
-  return text.replace(/(?:%[\da-f]{2})+/gi, (run) => {
-    try {
-      return decodeURIComponent(run)
-    } catch {
-      return run
-    }
-  })
+  return text.replace(/(?:%[\da-f]{2})+/gi, (run) => percentDecodedOrNull(run) ?? run)
 }
 
 /** The index of the `#` that begins the heading, or -1. */

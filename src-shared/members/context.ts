@@ -1,6 +1,7 @@
+import { joined } from '../base/bytes.ts'
 import { type DeviceId, isDeviceId } from '../base/ids.ts'
 import { readJson, writeJson } from '../base/json.ts'
-import { fail, type Outcome, ok } from '../base/outcome.ts'
+import { fail, malformed, type Outcome, ok } from '../base/outcome.ts'
 import { isWellFormed } from '../base/utf8.ts'
 import { addressesMax, addressLengthMax, deviceNameLengthMax, type MaxVoters } from './member.ts'
 
@@ -28,10 +29,7 @@ const contextVersion = 1
 export function encodeMemberContext(context: MemberContext): Uint8Array {
   const { id, name, addresses, pin, by, reads } = context
   const json = writeJson([id, name, addresses, pin, by, ...(reads === undefined ? [] : [reads])])
-  const bytes = new Uint8Array(1 + json.length)
-  bytes[0] = contextVersion
-  bytes.set(json, 1)
-  return bytes
+  return joined([Uint8Array.of(contextVersion), json])
 }
 
 export function decodeMemberContext(bytes: Uint8Array): Outcome<MemberContext, MemberContextError> {
@@ -52,10 +50,6 @@ export function decodeMemberContext(bytes: Uint8Array): Outcome<MemberContext, M
   const context = { id, name, addresses, pin, by }
   if (value.length === 5) return ok(context)
   return isFormat(reads) ? ok({ ...context, reads }) : malformed('invalid format version')
-}
-
-function malformed(reason: string): { readonly ok: false; readonly error: MemberContextError } {
-  return fail({ kind: 'malformed', reason })
 }
 
 /** A command format version must fit in the first byte of an entry. */

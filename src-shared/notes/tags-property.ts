@@ -98,7 +98,7 @@ function unquoted(source: string): string {
   return listUnder({ end: 0, fields: [{ key: '', head, lines: [head] }] }, '')[0] ?? ''
 }
 
-function isNull(source: string): boolean {
+export function isNull(source: string): boolean {
   return /^(?:null|~)$/i.test(source)
 }
 

@@ -1,5 +1,4 @@
-import type { HardState, NodeId } from './entry.ts'
-import { nobody } from './entry.ts'
+import { type HardState, type NodeId, nobody } from './entry.ts'
 import { hardStateOf, type Raft } from './raft.ts'
 import { type SoftState, softStateOf } from './ready.ts'
 import type { Configuration } from './tracker/configuration.ts'

@@ -1,4 +1,5 @@
 import type { ConfChangeV2, ConfState, Entry, HardState, SnapshotMetadata } from '../raft/entry.ts'
+import type { Logger } from '../raft/logger.ts'
 import type { Message } from '../raft/message.ts'
 
 /** The state read from disk at startup. `snapshot` is null if the member never had one. */
@@ -86,9 +87,4 @@ export interface Machine {
 }
 
 /** Lines for the log file: ids and numbers, never note text. */
-export interface Log {
-  debug(line: string): void
-  info(line: string): void
-  warn(line: string): void
-  error(line: string): void
-}
+export type Log = Logger

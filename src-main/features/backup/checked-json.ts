@@ -1,13 +1,9 @@
 /** One line of JSON whose last field, `checksum`, is the SHA-256 of the line without it. */
-import { createHash } from 'node:crypto'
 import { readJson } from '../../../src-shared/base/json.ts'
+import { sha256 } from '../attachments/storage/content-file.ts'
 
 const lineFeed = 0x0a
 const bom = Buffer.from('\ufeff')
-
-export function sha256(bytes: Uint8Array | string): string {
-  return createHash('sha256').update(bytes).digest('hex')
-}
 
 export function encodeChecked(content: object): Buffer {
   const checksum = sha256(JSON.stringify(content))

@@ -1,6 +1,6 @@
 /** Files that pass through memory a chunk at a time. */
 import type { Disk } from '../../storage/disk/disk.ts'
-import { syncOrFail, writeAll } from '../../storage/disk/durable.ts'
+import { syncOrFail, writeAll, writeChunks } from '../../storage/disk/durable.ts'
 
 export const chunkBytes = 256 * 1024
 
@@ -21,12 +21,8 @@ export async function writeChunksAtomically(
   chunks: AsyncIterable<Uint8Array>,
 ): Promise<void> {
   const temporary = `${name}.tmp`
-  let size = 0
   await writeAll(disk, temporary, 0, new Uint8Array(0))
-  for await (const chunk of chunks) {
-    await writeAll(disk, temporary, size, chunk)
-    size += chunk.length
-  }
+  const size = await writeChunks(disk, temporary, chunks)
   await disk.truncate(temporary, size)
   await syncOrFail(disk, temporary)
   await disk.rename(temporary, name)

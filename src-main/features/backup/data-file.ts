@@ -1,6 +1,12 @@
 /** Stores a backup's data: in one file, or encrypted in pieces, so that damage to one piece leaves the others readable. */
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
-import { makeDurableDir, syncDirOrFail, syncOrFail, writeAll } from '../../storage/disk/durable.ts'
+import {
+  makeDurableDir,
+  syncDirOrFail,
+  syncOrFail,
+  writeAll,
+  writeChunks,
+} from '../../storage/disk/durable.ts'
 import type { Cipher } from './age.ts'
 import { chunkBytes } from './chunks.ts'
 import type { Manifest } from './manifest.ts'
@@ -28,11 +34,7 @@ export async function writePlainData(
   parts: AsyncIterable<Uint8Array>,
 ): Promise<void> {
   const name = `${dir}/${dataFile}`
-  let size = 0
-  for await (const bytes of inPieces(parts, chunkBytes)) {
-    await writeAll(disk, name, size, bytes)
-    size += bytes.length
-  }
+  await writeChunks(disk, name, inPieces(parts, chunkBytes))
   await syncOrFail(disk, name)
 }
 

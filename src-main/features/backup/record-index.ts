@@ -2,8 +2,8 @@
 import { join } from 'node:path'
 import { z } from 'zod'
 import type { NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
+import { sha256 } from '../attachments/storage/content-file.ts'
 import type { Cipher } from './age.ts'
-import { sha256 } from './checked-json.ts'
 import { count, hash, manifestSchema, readChecked } from './manifest.ts'
 import { recordKinds } from './records.ts'
 

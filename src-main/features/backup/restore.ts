@@ -1,9 +1,7 @@
 /** Makes a new group of one from a backup, in an empty data directory. */
 
 import { assert } from '../../../src-shared/base/assert.ts'
-import type { Clock } from '../../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { Random } from '../../../src-shared/base/random.ts'
 import { addressOf, fileKey } from '../../../src-shared/files/file.ts'
 import { causeOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
@@ -13,7 +11,6 @@ import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { putFile, putSeries } from '../../../src-shared/notes/replicated/state.ts'
 import { allLoaded } from '../../core/state/frozen-records.ts'
 import { createIdentity, soloIdentity } from '../../network/identity/identity.ts'
-import type { Vault } from '../../network/identity/vault.ts'
 import type { Disk, HostDisk } from '../../storage/disk/disk.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
 import {
@@ -25,7 +22,7 @@ import {
   writeAll,
 } from '../../storage/disk/durable.ts'
 import { contentsDir, fileOf } from '../attachments/storage/content-file.ts'
-import { writeOutbox } from '../data-dir/convert.ts'
+import { type ConvertPorts, writeOutbox } from '../data-dir/convert.ts'
 import { foundFrom } from '../data-dir/founding.ts'
 import { forgetJoining, joiningDir, takeOver } from '../data-dir/layout.ts'
 import { completeName, partName } from '../history/storage/history-file.ts'
@@ -39,13 +36,7 @@ import { isEncrypted } from './identity-file.ts'
 import { incompleteBackup } from './manifest.ts'
 import { type OpenedBackup, refuseDamage, withBackup } from './read.ts'
 
-export interface RestorePorts {
-  readonly clock: Clock
-  readonly random: Random
-  readonly vault: Vault
-  /** The new device's name. */
-  readonly name: string
-}
+export type RestorePorts = ConvertPorts
 
 export interface RestoreOptions {
   /** Called only if the backup is encrypted. */

@@ -4,7 +4,7 @@ import {
   removeIfThere,
   syncDirOrFail,
   syncOrFail,
-  writeAll,
+  writeChunks,
 } from '../../storage/disk/durable.ts'
 import type { ExportedNote } from '../export/export-paths.ts'
 import { zipOfNotes } from '../export/write-zip.ts'
@@ -18,11 +18,7 @@ export async function quarantineNotes(
   const file = `old/differing-at-${index}.zip`
   await makeDurableDir(disk, 'old')
   await removeIfThere(disk, file) // an earlier attempt may have left a longer file
-  let at = 0
-  for await (const bytes of zipOfNotes(notes)) {
-    await writeAll(disk, file, at, bytes)
-    at += bytes.length
-  }
+  await writeChunks(disk, file, zipOfNotes(notes))
   await syncOrFail(disk, file)
   await syncDirOrFail(disk, 'old')
 }

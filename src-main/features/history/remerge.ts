@@ -1,9 +1,9 @@
 /** A conflict record holds what went into a merge, not its conflicts. They are found by merging again. */
 import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import { mapRange } from '../../../src-shared/notes/editing/map-range.ts'
 import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
-import type { Span } from '../../../src-shared/notes/editing/merging/merged-text.ts'
 import { isRemoval, removedPassages } from '../../../src-shared/notes/editing/removal.ts'
 import { followingRewrites } from '../../../src-shared/notes/editing/rewrites/follow.ts'
 import { type Rewrite, rewritesIn } from '../../../src-shared/notes/editing/rewrites/records.ts'

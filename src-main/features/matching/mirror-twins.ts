@@ -1,6 +1,6 @@
 import { pushTo } from '../../../src-shared/base/collections.ts'
-import { folded } from '../../../src-shared/base/fold.ts'
 import type { FileRecord, NamedFile } from '../../../src-shared/files/file.ts'
+import { nameKey } from '../../../src-shared/markdown/paths.ts'
 import { nameOf } from '../../../src-shared/notes/file-path.ts'
 
 /** The import source of the notes and attachments that the mirror found in its folder. */
@@ -12,7 +12,7 @@ export class MirrorTwins {
 
   constructor(records: Iterable<FileRecord>) {
     for (const record of records) {
-      if (record.state === 'active') pushTo(this.#byName, keyOf(nameOf(record.path)), record)
+      if (record.state === 'active') pushTo(this.#byName, nameKey(nameOf(record.path)), record)
     }
   }
 
@@ -28,11 +28,11 @@ export class MirrorTwins {
   }
 
   #has(file: NamedFile, fits: (path: string, other: string) => boolean): boolean {
-    const alike = this.#byName.get(keyOf(nameOf(file.path))) ?? []
+    const alike = this.#byName.get(nameKey(nameOf(file.path))) ?? []
     const twin = alike.find(
       ({ source, path, hash }) =>
         hash === file.hash &&
-        fits(keyOf(path), keyOf(file.path)) &&
+        fits(nameKey(path), nameKey(file.path)) &&
         (source === mirrorSource) !== (file.source === mirrorSource),
     )
     return (
@@ -40,8 +40,4 @@ export class MirrorTwins {
       alike.every(({ source, hash }) => source === twin.source || hash === file.hash)
     )
   }
-}
-
-function keyOf(path: string): string {
-  return folded(path.normalize())
 }

@@ -4,7 +4,7 @@ import { type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { isLeftOut, isSystemFolder, manifestName } from '../../../src-shared/notes/file-names.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
-import { hashOf } from '../attachments/storage/content-file.ts'
+import { hashOf, sha256 } from '../attachments/storage/content-file.ts'
 import {
   type Bytes,
   type FileStats,
@@ -12,7 +12,6 @@ import {
   isDenied,
   nullIfMissing,
 } from './file-system.ts'
-import { sha256 } from './record-codec.ts'
 
 /** Holds each device's mark, and a folder with its staged and kept files. Without the mark, the folder counts as unplugged. */
 const metaDir = '.quire-mirror'

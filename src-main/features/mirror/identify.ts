@@ -1,5 +1,4 @@
 /** Says which note each new or changed file is: by its record, and otherwise by asking the matcher. */
-
 import { posix } from 'node:path'
 import { pushTo } from '../../../src-shared/base/collections.ts'
 import { folded } from '../../../src-shared/base/fold.ts'

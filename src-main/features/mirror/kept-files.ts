@@ -1,5 +1,4 @@
 /** The files that Quire has replaced or removed, in its hidden folder. A program that had one open may still write to it. */
-
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { countsOf } from '../../../src-shared/base/collections.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'

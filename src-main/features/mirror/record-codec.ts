@@ -1,8 +1,9 @@
 /** The stored form of what the mirror knows about one path. docs/formats.md describes it. */
-import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
+import { commonEnd, commonStart } from '../../../src-shared/notes/editing/common-ends.ts'
+import { sha256 } from '../attachments/storage/content-file.ts'
 import type { ChangedLink } from '../export/export-links.ts'
 
 export const recordVersion = 2
@@ -93,7 +94,9 @@ export function encodeRecord({ past, ...record }: MirrorRecord): Uint8Array {
   const stored = past.toReversed().map((entry) => {
     if (entry.base === null) return { ...entry, shared: [0, 0] }
     const { text } = entry.base
-    const [start, end] = sharedEnds(text, newer)
+    // JSON keeps half a surrogate pair, so a cut may fall anywhere.
+    const start = commonStart(text, newer)
+    const end = commonEnd(text, newer, Math.min(text.length, newer.length) - start)
     newer = text
     const base = { ...entry.base, text: text.slice(start, text.length - end) }
     return { ...entry, base, shared: [start, end] }
@@ -122,21 +125,6 @@ export function decodeRecord(bytes: Uint8Array | null, now: number): MirrorRecor
     return { ...entry, base: { ...entry.base, text: newer } }
   })
   return { path, now: stored.now, past: past.reverse(), staged: stored.staged }
-}
-
-/** JSON keeps half a surrogate pair, so a cut may fall anywhere. */
-function sharedEnds(one: string, other: string): readonly [number, number] {
-  const most = Math.min(one.length, other.length)
-  let [start, end] = [0, 0]
-  while (start < most && one.charCodeAt(start) === other.charCodeAt(start)) start++
-  const isSame = () =>
-    one.charCodeAt(one.length - end - 1) === other.charCodeAt(other.length - end - 1)
-  while (start + end < most && isSame()) end++
-  return [start, end]
-}
-
-export function sha256(content: string | Uint8Array): string {
-  return createHash('sha256').update(content).digest('hex')
 }
 
 /** Names a path without showing it. */

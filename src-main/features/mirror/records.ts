@@ -11,6 +11,7 @@ import {
   replaceFile,
   syncDirOrFail,
 } from '../../storage/disk/durable.ts'
+import { sha256 } from '../attachments/storage/content-file.ts'
 import { mirrorDir } from '../data-dir/layout.ts'
 import {
   type Content,
@@ -19,7 +20,6 @@ import {
   encodeRecord,
   type MirrorRecord,
   type PastEntry,
-  sha256,
 } from './record-codec.ts'
 
 /** How long a replaced text can be a merge base, and a save at a former path can edit its note. */

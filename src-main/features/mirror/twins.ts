@@ -1,9 +1,9 @@
 /** Another tool may bring a note's file into this folder before the note itself arrives. The file is then a second note. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { sha256 } from '../attachments/storage/content-file.ts'
 import { type ExportedNote, preferredPath } from '../export/export-paths.ts'
 import { mirrorSource } from '../matching/mirror-twins.ts'
 import { timeStepMs } from './folder.ts'
-import { sha256 } from './record-codec.ts'
 import type { Session } from './session.ts'
 
 /**

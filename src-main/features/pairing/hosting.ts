@@ -11,7 +11,7 @@ import {
   type PendingJoin,
   windowMs,
 } from '../../network/identity/pairing.ts'
-import { openPairing, type PairingWindow } from '../../network/identity/pairing-window.ts'
+import { PairingWindow } from '../../network/identity/pairing-window.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
 import { type InvitingPorts, isLost, leftBehind, letIn, tooOld } from './inviting.ts'
 import { burnt } from './join-messages.ts'
@@ -68,7 +68,7 @@ export class Hosting {
     }
     this.close()
     const isLong = this.#ports.isGuessedAt()
-    const window: PairingWindow = openPairing({
+    const window = new PairingWindow({
       random,
       clock,
       check: codeCheck(random),

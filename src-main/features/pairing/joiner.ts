@@ -19,7 +19,7 @@ import {
   triesMax,
   windowMs,
 } from '../../network/identity/pairing.ts'
-import { openPairing, type PairingWindow } from '../../network/identity/pairing-window.ts'
+import { PairingWindow } from '../../network/identity/pairing-window.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
 import { type Added, type EntryByCode, mayJoin } from './inviting.ts'
 import * as messages from './join-messages.ts'
@@ -77,7 +77,7 @@ export class Joiner {
     const { random, clock, listener } = this.#ports
     const id = newDeviceId(random)
     const credential = newCredential(random)
-    const window: PairingWindow = openPairing({
+    const window = new PairingWindow({
       random,
       clock,
       check: codeCheck(random),

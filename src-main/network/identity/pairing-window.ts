@@ -66,6 +66,7 @@ export class PairingWindow {
   #isPastTime = false
   #outdated: string | null = null
 
+  /** The code is valid from now on. */
   constructor(options: OpenPairing) {
     this.#options = options
     const { random, clock } = options
@@ -287,9 +288,4 @@ export class PairingWindow {
 
 function hostOf({ link: { address } }: PairingSession): string {
   return address.slice(0, address.lastIndexOf(':'))
-}
-
-/** The code is valid from this call on. */
-export function openPairing(options: OpenPairing): PairingWindow {
-  return new PairingWindow(options)
 }

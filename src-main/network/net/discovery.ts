@@ -2,7 +2,6 @@
  * Finds other devices on the local network. Multicast responses can be forged, so they are only hints: a name to show and an
  * address to dial; the handshake identifies the peer. The table of found devices is bounded, and its entries expire.
  */
-
 import { z } from 'zod'
 import { assert } from '../../../src-shared/base/assert.ts'
 import { toHex } from '../../../src-shared/base/bytes.ts'

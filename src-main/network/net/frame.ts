@@ -13,6 +13,7 @@
  */
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
+import { viewOf } from '../../../src-shared/base/bytes.ts'
 import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { textSchema } from '../identity/schemas.ts'
@@ -129,7 +130,7 @@ function encodeSnapshotFrame(frame: SnapshotFrame): Uint8Array {
     case 'chunk': {
       const bytes = numbered(kinds.chunk, frame.stream, frame.bytes, 10)
       putOffset(bytes, frame.offset)
-      view(bytes).setUint32(11, crc32(frame.bytes))
+      viewOf(bytes).setUint32(11, crc32(frame.bytes))
       return bytes
     }
     case 'ack': {
@@ -175,7 +176,7 @@ function decodeBody(kind: number, body: Uint8Array): PeerFrame | null {
       return decodeResponse(body)
     case kinds.bytes:
       if (body.length < 4) return null
-      return { kind: 'response', id: view(body).getUint32(0), response: ok(body.subarray(4)) }
+      return { kind: 'response', id: viewOf(body).getUint32(0), response: ok(body.subarray(4)) }
     case kinds.bye: {
       const bye = decodeBye(body)
       return bye && { kind: 'bye', bye }
@@ -192,14 +193,14 @@ function decodeBody(kind: number, body: Uint8Array): PeerFrame | null {
 
 function decodeSnapshotFrame(kind: number, body: Uint8Array): SnapshotFrame | null {
   if (body.length < 5) return null
-  const stream = view(body).getUint32(0)
+  const stream = viewOf(body).getUint32(0)
   if (kind === kinds.done) {
     const reason = new TextDecoder().decode(body.subarray(5, 5 + doneReasonBytesMax))
     const flag = body[4]
     return flag === 0 || flag === 1 ? { kind: 'done', stream, arrived: flag === 1, reason } : null
   }
   if (body.length < 10) return null
-  const offset = view(body).getUint16(4) * 2 ** 32 + view(body).getUint32(6)
+  const offset = viewOf(body).getUint16(4) * 2 ** 32 + viewOf(body).getUint32(6)
   if (offset > snapshotBytesMax) return null
   switch (kind) {
     case kinds.offer:
@@ -207,7 +208,7 @@ function decodeSnapshotFrame(kind: number, body: Uint8Array): SnapshotFrame | nu
     case kinds.chunk: {
       const bytes = body.subarray(14)
       if (bytes.length === 0 || bytes.length > snapshotChunkBytes) return null
-      const isIntact = crc32(bytes) === view(body).getUint32(10)
+      const isIntact = crc32(bytes) === viewOf(body).getUint32(10)
       return { kind: 'chunk', stream, offset, bytes, isIntact }
     }
     case kinds.ack: {
@@ -237,12 +238,12 @@ const responseSchema = z.discriminatedUnion('ok', [
 
 function decodeRequest(body: Uint8Array): PeerFrame | null {
   const request = parseJson(body.subarray(4), requestSchema)
-  return request && { kind: 'request', id: view(body).getUint32(0), ...request }
+  return request && { kind: 'request', id: viewOf(body).getUint32(0), ...request }
 }
 
 function decodeResponse(body: Uint8Array): PeerFrame | null {
   const response = parseJson(body.subarray(4), responseSchema)
-  return response && { kind: 'response', id: view(body).getUint32(0), response }
+  return response && { kind: 'response', id: viewOf(body).getUint32(0), response }
 }
 
 function joined(kind: number, body: Uint8Array): Uint8Array {
@@ -256,16 +257,12 @@ function joined(kind: number, body: Uint8Array): Uint8Array {
 function numbered(kind: number, number: number, body: Uint8Array, gap = 0): Uint8Array {
   const bytes = new Uint8Array(5 + gap + body.length)
   bytes[0] = kind
-  view(bytes).setUint32(1, number)
+  viewOf(bytes).setUint32(1, number)
   bytes.set(body, 5 + gap)
   return bytes
 }
 
 function putOffset(bytes: Uint8Array, offset: number): void {
-  view(bytes).setUint16(5, Math.floor(offset / 2 ** 32))
-  view(bytes).setUint32(7, offset % 2 ** 32)
-}
-
-function view(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+  viewOf(bytes).setUint16(5, Math.floor(offset / 2 ** 32))
+  viewOf(bytes).setUint32(7, offset % 2 ** 32)
 }

@@ -107,7 +107,9 @@ export class Introductions {
    */
   #awaitHello(link: PeerLink, done: (hello: Outcome<Hello, NoHello>) => void): void {
     this.#pending.add(link)
-    const stopClock = this.#options.clock.after(helloMs, () => link.terminate('no hello in time'))
+    const stopClock = this.#options.clock.after(helloMs, () =>
+      link.terminate('the handshake timed out'),
+    )
     const end = (hello: Outcome<Hello, NoHello>): void => {
       if (!this.#pending.delete(link)) return
       stopClock()

@@ -131,7 +131,8 @@ export class PeerLink {
     if (!isBinary) return this.reject('a text message')
     const decoded = decodeFrame(data as Buffer)
     if (!decoded.ok) return this.reject(decoded.error)
-    if (decoded.value.kind === 'bye') this.#explain(`it said ${decoded.value.bye.reason}`)
+    if (decoded.value.kind === 'bye')
+      this.#explain(`closed by the other device: ${decoded.value.bye.reason}`)
     this.#handlers?.frame(decoded.value)
   }
 

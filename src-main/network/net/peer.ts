@@ -181,7 +181,7 @@ export class PeerMember {
       this.#left = settle
     })
     this.close(bye)
-    const stopClock = this.#clock.after(ms, () => this.terminate('no answer to our goodbye'))
+    const stopClock = this.#clock.after(ms, () => this.terminate('timed out while closing'))
     await closed
     stopClock()
   }

@@ -119,7 +119,7 @@ export class SnapshotDownloader {
     try {
       const receiver = await this.#options.receive(download.from, download.message)
       if (this.#download !== download) return await receiver?.discard()
-      if (receiver === null) return this.#reject(download, 'not wanted')
+      if (receiver === null) return this.#reject(download, 'the receiver does not need it')
       download.receiver = receiver
       if (download.size === 0) await this.#finish(download, receiver)
       else this.#rewind(download)

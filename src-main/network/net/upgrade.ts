@@ -51,11 +51,12 @@ export function judgeUpgrade(
   request: IncomingMessage,
 ): Outcome<Protocol | typeof bytesProtocol, string> {
   const { headers } = request
-  if (headers.origin !== undefined) return fail('it has an Origin: a browser page')
-  if (headers.cookie !== undefined) return fail('it has a cookie: a browser page')
-  if (!isLiteralHost(headers.host)) return fail('its Host is not a literal address')
+  if (headers.origin !== undefined)
+    return fail('it has an Origin header, so it comes from a browser')
+  if (headers.cookie !== undefined) return fail('it has a cookie, so it comes from a browser')
+  if (!isLiteralHost(headers.host)) return fail('its Host header is not an IP address')
   const protocol = protocols.find((each) => each === headers['sec-websocket-protocol'])
-  return protocol === undefined ? fail('it does not ask for a subprotocol of ours') : ok(protocol)
+  return protocol === undefined ? fail('it requests no known subprotocol') : ok(protocol)
 }
 
 export interface Upgraded {

@@ -166,3 +166,17 @@ export async function removeForGood(disk: Disk, name: string): Promise<void> {
 
 /** A file with this suffix is unfinished, and any start may delete it. */
 export const temporarySuffix = '.tmp'
+
+/** Writes from the start of the file, without a sync. Returns the size. */
+export async function writeChunks(
+  disk: Disk,
+  name: string,
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<number> {
+  let size = 0
+  for await (const chunk of chunks) {
+    await writeAll(disk, name, size, chunk)
+    size += chunk.length
+  }
+  return size
+}

@@ -1,4 +1,5 @@
 import { crc32 } from 'node:zlib'
+import { viewOf } from '../../../src-shared/base/bytes.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 
 /*
@@ -97,8 +98,4 @@ function headerCrc(generation: number, bytes: Uint8Array): number {
   const seed = new Uint8Array(4)
   new DataView(seed.buffer).setUint32(0, generation, true)
   return crc32(bytes.subarray(0, 12), crc32(seed))
-}
-
-function viewOf(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 }

@@ -17,6 +17,7 @@
  * [D6] The steps turn every text that a window was shown into the next.
  */
 import type { DeviceId, NoteId } from '../../base/ids.ts'
+import { fail } from '../../base/outcome.ts'
 import type { Note } from '../replicated/note.ts'
 import { type Changes, insertedLength } from '../replicated/splice.ts'
 import { draftOf, type NoteDraft } from './draft.ts'
@@ -122,4 +123,8 @@ export function isPurged(document: Document): boolean {
 
 export function isPurging(document: Document): boolean {
   return document.pending.commands.some((command) => command.kind === 'note.purge')
+}
+
+export function reject(reason: string): { readonly ok: false; readonly error: EditError } {
+  return fail({ kind: 'refused', reason })
 }

@@ -1,7 +1,7 @@
 /** Maps a text range through a change set. */
 
+import type { Span } from '../../markdown/span.ts'
 import { type Changes, insertedLength } from '../replicated/splice.ts'
-import type { Span } from './merging/merged-text.ts'
 
 /** The mapped range includes insertions at its edges, but not replacements of adjacent text. */
 export function mapRange(range: Span, changes: Changes): Span {

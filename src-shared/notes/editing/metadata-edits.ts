@@ -1,5 +1,5 @@
 /** Turns the user's metadata changes into queued commands. */
-import { fail, type Outcome, ok } from '../../base/outcome.ts'
+import { type Outcome, ok } from '../../base/outcome.ts'
 import { mergeRuleOf, validateField } from '../fields.ts'
 import { editedTags } from '../replicated/apply.ts'
 import type { DateNote, NoteCommand } from '../replicated/command.ts'
@@ -8,7 +8,14 @@ import { type FieldSetting, withField } from '../replicated/field-map.ts'
 import { forgetting, oldestRetainedRev } from '../replicated/forgetting.ts'
 import { tagsMax } from '../replicated/limits.ts'
 import type { Note, Origin } from '../replicated/note.ts'
-import { type Document, draftOfDocument, type EditError, isPurged, nextHeader } from './document.ts'
+import {
+  type Document,
+  draftOfDocument,
+  type EditError,
+  isPurged,
+  nextHeader,
+  reject,
+} from './document.ts'
 import type { NoteDraft } from './draft.ts'
 import { addCommand, textOf, withCommands } from './queue.ts'
 
@@ -122,8 +129,4 @@ function commandFor(
     default:
       return { kind: `note.${edit.kind}`, ...header }
   }
-}
-
-function reject(reason: string): { readonly ok: false; readonly error: EditError } {
-  return fail({ kind: 'refused', reason })
 }

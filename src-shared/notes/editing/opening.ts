@@ -1,5 +1,5 @@
 import type { DeviceId, NoteId } from '../../base/ids.ts'
-import { fail, type Outcome, ok } from '../../base/outcome.ts'
+import { type Outcome, ok } from '../../base/outcome.ts'
 import { fitsInBytes } from '../../base/utf8.ts'
 import { validateField } from '../fields.ts'
 import type { CreateNote } from '../replicated/command.ts'
@@ -8,7 +8,7 @@ import { mergedBodyBytesMax, mergedBodyMaxLabel } from '../replicated/limits.ts'
 import type { Note } from '../replicated/note.ts'
 import { advance, noneOffline } from './advance.ts'
 import { pendingCreation } from './creation.ts'
-import type { Document, EditError } from './document.ts'
+import { type Document, type EditError, reject } from './document.ts'
 import type { PendingNote } from './pending.ts'
 import { textOf } from './queue.ts'
 
@@ -73,8 +73,4 @@ export function createDocument(
   const error = errors.find((each) => each !== null)
   if (error) return reject(error)
   return ok(openDocument({ note: null, pending, ...opening }))
-}
-
-function reject(reason: string): { readonly ok: false; readonly error: EditError } {
-  return fail({ kind: 'refused', reason })
 }

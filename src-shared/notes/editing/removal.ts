@@ -1,8 +1,8 @@
 /** A conflict that holds what a change removed, for a writer that may not have seen those words. */
 import { countsOf } from '../../base/collections.ts'
+import type { Span } from '../../markdown/span.ts'
 import type { MergedFrom } from '../replicated/command.ts'
 import { diffLines } from './diff.ts'
-import type { Span } from './merging/merged-text.ts'
 
 export interface RemovedPassage extends Span {
   /** What stands there after the change, and what stood there before. */

@@ -21,6 +21,7 @@ import {
   type EditError,
   isPurged,
   nextHeader,
+  reject,
   type TextStep,
   withSteps,
 } from './document.ts'
@@ -82,10 +83,6 @@ function isWhole(section: Section): boolean {
 }
 
 const tooLarge = { kind: 'too-large' } as const
-
-function reject(reason: string): { readonly ok: false; readonly error: EditError } {
-  return fail({ kind: 'refused', reason })
-}
 
 /** The steps after `version`, in order; null if that version is unknown or too old. */
 export function missedSince(document: Document, version: number): readonly TextStep[] | null {

@@ -14,7 +14,7 @@
 import { joined } from '../../base/bytes.ts'
 import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../../base/ids.ts'
 import { isCount, readJson, writeJson } from '../../base/json.ts'
-import { fail, type Outcome, ok } from '../../base/outcome.ts'
+import { fail, malformed, type Outcome, ok } from '../../base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../base/utf8.ts'
 import { replaceFrom, replaceToTuple } from '../../files/codec.ts'
 import type { ReplaceFile } from '../../files/command.ts'
@@ -145,17 +145,6 @@ function isShort(command: Command): boolean {
   return length <= entryBytesMax
 }
 
-function framed(chunks: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(chunks.reduce((sum, chunk) => sum + chunk.length, 1))
-  bytes[0] = 1
-  let at = 1
-  for (const chunk of chunks) {
-    bytes.set(chunk, at)
-    at += chunk.length
-  }
-  return bytes
-}
-
 function inParts(command: NoteCommand, long: Uint8Array): [Uint8Array, ...Uint8Array[]] {
   const { client, noteId, seq } = command
   const series = seriesOf(long)
@@ -238,6 +227,6 @@ function withTexts(value: unknown, text: string): unknown {
   return at === text.length ? value.with(textIndex, sections) : null
 }
 
-function malformed(reason: string): { readonly ok: false; readonly error: EntryError } {
-  return fail({ kind: 'malformed', reason })
+function framed(chunks: readonly Uint8Array[]): Uint8Array {
+  return joined([Uint8Array.of(1), ...chunks])
 }

@@ -116,12 +116,7 @@ export function commandFromTuple(value: unknown): Command | null {
   return noteCommandFrom(kind, header, rest)
 }
 
-interface CommandHeader {
-  readonly noteId: NoteId
-  readonly client: DeviceId
-  readonly seq: number
-  readonly at: string
-}
+type CommandHeader = Pick<NoteCommand, 'noteId' | 'client' | 'seq' | 'at'>
 
 function noteCommandFrom(
   kind: unknown,

@@ -9,7 +9,7 @@
 import { joined } from '../../base/bytes.ts'
 import type { NoteId } from '../../base/ids.ts'
 import { isCount, isFields, readJson, writeJson } from '../../base/json.ts'
-import { fail, type Outcome, ok } from '../../base/outcome.ts'
+import { fail, malformed, type Outcome, ok } from '../../base/outcome.ts'
 import { fromUtf8, toUtf8 } from '../../base/utf8.ts'
 import { recordFrom, recordToTuple, trustedRecordFrom } from '../../files/codec.ts'
 import { type FileRecord, fileKey } from '../../files/file.ts'
@@ -277,8 +277,4 @@ function keyed(kind: RecordKind, key: string, header: object, raw?: Uint8Array):
   bytes.set(json, 6)
   if (raw !== undefined) bytes.set(raw, 6 + json.length)
   return { key, bytes }
-}
-
-function malformed(reason: string): { readonly ok: false; readonly error: SnapshotError } {
-  return fail({ kind: 'malformed', reason })
 }

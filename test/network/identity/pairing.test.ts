@@ -15,10 +15,7 @@ import {
   windowMs,
 } from '../../../src-main/network/identity/pairing.ts'
 import { encodePairing } from '../../../src-main/network/identity/pairing-message.ts'
-import {
-  openPairing,
-  type PairingWindow,
-} from '../../../src-main/network/identity/pairing-window.ts'
+import { PairingWindow } from '../../../src-main/network/identity/pairing-window.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { ManualClock } from '../net/manual-clock.ts'
@@ -56,7 +53,7 @@ function scene(seed = 1, isLong = false) {
   const joins: Invitation[] = []
   let reason: string | null = null
   let joining: (invitation: Invitation) => Promise<Outcome<null, string>> = async () => ok(null)
-  const window = openPairing({
+  const window = new PairingWindow({
     random: seededRandom(seed),
     clock,
     check: codeCheck(seededRandom(seed + 1)),

@@ -4,7 +4,7 @@ import { afterEach, expect, test } from 'vitest'
 import { codeCheck } from '../../../src-main/network/identity/code-check.ts'
 import { pairWith } from '../../../src-main/network/identity/pair-with.ts'
 import type { PairingLink } from '../../../src-main/network/identity/pairing.ts'
-import { openPairing } from '../../../src-main/network/identity/pairing-window.ts'
+import { PairingWindow } from '../../../src-main/network/identity/pairing-window.ts'
 import type { PeerFrame } from '../../../src-main/network/net/frame.ts'
 import { handshakeMs } from '../../../src-main/network/net/limits.ts'
 import type { PeerLink } from '../../../src-main/network/net/link.ts'
@@ -171,7 +171,7 @@ test('a man in the middle pairs with neither side, even with the right code', as
   const clock = new ManualClock()
   const joiner = await openListener('7', clock)
   const joins: unknown[] = []
-  const window = openPairing({
+  const window = new PairingWindow({
     random: seededRandom(41),
     clock,
     check: codeCheck(seededRandom(42)),

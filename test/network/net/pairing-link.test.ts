@@ -2,10 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 import { codeCheck } from '../../../src-main/network/identity/code-check.ts'
 import { pairWith } from '../../../src-main/network/identity/pair-with.ts'
 import type { DialPairing } from '../../../src-main/network/identity/pairing.ts'
-import {
-  openPairing,
-  type PairingWindow,
-} from '../../../src-main/network/identity/pairing-window.ts'
+import { PairingWindow } from '../../../src-main/network/identity/pairing-window.ts'
 import {
   pairingMessageBytesMax,
   rejectionLogLinesMax,
@@ -41,7 +38,7 @@ async function joiner() {
   const started = await listener.start(tlsChannel(clock, credentialFor('7')))
   if (!started.ok) throw new Error(started.error.message)
   const [address = ''] = listener.addresses
-  const window: PairingWindow = openPairing({
+  const window = new PairingWindow({
     random: seededRandom(6),
     clock,
     check: codeCheck(seededRandom(7)),

@@ -1,24 +1,17 @@
-import type { DeviceId, NoteId } from '../../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { ok } from '../../../../src-shared/base/outcome.ts'
 import { isInlineTag, renamedTag } from '../../../../src-shared/links/inline-tags.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { tagsOf } from '../../../../src-shared/markdown/tags.ts'
 import { draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import type { NameChange, Rename } from '../../../../src-shared/notes/replicated/renaming.ts'
-import type { NotesState } from '../../../../src-shared/notes/replicated/state.ts'
 import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
 import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
-import type { Documents } from '../editing/documents.ts'
 import type { Edit } from '../writes/planned-edit.ts'
 import { withRewrites } from '../writes/rewrites.ts'
-import type { Writes } from '../writes/writes.ts'
+import type { LateArrivalsPorts } from './late-arrivals.ts'
 
-export interface LateTextsPorts {
-  readonly selfId: DeviceId
-  readonly documents: Pick<Documents, 'withPending'>
-  readonly writes: Pick<Writes, 'change'>
-  state(): NotesState
-}
+export type LateTextsPorts = Pick<LateArrivalsPorts, 'selfId' | 'documents' | 'writes' | 'state'>
 
 /**
  * The device that renames a tag rewrites the texts that it has. This rewrites those that it could not have, when the rename is

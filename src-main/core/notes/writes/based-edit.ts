@@ -30,7 +30,7 @@ import {
   replacing,
   weightOf,
 } from '../../../../src-shared/notes/replicated/splice.ts'
-import type { ApiError } from '../../requests/errors.ts'
+import { type ApiError, failWith } from '../../requests/errors.ts'
 import { doesNotFit } from './metadata-edit.ts'
 import type { Edited, PlannedEdit } from './planned-edit.ts'
 
@@ -73,12 +73,12 @@ export function planChanges(
   request: { readonly baseRev: number; readonly changes: unknown; readonly isLive: IsLive },
 ): Planned {
   const changes = readChanges(request.changes)
-  if (changes === null) return reject('does-not-fit', 'The changes are not a valid change set.')
+  if (changes === null) return failWith('does-not-fit', 'The changes are not a valid change set.')
   const base = textAt(document.note, request.baseRev)
   if (base === null) return baseUnknown(document, request.baseRev)
   const error = misfit(changes, base)
   if (error !== null) {
-    return reject(
+    return failWith(
       'does-not-fit',
       `The changes do not fit the text at ${request.baseRev}: ${error}.`,
     )
@@ -157,14 +157,10 @@ export function pushed(document: Document, edit: Rebased, at: string): Edited {
 function baseUnknown(document: Document, baseRev: number): Outcome<never, ApiError> {
   const rev = document.note?.rev ?? 0
   if (baseRev > rev) {
-    return reject('does-not-fit', `There is no revision ${baseRev} yet; the newest is ${rev}.`)
+    return failWith('does-not-fit', `There is no revision ${baseRev} yet; the newest is ${rev}.`)
   }
-  return reject(
+  return failWith(
     'rev-too-old',
     `Revision ${baseRev} is no longer known; read revision ${rev} and try again.`,
   )
-}
-
-function reject(kind: ApiError['kind'], text: string): Outcome<never, ApiError> {
-  return fail(userError(kind, text))
 }

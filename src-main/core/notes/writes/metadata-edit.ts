@@ -36,7 +36,8 @@ export function metadataEditsOf(document: Document, request: EditNote): readonly
   if (request.title !== undefined) edits.push({ kind: 'title', title: request.title })
   edits.push(...settingsOf(request).map(settingEdit))
   if (request.tags !== undefined) {
-    const edit = 'add' in request.tags ? request.tags : retagged(document, request.tags)
+    const before = () => draftOfDocument(document)?.tags ?? []
+    const edit = 'add' in request.tags ? request.tags : tagsEditBetween(before(), request.tags)
     edits.push({ kind: 'tags', ...edit })
   }
   // Dates come last, because every other edit sets `updatedAt` to now.
@@ -55,14 +56,14 @@ export function settingEdit(setting: FieldSetting): MetadataEdit & { kind: 'set'
   return { kind: 'set', ...setting }
 }
 
-function retagged(document: Document, after: readonly string[]): TagsEdit {
-  const before = draftOfDocument(document)?.tags ?? []
+export function doesNotFit(reason: string): ApiError {
+  return userError('does-not-fit', validationMessage(reason))
+}
+
+/** The edit that turns one list of tags into another. */
+export function tagsEditBetween(before: readonly string[], after: readonly string[]): TagsEdit {
   return {
     add: after.filter((tag) => !before.includes(tag)),
     remove: before.filter((tag) => !after.includes(tag)),
   }
-}
-
-export function doesNotFit(reason: string): ApiError {
-  return userError('does-not-fit', validationMessage(reason))
 }

@@ -1,12 +1,11 @@
 /** A note's own tags and its `tags` property are one set, which the device that writes keeps so. */
-import type { TagsEdit } from '../../../../src-shared/ipc/contract.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { type Document, draftOfDocument } from '../../../../src-shared/notes/editing/document.ts'
 import { hasName, tagUnion } from '../../../../src-shared/notes/scope.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { tagsPropertyEdits } from '../../../../src-shared/notes/tags-property-edits.ts'
-import { metadataEditsOf, withMetadataEdits } from './metadata-edit.ts'
+import { metadataEditsOf, tagsEditBetween, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
 import { withTextEdits } from './replacements.ts'
 import type { EditNote } from './write-requests.ts'
@@ -21,7 +20,9 @@ export function withNoteEdit(
   if (request.tags === undefined || request.keepsText) {
     return withMetadataEdits(document, metadataEditsOf(seen, request), at)
   }
-  const { add, remove } = 'add' in request.tags ? request.tags : difference(seen, request.tags)
+  const before = () => tagUnion(draftOfDocument(seen)?.tags ?? [], propertyTagsOf(seen.text))
+  const { add, remove } =
+    'add' in request.tags ? request.tags : tagsEditBetween(before(), request.tags)
   // A tag that takes another's place in the set takes its place in the text.
   const successors = add.filter((tag) => !propertyTagsOf(document.text).includes(tag))
   const renamed = (tag: string) => {
@@ -41,14 +42,6 @@ export function withPropertyTags(text: string, tags: readonly string[]): string 
     text,
     tagsPropertyEdits(text, (tag) => tag, tags),
   )
-}
-
-function difference(document: Document, after: readonly string[]): TagsEdit {
-  const before = tagUnion(draftOfDocument(document)?.tags ?? [], propertyTagsOf(document.text))
-  return {
-    add: after.filter((tag) => !before.includes(tag)),
-    remove: before.filter((tag) => !after.includes(tag)),
-  }
 }
 
 /** A tag that an edit took out of the property leaves the note's own tags too. Deleting all front matter untags nothing. */

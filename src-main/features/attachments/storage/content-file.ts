@@ -55,3 +55,7 @@ export async function hashOf(chunks: AsyncIterable<Uint8Array>): Promise<string>
 export function fileOf(hash: string): string {
   return `${contentsDir}/${hash}`
 }
+
+export function sha256(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('hex')
+}

@@ -6,9 +6,11 @@ import { type ClientRequest, get as getPlain, type IncomingMessage } from 'node:
 import { get as getSecure } from 'node:https'
 import { isIP } from 'node:net'
 import { type Outcome, ok } from '../../../../src-shared/base/outcome.ts'
+import { percentDecodedOrNull } from '../../../../src-shared/base/utf8.ts'
 import { kindBytes, mediaKindOf, typeOf } from '../../../../src-shared/files/media.ts'
 import { causeOf, sentences, TextError } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
+import { fileNameOf } from '../../../../src-shared/markdown/paths.ts'
 import { type ApiError, failWith, type Result } from '../../../core/requests/errors.ts'
 import { type AddressScope, scopeOf } from './address-scope.ts'
 import {
@@ -197,7 +199,8 @@ async function imageIn(url: URL, response: IncomingMessage): Result<WebImage> {
     response.destroy()
     return fetchFailure(message('web-image.not-image', 'This link isn’t an image.'))
   }
-  const name = decoded(url.pathname.slice(url.pathname.lastIndexOf('/') + 1)) || url.hostname
+  const written = fileNameOf(url.pathname)
+  const name = (percentDecodedOrNull(written) ?? written) || url.hostname
   const bytes = bounded(head, { [Symbol.asyncIterator]: () => chunks }, response)
   return ok({ type, name, bytes })
 }
@@ -217,14 +220,6 @@ async function* bounded(
     }
   } finally {
     response.destroy() // also when the reader gives up early
-  }
-}
-
-function decoded(name: string): string {
-  try {
-    return decodeURIComponent(name)
-  } catch {
-    return name
   }
 }
 

@@ -1,6 +1,5 @@
 /** The files and attachments of an import that wait until its listing is complete, because they may have moved. */
-import type { FileRecord } from '../../../../src-shared/files/file.ts'
-import { sourceOf } from '../../../../src-shared/files/file.ts'
+import { type FileRecord, sourceOf } from '../../../../src-shared/files/file.ts'
 import type { Content } from '../../attachments/storage/contents.ts'
 import type { Address } from './attachment-importer.ts'
 import type { HeldFile } from './file-matcher.ts'

@@ -3,6 +3,7 @@ import type { Clock } from '../../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { namedSince } from '../../../../src-shared/links/note-names.ts'
+import type { VaultPath } from '../../../../src-shared/markdown/paths.ts'
 import { toStoredFields } from '../../../../src-shared/notes/fields.ts'
 import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
 import { folderOf } from '../../../../src-shared/notes/file-path.ts'
@@ -28,12 +29,6 @@ export interface WriterPorts extends NoteTexts {
   isGiven(id: NoteId): boolean
   /** The notebook that new notes go into, with their own notebooks below it. */
   readonly notebook?: string | null
-}
-
-/** What a note's origin says of its file. */
-export interface Place {
-  readonly source: string
-  readonly path: string
 }
 
 /** Total time that an import waits for commits, in ms. Later writes are saved locally and replicated afterwards. */
@@ -88,7 +83,7 @@ export class NoteWriter {
     file: KnownFile,
     report: Report,
     converted: Converted | undefined,
-    place: Place = file,
+    place: VaultPath = file,
   ): Promise<void> {
     const { path, hash } = file
     const created = await this.#create(file, report, converted, place)
@@ -101,11 +96,11 @@ export class NoteWriter {
     if (!isTrashed) this.changes.push({ kind: 'created', id, path, hash })
   }
 
-  #create(file: KnownFile, report: Report, converted: Converted | undefined, place: Place) {
+  #create(file: KnownFile, report: Report, converted: Converted | undefined, place: VaultPath) {
     const { text, hash, bom, entry } = file
     const { path } = place
     const { writes, clock, notebook: destination = null } = this.#ports
-    const from = (at: Place): Origin => {
+    const from = (at: VaultPath): Origin => {
       return { path: at.path, bom, imported: { source: at.source, text: hash, rev: 1 } }
     }
     if (entry !== null) {
@@ -150,7 +145,7 @@ export class NoteWriter {
 }
 
 /** A note keeps its origin, because its links resolve against that. Only a key follows a renamed file by itself. */
-function placeOf(file: KnownFile, { note: { id, origin, path } }: SameNote): Place {
+function placeOf(file: KnownFile, { note: { id, origin, path } }: SameNote): VaultPath {
   const exported = file.entry?.id === id ? file.entry.origin : null
   if (exported !== null) return { source: exported.source, path: exported.path }
   if (origin === null || (file.keyedId === id && path !== file.path))

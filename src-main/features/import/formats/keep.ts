@@ -1,3 +1,4 @@
+import { jsonIn } from '../../../../src-shared/base/json.ts'
 import { linkDestination, linkLabel } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath, nameOf, stemOf } from '../../../../src-shared/notes/file-path.ts'
@@ -21,7 +22,6 @@ import {
   headOf,
   isolated,
   type JsonObject,
-  parseJson,
   readJson,
   sniff,
 } from '../text/reading.ts'
@@ -111,7 +111,7 @@ async function attachedTo(notes: readonly SourceEntry[]): Promise<ReadonlySet<st
   for (const note of notes) {
     const head = await headOf(note, sniffedBytes)
     for (const [, name = ''] of head.matchAll(/"filePath"\s*:\s*("(?:[^"\\]|\\.){1,999}")/g)) {
-      const path = joinPath(folderOf(note.path), asText(parseJson(name)))
+      const path = joinPath(folderOf(note.path), asText(jsonIn(name)))
       paths.add(path).add(withoutExtension(path))
     }
   }

@@ -8,6 +8,7 @@ import {
   replaceByMarkdown,
   selectAll,
   styleOf,
+  unwrap,
 } from '../../../../src-shared/html/dom.ts'
 import { checkedAttribute } from '../../../../src-shared/html/normalize.ts'
 
@@ -20,9 +21,7 @@ const textOf = (element: HtmlElement | undefined): string => element?.textConten
 /** Rewrites Notion's blocks as plain HTML, and moves the properties of a database row to `properties`. */
 export function prepareNotionPage(root: HtmlElement, properties: PageProperties): void {
   for (const wrapper of selectAll(root, 'div')) {
-    if (styleOf(wrapper, 'display') !== 'contents') continue
-    while (wrapper.firstChild) wrapper.parentNode?.insertBefore(wrapper.firstChild, wrapper)
-    remove(wrapper)
+    if (styleOf(wrapper, 'display') === 'contents') unwrap(wrapper)
   }
   for (const table of withClass(root, 'table', 'properties')) extractProperties(table, properties)
   for (const icon of withClass(root, 'img', 'icon'))

@@ -1,3 +1,4 @@
+import { jsonIn } from '../../../../src-shared/base/json.ts'
 import { escapeMarkdown, fencedCode, markdownTable } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath } from '../../../../src-shared/notes/file-path.ts'
@@ -19,7 +20,6 @@ import {
   asText,
   isolated,
   type JsonObject,
-  parseJson,
   readJson,
   sniff,
 } from '../text/reading.ts'
@@ -196,7 +196,7 @@ function* markdownOf(
   references: References,
 ): Generator<ImportItem, string> {
   const text = withLineFeeds(asText(content.text))
-  const json = asObject(text.trimStart().startsWith('{') ? parseJson(text) : null)
+  const json = asObject(text.trimStart().startsWith('{') ? jsonIn(text) : null)
   if (json.root !== undefined)
     return yield* convertHtml(lexicalToHtml(asObject(json.root), references), path)
   if (Array.isArray(json.sheets)) return asObjects(json.sheets).map(sheetOf).join('\n\n')

@@ -9,6 +9,7 @@ import {
 import { sortedTags } from '../../../../src-shared/notes/replicated/apply.ts'
 import { validateTag } from '../../../../src-shared/notes/replicated/command-check.ts'
 import { tagLengthMax, tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { isNull } from '../../../../src-shared/notes/tags-property.ts'
 import { displayPath, listed, type Reason } from '../rejected-file.ts'
 import { readDate } from './dates.ts'
 
@@ -115,10 +116,6 @@ function isTooLong(text: string, start: number): boolean {
     rest.startsWith('+') ? /[\r\n]\+\+\+[ \t]*$/m : /[\r\n](?:---|\.\.\.)[ \t]*$/m
   ).exec(rest)
   return closing !== null && closing.index + closing[0].length > frontMatterLengthMax
-}
-
-function isNull(value: string): boolean {
-  return /^(null|~)$/i.test(value)
 }
 
 function yamlIn(head: string): Properties | null {

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { utf8Length, withinBytes } from '../../../../src-shared/base/utf8.ts'
 import { linkTo } from '../../../../src-shared/files/links.ts'
 import { escapeMarkdown, linkLabel } from '../../../../src-shared/html/escape.ts'
+import { pathFrom } from '../../../../src-shared/markdown/paths.ts'
 import { folderOf, joinPath, nameOf } from '../../../../src-shared/notes/file-path.ts'
 import type { SourceEntry } from '../importer.ts'
 
@@ -71,13 +72,7 @@ export function entryPath(entry: SourceEntry, owner: string, name = nameOf(entry
 
 /** The destination of a link from the note at `from` to the note or file at `to`. */
 export function relativeLink(from: string, to: string): string {
-  const here = folderOf(from) === '' ? [] : folderOf(from).split('/')
-  const there = to.split('/')
-  while (here.length > 0 && there.length > 1 && here[0] === there[0]) {
-    here.shift()
-    there.shift()
-  }
-  const path = '../'.repeat(here.length) + there.join('/')
+  const path = pathFrom(folderOf(from), to)
   // `Re: plans.md` would be read as an address with a scheme.
   return linkTo(/^[^/]*:/.test(path) ? `./${path}` : path).replace(/&(?=#?\w+;)|'/g, (mark) =>
     mark === '&' ? '%26' : '%27',

@@ -1,5 +1,6 @@
 /** Reading the entries of an export as text or JSON. */
 import iconv from 'iconv-lite'
+import { jsonIn } from '../../../../src-shared/base/json.ts'
 import { causeOf, sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../../../storage/disk/disk.ts'
@@ -118,14 +119,6 @@ export function asText(value: unknown): string {
   return typeof value === 'string' ? value : typeof value === 'number' ? String(value) : ''
 }
 
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
-}
-
 /** Of a file that is cut off, returns the records that are whole. `depth`: how many brackets enclose a record. */
 export async function* readJson(
   entry: SourceEntry,
@@ -134,9 +127,9 @@ export async function* readJson(
 ): Reporting<unknown> {
   const text = yield* readText(entry, source)
   if (text === null) return undefined
-  const whole = parseJson(text)
+  const whole = jsonIn(text)
   if (whole !== undefined) return whole
-  const part = depth > 0 ? parseJson(untilLastRecord(text, depth)) : undefined
+  const part = depth > 0 ? jsonIn(untilLastRecord(text, depth)) : undefined
   const rest =
     part === undefined ? null : message('import.first-part', 'Only the first part was imported.')
   yield rejectedEntry(

@@ -1,10 +1,11 @@
 /** What becomes of one block of the base: it goes, stands as one text, or is kept in two versions. */
+import type { Span } from '../../../markdown/span.ts'
 import { type Addition, additionOf } from './additions.ts'
 import type { Block } from './blocks.ts'
 import type { Range } from './fragments.ts'
 import { type Fragment, type TextVersion, type TextVersions, textOfRange } from './fragments.ts'
 import { mergeWords } from './merge-words.ts'
-import type { MergeConflict, Span } from './merged-text.ts'
+import type { MergeConflict } from './merged-text.ts'
 import { mergeRows } from './rows.ts'
 import { isHeadOfTable, levelOf, type Segment } from './segments.ts'
 

@@ -2,8 +2,7 @@
 import { pushTo } from '../../../base/collections.ts'
 import { linksBetween } from './correspondence.ts'
 import { linksByEntry, type SegmentLink } from './entries.ts'
-import type { Range } from './fragments.ts'
-import { spaceBefore, type TextVersion, type TextVersions } from './fragments.ts'
+import { type Range, spaceBefore, type TextVersion, type TextVersions } from './fragments.ts'
 import type { Segment } from './segments.ts'
 import { isWord, tokensOf } from './tokens.ts'
 

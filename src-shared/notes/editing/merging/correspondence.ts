@@ -1,5 +1,4 @@
 /** Finds the counterpart of each segment in a later version of the text. */
-
 import { countsOf } from '../../../base/collections.ts'
 import { repeatedTexts, type SegmentLink } from './entries.ts'
 import { type Item, match } from './matching.ts'

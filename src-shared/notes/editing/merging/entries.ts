@@ -2,18 +2,13 @@
  * Entries: a date, a name or a heading with the lines under it. In diaries, recipes and checklists these lines repeat from entry
  * to entry, so only the first line tells which of several equal lines is meant.
  */
-
 import { countsOf } from '../../../base/collections.ts'
+import type { Hunk } from '../align.ts'
 import { isBreakBefore, type TextVersion } from './fragments.ts'
 import { isListed, type Segment, untickedText } from './segments.ts'
 
 /** Segments [from, to) of the old text became [otherFrom, otherTo) of the new one: as they were, reworded, split or joined. */
-export interface SegmentLink {
-  readonly from: number
-  readonly to: number
-  readonly otherFrom: number
-  readonly otherTo: number
-}
+export type SegmentLink = Hunk
 
 type Linker = (old: readonly Segment[], other: readonly Segment[]) => readonly SegmentLink[]
 

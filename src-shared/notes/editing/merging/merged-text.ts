@@ -1,3 +1,5 @@
+import type { Span } from '../../../markdown/span.ts'
+
 export interface MergedText {
   readonly text: string
   /** The conflicts, in order: both sides changed one sentence, item, row or line, and the result equals neither version. */
@@ -10,10 +12,4 @@ export interface MergeConflict {
   readonly committed: Span
   readonly ours: Span
   readonly merged: Span
-}
-
-/** In UTF-16 units. */
-export interface Span {
-  readonly from: number
-  readonly to: number
 }

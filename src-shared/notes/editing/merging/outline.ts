@@ -1,6 +1,6 @@
 /** The blocks of a text, from its syntax tree: what stands at the top level, and the tables and lists wherever they stand. */
 import { parseBlocks } from '../../../markdown/parse.ts'
-import type { Span } from './merged-text.ts'
+import type { Span } from '../../../markdown/span.ts'
 import type { ItemStart } from './structures/list-text.ts'
 
 /** A table or an outermost list. It begins behind the marks of the quote or item that it stands in. */

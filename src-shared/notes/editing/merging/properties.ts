@@ -1,6 +1,7 @@
 /** Merges front matter by key. A scalar is one value, a list merges by item, and a mapping by its own keys. */
 import { areValidYaml, frontMatterOf } from '../../../markdown/front-matter.ts'
-import type { MergeConflict, MergedText, Span } from './merged-text.ts'
+import type { Span } from '../../../markdown/span.ts'
+import type { MergeConflict, MergedText } from './merged-text.ts'
 import { mergeLists, namesIn } from './property-lists.ts'
 import { orderOf } from './structures/order.ts'
 import { sharedCount } from './structures/pairing.ts'

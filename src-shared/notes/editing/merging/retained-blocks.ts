@@ -1,9 +1,7 @@
 /** An edit wins over a deletion. The context that the edit needs (parent item, table, heading) is restored with it. */
-
 import { countsOf } from '../../../base/collections.ts'
 import type { Became, Block } from './blocks.ts'
-import type { TextVersion, TextVersions } from './fragments.ts'
-import { isBreakBefore, textOfRange } from './fragments.ts'
+import { isBreakBefore, type TextVersion, type TextVersions, textOfRange } from './fragments.ts'
 import { isListed, levelOf, type Segment } from './segments.ts'
 import { comparisonKey, isWord, tokensOf } from './tokens.ts'
 

@@ -1,5 +1,6 @@
 /** Replaces the faulty blocks of a merged text by both sides' versions of them, and lists each such place as a conflict. */
-import type { MergeConflict, MergedText, Span } from '../merged-text.ts'
+import type { Span } from '../../../../markdown/span.ts'
+import type { MergeConflict, MergedText } from '../merged-text.ts'
 import type { Outline } from '../outline.ts'
 import { ascending } from '../structures/order.ts'
 import { likeness, pairsOf, wordsOf } from '../structures/pairing.ts'

@@ -1,5 +1,5 @@
 /** Finds where a merged text has a broken structure, or a value in a place where neither side put it. */
-import type { Span } from '../merged-text.ts'
+import type { Span } from '../../../../markdown/span.ts'
 import type { Outline, Structure } from '../outline.ts'
 import { rowOf } from '../structures/table-readings.ts'
 import type { Three } from '../three.ts'

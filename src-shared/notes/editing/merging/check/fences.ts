@@ -1,5 +1,5 @@
 /** Checks that prose stays outside the fences of code, formulas and comments, and their lines inside. */
-import type { Span } from '../merged-text.ts'
+import type { Span } from '../../../../markdown/span.ts'
 import type { Outline } from '../outline.ts'
 import { mapThree, type Three } from '../three.ts'
 

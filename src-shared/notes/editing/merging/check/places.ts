@@ -1,5 +1,5 @@
 /** Checks cells against their columns, and items against their parents. A value that the merge made of two edits is not judged. */
-import type { Span } from '../merged-text.ts'
+import type { Span } from '../../../../markdown/span.ts'
 import type { Outline, Structure } from '../outline.ts'
 import { counterpartsOf } from '../structures/counterparts.ts'
 import { listReadings, nameOf } from '../structures/list-readings.ts'

@@ -2,7 +2,8 @@
  * Merges tables and lists on their own. In the three texts each is then replaced by the same single line, a placeholder, so that the
  * merge of the rest decides only where it stands.
  */
-import type { MergeConflict, MergedText, Span } from '../merged-text.ts'
+import type { Span } from '../../../../markdown/span.ts'
+import type { MergeConflict, MergedText } from '../merged-text.ts'
 import { type Outline, prefixAt, type Structure } from '../outline.ts'
 import { changed, mapThree, type Three } from '../three.ts'
 import { counterpartsOf, crossingsIn } from './counterparts.ts'

@@ -1,5 +1,4 @@
 /** Finds the three versions of each table or list that a side changed. */
-
 import { countsOf } from '../../../../base/collections.ts'
 import { cellsMax } from '../matching.ts'
 import { lineStart, type Structure } from '../outline.ts'

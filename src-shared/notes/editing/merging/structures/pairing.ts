@@ -1,5 +1,4 @@
 /** Finds which rows, columns or items of a side are those of the base. Their texts repeat, so there may be several readings. */
-
 import { countsOf } from '../../../../base/collections.ts'
 import { isCorrection } from '../correspondence.ts'
 import { cellsMax } from '../matching.ts'
