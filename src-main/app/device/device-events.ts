@@ -8,6 +8,7 @@ import type {
   Presence,
   WindowId,
 } from '../../../src-shared/ipc/contract.ts'
+import { eventNames } from '../../../src-shared/ipc/contract.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 
 type Broadcast = Exclude<EventName, 'note'>
@@ -23,6 +24,14 @@ export type DeviceEvent =
   | { readonly name: 'member'; readonly event: MemberStatus }
   /** This device joined a group under a new id. */
   | { readonly name: 'device'; readonly event: { readonly id: DeviceId } }
+
+/** Note events go only to the windows that have the note open. Events meant for scripts go to no window. */
+export function isForWindow(
+  event: DeviceEvent,
+  window: WindowId,
+): event is Extract<DeviceEvent, { name: EventName }> {
+  return event.name === 'note' ? event.windows.includes(window) : event.name in eventNames
+}
 
 export type EventNames = readonly DeviceEvent['name'][]
 

@@ -14,18 +14,7 @@ import type { NoteSource } from '../../features/export/note-outlines.ts'
 import type { ReplicationParts } from './replication-parts.ts'
 
 /** The parts that hold this device's edits, and propose them to the group. */
-export interface EditingParts extends ReplicationParts {
-  readonly proposer: Proposer
-  readonly documents: Documents
-  readonly presence: PresenceExchange
-  readonly texts: TextEviction
-  readonly renames: Renames
-  readonly keptNotes: KeptNotes
-  /** All notes with their pending edits, to be read one at a time. */
-  readonly source: NoteSource
-  /** `by`: the requesting window, which may undo the writes. */
-  writes(by?: WindowId): Writes
-}
+export type EditingParts = Readonly<ReturnType<typeof createEditingParts>>
 
 /** None is called before the membership is complete. */
 export interface EditingListeners
@@ -41,7 +30,7 @@ const catchUpTicks = 30
 export function createEditingParts(
   parts: ReplicationParts,
   { edited, halt, ...hooks }: EditingListeners,
-): EditingParts {
+) {
   const { options, files, machine, self, selfId, replica, peers, conditions } = parts
   const { identity, disk, clock, random, log, offload, events } = options
   const state = () => machine.state
@@ -85,6 +74,7 @@ export function createEditingParts(
     limits: options.limits?.texts ?? undefined,
   })
   machine.restIn(texts)
+  /** `by`: the requesting window, which may undo the writes. */
   const writes = (by?: WindowId): Writes =>
     new Writes({
       ...{ documents, clock, offload, writeBlocker, by, ...hooks },
@@ -102,6 +92,7 @@ export function createEditingParts(
     released: () => proposer.proposeHeld(),
   })
   const keptNotes: KeptNotes = new KeptNotes({ disk, log, isClosed }, () => events.status())
+  /** All notes with their pending edits, to be read one at a time. */
   const source: NoteSource = {
     ids: () => [
       ...machine.state.notes.keys(),

@@ -10,17 +10,9 @@ import { createLinks, type Links } from '../../features/links/links.ts'
 import type { EditingParts } from './editing-parts.ts'
 
 /** What is built on the notes: the list and search, versions, attachments and links. */
-export interface FeatureParts extends EditingParts {
-  readonly fetcher: HistoryFetcher
-  readonly historyView: HistoryView
-  readonly attachments: Attachments
-  readonly debounced: DebouncedStatus
-  readonly view: NotesView
-  readonly firstRows: FirstRows
-  readonly links: Links
-}
+export type FeatureParts = Readonly<ReturnType<typeof createFeatureParts>>
 
-export function createFeatureParts(parts: EditingParts): FeatureParts {
+export function createFeatureParts(parts: EditingParts) {
   const { machine, documents, texts, history, replication, peers, roster, byIndex } = parts
   const { disk, clock, log, offload, events } = parts.options
   const fetcher = new HistoryFetcher({ history, clock, log, peers })

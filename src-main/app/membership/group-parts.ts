@@ -15,16 +15,7 @@ import { exportedNotes } from '../../features/export/note-outlines.ts'
 import type { EditingParts } from './editing-parts.ts'
 
 /** The parts that change who is in the group, and that check this member's state against the others'. */
-export interface GroupParts {
-  readonly changes: GroupChanges
-  readonly group: Group
-  readonly outdatedMembers: OutdatedMembers
-  readonly commitExchange: CommitExchange
-  readonly memberAddresses: MemberAddresses
-  readonly comparison: StateComparison
-  readonly repair: StateRepair
-  readonly recount: DigestRecount
-}
+export type GroupParts = Readonly<ReturnType<typeof createGroupParts>>
 
 /** None is called before the membership is complete. */
 export interface GroupListeners {
@@ -35,7 +26,7 @@ export interface GroupListeners {
   halt(error: unknown): void
 }
 
-export function createGroupParts(parts: EditingParts, listeners: GroupListeners): GroupParts {
+export function createGroupParts(parts: EditingParts, listeners: GroupListeners) {
   const { options, files, machine, self, selfId, conditions } = parts
   const { roster, replica, network, peers, replication } = parts
   const { clock, log, events } = options

@@ -77,9 +77,11 @@ export async function openMembership(
 
 function assemble(options: MemberOptions, { machine, files, raw }: MemberParts): WholeMembership {
   const halt = (error: unknown): void => lifecycle.halt(error)
+  // Filled in below: the network delivers nothing before the membership starts.
+  const fromNetwork = {} as NetworkEvents
   const replication = createReplicationParts(createCore(options, machine, files), raw, {
     halt,
-    network: () => fromNetwork,
+    network: fromNetwork,
     ticks: () => ticks,
     transferLeadership: () => void leadership.handOverLate(),
     changed: () => leadership.check(),
@@ -102,7 +104,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
   const views: NoteObserver = derivedViews(features)
   const leadership: Leadership = new Leadership(parts)
   const lifecycle: Lifecycle = new Lifecycle(parts, leadership)
-  const fromNetwork: NetworkEvents = networkEvents(parts, lifecycle)
+  Object.assign(fromNetwork, networkEvents(parts, lifecycle))
   const ticks: Ticks = createTicks(parts)
   parts.byIndex.reset(machine.state.notes.values())
   parts.history.begin(loadedNotes(machine))

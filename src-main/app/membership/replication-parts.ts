@@ -1,4 +1,3 @@
-import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { RawNode } from '../../consensus/raft/raw-node.ts'
 import { Replica } from '../../consensus/replica/replica.ts'
 import { isAloneIn, othersIn } from '../../core/cluster/conf-state.ts'
@@ -11,25 +10,11 @@ import type { Core } from './core.ts'
 import type { MemberNetwork } from './membership-options.ts'
 
 /** The log's replica and its links to the other members. These parts refer to one another, so they are created together. */
-export interface ReplicationParts extends Core {
-  readonly roster: Roster
-  readonly progress: ProgressReports
-  readonly network: MemberNetwork
-  /** Requests to and from the other members. */
-  readonly peers: Peers
-  readonly replica: Replica
-  readonly ticker: Ticker
-  /** All other voters and learners. */
-  others(): readonly DeviceId[]
-  /** Whether this member is the only voter. */
-  isAlone(): boolean
-  /** Null unless this member leads. */
-  roles(): ReturnType<Roster['roles']>
-}
+export type ReplicationParts = Readonly<ReturnType<typeof createReplicationParts>>
 
 /** None is called before the membership is complete. */
 export interface ReplicationListeners {
-  network(): NetworkEvents
+  readonly network: NetworkEvents
   ticks(): Ticks
   transferLeadership(): void
   /** Leader, role or indices may have moved. */
@@ -39,11 +24,7 @@ export interface ReplicationListeners {
 
 export type Ticks = Pick<TickerPorts, 'tick' | 'isIdle' | 'announce'>
 
-export function createReplicationParts(
-  core: Core,
-  raw: RawNode,
-  listeners: ReplicationListeners,
-): ReplicationParts {
+export function createReplicationParts(core: Core, raw: RawNode, listeners: ReplicationListeners) {
   const { options, files, machine, selfId, self, replication, byIndex, history } = core
   const { addresses, beginning, clock, random, log, events } = options
   const { hints, hours, peerRecords, storage, journal } = files
@@ -90,7 +71,7 @@ export function createReplicationParts(
     lastIndex: () => storage.lastIndex(),
     term: () => replica.basicStatus()?.hardState.term ?? 0,
     slowdown: () => ticker.slowdown,
-    events: forwardedTo(listeners.network),
+    events: listeners.network,
   })
   const peers = new Peers({
     online: () => roster.memberIds().filter((id) => id !== selfId && network.isOnline(id)),
@@ -113,27 +94,14 @@ export function createReplicationParts(
   })
   return {
     ...{ ...core, ticker, roster, progress, network, peers, replica },
+    /** All other voters and learners. */
     others: () => othersIn(replica.confState, selfId),
+    /** Whether this member is the only voter. */
     isAlone: () => isAloneIn(replica.confState, selfId),
+    /** Null unless this member leads. */
     roles: () => {
       const status = replica.status()
       return status === null || self.leaderId !== selfId ? null : roster.roles(status)
     },
-  }
-}
-
-function forwardedTo(events: () => NetworkEvents): NetworkEvents {
-  return {
-    onMessage: (message) => events().onMessage(message),
-    onUnreachable: (id) => events().onUnreachable(id),
-    onStatus: (from, table) => events().onStatus(from, table),
-    onRequest: (from, name, body) => events().onRequest(from, name, body),
-    onHello: (from, hello) => events().onHello(from, hello),
-    onPresence: (id, online) => events().onPresence(id, online),
-    onRejected: (bye, known) => events().onRejected(bye, known),
-    onFenced: (id) => events().onFenced(id),
-    receiveSnapshot: (from, message) => events().receiveSnapshot(from, message),
-    onSnapshot: (message, staged) => events().onSnapshot(message, staged),
-    onBroken: (error) => events().onBroken(error),
   }
 }

@@ -5,8 +5,7 @@ import { z } from 'zod'
 import { type UserError, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { CallName } from '../../../src-shared/ipc/calls.ts'
-import { type EventName, eventNames } from '../../../src-shared/ipc/contract.ts'
-import type { DeviceEvent } from '../../app/device/device-events.ts'
+import { isForWindow } from '../../app/device/device-events.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { type Handlers, isCallName, MalformedRequest } from '../operations/window-handlers.ts'
@@ -108,7 +107,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
     page.send(JSON.stringify(frame))
   }
   const unsubscribe = device.subscribe((event) => {
-    if (isFor(event, window)) send({ hear: event.name, event: event.event })
+    if (isForWindow(event, window)) send({ hear: event.name, event: event.event })
   })
   const ping = setInterval(() => {
     if (!alive) return page.terminate()
@@ -137,12 +136,6 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
     unsubscribe()
     device.windowClosed(window)
   })
-}
-
-/** Note events go only to pages that have the note open. Events meant for scripts go to no page. */
-function isFor(event: DeviceEvent, window: string): boolean {
-  if (!(event.name in eventNames)) return false
-  return event.name !== ('note' satisfies EventName) || event.windows.includes(window)
 }
 
 const frameSchema = z.object({

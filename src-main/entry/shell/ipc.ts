@@ -6,9 +6,10 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { desktopOptionNames, type Unconfirmed } from '../../../src-shared/ipc/desktop.ts'
 import { chosenNotesSchema, describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import type { DeviceEvent } from '../../app/device/device-events.ts'
+import { isForWindow } from '../../app/device/device-events.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { handlers, isCallName } from '../operations/window-handlers.ts'
-import { callChannel, channels, eventChannel, isEventName } from './channels.ts'
+import { callChannel, channels, eventChannel } from './channels.ts'
 import { coloursSchema, parseLanguage, parseShortcuts } from './desktop-settings.ts'
 import { askForFolder } from './file-dialogs.ts'
 import { openFile, type Saved, saveAs, saveFile } from './files-out.ts'
@@ -92,10 +93,8 @@ export function windowName(contentsId: number): string {
   return `window-${contentsId}`
 }
 
-/** Events of the contract go to every window; the steps of a note only to those that have it open. */
 export function sendEvent(contents: WebContents, event: DeviceEvent): void {
-  if (contents.isDestroyed() || !isEventName(event.name)) return
-  if (event.name === 'note' && !event.windows.includes(windowName(contents.id))) return
+  if (contents.isDestroyed() || !isForWindow(event, windowName(contents.id))) return
   contents.send(eventChannel(event.name), event.event)
 }
 
