@@ -67,6 +67,7 @@ export class Mirror {
   readonly #stopping = new AbortController()
   readonly #running: Promise<void>
   #open: Open | null = null
+  #resets = 0
   #isAdopting: boolean
   /** The user has accepted the runaway that the mirror stopped at. */
   #isConfirmed = false
@@ -127,6 +128,7 @@ export class Mirror {
 
   /** The device has changed groups. */
   reset(): void {
+    this.#resets += 1
     this.#open = null
   }
 
@@ -252,8 +254,10 @@ export class Mirror {
   async #begin(): Promise<Open> {
     const { folder, disk, clock } = this.#ports
     const { signal } = this.#stopping
+    const resets = this.#resets
     const notes = await this.#ports.notes()
     const records = await loadRecords(new Records(disk, clock), folder, signal)
+    if (resets !== this.#resets) return this.#begin() // These are the notes of the former group.
     for (const id of records.noteIds()) this.#unchecked.add(id)
     const kept = new KeptFiles(folder, clock)
     const session = new Session({ folder, records, notes, kept, found: this.found, clock, signal })

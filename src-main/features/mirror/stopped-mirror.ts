@@ -35,7 +35,8 @@ export class StoppedMirror {
   }
 
   reset(): void {
-    this.#open = null
+    // After a cleaning that is under way, which may still open the notes of the former group.
+    this.#cleaning = this.#cleaning.then(() => this.#close())
     this.#schedule()
   }
 

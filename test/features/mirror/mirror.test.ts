@@ -3,6 +3,8 @@ import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { MirrorFolder } from '../../../src-main/features/mirror/folder.ts'
+import { Records } from '../../../src-main/features/mirror/records.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
 import { membersOn } from '../../app/support/operations.ts'
@@ -217,6 +219,39 @@ test.for([true, false])(
     value(await removed.group.erase('Old'))
     await soon(() => [removed.mirror.status, kept()]).toEqual([null, []])
     expect([await count(), names()]).toEqual([0, ['Secret.md']])
+  },
+)
+
+test.each([true, false])(
+  'a mirror that is still loading notices that the device is erased (mirroring: %s)',
+  async (isOn) => {
+    const [other, removed] = await house.group('Desktop', 'Old')
+    device = removed
+    const id = await create('Secret\n')
+    await start()
+    await put(id, 'Secret\n\nMore\n')
+    const kept = () =>
+      fs.readdirSync(folder, { recursive: true }).filter((path) => path.endsWith('.kept'))
+    await soon(() => kept().length).toBe(1)
+    value(await membersOn(other).remove(removed.id))
+    await until('it knows', async () => (await removed.status()).device.role === 'removed')
+    // The last step of loading, when the mirror already has the notes of the old group.
+    const [owner, step] = isOn
+      ? [MirrorFolder.prototype, 'clearStaged']
+      : [Records.prototype, 'load']
+    const original = owner[step]
+    let release: (() => void) | undefined
+    const held = vi.spyOn(owner, step).mockImplementationOnce(async function (...args) {
+      await new Promise<void>((resume) => (release = resume))
+      return original.apply(this, args)
+    })
+    onTestFinished(() => held.mockRestore())
+    value(await device.mirror.choose(null))
+    if (isOn) value(await device.mirror.choose(folder))
+    await until('the mirror is loading', () => release)
+    value(await removed.group.erase('Old'))
+    release()
+    await soon(() => [removed.mirror.status, kept()]).toEqual([null, []])
   },
 )
 
