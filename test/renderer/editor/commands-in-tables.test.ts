@@ -10,7 +10,7 @@ import { tableAt } from '../../../src-renderer/editor/tables/find-table.ts'
 import { rowOf } from '../../../src-renderer/editor/tables/table-model.ts'
 import { tables } from '../../../src-renderer/editor/tables/tables.ts'
 import { templateInsertion } from '../../../src-renderer/features/daily/template-insertion.ts'
-import { writingActions } from '../../../src-renderer/features/writing/writing.commands.ts'
+import { commands as writingCommands } from '../../../src-renderer/features/writing/writing.commands.ts'
 
 // The parser stops by the clock, which on a busy machine is before it has begun.
 beforeAll(() => {
@@ -37,16 +37,12 @@ for (const { key, mac, run, shift } of stateOf('').facet(keymap).flat()) {
     if (command) commands.set(keys, [...(commands.get(keys) ?? []), command])
 }
 let focused: EditorView
-const notesPort = { editor: { get: () => focused }, session: { get: () => null } }
-const actions = writingActions(null, {
-  ...notesPort,
-  store: { get: () => ({ byId: new Map() }) },
-  showsOutline: { get: () => false, set: () => {} },
-})
+const actions = writingCommands({ workspace: { editors: { editor: { get: () => focused } } } })
 for (const [id, action] of Object.entries(actions)) {
   const command: Command = (view) => {
     focused = view
-    action()
+    if (typeof action === 'function') action()
+    else action.run()
     return true
   }
   commands.set(id, [command])
